@@ -263,13 +263,12 @@ fn a_node_with_a_damaged_file_is_readmitted() {
     assert_eq!(story.log.violations, []);
 }
 
-/// Sixteen clients on one key, with so little time between their commands that a naive search never ends. (Of further seeds one
-/// in seven still takes more work than the search may do, and counts as a failure.)
+/// Sixteen clients on one key, with so little time between their commands that a naive search never ends.
 #[test]
 fn histories_with_many_unanswered_commands_are_decided() {
     let setup = setup_of("undecided-histories");
     let plan = Plan { steps: 20_000, ..Plan::of::<Raft>() };
-    let report = check(&Subject::Setup(Box::new(setup)), 27..33, plan, 1);
+    let report = check(&Subject::Setup(Box::new(setup)), 0..40, plan, 1);
     assert_eq!(
         (report.failures.len(), report.undecided()),
         (0, 0),

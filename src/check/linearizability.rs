@@ -17,8 +17,12 @@
 //!
 //! A command that left the data as it was, as its answer says, has its effect as soon as it can: nothing is lost by that.
 //!
+//! Nearly all histories are right, and one order shows that. So one is looked for first (`witness`), and the walk is for the rest.
+//!
 //! The walk stops at the first answer that no order explains, so what it reports is the shortest prefix that
 //! is wrong, and the few commands in it that contradict each other whatever the others did.
+
+mod witness;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -101,7 +105,7 @@ const SHORTENING_WORK_MAX: usize = 20_000;
 /// How many operations before the wrong answer are looked at to explain it.
 const EXPLAINED_OPERATIONS: usize = 20;
 
-/// Checks a history, visiting at most `work_max` pairs of a state and a set of commands for each part.
+/// Checks a history, visiting at most `work_max` pairs of a state and a set of commands for each part, in each of the two searches.
 pub fn check<M: Model>(model: &M, history: &[OperationOf<M>], work_max: usize) -> Verdict<M> {
     let mut parts: BTreeMap<M::Part, Vec<&OperationOf<M>>> = BTreeMap::new();
     for operation in history {
@@ -113,6 +117,9 @@ pub fn check<M: Model>(model: &M, history: &[OperationOf<M>], work_max: usize) -
     let mut first: Option<Contradiction<M>> = None;
     for (part, operations) in parts {
         let walk = Walk::new(model, &part, operations, work_max);
+        if walk.has_witness() {
+            continue;
+        }
         match walk.outcome() {
             Outcome::Explained(_) => {}
             Outcome::TooMuch => undecided = undecided.or(Some(part)),
@@ -507,5 +514,4 @@ impl<'a, M: Model> Walk<'a, M> {
 }
 
 #[cfg(test)]
-#[path = "linearizability_tests.rs"]
 mod tests;

@@ -241,6 +241,11 @@ proptest! {
             };
         }
         prop_assert_eq!(is_linearizable(&history), brute_force(&history));
+        // Each of the two searches is right without the other.
+        history.retain(|operation| operation.command.key() == "a");
+        let walk = Walk::new(&KeyValue, &"a".into(), history.iter().collect(), WORK_MAX);
+        prop_assert_eq!(walk.has_witness(), brute_force(&history));
+        prop_assert_eq!(matches!(walk.outcome(), super::Outcome::Explained(_)), brute_force(&history));
     }
 
     /// The operations of a contradiction contradict each other by themselves, from what was there before.
