@@ -58,6 +58,7 @@ mod points;
 mod raft_oracle;
 mod raft_random;
 mod raft_rules;
+mod raft_shadow;
 mod raft_story;
 mod run_digests;
 mod sharing;

@@ -5,7 +5,7 @@
 //! A schedule consists of events. After each one every message is delivered, or lost if its connection is cut
 //! for messages of its kind, until nothing is under way; then leaders send a few heartbeats. So the clusters are
 //! compared where both have come to rest, and may get there by different messages. Our timers expire exactly
-//! when theirs do, and disks are immediate.
+//! when theirs do, and disks are immediate. `raft_shadow.rs` compares single steps, under all other faults.
 //!
 //! Where the two differ by design, the rule is named in [`Explained`], and the schedule ends there.
 
@@ -213,6 +213,16 @@ impl Ours {
 
 // ---- theirs ----
 
+/// A role of theirs by our name for it.
+pub(crate) fn role_of(theirs: StateRole) -> Role {
+    match theirs {
+        StateRole::Follower => Role::Follower,
+        StateRole::PreCandidate => Role::PreCandidate,
+        StateRole::Candidate => Role::Candidate,
+        StateRole::Leader => Role::Leader,
+    }
+}
+
 struct Theirs {
     nodes: u16,
     configs: Vec<Config>,
@@ -313,12 +323,7 @@ impl Theirs {
         let node = |id: u64| id.checked_sub(1).map(|id| id as u16);
         let last = raft.raft_log.last_index();
         Some(View {
-            role: match raft.state {
-                StateRole::Follower => Role::Follower,
-                StateRole::PreCandidate => Role::PreCandidate,
-                StateRole::Candidate => Role::Candidate,
-                StateRole::Leader => Role::Leader,
-            },
+            role: role_of(raft.state),
             term: raft.term,
             voted_for: node(raft.vote),
             leader: node(raft.leader_id),
