@@ -4,10 +4,11 @@
 use crate::commit_run::{FIRST, Run, at};
 use lamplight::check::range::check;
 use lamplight::check::run::{Plan, Subject};
-use lamplight::protocol::atomic_commit::three_phase::ThreePhaseCommit;
+use lamplight::protocol::atomic_commit::three_phase::{ThreePhase, ThreePhaseCommit};
 use lamplight::protocol::atomic_commit::two_phase::TwoPhase;
 use lamplight::protocol::atomic_commit::{
-    Answer, BreakRules, Command, Operation, Outcome, Reason, Refusal, Site, TwoPhaseCommit, TwoPhaseOptions,
+    Answer, BreakRules, Command, Operation, Outcome, Reason, Record, Refusal, Site, ThreePhaseOptions,
+    TwoPhaseCommit, TwoPhaseOptions,
 };
 use lamplight::protocol::{ClientId, NodeId};
 use lamplight::scenario::{Presets, Scenario, json};
@@ -186,4 +187,60 @@ fn a_site_that_is_only_read_from_does_not_remember_all_reads() {
     let site = run.cluster.node(NodeId(1)).and_then(|node| node.site()).unwrap();
     let ended = site.latest_ended(usize::MAX).count();
     assert!((256..1_500).contains(&ended), "{ended} outcomes");
+}
+
+/// All processes of a transaction crash before it is decided, and one stays down: the others wait for it (Bernstein, Hadzilacos
+/// and Goodman §7.5). Meanwhile they need not remember all that comes after, and it is decided when the last one is back.
+#[test]
+fn one_transaction_that_stays_undecided_does_not_make_sites_remember_all_later_ones() {
+    let mut options = ThreePhaseOptions::default();
+    (options.resources.checkpoint_records, options.resources.outcomes_kept) = (24, 4);
+    let mut run = Run::<ThreePhase>::ready(3, options);
+    let writes = |sites: [u16; 2], key| Command::Transaction {
+        operations: sites.map(|site| Operation::Write { at: at(site, key), value: 1 }).into(),
+    };
+    let is_in_doubt = |run: &Run<_>, site| run.branch(site, FIRST).is_some_and(|b| b.state.is_in_doubt());
+    run.command(0, writes([1, 2], "a"));
+    run.until("both have voted", |run| is_in_doubt(run, 1) && is_in_doubt(run, 2));
+    (0..3).for_each(|node| run.crash(node));
+    (0..2).for_each(|node| run.restart(node));
+    for done in 1..=200 {
+        run.command(1, writes([1, 3], "b"));
+        run.until("it is done", |run| run.cluster.clients()[1].done >= done);
+    }
+    assert!(is_in_doubt(&run, 1));
+    for site in run.cluster.nodes().iter().flatten().filter_map(|node| node.site()) {
+        let ended = site.latest_ended(usize::MAX).count();
+        assert!(ended < 30, "{ended} outcomes");
+    }
+    run.restart(2);
+    run.for_us(2_000_000);
+    run.assert_everyone_has_decided();
+    run.assert_no_violation();
+}
+
+/// A log with a record above [`PAYLOAD_BYTES_MAX`](lamplight::protocol::wal::PAYLOAD_BYTES_MAX) cannot be read again, so no
+/// record grows with the data.
+#[test]
+fn a_large_checkpoint_is_several_records_and_all_of_it_is_recovered() {
+    let mut run = Run::<TwoPhase>::ready(1, TwoPhaseOptions::default());
+    for done in 1..=50 {
+        let write = |n| Operation::Write { at: at(1, &format!("{done}.{n}")), value: n };
+        run.command(0, Command::Transaction { operations: (0..50).map(write).collect() });
+        run.until("it is done", |run| run.cluster.clients()[0].done >= done);
+    }
+    run.for_us(100_000);
+    let before = run.cluster.node(NodeId(1)).unwrap().clone();
+    let parts = before.log().entries().iter().filter_map(|entry| match &entry.record {
+        Record::Checkpoint(part) => Some(part.versions.len()),
+        _ => None,
+    });
+    let parts: Vec<usize> = parts.collect();
+    assert!(matches!(parts[..], [1_024, 1_024, 1..1_024]), "{parts:?}");
+    run.crash(1);
+    run.restart(1);
+    let (before, after) = (before.site().unwrap(), run.cluster.node(NodeId(1)).unwrap().site().unwrap());
+    assert_eq!(after.store(), before.store());
+    assert_eq!(after.latest_ended(usize::MAX).count(), 50);
+    run.assert_no_violation();
 }

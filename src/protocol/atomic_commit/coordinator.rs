@@ -107,6 +107,17 @@ impl Coordination {
         self.asked_by.or(self.origin.as_ref().map(|origin| (origin.client, origin.request)))
     }
 
+    /// Whether a site may forget later transactions. From then on it cannot tell that it never voted for this one, and says
+    /// nothing of it without a record. A transaction that a crash left undecided may stay so for long, so it holds up only those
+    /// who are asked about it and have not said that their vote is on record.
+    fn is_settled_for(&self, site: NodeId) -> bool {
+        match self.phase {
+            Phase::Completing(_) => true,
+            Phase::Asking => !self.participants.contains(&site) || self.recovered.contains(&site),
+            _ => false,
+        }
+    }
+
     /// How many have voted yes.
     pub(super) fn yes_votes(&self) -> usize {
         self.votes.values().filter(|vote| **vote == Vote::Yes).count()
@@ -139,30 +150,23 @@ impl Coordinator {
         self.transactions.keys().copied()
     }
 
-    /// Before which transaction all are decided, this one at the latest. The coordinator asks nobody about those after a crash.
-    fn settled(&self, transaction: TransactionId) -> TransactionId {
-        let is_open = |(_, coordination): &(&TransactionId, &Coordination)| {
-            !matches!(coordination.phase, Phase::Completing(_))
-        };
-        self.transactions.iter().find(is_open).map_or(transaction, |(oldest, _)| transaction.min(*oldest))
-    }
-
-    /// What a site has to know of others before it forgets how they ended: up to where they are decided, and which of those are
-    /// not acknowledged by everybody. Somebody may be in doubt about one of these and ask.
+    /// What a site has to know of others before it forgets how they ended: before which transaction it may, this one at the
+    /// latest, and which it has to keep all the same, because somebody may be in doubt about them and ask.
     pub(super) fn known(
         &self,
         transaction: TransactionId,
+        site: NodeId,
         settings: Settings<'_>,
     ) -> (TransactionId, Arc<[TransactionId]>) {
-        let asked = if settings.asks_outcomes { self.unacknowledged() } else { [].into() };
-        (self.settled(transaction), asked)
-    }
-
-    fn unacknowledged(&self) -> Arc<[TransactionId]> {
-        let completes = |(_, coordination): &(&TransactionId, &Coordination)| {
-            matches!(coordination.phase, Phase::Completing(_))
-        };
-        self.transactions.iter().filter(completes).map(|(transaction, _)| *transaction).collect()
+        let (mut settled, mut unacknowledged) = (transaction, Vec::new());
+        for (other, coordination) in self.transactions() {
+            if !coordination.is_settled_for(site) {
+                settled = settled.min(other);
+            } else if settings.asks_outcomes {
+                unacknowledged.push(other);
+            }
+        }
+        (settled, unacknowledged.into())
     }
 
     pub(super) fn is_voting(&self, transaction: TransactionId) -> bool {

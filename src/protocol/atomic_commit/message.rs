@@ -45,9 +45,9 @@ pub enum Message {
         client: ClientId,
         /// The client's request, by which a site knows one that it has already committed.
         request: RequestId,
-        /// Transactions before this one are decided: the coordinator will not ask how they ended.
+        /// The site may forget how transactions before this one ended, but for the unacknowledged ones.
         settled: TransactionId,
-        /// Those of them that some site has yet to acknowledge. It may ask the others.
+        /// Those whose outcome somebody has yet to learn or to acknowledge, and may ask for.
         unacknowledged: Arc<[TransactionId]>,
         /// What to do at this site.
         operations: Arc<[Operation]>,
@@ -352,7 +352,7 @@ pub enum Record {
         /// The transaction.
         transaction: TransactionId,
     },
-    /// All that the records before it amount to, so that they could be dropped.
+    /// All that the records before it amount to, so that they could be dropped; or one of several parts of that.
     Checkpoint(Box<Checkpoint>),
 }
 
@@ -369,6 +369,29 @@ pub struct Checkpoint {
     pub forgotten: TransactionId,
     /// The latest request of each client that has ended.
     pub sessions: Vec<Arc<Session>>,
+}
+
+impl Checkpoint {
+    /// How many values, outcomes and sessions one record holds at most, of each. That is a few megabytes at worst, and a log
+    /// takes no record above [`PAYLOAD_BYTES_MAX`](crate::protocol::wal::PAYLOAD_BYTES_MAX).
+    const PART_MAX: usize = 1_024;
+
+    /// As many records as it takes. A log is replaced as a whole, so a crash leaves all of them or none.
+    pub(super) fn into_records(self) -> impl Iterator<Item = Record> {
+        let Checkpoint { incarnation, versions, outcomes, forgotten, sessions } = self;
+        let parts = versions.len().max(outcomes.len()).max(sessions.len()).div_ceil(Self::PART_MAX).max(1);
+        let (mut versions, mut outcomes, mut sessions) =
+            (versions.into_iter(), outcomes.into_iter(), sessions.into_iter());
+        (0..parts).map(move |_| {
+            Record::Checkpoint(Box::new(Checkpoint {
+                incarnation,
+                versions: versions.by_ref().take(Self::PART_MAX).collect(),
+                outcomes: outcomes.by_ref().take(Self::PART_MAX).collect(),
+                forgotten,
+                sessions: sessions.by_ref().take(Self::PART_MAX).collect(),
+            }))
+        })
+    }
 }
 
 impl Record {

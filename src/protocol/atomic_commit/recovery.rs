@@ -13,7 +13,7 @@ use super::message::{Checkpoint, Record};
 use super::node::{Context, Duty, Node, Settings, Variant};
 use super::options::{Presumption, Rule};
 use super::reason::Reason;
-use super::session::{Ending, Session, Sessions};
+use super::session::{Ending, Session};
 use super::site::{Branch, BranchState, Ended, Site};
 use super::store::Version;
 use super::transaction::{AbortCause, COORDINATOR, Origin, Outcome, TransactionId};
@@ -66,15 +66,11 @@ pub(super) fn replay(
 impl Replayed {
     fn restore(&mut self, id: NodeId, checkpoint: &Checkpoint) {
         self.incarnation = self.incarnation.max(checkpoint.incarnation);
-        let mut sessions = Sessions::default();
+        let sessions =
+            if id == COORDINATOR { &mut self.coordinator.sessions } else { &mut self.site.sessions };
         for session in &checkpoint.sessions {
             sessions.remember(session.as_ref().clone());
         }
-        if id == COORDINATOR {
-            self.coordinator.sessions = sessions;
-            return;
-        }
-        self.site.sessions = sessions;
         self.site.forgotten = checkpoint.forgotten;
         for (key, version) in &checkpoint.versions {
             self.site.store.set(key, *version);
@@ -339,8 +335,9 @@ impl<V: Variant> Node<V> {
             self.coordinator.transactions.contains_key(&transaction)
                 || self.site.branches.contains_key(&transaction)
         };
-        let mut entries =
-            vec![Entry { record: Record::Checkpoint(Box::new(checkpoint)), write: Write::Forced }];
+        let mut entries: Vec<Entry> =
+            checkpoint.into_records().map(|record| Entry { record, write: Write::Forced }).collect();
+        let parts = entries.len();
         // Of a decision that a torn write has left no record of, the refusal is the record.
         let presumes_nothing = cx.settings.presumption == Presumption::Nothing;
         let stays = |entry: &&Entry| match &entry.record {
@@ -351,7 +348,7 @@ impl<V: Variant> Node<V> {
         if open.is_empty() || !cx.breaks(Rule::DropOpenTransactionsAtCheckpoint) {
             entries.extend(open);
         }
-        let dropped = (self.log.entries().len() + 1).saturating_sub(entries.len());
+        let dropped = (self.log.entries().len() + parts).saturating_sub(entries.len());
         self.compacted_to = entries.len();
         self.log.replace(entries, Reason::Checkpoints { dropped: u32::from(count(dropped)) }, cx.effects);
     }

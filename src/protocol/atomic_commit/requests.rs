@@ -86,9 +86,9 @@ impl<V: Variant> Node<V> {
             ..Coordination::recovered(Phase::Working, &participants.iter().copied().collect(), None)
         };
         let why = Reason::SendsWork { transaction, sites: count(participants.len()) };
-        let known = self.coordinator.known(transaction, cx.settings);
         for site in participants {
-            cx.effects.send(site, work_for(transaction, &known, &coordination, site), why);
+            let known = self.coordinator.known(transaction, site, cx.settings);
+            cx.effects.send(site, work_for(transaction, known, &coordination, site), why);
         }
         self.coordinator.transactions.insert(transaction, coordination);
         let resources = cx.settings.resources;
@@ -396,13 +396,13 @@ impl<V: Variant> Node<V> {
 
     /// Says again whatever was not answered.
     pub(super) fn retransmit(&mut self, cx: &mut Context<'_, V>, transaction: TransactionId) {
-        let known = self.coordinator.known(transaction, cx.settings);
         let Some(coordination) = self.coordinator.transactions.get(&transaction) else { return };
         match coordination.phase {
             Phase::Working => {
                 for site in coordination.participants.iter() {
                     if !coordination.worked.contains_key(site) {
-                        let message = work_for(transaction, &known, coordination, *site);
+                        let known = self.coordinator.known(transaction, *site, cx.settings);
+                        let message = work_for(transaction, known, coordination, *site);
                         cx.effects.send(*site, message, Reason::SendsWorkAgain { transaction });
                     }
                 }
@@ -445,19 +445,12 @@ fn voters(
 /// The work of one site.
 fn work_for(
     transaction: TransactionId,
-    (settled, unacknowledged): &(TransactionId, Arc<[TransactionId]>),
+    (settled, unacknowledged): (TransactionId, Arc<[TransactionId]>),
     coordination: &Coordination,
     site: NodeId,
 ) -> Message {
     let (client, request) = coordination.asked_by.unwrap_or((ClientId(0), RequestId(0)));
     let operations = coordination.operations.iter().filter(|o| o.at().site == site).cloned().collect();
     debug_assert!(site != COORDINATOR, "the coordinator keeps no values");
-    Message::Work {
-        transaction,
-        client,
-        request,
-        settled: *settled,
-        unacknowledged: Arc::clone(unacknowledged),
-        operations,
-    }
+    Message::Work { transaction, client, request, settled, unacknowledged, operations }
 }

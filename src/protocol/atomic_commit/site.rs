@@ -191,9 +191,9 @@ pub struct Site {
     pub(super) ended_kept: usize,
     /// Transactions up to this one that are in neither list have ended, and how is forgotten.
     pub(super) forgotten: TransactionId,
-    /// Transactions before this one are decided.
+    /// How transactions before this one ended may be forgotten, but for the unacknowledged ones.
     pub(super) settled: TransactionId,
-    /// Those of them that some site has yet to acknowledge.
+    /// Those whose outcome somebody may still ask for.
     pub(super) unacknowledged: Arc<[TransactionId]>,
     /// The latest request of each client that this site committed by itself, as the only participant.
     pub(super) sessions: Sessions,
