@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use lamplight::check::Checkable;
-use lamplight::check::faults::SEVERAL_OPERATORS;
+use lamplight::check::faults::{SEVERAL_OPERATORS, STRAGGLER};
 use lamplight::check::range::{Report, check};
 use lamplight::check::run::{Finding, Plan, Subject};
 use lamplight::protocol::consistent_hashing::store::{Dynamo, Violation};
@@ -22,7 +22,7 @@ fn expect_all_well(nodes: u16, seeds: Range<u64>) {
     let model = Dynamo::fault_model(&Dynamo::draw_setup(nodes, &mut Stream::new(0, 0)));
     let kinds = model.kinds().into_iter().chain(Dynamo::OPERATION_KINDS.iter().copied());
     // Only some of the runs with five nodes have it.
-    let kinds = kinds.chain((nodes == 5).then_some(SEVERAL_OPERATORS));
+    let kinds = kinds.chain([SEVERAL_OPERATORS, STRAGGLER].into_iter().filter(|_| nodes == 5));
     let unused: Vec<_> = kinds.filter(|kind| report.faults.of(kind) == 0).collect();
     assert!(unused.is_empty(), "these faults never happened: {unused:?}");
     assert!(report.acknowledged > report.runs * 50, "{} commands only", report.acknowledged);

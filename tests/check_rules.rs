@@ -34,7 +34,7 @@ const RARELY_FOUND: &[(&str, &str, u16, u64)] = &[
     ("three-phase-commit", "commit_work_done_anew", 3, 372),
     ("three-phase-commit", "forget_outcomes_asked_for", 3, 68),
     ("consistent-hashing", "read_of_too_few", 3, 20),
-    ("consistent-hashing", "range_of_an_older_ring", 5, 5_184),
+    ("consistent-hashing", "range_of_an_older_ring", 5, 217),
     ("consistent-hashing", "joining_owner_missed", 5, 117),
     ("consistent-hashing", "refilling_answers_reads", 3, 232),
 ];
@@ -51,6 +51,11 @@ where
         report.failures.first().map(|(seed, _)| (nodes, *seed))
     };
     let known = RARELY_FOUND.iter().find(|(protocol, name, ..)| (*protocol, *name) == (P::NAME, rule.name));
+    assert!(
+        known.is_none_or(|(.., seed)| *seed < SEEDS / 2),
+        "{}: its seed is not among the first",
+        rule.name
+    );
     let found = known.and_then(|(.., nodes, seed)| found_among(*nodes, *seed..seed + 1));
     // Most rules are found within a few seeds with one of the two sizes, so they take turns.
     let mut slices = [0..20, 20..200, 200..SEEDS / 2].into_iter();

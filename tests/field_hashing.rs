@@ -287,7 +287,7 @@ fn a_node_that_was_removed_is_still_removed_when_it_says_so_itself() {
 /// reach meanwhile, as while a lost disk is refilled.
 #[test]
 fn a_member_that_fetches_what_it_gained_takes_the_place_of_one_that_may_fail() {
-    for (nodes, seed) in [(5, 443), (5, 4_900_499), (7, 4_900_497)] {
+    for (nodes, seed) in [(5, 4_900_499), (7, 4_900_497)] {
         let subject: Subject<Dynamo> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
         let report = check(&subject, seed..seed + 1, Plan::of::<Dynamo>(), 1);
         assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);

@@ -371,6 +371,7 @@ impl Checkable for ThreePhaseCommit {
             asynchronous: false,
             late: LateMessages { within_us: Some(longest), ..LATE },
             operators_ppm: 0,
+            stragglers: false,
         }
     }
 

@@ -125,6 +125,12 @@ impl Checkable for Dynamo {
             if stream.chance(500_000) {
                 setup.options.write_quorum = replicas;
             }
+        } else if stream.chance(100_000) && setup.nodes >= 4 {
+            // The fewer own a key, the sooner those that a straggler knows of have all given it up.
+            let options = &mut setup.options;
+            (options.replicas, options.write_quorum, options.initial_members) = (2, 2, 2);
+            options.read_quorum = options.read_quorum.min(2);
+            faults.stragglers = true;
         }
     }
 

@@ -13,6 +13,9 @@ pub const AIMED_PPM: u32 = 12_000;
 /// The name under which it is counted that operators are at work at several nodes at once.
 pub const SEVERAL_OPERATORS: &str = "several operators at once";
 
+/// The name under which it is counted that a node is asked for something the moment it is back from a partition.
+pub const STRAGGLER: &str = "straggler";
+
 /// Messages that come late just where that is worst: when whoever said them would not say them any more. A protocol whose
 /// faults have none of them draws nothing for them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -65,6 +68,8 @@ pub struct FaultModel {
     /// After how many of a million steps operators ask something of several nodes at once; 0 where they ask one node at a
     /// time.
     pub operators_ppm: u32,
+    /// Whether one node after the other is cut off while operators are at work, and asked for something as soon as it is back.
+    pub stragglers: bool,
 }
 
 impl FaultModel {
@@ -96,6 +101,7 @@ impl FaultModel {
             asynchronous: true,
             late: LateMessages::default(),
             operators_ppm: 0,
+            stragglers: false,
         }
     }
 

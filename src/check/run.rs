@@ -8,10 +8,12 @@
 
 mod late;
 mod operators;
+mod straggler;
 
 use std::sync::Arc;
 
 use self::late::{Occasion, Post};
+use self::straggler::Straggler;
 use super::checkable::{Checkable, Judgement, Tolerance};
 use super::expectations::{Expectations, endless};
 use super::faults::{FaultModel, Faults};
@@ -188,7 +190,8 @@ pub fn run<P: Checkable>(subject: &Subject<P>, seed: u64, plan: Plan) -> Run<P> 
     let cluster = Cluster::new(Arc::new(setup), seed);
     let log = Log::of(&cluster);
     let (post, scratch) = (Post::default(), Scratch::default());
-    let mut bench = Bench { cluster, stream, faults, expected, aimed_ppm, post, scratch, log };
+    let mut bench =
+        Bench { cluster, stream, faults, expected, aimed_ppm, post, straggler: None, scratch, log };
     let finding = bench.all_phases(Plan { patience_us, ..plan }).err();
     bench.conclude(seed, finding)
 }
@@ -300,6 +303,7 @@ struct Bench<P: Checkable> {
     expected: Expectations,
     aimed_ppm: u32,
     post: Post,
+    straggler: Option<Straggler>,
     scratch: Scratch<P>,
     log: Log<P>,
 }
@@ -388,6 +392,7 @@ impl<P: Checkable> Bench<P> {
             self.step()?;
             self.late_messages()?;
             self.operators_at_work()?;
+            self.straggle()?;
             self.aim()?;
         }
         self.deliver_all_late()
@@ -470,11 +475,16 @@ impl<P: Checkable> Bench<P> {
                 Some(I::Cut { from, to, both_ways: self.stream.chance(500_000) })
             }
             5 | 6 => {
-                let operation = self.cluster.node(node)?.draw_operation(&setup, &mut self.stream)?;
+                let operation = self.operation_for(node)?;
                 Some(I::Operation { node, operation })
             }
             _ => self.draw_remedy(),
         }
+    }
+
+    /// What an operator might ask of a node.
+    fn operation_for(&mut self, node: NodeId) -> Option<P::Operation> {
+        self.cluster.node(node)?.draw_operation(self.cluster.setup(), &mut self.stream)
     }
 
     /// What an operator does about the first node that keeps out.

@@ -17,12 +17,10 @@ impl<P: Checkable> Bench<P> {
         if often == 0 || !self.stream.chance(often) {
             return Ok(());
         }
-        let setup = self.cluster.setup().clone();
         let mut asked: Vec<(NodeId, P::Operation)> = Vec::new();
         for node in self.nodes() {
             if self.stream.chance(500_000)
-                && let Some(process) = self.cluster.node(node)
-                && let Some(operation) = process.draw_operation(&setup, &mut self.stream)
+                && let Some(operation) = self.operation_for(node)
             {
                 asked.push((node, operation));
             }
