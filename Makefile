@@ -33,8 +33,9 @@ test: ## Run every check that must pass (STAGES="fmt native" runs some of them)
 soak: ## The same with the long tests, and each end-to-end test in all its languages and ways
 	@SOAK=1 scripts/test $(STAGES)
 
-check-deep: ## Put every protocol through 200,000 seeds at each of four sizes (hours; SEEDS, NODES, PROTOCOLS split it)
+check-deep: ## Put every protocol through 200,000 seeds at each of four sizes, then check-rules (hours; SEEDS, NODES, PROTOCOLS split it)
 	@scripts/check-deep $(PROTOCOLS)
+	@[ -n "$(SEEDS)$(NODES)" ] || scripts/check-rules $(PROTOCOLS)
 
 check-rules: ## Break each rule of each protocol in turn, and say which seeds find it
 	@scripts/check-rules $(PROTOCOLS)

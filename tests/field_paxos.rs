@@ -11,7 +11,7 @@ use lamplight::scenario::{Presets, json};
 use lamplight::scene::Selection;
 use lamplight::scene::model::MarkKind;
 use lamplight::sim::step::{Body, Event};
-use lamplight::sim::{Address, ClusterSetup, Intervention};
+use lamplight::sim::{Address, ClusterSetup, Intervention, Unsynced, Workload};
 
 const SECOND_US: u64 = 1_000_000;
 
@@ -256,5 +256,22 @@ fn a_stale_read_is_seen_by_the_monitor() {
     setup.options.break_rules = BreakRules::default();
     let mut run: Run<MultiPaxos> = Run::new(setup, 7);
     run.for_us(5 * SECOND_US);
+    assert!(run.seen.violations.is_empty(), "{:?}", run.seen.violations);
+}
+
+/// An acceptor takes no slot that lies more than 65,536 beyond its last one. Where it is needed for a quorum, it catches up first.
+#[test]
+fn an_acceptor_that_is_very_far_behind_comes_to_count_again() {
+    let workload = Some(Workload { think_us_mean: 100, ..Workload::default() });
+    let setup = ClusterSetup { nodes: 3, clients: 16, workload, ..ClusterSetup::default() };
+    let mut run: Run<MultiPaxos> = Run::new(setup, 1);
+    let crash = |node| Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 };
+    let applied = |run: &Run<MultiPaxos>| run.cluster.nodes().iter().flatten().map(MultiPaxos::applied).max();
+    run.for_us(SECOND_US / 10);
+    run.act(crash(NodeId(2)));
+    run.until("the others are far ahead", 1_000 * SECOND_US, |run| applied(run) > Some(66_000));
+    run.act(crash(NodeId(u16::from(leads(&run, 0)))));
+    run.act(Intervention::Restart { node: NodeId(2) });
+    run.until("more is chosen", 2 * SECOND_US, |run| applied(run) > Some(66_100));
     assert!(run.seen.violations.is_empty(), "{:?}", run.seen.violations);
 }
