@@ -8,6 +8,9 @@ use std::collections::BTreeSet;
 
 use super::{Event, Model, OperationOf, Walk};
 
+/// Operations that are under way, each with the mask of its bit.
+type UnderWay<'a, M> = Vec<(u64, &'a OperationOf<M>)>;
+
 impl<'a, M: Model> Walk<'a, M> {
     /// Whether an order is found that explains all answers. If not, there is none, or it is too much work.
     pub(super) fn has_witness(&self) -> bool {
@@ -49,9 +52,9 @@ impl<'a, M: Model> Walk<'a, M> {
         false
     }
 
-    /// For each answer, the operations under way in the order of their answers, so its own comes first; each with the mask of its
-    /// bit. `None` if there are more than bits.
-    fn under_way_at_each_answer(&self) -> Option<Vec<Vec<(u64, &'a OperationOf<M>)>>> {
+    /// For each answer, the operations under way in the order of their answers, so its own comes first.
+    /// `None` if there are more than bits.
+    fn under_way_at_each_answer(&self) -> Option<Vec<UnderWay<'a, M>>> {
         let answered_at = |at: usize| self.operations.get(at)?.answered.as_ref().map(|(step, _)| *step);
         let (mut position, mut answers) = (self.first_position(), Vec::new());
         for (_, event) in &self.events {
