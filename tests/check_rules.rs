@@ -8,7 +8,7 @@ use std::time::Instant;
 
 use lamplight::check::Checkable;
 use lamplight::check::range::{Report, check};
-use lamplight::check::run::{Plan, Subject};
+use lamplight::check::run::{Plan, Subject, run};
 use lamplight::protocol::RuleName;
 use lamplight::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
 use lamplight::protocol::consistent_hashing::store::Dynamo;
@@ -25,16 +25,16 @@ const SEEDS: u64 = 2_000;
 const RARELY_FOUND: &[(&str, &str, u16, u64)] = &[
     ("raft", "keep_log_behind_snapshot", 3, 115),
     ("paxos", "count_promise_of_older_ballot", 3, 168),
-    ("multi-paxos", "count_acceptance_of_older_ballot", 3, 243),
+    ("multi-paxos", "count_acceptance_of_older_ballot", 3, 164),
     ("multi-paxos", "leave_gaps", 3, 106),
-    ("two-phase-commit", "forget_decision_left_to_one", 3, 955),
-    ("two-phase-commit", "call_old_request_aborted", 5, 50),
-    ("two-phase-commit", "commit_work_done_anew", 3, 381),
-    ("two-phase-commit", "count_votes_of_earlier_starts", 3, 20),
-    ("three-phase-commit", "commit_work_done_anew", 3, 372),
-    ("three-phase-commit", "forget_outcomes_asked_for", 3, 68),
-    ("consistent-hashing", "read_of_too_few", 3, 20),
-    ("consistent-hashing", "range_of_an_older_ring", 5, 217),
+    ("two-phase-commit", "forget_decision_left_to_one", 5, 47),
+    ("two-phase-commit", "call_old_request_aborted", 3, 135),
+    ("two-phase-commit", "commit_work_done_anew", 3, 72),
+    ("two-phase-commit", "count_votes_of_earlier_starts", 5, 56),
+    ("three-phase-commit", "commit_work_done_anew", 3, 451),
+    ("three-phase-commit", "forget_outcomes_asked_for", 3, 24),
+    ("consistent-hashing", "read_of_too_few", 3, 18),
+    ("consistent-hashing", "range_of_an_older_ring", 5, 58),
     ("consistent-hashing", "joining_owner_missed", 5, 117),
     ("consistent-hashing", "refilling_answers_reads", 3, 232),
 ];
@@ -163,3 +163,14 @@ protocol!(
     ],
     unreached: []
 );
+
+/// With three nodes, more disks are lost in some runs than there are nodes: one after the other, each once the last is made good.
+#[test]
+fn disks_are_lost_again_and_again_where_a_protocol_can_get_them_back() {
+    fn is_drawn<P: Checkable>() -> bool {
+        let subject = Subject::<P>::Protocol { nodes: 3, adjust: |_| {}, broken: None };
+        let mut runs = (0..100).map(|seed| run(&subject, seed, Plan::of::<P>()));
+        runs.any(|run| run.faults.of("lose disk") + run.faults.of("corrupt tail") > 3)
+    }
+    assert!(is_drawn::<Raft>() && is_drawn::<Dynamo>());
+}

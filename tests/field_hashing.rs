@@ -910,3 +910,41 @@ fn a_write_replaces_all_that_its_client_has_read_although_its_vector_is_cut() {
     let last = run.seen.read.last().unwrap();
     assert!(last.contains('M') && !last.contains('P'), "{last}");
 }
+
+/// W members know of a join, so it is forgotten where W disks are lost at once. If all who are left to tell them have missed it,
+/// they refill by the old ring and own what they lack, which the monitor says. What the forgotten member holds comes back when
+/// it is heard again (§4.7; found by a straggler).
+#[test]
+fn members_that_have_all_forgotten_a_join_get_its_keys_back_when_they_hear_of_it() {
+    let scenario = r#"{"format": 1, "protocol": "consistent-hashing", "seed": 1, "setup": {"nodes": 4, "options":
+        {"replicas": 2, "write_quorum": 2, "initial_members": 2, "initial_keys": 40}}}"#;
+    let mut run = Run::of(scenario, |setup| setup.workload = None);
+    let apart = |node| Intervention::Partition { groups: vec![vec![NodeId(node)]] };
+    run.until_us(100_000);
+    run.act(apart(3));
+    run.act(Intervention::Operation { node: NodeId(2), operation: Operation::Join });
+    run.until_us(3_000_000);
+    for node in [NodeId(0), NodeId(1)] {
+        run.act(Intervention::LoseDisk { node });
+    }
+    run.act(apart(2));
+    run.until_us(3_500_000);
+    for node in [NodeId(0), NodeId(1)] {
+        run.act(Intervention::Restart { node });
+    }
+    run.step_until_us(8_000_000);
+    assert_eq!(run.node(0).ring().members(), [0, 1].map(NodeId));
+    assert!(
+        matches!(&run.seen.found[..], [found] if found.starts_with("KeyAlwaysOwned")),
+        "{:?}",
+        run.seen.found
+    );
+    let lacks_what_n3_has = |run: &Run| {
+        (0..2).flat_map(|node| lacking(run, node)).any(|place| !run.node(2).on_disk(&place).is_empty())
+    };
+    assert!(lacks_what_n3_has(&run));
+    run.act(Intervention::Heal);
+    run.step_until_us(30_000_000);
+    assert_eq!(run.node(0).ring().members(), [0, 1, 2].map(NodeId));
+    assert!(!lacks_what_n3_has(&run));
+}

@@ -118,6 +118,7 @@ impl Checkable for Dynamo {
 
     /// In some runs several nodes join, leave and are removed at once, and one of them may hear nothing of another. What that one
     /// misses makes most of a difference where each write is on all N disks: then all but one of them may be out of reach.
+    /// Other runs have stragglers, or lose any number of disks, fewer than W at a time.
     fn harden(setup: &mut ClusterSetup<Dynamo>, faults: &mut FaultModel, stream: &mut Stream) {
         let replicas = setup.options.replicas;
         if stream.chance(250_000) && setup.nodes >= replicas + 2 {
@@ -131,6 +132,10 @@ impl Checkable for Dynamo {
             (options.replicas, options.write_quorum, options.initial_members) = (2, 2, 2);
             options.read_quorum = options.read_quorum.min(2);
             faults.stragglers = true;
+            // W members know of a join. If all of them forget it at once, nobody contradicts what a straggler tells them.
+            faults.lose_disks_again_and_again(options.write_quorum - 1);
+        } else if stream.between(0, 7) == 7 && setup.options.write_quorum > 1 {
+            faults.lose_disks_again_and_again(setup.options.write_quorum - 1);
         }
     }
 

@@ -10,6 +10,9 @@ use crate::sim::{Chaos, ClusterSetup, Intervention, InterventionOf, LinkOptions,
 /// How many of a million eventful steps are followed by a crash where many are.
 pub const AIMED_PPM: u32 = 12_000;
 
+/// More disks than any run has the time to lose.
+const DISKS_LOST_MAX: u16 = 100;
+
 /// The name under which it is counted that operators are at work at several nodes at once.
 pub const SEVERAL_OPERATORS: &str = "several operators at once";
 
@@ -103,6 +106,13 @@ impl FaultModel {
             operators_ppm: 0,
             stragglers: false,
         }
+    }
+
+    /// Lets disks be lost again and again, as long as no more than `out_max` nodes are without theirs at once; none if that is 0.
+    pub fn lose_disks_again_and_again(&mut self, out_max: u16) {
+        self.chaos.disks_out_max = out_max;
+        self.chaos.disks_lost_max = if out_max == 0 { 0 } else { DISKS_LOST_MAX };
+        (self.chaos.lose_disk, self.chaos.corrupt_tail) = (2, 2);
     }
 
     /// Draws the faults of one run.

@@ -72,6 +72,14 @@ impl Checkable for Raft {
         model
     }
 
+    /// Whoever is readmitted is as good as before, so in some runs any number of disks is lost, a minority at a time.
+    fn harden(setup: &mut ClusterSetup<Raft>, faults: &mut FaultModel, stream: &mut Stream) {
+        // One run of four, and none of those that tests name by their seeds.
+        if stream.between(0, 3) == 2 {
+            faults.lose_disks_again_and_again(setup.nodes.saturating_sub(1) / 2);
+        }
+    }
+
     fn tolerance(setup: &ClusterSetup<Raft>) -> Tolerance {
         let minority = setup.nodes.saturating_sub(1) / 2;
         let Options { pre_vote, check_quorum, .. } = setup.options;

@@ -393,6 +393,7 @@ impl<P: Checkable> Bench<P> {
             self.late_messages()?;
             self.operators_at_work()?;
             self.straggle()?;
+            self.readmit_soon()?;
             self.aim()?;
         }
         self.deliver_all_late()
@@ -480,6 +481,17 @@ impl<P: Checkable> Bench<P> {
             }
             _ => self.draw_remedy(),
         }
+    }
+
+    /// Where disks are lost again and again, an operator is quick to let nodes back in: the next loss has to wait for that.
+    fn readmit_soon(&mut self) -> Result<(), Finding<P>> {
+        if self.faults.chaos.disks_out_max > 0
+            && self.stream.chance(30_000)
+            && let Some(remedy) = self.draw_remedy()
+        {
+            self.act(remedy)?;
+        }
+        Ok(())
     }
 
     /// What an operator might ask of a node.
