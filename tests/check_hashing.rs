@@ -53,6 +53,14 @@ fn members_that_refill_at_the_same_time_need_not_have_what_another_one_saved() {
     }
 }
 
+/// All three members lose their disks, never more than two at a time. n1 hears from n2 that it has nothing; n2 gets everything from
+/// n3; n3 loses it and tells n1 the same. Every key was on some disk all along, so n1 must not go on without them (§4.9).
+#[test]
+fn sources_that_lost_their_disks_one_after_the_other_are_asked_again() {
+    let report = check(&protocol(4, |_| {}), 4_984_182..4_984_183, Plan::of::<Dynamo>(), 1);
+    assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+}
+
 /// Breaks a rule and expects that some seed shows it by the violation of an invariant, or by what a disk does not hold.
 fn expect_found(seeds: u64, adjust: fn(&mut ClusterSetup<Dynamo>), is_it: fn(&Violation) -> bool) {
     let report: Report<Dynamo> = check(&protocol(5, adjust), 0..seeds, Plan::of::<Dynamo>(), 5);

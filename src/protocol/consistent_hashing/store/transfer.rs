@@ -31,6 +31,7 @@ use super::ring::{Place, Ring};
 use super::storage::Record;
 use super::{Context, Dynamo, Status};
 use crate::protocol::NodeId;
+use crate::sorted::SortedMap;
 
 /// A transfer under way to this node.
 #[derive(Clone, PartialEq, Debug)]
@@ -41,6 +42,8 @@ pub struct Transfer {
     sources: Vec<Source>,
     /// How many keys have arrived.
     keys: u32,
+    /// Where all are asked once more, the nodes whose part was lacking the time before, each with the number of a decision.
+    lacked: SortedMap<NodeId, u64>,
 }
 
 /// How far one member has sent what it has.
@@ -111,7 +114,7 @@ impl Dynamo {
         let sources = asked.iter().map(source).collect();
         let why = Reason::TransferBegins { sources: asked.len() as u16 };
         let ring = Seen { members: members.into(), leaving: leaving.into(), joining: joining.into() };
-        self.transfer = Some(Transfer { number, ring, sources, keys: 0 });
+        self.transfer = Some(Transfer { number, ring, sources, keys: 0, lacked: SortedMap::new() });
         self.fetch_from_all(why, cx);
         self.finish_transfer(cx);
     }
@@ -297,10 +300,20 @@ impl Dynamo {
         // Others that lost their disks get back what is anywhere and hold again what was written since, so there is
         // something to wait for. Those that refill do not wait for each other: nobody would ever begin.
         let refills = |source: &Source| source.unfilled.iter().any(|(node, _)| *node == source.node);
-        let may_come = !own.refilling
-            && gone >= usize::from(cx.options.write_quorum)
-            && transfer.sources.iter().any(refills);
+        let seems_lost = gone >= usize::from(cx.options.write_quorum) && transfer.sources.iter().any(refills);
+        let may_come = seems_lost && !own.refilling;
         if (missing > may_miss || may_come) && !cx.breaks(Rule::RangesTakenTooEarly) {
+            return;
+        }
+        // Answers are of different moments: one source may have got everything back from another before that lost it in turn. They
+        // were without their disks at the same time only if all say the same twice (the double collect of Afek et al., "Atomic
+        // Snapshots of Shared Memory", 1993).
+        if seems_lost && transfer.lacked != removed && !cx.breaks(Rule::RangesTakenTooEarly) {
+            self.transfer = None;
+            self.begin_transfer(cx);
+            if let Some(again) = &mut self.transfer {
+                again.lacked = removed;
+            }
             return;
         }
         // Those who leave hand over to those who stay, so each has to know first that this node stays after all.
