@@ -58,3 +58,10 @@ find_browser() {
     done
     export CHROMIUM CHROMEDRIVER FIREFOX
 }
+
+# Builds the command line and sets LAMPLIGHT to it, unless that names one that was built otherwise, such as with a profile.
+find_lamplight() {
+    [ -z "${LAMPLIGHT:-}" ] || return 0
+    cargo build --locked --release --bin lamplight
+    LAMPLIGHT=target/release/lamplight
+}
