@@ -11,9 +11,6 @@ export class EngineFault extends Error {
   name = "EngineFault";
 }
 
-/** What a figure asks for while somebody only watches. The first part of an engine can do that, and the rest comes for more. */
-const WATCHING = new Set(["open", "seek", "step", "milestone", "figure", "tape", "circle"]);
-
 const modules = new Map();
 
 /** The module of an engine, fetched and compiled once however many runs want it. */
@@ -58,15 +55,13 @@ export function call(engine, method, args) {
 
 /** An engine in this very thread. */
 export async function inThread(name) {
-  const { Engine, loadRest } = await moduleOf(name);
+  const { Engine } = await moduleOf(name);
   const engine = new Engine();
   let fault;
   return {
     kind: "thread",
     async call(method, args) {
       if (fault) throw fault;
-      // Without this it would come all the same, but nothing else could happen meanwhile. A link or a file takes more than a name.
-      if (!WATCHING.has(method) || (method === "open" && /[={]/.test(args[0]))) await loadRest?.().catch(() => {});
       try {
         return call(engine, method, args);
       } catch (error) {
