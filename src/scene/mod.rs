@@ -23,6 +23,7 @@ pub mod cone;
 pub mod consistent_hashing;
 pub mod detail;
 pub mod diagram;
+pub mod draw;
 pub mod export;
 pub mod facts;
 pub mod find;
