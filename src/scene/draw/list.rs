@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 
-use super::super::Selection;
+use crate::scene::Selection;
 use super::motion::{Effect, Motion};
-use super::paint::Paint;
+use super::palette::Paint;
 use super::path::{Path, Point, snap};
 
 /// A picture made of primitives.
@@ -236,9 +236,9 @@ impl Item {
         Item::path(Path::through([from, to]))
     }
 
-    /// A line of text in [`Paint::INK`].
+    /// A line of text in [`Paint::Ink`].
     pub fn text(at: Point, text: impl Into<String>, font: Font, anchor: Anchor) -> Item {
-        Item::new(Shape::Text { text: text.into(), font, anchor }).at(at).fill(Paint::INK)
+        Item::new(Shape::Text { text: text.into(), font, anchor }).at(at).fill(Paint::Ink)
     }
 
     /// A group.

@@ -2,10 +2,10 @@
 
 mod list;
 mod motion;
-mod paint;
+pub mod palette;
 mod path;
 
 pub use list::{Anchor, DisplayList, Font, Item, Layer, Shape, Style, Target};
 pub use motion::{Effect, Motion};
-pub use paint::Paint;
+pub use palette::Paint;
 pub use path::{Path, Point, Segment};

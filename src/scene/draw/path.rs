@@ -5,7 +5,7 @@ use std::fmt::{self, Display, Formatter};
 
 use serde::{Serialize, Serializer};
 
-use super::super::turn;
+use crate::scene::turn;
 
 /// A position in display-list units; y grows downwards.
 pub type Point = (f64, f64);
