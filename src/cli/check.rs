@@ -11,11 +11,6 @@ use crate::check::range::{Report, check};
 use crate::check::run::{Failure, Finding, Plan, Subject};
 use crate::check::{Checkable, FaultModel};
 use crate::lang::Lang;
-use crate::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
-use crate::protocol::consistent_hashing::store::Dynamo;
-use crate::protocol::paxos::multi::MultiPaxos;
-use crate::protocol::paxos::synod::Synod;
-use crate::protocol::raft::Raft;
 use crate::scenario::{About, Presets, Scenario, json, link};
 use crate::scene::model::MarkKind;
 use crate::scene::{Portray, Workbench};
@@ -73,23 +68,16 @@ struct Line {
     check: fn(&CheckArgs, Option<&str>, &mut dyn Write) -> Result<Ending, CliError>,
 }
 
-const fn line<P: Portray + Checkable>(name: &'static str) -> Line
+const fn line<P: Portray + Checkable>() -> Line
 where
     Subject<P>: Sync,
     Report<P>: Send,
 {
-    Line { name, check: check_one::<P> }
+    Line { name: P::NAME, check: check_one::<P> }
 }
 
 /// All protocols that can be checked.
-static PROTOCOLS: &[Line] = &[
-    line::<Raft>("raft"),
-    line::<Synod>("paxos"),
-    line::<MultiPaxos>("multi-paxos"),
-    line::<TwoPhaseCommit>("two-phase-commit"),
-    line::<ThreePhaseCommit>("three-phase-commit"),
-    line::<Dynamo>("consistent-hashing"),
-];
+static PROTOCOLS: &[Line] = &crate::families::each_protocol!(line);
 
 /// Checks what the arguments name.
 ///

@@ -212,12 +212,14 @@ impl Store {
     }
 
     /// Forgets the session of a client: where a rule is broken on purpose.
-    pub(crate) fn forget_session(&mut self, client: ClientId) {
+    #[doc(hidden)]
+    pub fn forget_session(&mut self, client: ClientId) {
         Arc::make_mut(&mut self.sessions).remove(&client);
     }
 
     /// Forgets all sessions: where a rule is broken on purpose.
-    pub(crate) fn forget_sessions(&mut self) {
+    #[doc(hidden)]
+    pub fn forget_sessions(&mut self) {
         self.sessions = Arc::default();
     }
 

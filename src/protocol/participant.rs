@@ -201,6 +201,12 @@ impl<P: Participant> Default for Effects<P> {
     }
 }
 
+impl<P: Participant> Debug for Effects<P> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(self.as_slice()).finish()
+    }
+}
+
 impl<P: Participant> Effects<P> {
     /// An empty list.
     pub fn new() -> Self {

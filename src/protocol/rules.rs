@@ -90,7 +90,7 @@ impl<'de> Visitor<'de> for Switches {
 /// Declares the rules of a protocol: the switches `BreakRules` of its options and the names `Rule` of its guards.
 ///
 /// ```
-/// use lamplight::protocol::rules;
+/// use lamplight_protocol::rules;
 ///
 /// rules! {
 ///     /// A node grants its vote to everyone who asks in a term (against Raft §5.2).
@@ -116,13 +116,13 @@ macro_rules! rules {
         /// Only what is broken is written.
         impl ::serde::Serialize for BreakRules {
             fn serialize<S: ::serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                $crate::protocol::rules::write(BreakRules::FIELDS, self.broken(), serializer)
+                $crate::rules::write(BreakRules::FIELDS, self.broken(), serializer)
             }
         }
 
         impl<'de> ::serde::Deserialize<'de> for BreakRules {
             fn deserialize<D: ::serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-                let broken = $crate::protocol::rules::read(BreakRules::FIELDS, deserializer)?;
+                let broken = $crate::rules::read(BreakRules::FIELDS, deserializer)?;
                 let mut rules = BreakRules::default();
                 broken.iter().for_each(|index| rules.break_rule(index));
                 Ok(rules)
@@ -137,8 +137,8 @@ macro_rules! rules {
 
         impl Rule {
             /// All rules, in the order of their declaration.
-            pub const NAMES: &'static [$crate::protocol::rules::RuleName] = &[
-                $( $crate::protocol::rules::RuleName {
+            pub const NAMES: &'static [$crate::rules::RuleName] = &[
+                $( $crate::rules::RuleName {
                     index: Rule::$rule as u8,
                     name: stringify!($field),
                     meaning: concat!($($meaning),+),
@@ -156,8 +156,8 @@ macro_rules! rules {
             const FIELDS: &'static [&'static str] = &[$( stringify!($field), )+];
 
             /// The rules that are broken.
-            fn broken(&self) -> $crate::protocol::RuleSet {
-                let mut broken = $crate::protocol::RuleSet::default();
+            fn broken(&self) -> $crate::RuleSet {
+                let mut broken = $crate::RuleSet::default();
                 $( if self.$field { broken.insert(Rule::$rule as u8); } )+
                 broken
             }

@@ -793,6 +793,3 @@ fn answers_of(bench: &dyn Workbench, client: Address) -> i64 {
 fn current_branch(bench: &dyn Workbench) -> u32 {
     bench.branches().iter().find(|branch| branch.current).map_or(0, |branch| branch.id)
 }
-
-#[cfg(test)]
-mod tests;

@@ -1,7 +1,7 @@
 //! What a protocol has to say about itself to be drawn, told and traced.
 //!
 //! This is the only place where a scene learns anything of a protocol: a further protocol is one more
-//! implementation, and one more line in [`super::registry`].
+//! implementation, and one more line in `src/families/mod.rs`.
 
 use std::fmt::Debug;
 

@@ -172,7 +172,10 @@ pub enum Progress {
 pub type Begun = Result<Box<dyn Opening>, OpenError>;
 
 /// Records all of it at once.
-fn finish(begun: Begun) -> Opened {
+///
+/// # Errors
+/// What is wrong, with what could be saved.
+pub fn finish(begun: Begun) -> Opened {
     let mut opening = begun?;
     loop {
         match opening.go_on(u32::MAX) {
@@ -201,13 +204,19 @@ impl Protocol {
         (self.title)(lang)
     }
 
+    /// Its built-in scenarios.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn scenarios(&self, lang: Lang) -> Vec<ScenarioCard> {
+        (self.cards)(lang)
+    }
+
     /// What a condition can name, in the largest cluster that there can be.
     pub fn vocabulary(&self) -> Vocabulary {
         (self.vocabulary)(limits::NODES_MAX, limits::CLIENTS_MAX)
     }
 }
 
-/// The line for a protocol, in [`PROTOCOLS`] or in a list of fewer.
+/// The line for a protocol, in a list of protocols.
 pub const fn line<P: Portray>() -> Protocol {
     Protocol {
         name: P::NAME,
@@ -220,16 +229,6 @@ pub const fn line<P: Portray>() -> Protocol {
         open_link: open_link::<P>,
     }
 }
-
-/// All protocols, in the order in which the page offers them.
-pub static PROTOCOLS: &[Protocol] = &[
-    line::<crate::protocol::raft::Raft>(),
-    line::<crate::protocol::paxos::synod::Synod>(),
-    line::<crate::protocol::paxos::multi::MultiPaxos>(),
-    line::<crate::protocol::atomic_commit::TwoPhaseCommit>(),
-    line::<crate::protocol::atomic_commit::ThreePhaseCommit>(),
-    line::<crate::protocol::consistent_hashing::store::Dynamo>(),
-];
 
 #[cfg(not(target_arch = "wasm32"))]
 fn cards<P: Portray>(lang: Lang) -> Vec<ScenarioCard> {
@@ -318,31 +317,11 @@ impl<P: Portray> Opening for OpeningOf<P> {
     }
 }
 
-/// All built-in scenarios.
-#[cfg(not(target_arch = "wasm32"))]
-pub fn catalogue(lang: Lang) -> Vec<ScenarioCard> {
-    PROTOCOLS.iter().flat_map(|protocol| (protocol.cards)(lang)).collect()
-}
-
-/// The protocols' names with what people call them.
-pub fn protocols(lang: Lang) -> Vec<(&'static str, &'static str)> {
-    PROTOCOLS.iter().map(|protocol| (protocol.name, (protocol.title)(lang))).collect()
-}
-
-/// How many bytes of a file [`open_file`] looks at: one more than is allowed is enough to see that there are too many.
+/// How many bytes of a file `lamplight::scene::open_file` looks at: one more than is allowed is enough to see that there are too many.
 /// Of a trace, which may be longer, it reads the first line.
 pub const FILE_BYTES_READ: usize = json::JSON_BYTES_MAX + 1;
 
-/// Opens what stands in a file: a scenario, a trace, or a link that somebody kept. `bytes` are the first
-/// [`FILE_BYTES_READ`] bytes of it, or all that there are, and `length` is how many it has.
-///
-/// # Errors
-/// What is wrong, with what could be saved.
-pub fn open_file(bytes: &[u8], length: u64, seed: Option<u64>) -> Opened {
-    finish(begin_file_among(PROTOCOLS, bytes, length, seed))
-}
-
-/// Begins to open a file like [`open_file`], where only these protocols are at hand.
+/// Begins to open a file like `lamplight::scene::open_file`, where only these protocols are at hand.
 ///
 /// # Errors
 /// What is wrong with it.
@@ -359,26 +338,9 @@ pub fn begin_file_among(among: &[Protocol], bytes: &[u8], length: u64, seed: Opt
     begin_among(among, &text, seed)
 }
 
-/// The text in a file, as [`open_file`] reads it.
+/// The text in a file, as `lamplight::scene::open_file` reads it.
 pub fn text_of_file(bytes: &[u8], length: u64) -> Option<String> {
     text::decode(bytes, length > bytes.len() as u64).ok()
-}
-
-/// Opens a built-in scenario by its name (`raft/calm`, or `raft/calm?seed=7&step=420`), a link or its fragment, or the text of
-/// a scenario file or of a trace.
-///
-/// # Errors
-/// What is wrong, with what could be saved.
-pub fn open(source: &str) -> Opened {
-    open_with_seed(source, None)
-}
-
-/// Opens a scenario like [`open`]; a built-in one with this seed instead of its own.
-///
-/// # Errors
-/// What is wrong, with what could be saved.
-pub fn open_with_seed(source: &str, seed: Option<u64>) -> Opened {
-    open_among(PROTOCOLS, source, seed)
 }
 
 /// The name of the protocol of what [`open_among`] would open, as far as it can be told without knowing any protocol.
@@ -396,7 +358,7 @@ pub fn protocol_of(source: &str) -> Option<String> {
     Some(source.split_once('/').map_or(source, |(protocol, _)| protocol).to_owned())
 }
 
-/// Opens a scenario like [`open_with_seed`], where only these protocols are at hand.
+/// Opens a scenario like `lamplight::scene::open_with_seed`, where only these protocols are at hand.
 ///
 /// # Errors
 /// What is wrong, with what could be saved.

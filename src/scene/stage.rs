@@ -413,31 +413,3 @@ fn pending_view<P: Portray>(
     };
     Some(Pending { id, due_us, address, text, message: matches!(event, Event::Message(_)) })
 }
-
-#[cfg(test)]
-mod tests {
-    use super::{CLIENT_TO_NODE, distance};
-    use crate::scene::{Lang, catalogue, open};
-
-    #[test]
-    fn no_client_lies_over_a_node() {
-        for card in catalogue(Lang::En) {
-            let stage = open(&card.id).ok().unwrap().stage(Lang::En);
-            let (nodes, clients): (Vec<_>, Vec<_>) =
-                stage.parties.iter().partition(|party| party.address.node().is_some());
-            // More nodes than that touch each other.
-            for node in nodes.iter().filter(|_| nodes.len() <= 12) {
-                for client in &clients {
-                    let apart = distance((node.x, node.y), (client.x, client.y));
-                    assert!(
-                        apart >= CLIENT_TO_NODE,
-                        "{}: {} over {}: {apart}",
-                        card.id,
-                        client.name,
-                        node.name
-                    );
-                }
-            }
-        }
-    }
-}

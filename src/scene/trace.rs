@@ -239,7 +239,7 @@ fn kind<P: Portray>(message: &P::Message) -> &'static str {
 }
 
 /// A message that a node has decided to send and holds back until its disk has finished, for the node's state.
-pub(super) fn held<P: Portray>(to: NodeId, message: &P::Message) -> Value {
+pub fn held<P: Portray>(to: NodeId, message: &P::Message) -> Value {
     json!({ "to": to, "kind": kind::<P>(message), "fields": fields(message) })
 }
 

@@ -95,12 +95,6 @@ impl<P: Participant> Default for Scratch<P> {
     }
 }
 
-impl<P: Participant> std::fmt::Debug for Effects<P> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_list().entries(self.as_slice()).finish()
-    }
-}
-
 /// What a step is about, before the watchers see it.
 pub(super) struct Occasion {
     pub(super) party: Option<Address>,

@@ -11,7 +11,7 @@ use crate::sim::{Address, Cluster, Happening, History, InputKind, Recording, Ste
 
 /// The first cursor position at or after `from` at which a condition holds, among so many that follow. Records what is
 /// not yet recorded, one step after the other, as seeking does; where it is asked whether all is at rest, one more.
-pub(in crate::scene) fn until<P: Portray>(
+pub(crate) fn until<P: Portray>(
     history: &mut History<P>,
     condition: &Condition,
     from: u32,
@@ -55,7 +55,7 @@ pub(in crate::scene) fn until<P: Portray>(
 
 /// The facts of all parties: first the nodes, then the clients. Of a node that is down there are only those that every
 /// node has.
-pub(in crate::scene) fn facts<P: Portray>(cluster: &Cluster<P>) -> Vec<(Address, Vec<Fact>)> {
+pub(crate) fn facts<P: Portray>(cluster: &Cluster<P>) -> Vec<(Address, Vec<Fact>)> {
     let options = &cluster.setup().options;
     let nodes = (0..cluster.setup().nodes).map(NodeId).map(|node| {
         let common = OF_EVERY_NODE
@@ -73,7 +73,7 @@ pub(in crate::scene) fn facts<P: Portray>(cluster: &Cluster<P>) -> Vec<(Address,
 }
 
 /// The facts of the whole cluster.
-pub(in crate::scene) fn cluster_facts<P: Portray>(cluster: &Cluster<P>) -> Vec<Fact> {
+pub(crate) fn cluster_facts<P: Portray>(cluster: &Cluster<P>) -> Vec<Fact> {
     let own = P::CLUSTER_FACTS.iter().map(|fact| fact.name.key);
     let keys = OF_EVERY_CLUSTER.iter().map(|name| name.key).chain(own);
     keys.map(|key| Fact { key, value: facts::of_cluster(cluster, P::CLUSTER_FACTS, key) }).collect()

@@ -26,8 +26,6 @@
 mod evaluate;
 mod parse;
 mod problem;
-#[cfg(test)]
-mod tests;
 mod tokens;
 
 use std::fmt;

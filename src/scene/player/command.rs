@@ -103,7 +103,8 @@ impl Change {
     }
 
     /// This and more.
-    pub(super) fn merge(&mut self, more: Change) {
+    #[doc(hidden)]
+    pub fn merge(&mut self, more: Change) {
         self.cursor |= more.cursor;
         self.recorded |= more.recorded;
         self.selection |= more.selection;

@@ -11,30 +11,26 @@ use super::{ChaosState, Cluster};
 use crate::protocol::{ClientId, NodeId, Participant};
 
 impl<P: Participant> Cluster<P> {
-    pub(in crate::sim) fn network_mut(&mut self) -> &mut Network {
+    pub(crate) fn network_mut(&mut self) -> &mut Network {
         &mut self.network
     }
 
-    pub(in crate::sim) fn pending(&self, event: EventId) -> Option<&Event<P>> {
+    pub(crate) fn pending(&self, event: EventId) -> Option<&Event<P>> {
         self.queue.get(event).map(|entry| &entry.event)
     }
 
-    pub(in crate::sim) fn take_entry(&mut self, event: EventId) -> Option<Entry<Event<P>>> {
+    pub(crate) fn take_entry(&mut self, event: EventId) -> Option<Entry<Event<P>>> {
         self.queue.take(event)
     }
 
-    pub(in crate::sim) fn take_pending(&mut self, event: EventId) -> Option<Event<P>> {
+    pub(crate) fn take_pending(&mut self, event: EventId) -> Option<Event<P>> {
         self.queue.take(event).map(|entry| entry.event)
     }
 
     /// Takes back the last messages that this node has sent, as if it had died before it sent them.
     ///
     /// They are at most `count`, and all of one step: the latest one of which messages are still under way.
-    pub(in crate::sim) fn take_last_sent(
-        &mut self,
-        node: NodeId,
-        count: usize,
-    ) -> Vec<(EventId, Envelope<P>)> {
+    pub(crate) fn take_last_sent(&mut self, node: NodeId, count: usize) -> Vec<(EventId, Envelope<P>)> {
         let under_way = self.queue.iter().filter_map(|entry| match &entry.event {
             Event::Message(envelope) if envelope.from == Address::Node(node) => {
                 Some((envelope.cause, entry.id))
@@ -55,19 +51,19 @@ impl<P: Participant> Cluster<P> {
         taken.collect()
     }
 
-    pub(in crate::sim) fn push_event(&mut self, due_us: u64, event: Event<P>) -> Result<EventId, Problem> {
+    pub(crate) fn push_event(&mut self, due_us: u64, event: Event<P>) -> Result<EventId, Problem> {
         self.queue.push(due_us, event)
     }
 
-    pub(in crate::sim) fn set_held(&mut self, event: EventId, held: bool) {
+    pub(crate) fn set_held(&mut self, event: EventId, held: bool) {
         self.queue.set_held(event, held, self.now_us);
     }
 
-    pub(in crate::sim) fn advance_to(&mut self, time_us: u64) {
+    pub(crate) fn advance_to(&mut self, time_us: u64) {
         self.now_us = self.now_us.max(time_us);
     }
 
-    pub(in crate::sim) fn delay(&mut self, event: EventId, by_us: u64) {
+    pub(crate) fn delay(&mut self, event: EventId, by_us: u64) {
         let Some(entry) = self.queue.get(event) else { return };
         let mut due_us = entry.due_us.max(self.now_us) + by_us;
         if let Event::Timer { node, timer } = entry.event
@@ -81,7 +77,7 @@ impl<P: Participant> Cluster<P> {
         self.queue.set_due_us(event, due_us);
     }
 
-    pub(in crate::sim) fn set_paused(&mut self, node: NodeId, paused: bool) -> Result<(), Problem> {
+    pub(crate) fn set_paused(&mut self, node: NodeId, paused: bool) -> Result<(), Problem> {
         let Some(host) = self.hosts.get_mut(node.index()) else { return Ok(()) };
         host.paused = paused;
         host.last_fate = Some(self.steps);
@@ -101,12 +97,7 @@ impl<P: Participant> Cluster<P> {
         Ok(())
     }
 
-    pub(in crate::sim) fn set_clock(
-        &mut self,
-        node: NodeId,
-        skew_us: i64,
-        drift_ppm: i32,
-    ) -> Result<(), Problem> {
+    pub(crate) fn set_clock(&mut self, node: NodeId, skew_us: i64, drift_ppm: i32) -> Result<(), Problem> {
         let now_us = self.now_us;
         match self.hosts.get_mut(node.index()) {
             Some(host) => {
@@ -131,7 +122,7 @@ impl<P: Participant> Cluster<P> {
         }
     }
 
-    pub(in crate::sim) fn set_disk_options(&mut self, node: Option<NodeId>, options: DiskOptions) {
+    pub(crate) fn set_disk_options(&mut self, node: Option<NodeId>, options: DiskOptions) {
         for (at, host) in self.hosts.iter_mut().enumerate() {
             if node.is_none_or(|node| node.index() == at) {
                 host.disk.set_options(options);
@@ -139,7 +130,7 @@ impl<P: Participant> Cluster<P> {
         }
     }
 
-    pub(in crate::sim) fn harm_disk(&mut self, node: NodeId, lose: bool) {
+    pub(crate) fn harm_disk(&mut self, node: NodeId, lose: bool) {
         let Some(host) = self.hosts.get_mut(node.index()) else { return };
         host.harmed = true;
         if lose {
@@ -149,7 +140,7 @@ impl<P: Participant> Cluster<P> {
         }
     }
 
-    pub(in crate::sim) fn enqueue(&mut self, client: ClientId, command: P::Command) -> Result<(), Problem> {
+    pub(crate) fn enqueue(&mut self, client: ClientId, command: P::Command) -> Result<(), Problem> {
         match self.clients.get_mut(client.index()) {
             Some(actor) => actor.enqueue(command),
             None => Err(Problem::NoSuchParty { address: Address::Client(client) }),
@@ -157,7 +148,7 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// The steady workload changes.
-    pub(in crate::sim) fn set_workload(&mut self, workload: Option<Workload>) {
+    pub(crate) fn set_workload(&mut self, workload: Option<Workload>) {
         self.workload = workload;
         for client in 0..self.setup.clients {
             if self.clients.get(usize::from(client)).is_some_and(|actor| actor.outstanding.is_none()) {
@@ -166,7 +157,7 @@ impl<P: Participant> Cluster<P> {
         }
     }
 
-    pub(in crate::sim) fn set_chaos(&mut self, chaos: Option<Chaos>) -> Result<(), Problem> {
+    pub(crate) fn set_chaos(&mut self, chaos: Option<Chaos>) -> Result<(), Problem> {
         let Some(options) = chaos else {
             self.chaos = None;
             return Ok(());
@@ -187,7 +178,7 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// Plans the next beat of chaos.
-    pub(in crate::sim) fn plan_chaos(&mut self) -> Result<(), Problem> {
+    pub(crate) fn plan_chaos(&mut self) -> Result<(), Problem> {
         let options = self.chaos.as_ref().map(|chaos| chaos.options);
         self.set_chaos(options)
     }

@@ -17,7 +17,7 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// Wakes a client that has nothing under way, to issue what waits.
-    pub(in crate::sim) fn rouse(&mut self, client: ClientId, cause: Option<u32>) -> Result<(), Problem> {
+    pub(crate) fn rouse(&mut self, client: ClientId, cause: Option<u32>) -> Result<(), Problem> {
         let Some(actor) = self.clients.get_mut(client.index()) else { return Ok(()) };
         if actor.outstanding.is_none() {
             actor.wake = Some(self.queue.push(self.now_us, Event::Wake { client, cause })?);

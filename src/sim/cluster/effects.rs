@@ -47,7 +47,7 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// Concludes a step that an intervention was.
-    pub(in crate::sim) fn conclude_intervention(
+    pub(crate) fn conclude_intervention(
         &mut self,
         act: &InterventionOf<P>,
         by: Doer,
@@ -139,7 +139,7 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// Puts a message on its way.
-    pub(in crate::sim) fn send(
+    pub(crate) fn send(
         &mut self,
         from: Address,
         to: Address,

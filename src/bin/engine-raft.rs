@@ -1,3 +1,0 @@
-//! The engine of Raft, a WebAssembly module of its own.
-
-lamplight::engine_module!(lamplight::protocol::raft::Raft);

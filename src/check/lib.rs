@@ -1,0 +1,31 @@
+//! Whether a protocol keeps its promises, asked of many runs or of all of them.
+//!
+//! * [`checkable`]: what a check has to know of a protocol. [`faults`]: what a run is put through.
+//! * [`expectations`]: what may be expected of a run, given what it starts from.
+//! * [`run`]: one seed; [`range`]: many of them, on all processors.
+//! * [`explore`]: every reachable state of a small cluster.
+//! * [`judge`]: who looks at what the disks hold, and not at what a node says of it.
+//! * [`history`], [`linearizability`], [`key_value`]: what clients saw, and whether one copy explains it.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic))]
+
+// Modules name each layer as `crate::LAYER`.
+use crate as check;
+use lamplight_protocol::{self as protocol, sorted};
+use lamplight_sim as sim;
+
+pub mod checkable;
+pub mod expectations;
+pub mod explore;
+pub mod faults;
+pub mod history;
+pub mod judge;
+pub mod key_value;
+pub mod linearizability;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod range;
+pub mod run;
+
+pub use checkable::{Checkable, Judgement, Tolerance};
+pub use faults::FaultModel;
+pub use judge::{Judge, Replacement};

@@ -1,0 +1,3 @@
+//! The engine of three-phase commit, a WebAssembly module of its own.
+
+lamplight_wire::engine_module!(lamplight_commit::ThreePhaseCommit);

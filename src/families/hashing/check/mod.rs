@@ -1,0 +1,273 @@
+//! How the store of consistent hashing is checked.
+//!
+//! It promises availability and not one copy, so a read may miss a write that was acknowledged (Dynamo §2.3).
+//! What a client is told must all the same have been written by somebody, no acknowledged write may be lost,
+//! which the monitor sees, and all replicas must agree in the end. What the disks say of it is judged in [`judge`].
+
+mod judge;
+
+use std::collections::BTreeSet;
+
+use lamplight_check::checkable::Tolerance;
+use lamplight_check::history::OperationOf;
+use lamplight_check::{Checkable, FaultModel, Judgement};
+use lamplight_protocol::NodeId;
+use lamplight_sim::random::Stream;
+use lamplight_sim::{Cluster, ClusterSetup, Workload};
+
+use crate::protocol::Algorithm;
+use crate::protocol::store::{Answer, Command, Dynamo, Entry, Operation, Options, Place, Siblings, Status};
+
+/// The longest grace of tombstones for which a run waits until they are gone, in µs.
+const GRACE_US_MAX: u64 = 10_000_000;
+
+/// The algorithms that the store can be run with.
+const ALGORITHMS: [Algorithm; 7] = [
+    Algorithm::Ring,
+    Algorithm::Ketama,
+    Algorithm::KetamaLibmemcached,
+    Algorithm::Rendezvous,
+    Algorithm::Maglev,
+    Algorithm::MultiProbe,
+    Algorithm::Modulo,
+];
+
+impl Checkable for Dynamo {
+    type Judge = judge::StoreJudge;
+
+    const OPERATION_KINDS: &'static [&'static str] = &["join", "leave", "remove"];
+
+    fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Dynamo> {
+        let mut one_of = |choices: &[u32]| {
+            let last = (choices.len() as u64).saturating_sub(1);
+            choices.get(stream.between(0, last) as usize).copied().unwrap_or(1)
+        };
+        let replicas = nodes.min(one_of(&[2, 3, 3, 3, 5]) as u16);
+        let algorithm = one_of(&[0, 0, 0, 0, 1, 2, 3, 4, 5, 6]);
+        let options = Options {
+            replicas,
+            write_quorum: one_of(&[1, 2, 2, 2, 3]).min(u32::from(replicas)) as u16,
+            read_quorum: one_of(&[1, 2, 2, 3]).min(u32::from(replicas)) as u16,
+            algorithm: ALGORITHMS.get(algorithm as usize).copied().unwrap_or(Algorithm::Ring),
+            virtual_nodes: one_of(&[1, 8, 32]),
+            // The others join when an operator tells them.
+            initial_members: nodes.saturating_sub(one_of(&[0, 1, 1]) as u16).max(replicas),
+            initial_keys: one_of(&[0, 12, 40]),
+            sloppy_quorum: one_of(&[0, 1]) == 1,
+            read_repair: one_of(&[0, 1]) == 1,
+            read_load_factor_thousandths: one_of(&[0, 1_250]),
+            chunk_keys: one_of(&[1, 5, 64]),
+            compact_every_records: one_of(&[0, 20, 2_000]),
+            vector_entries_max: one_of(&[0, 2, 10]),
+            tombstone_grace_us: u64::from(one_of(&[0, 300_000, 2_000_000])),
+            gossip_interval_us: u64::from(one_of(&[30_000, 100_000, 400_000])),
+            suspect_after_us: u64::from(one_of(&[200_000, 600_000, 2_000_000])),
+            replica_timeout_us: u64::from(one_of(&[15_000, 50_000, 200_000])),
+            anti_entropy_interval_us: u64::from(one_of(&[150_000, 400_000, 1_000_000])),
+            handoff_interval_us: u64::from(one_of(&[20_000, 60_000, 300_000])),
+            ..Options::default()
+        };
+        let workload = Workload {
+            think_us_mean: u64::from(one_of(&[5_000, 20_000, 60_000])),
+            keys: one_of(&[1, 4, 30]) as u16,
+            ..Workload::default()
+        };
+        ClusterSetup { nodes, clients: 3, options, workload: Some(workload), ..ClusterSetup::default() }
+    }
+
+    /// R and W of N nodes have to answer. Another node can stand in for one that is down, but in a read it counts only
+    /// if it has something.
+    fn tolerance(setup: &ClusterSetup<Dynamo>) -> Tolerance {
+        let Options { replicas, read_quorum, write_quorum, .. } = setup.options;
+        Tolerance::of_any(replicas.min(setup.nodes).saturating_sub(read_quorum.max(write_quorum)))
+    }
+
+    /// Each pair of nodes has to compare its trees a few times, and tombstones have to grow old, be offered, and stay for as
+    /// long again.
+    fn patience_us(setup: &ClusterSetup<Dynamo>) -> u64 {
+        let options = &setup.options;
+        let rounds = 12 * u64::from(setup.nodes);
+        let tombstones_us =
+            4 * options.tombstone_grace_us.min(GRACE_US_MAX) + rounds * options.handoff_interval_us;
+        (rounds * options.anti_entropy_interval_us).max(30_000_000).saturating_add(tombstones_us)
+    }
+
+    /// An update is a read, a write to the coordinator's own disk and one to the others'. Where a coordinator gives it up
+    /// before all of that can be over, a client may ask for ever.
+    fn promises_progress(setup: &ClusterSetup<Dynamo>) -> bool {
+        let Options { replicas, read_quorum, write_quorum, .. } = setup.options;
+        let network = &setup.network;
+        let round_trip_us =
+            2 * network.latency_us_min.saturating_add(network.jitter_us_mean.saturating_mul(2));
+        let takes_us = round_trip_us.saturating_add(setup.disk.sync_us_max).saturating_mul(2);
+        // So many have to answer, and there are fewer.
+        let are_enough = replicas.min(setup.nodes) >= read_quorum.max(write_quorum);
+        are_enough && setup.options.gives_up_after_us() >= takes_us
+    }
+
+    /// Gossip and hints find their way without a client. That an owner missed a write without anybody standing in for it
+    /// is found out only by comparing trees (§4.7), or by a read of that very key, and at rest nobody reads.
+    fn promises_agreement(setup: &ClusterSetup<Dynamo>) -> bool {
+        setup.options.anti_entropy_interval_us > 0
+    }
+
+    fn fault_model(setup: &ClusterSetup<Dynamo>) -> FaultModel {
+        FaultModel::asynchronous(setup.nodes)
+    }
+
+    /// In some runs several nodes join, leave and are removed at once, and one of them may hear nothing of another. What that one
+    /// misses makes most of a difference where each write is on all N disks: then all but one of them may be out of reach.
+    /// Other runs have stragglers, or lose any number of disks, fewer than W at a time.
+    fn harden(setup: &mut ClusterSetup<Dynamo>, faults: &mut FaultModel, stream: &mut Stream) {
+        let replicas = setup.options.replicas;
+        if stream.chance(250_000) && setup.nodes >= replicas + 2 {
+            (setup.options.initial_members, faults.operators_ppm) = (replicas, 10_000);
+            if stream.chance(500_000) {
+                setup.options.write_quorum = replicas;
+            }
+        } else if stream.chance(100_000) && setup.nodes >= 4 {
+            // The fewer own a key, the sooner those that a straggler knows of have all given it up.
+            let options = &mut setup.options;
+            (options.replicas, options.write_quorum, options.initial_members) = (2, 2, 2);
+            options.read_quorum = options.read_quorum.min(2);
+            faults.stragglers = true;
+            // W members know of a join. If all of them forget it at once, nobody contradicts what a straggler tells them.
+            faults.lose_disks_again_and_again(options.write_quorum - 1);
+        } else if stream.between(0, 7) == 7 && setup.options.write_quorum > 1 {
+            faults.lose_disks_again_and_again(setup.options.write_quorum - 1);
+        }
+    }
+
+    /// Spare nodes join. A member leaves or is removed only if its number is beyond those that always stay, because
+    /// an operator who removes nodes from every side at once removes them all. Where a read has to see every write,
+    /// members do not change: Dynamo promises that for one ring only.
+    fn draw_operation(&self, setup: &ClusterSetup<Dynamo>, stream: &mut Stream) -> Option<Operation> {
+        let options = &setup.options;
+        if !options.sloppy_quorum && (0..setup.nodes).all(|node| options.is_initial_member(NodeId(node))) {
+            return None;
+        }
+        let suspects = self.suspects(&setup.options);
+        let dead = suspects.into_iter().find(|node| {
+            node.0 >= setup.options.replicas && self.membership().get(*node).status != Status::Outside
+        });
+        // Whoever removes the only node that holds a key has lost it.
+        let is_held_twice = options.replicas > 1;
+        if let Some(node) = dead.filter(|_| is_held_twice && self.entry().owns() && stream.chance(500_000)) {
+            return Some(Operation::Remove { node });
+        }
+        match self.entry().status {
+            Status::Outside => Some(Operation::Join),
+            Status::Member if self.id().0 >= setup.options.replicas => Some(Operation::Leave),
+            _ => None,
+        }
+    }
+
+    /// A member that fetches what it gained when another one was removed, or what it lost, counts in no read before it
+    /// has that. Of several that leave, whoever goes last has to fetch what it gains from those who go first.
+    fn is_out(&self) -> bool {
+        let leaving = self.membership().nodes_with(|entry| entry.status == Status::Leaving);
+        let fetches = self.entry().owns() && self.transfer().is_some();
+        self.entry().refilling || fetches || leaving.len() > 1 && leaving.contains(&self.id())
+    }
+
+    fn operation_kind(operation: &Operation) -> &'static str {
+        match operation {
+            Operation::Join => "join",
+            Operation::Leave => "leave",
+            Operation::Remove { .. } => "remove",
+        }
+    }
+
+    fn serves(answer: &Answer) -> bool {
+        !matches!(answer, Answer::TooManySiblings)
+    }
+
+    fn judge(_: &ClusterSetup<Dynamo>, history: &[OperationOf<Dynamo>]) -> Judgement {
+        for read in history {
+            let (Command::Get { key }, Some((at, Answer::Versions { siblings }))) =
+                (&read.command, &read.answered.as_ref().map(|(at, answer)| (at, answer.clone())))
+            else {
+                continue;
+            };
+            for version in siblings.iter().filter(|version| !version.dot.is_initial()) {
+                let wrote = |operation: &OperationOf<Dynamo>| match &operation.command {
+                    Command::Put { key: other, value, .. } | Command::Update { key: other, value } => {
+                        other == key
+                            && !version.is_deleted
+                            && *value == version.value
+                            && operation.asked < **at
+                    }
+                    Command::Delete { key: other } => {
+                        other == key && version.is_deleted && operation.asked < **at
+                    }
+                    Command::Get { .. } => false,
+                };
+                if !history.iter().any(wrote) {
+                    let (client, value) = (read.client, &version.value);
+                    return Judgement::Broken(format!("{client} read {value} in {key}, which nobody wrote"));
+                }
+            }
+        }
+        Judgement::Kept
+    }
+
+    fn unsettled(cluster: &Cluster<Dynamo>) -> Option<String> {
+        let options = &cluster.setup().options;
+        let mut nodes: Vec<&Dynamo> = Vec::new();
+        for (id, node) in (0..).map(NodeId).zip(cluster.nodes()) {
+            let Some(node) = node else { return Some(format!("{id} is down")) };
+            let entry = node.entry();
+            if entry.refilling || !node.knows_the_ring() {
+                return Some(format!("{id} has not refilled its lost disk"));
+            }
+            if entry.owns() && node.transfer().is_some() {
+                return Some(format!("{id} has not fetched what it gained: {:?}", node.transfer()));
+            }
+            if matches!(entry.status, Status::Joining | Status::Leaving) {
+                return Some(format!("{id} has not yet joined or left: {:?}", node.transfer()));
+            }
+            nodes.push(node);
+        }
+        let first = nodes.first()?;
+        for node in &nodes {
+            if node.membership() != first.membership() {
+                return Some(format!("{} and {} know different members", first.id(), node.id()));
+            }
+            for (place, held) in node.data() {
+                if !node.keeps_for_itself(place, options) || !held.hints.is_empty() {
+                    return Some(format!("{} holds {} for others", node.id(), place.key));
+                }
+                let goes_soon = (1..=GRACE_US_MAX).contains(&options.tombstone_grace_us);
+                if goes_soon && held.siblings.are_deleted() {
+                    return Some(format!("{} still has the tombstone of {}", node.id(), place.key));
+                }
+            }
+        }
+        if first.membership().nodes_with(Entry::owns) != cluster.monitor().ring().members() {
+            return Some("the members are others than everybody thinks".to_owned());
+        }
+        None
+    }
+
+    fn differing(cluster: &Cluster<Dynamo>) -> Option<String> {
+        let options = &cluster.setup().options;
+        let nodes = || cluster.nodes().iter().flatten();
+        let ring = nodes().next()?.ring();
+        let places: BTreeSet<&Place> = nodes().flat_map(|node| node.data().map(|(place, _)| place)).collect();
+        for place in places {
+            let mut held: Option<(NodeId, Siblings)> = None;
+            for owner in ring.owners(place, options) {
+                let siblings = cluster.node(owner).map(|node| node.siblings_of(place)).unwrap_or_default();
+                // Whether a tombstone has gone yet makes no difference.
+                let siblings = if siblings.are_deleted() { Siblings::default() } else { siblings };
+                match &held {
+                    Some((other, same)) if *same != siblings => {
+                        return Some(format!("{other} and {owner} differ in {}", place.key));
+                    }
+                    _ => held = Some((owner, siblings)),
+                }
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,135 @@
+//! How things stand in the store, as facts and as a line.
+
+use lamplight_protocol::NodeId;
+use lamplight_protocol::sorted::sort_by;
+use lamplight_scene::Lang;
+use lamplight_scene::lang::plural;
+use lamplight_scene::{say, word};
+use lamplight_sim::Cluster;
+
+use super::{role_text, tables};
+use crate::protocol::Algorithm;
+use crate::protocol::store::{Dynamo, Entry, Status};
+
+/// From so many requests on it is worth telling who serves them.
+const BUSY_REQUESTS: u64 = 3;
+
+/// So many nodes are named, those with the most requests.
+const BUSIEST: usize = 5;
+
+/// How things stand.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Headline {
+    /// No node runs.
+    NoneRuns,
+    /// A node joins, leaves or is filled anew.
+    Changes {
+        /// Which one.
+        node: NodeId,
+        /// How it stands to the ring.
+        entry: Entry,
+        /// How many members have sent it all that it fetches, and how many have to.
+        fetched: Option<(usize, usize)>,
+        /// How many keys it holds.
+        keys: usize,
+    },
+    /// Clients ask.
+    Serves {
+        /// How many members the ring has.
+        members: usize,
+        /// How many requests the busiest nodes have coordinated since they started, those with none left out.
+        requests: Vec<(NodeId, u64)>,
+        /// How many the other nodes have.
+        others: u64,
+    },
+    /// Nothing changes.
+    Calm {
+        /// How keys are placed.
+        algorithm: Algorithm,
+        /// How many members the ring has.
+        members: usize,
+        /// How many copies of each key there are.
+        replicas: u16,
+    },
+}
+
+/// How things stand in this cluster, as the node sees the ring that knows its latest version.
+pub(super) fn of(cluster: &Cluster<Dynamo>) -> Headline {
+    let (nodes, options) = (cluster.nodes(), &cluster.setup().options);
+    let Some(latest) = nodes.iter().flatten().max_by_key(|node| node.membership().era()) else {
+        return Headline::NoneRuns;
+    };
+    let is_changing = |node: &&Dynamo| {
+        matches!(node.entry().status, Status::Joining | Status::Leaving) || node.entry().refilling
+    };
+    if let Some(node) = nodes.iter().flatten().find(is_changing) {
+        return Headline::Changes {
+            node: node.id(),
+            entry: node.entry(),
+            fetched: node.transfer().map(|transfer| {
+                let (_, done, sources) = transfer.progress();
+                (done, sources)
+            }),
+            keys: node.data().len(),
+        };
+    }
+    let members = latest.ring().members().len();
+    let requests = nodes.iter().flatten().map(|node| (node.id(), node.coordinated()));
+    let mut requests: Vec<(NodeId, u64)> = requests.filter(|(_, count)| *count > 0).collect();
+    let all: u64 = requests.iter().map(|(_, count)| count).sum();
+    if all >= BUSY_REQUESTS {
+        sort_by(&mut requests, |(_, a), (_, b)| b.cmp(a));
+        requests.truncate(BUSIEST);
+        sort_by(&mut requests, |(a, _), (b, _)| a.cmp(b));
+        let named: u64 = requests.iter().map(|(_, count)| count).sum();
+        return Headline::Serves { members, requests, others: all - named };
+    }
+    Headline::Calm { algorithm: options.algorithm, members, replicas: options.replicas }
+}
+
+/// The same as a line.
+pub(super) fn text(headline: &Headline, lang: Lang) -> String {
+    match headline {
+        Headline::NoneRuns => word!(lang, "No node runs.", "没有节点在运行。").to_owned(),
+        Headline::Changes { node, entry, fetched: Some((done, sources)), keys } => {
+            let role = role_text(*entry, lang);
+            say!(
+                lang,
+                "{node} is {role}: {done} of {sources} members have sent all; keys so far: {keys}.",
+                "{node} {role}：已到达 {keys} 个键，{sources} 个成员中 {done} 个已发完。"
+            )
+        }
+        Headline::Changes { node, entry, fetched: None, keys } if entry.status == Status::Leaving => {
+            let s = plural(*keys);
+            say!(
+                lang,
+                "{node} is leaving and hands over its {keys} key{s}.",
+                "{node} 正在离开：它的 {keys} 个键正在移交。"
+            )
+        }
+        Headline::Changes { node, .. } => {
+            say!(lang, "{node} has to be told what it was.", "{node} 需要由别人告知自己的身份。")
+        }
+        Headline::Serves { members, requests, others } => {
+            let mut counts: Vec<String> =
+                requests.iter().map(|(node, count)| format!("{node} {count}")).collect();
+            if *others > 0 {
+                counts.push(say!(lang, "others {others}", "其余 {others}"));
+            }
+            let counts = lamplight_scene::telling::listed(&counts, lang);
+            say!(
+                lang,
+                "{members} members; requests coordinated so far: {counts}.",
+                "{members} 个成员；至今协调的请求：{counts}。"
+            )
+        }
+        Headline::Calm { algorithm, members, replicas } => {
+            let algorithm = tables::algorithm_text(*algorithm, lang);
+            say!(
+                lang,
+                "{algorithm}, {members} members; replicas of each key: {replicas}.",
+                "{algorithm}，{members} 个成员，每个键 {replicas} 份副本。"
+            )
+        }
+    }
+}

@@ -1,0 +1,19 @@
+//! The integration tests of this family, linked as one program.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::indexing_slicing,
+    clippy::panic,
+    clippy::unreachable
+)]
+
+mod check_hashing;
+mod field_hashing;
+mod hashing_balance;
+mod hashing_digest;
+mod hashing_ketama;
+mod hashing_known_answers;
+mod hashing_limits;
+mod hashing_properties;
+mod hashing_store;

@@ -1,0 +1,17 @@
+//! The list of protocols. The CLI, the page, the widget and the JSON Schema all follow from it.
+
+/// Expands to an array with `f::<P>()` for each protocol `P`, in the order in which the page lists them.
+macro_rules! each_protocol {
+    ($f:ident) => {
+        [
+            $f::<lamplight_raft::Raft>(),
+            $f::<lamplight_paxos::Synod>(),
+            $f::<lamplight_paxos::MultiPaxos>(),
+            $f::<lamplight_commit::TwoPhaseCommit>(),
+            $f::<lamplight_commit::ThreePhaseCommit>(),
+            $f::<lamplight_hashing::Dynamo>(),
+        ]
+    };
+}
+
+pub(crate) use each_protocol;

@@ -1,0 +1,22 @@
+//! Single-decree Paxos and Multi-Paxos.
+//!
+//! Without features, this crate is a protocol library with no I/O. `check` adds the checker, `scene` the scenarios and
+//! narration, and `engine` the WebAssembly entry points.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic))]
+
+#[cfg(feature = "check")]
+pub mod check;
+pub mod protocol;
+#[cfg(feature = "scene")]
+pub mod scenario;
+#[cfg(feature = "scene")]
+pub mod scene;
+
+pub use protocol::multi::MultiPaxos;
+pub use protocol::synod::Synod;
+
+/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
+#[cfg(feature = "scene")]
+pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] =
+    &[lamplight_scene::registry::line::<Synod>(), lamplight_scene::registry::line::<MultiPaxos>()];

@@ -1,0 +1,17 @@
+//! The integration tests of this family, linked as one program.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::indexing_slicing,
+    clippy::panic,
+    clippy::unreachable
+)]
+
+mod check_paxos;
+mod field_paxos;
+mod paxos_exhaustive;
+mod paxos_extremes;
+mod paxos_multi;
+mod paxos_run;
+mod paxos_synod;

@@ -1,0 +1,101 @@
+//! What a leader knows of its followers, as fields of the inspector.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::model::Field;
+use lamplight_scene::{say, word};
+
+use crate::protocol::Raft;
+use crate::protocol::progress::ProgressState;
+
+/// With more followers than this, those of whom the leader knows the same share a field.
+const APART_MAX: usize = 12;
+
+/// What the key of each of these fields begins with; the follower's name comes next.
+const KEY: &str = "progress ";
+
+/// A field for each follower.
+pub(super) fn fields(node: &Raft, lang: Lang) -> impl Iterator<Item = Field> {
+    (0..100).map(NodeId).filter_map(move |follower| {
+        let progress = node.progress(follower)?;
+        let state = match &progress.state {
+            ProgressState::Probe { .. } => word!(lang, "probe", "探测"),
+            ProgressState::Pipeline { .. } => word!(lang, "pipeline", "流水线"),
+            ProgressState::Snapshot(_) => word!(lang, "snapshot", "快照"),
+        };
+        let (matched, next) = (progress.match_index, progress.next_index);
+        let name = say!(lang, "knows of {follower}", "对 {follower} 的了解");
+        let value =
+            say!(lang, "match {matched}, next {next}, {state}", "匹配 {matched}，下一条 {next}，{state}");
+        let hint = word!(
+            lang,
+            "match: durably the same up to here; next: what is sent next",
+            "匹配：到此为止持久一致；下一条：接下来要发送的条目"
+        );
+        Some(Field::new(format!("{KEY}{follower}"), name, value).hint(hint))
+    })
+}
+
+/// Where there are many followers, one field speaks for all of whom the leader knows the same, and names them in its hint. Whoever
+/// lags behind stands out then, and so does the one that the step is about.
+pub(super) fn share(fields: &mut Vec<Field>, lang: Lang) {
+    let follower = |field: &Field| field.key.strip_prefix(KEY).map(str::to_owned);
+    if fields.iter().filter_map(follower).count() <= APART_MAX {
+        return;
+    }
+    let mut kept: Vec<(Field, Vec<String>)> = Vec::new();
+    for field in fields.drain(..) {
+        let says_same = |other: &Field| (&other.value, &other.before) == (&field.value, &field.before);
+        let name = follower(&field);
+        let same = kept.iter_mut().find(|(other, names)| !names.is_empty() && says_same(other));
+        match (name, same) {
+            (Some(name), Some((_, names))) => names.push(name),
+            (name, _) => kept.push((field, name.into_iter().collect())),
+        }
+    }
+    fields.extend(kept.into_iter().map(|(field, names)| match names.as_slice() {
+        [first, _, ..] => {
+            let (count, others, all) = (names.len(), names.len() - 1, names.join(" "));
+            let name = say!(lang, "knows of {first} and {others} more", "对 {first} 等 {count} 个节点的了解");
+            Field { name, hint: format!("{all} · {}", field.hint), ..field }
+        }
+        _ => field,
+    }));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn known(follower: usize, value: &str) -> Field {
+        Field::new(format!("{KEY}n{follower}"), format!("knows of n{follower}"), value).hint("what it means")
+    }
+
+    #[test]
+    fn followers_of_whom_a_leader_knows_the_same_share_a_field() {
+        let mut fields = vec![Field::new("term", "term", "match 7")];
+        fields.extend(
+            (2..=20).map(|follower| known(follower, if follower == 9 { "match 3" } else { "match 7" })),
+        );
+        fields[4].before = Some("match 6".to_owned());
+        share(&mut fields, Lang::En);
+        let shown: Vec<String> =
+            fields.iter().map(|field| format!("{}: {}", field.name, field.value)).collect();
+        let expected = [
+            "term: match 7",
+            "knows of n2 and 16 more: match 7",
+            "knows of n5: match 7",
+            "knows of n9: match 3",
+        ];
+        assert_eq!(shown, expected);
+        assert!(fields[1].hint.starts_with("n2 n3 n4 n6 n7 n8 n10 "), "{}", fields[1].hint);
+    }
+
+    #[test]
+    fn a_few_followers_have_a_field_each() {
+        let all: Vec<Field> = (0..APART_MAX).map(|follower| known(follower, "match 7")).collect();
+        let mut fields = all.clone();
+        share(&mut fields, Lang::En);
+        assert_eq!(fields, all);
+    }
+}

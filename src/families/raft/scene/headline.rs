@@ -1,0 +1,136 @@
+//! How things stand in a cluster of Raft, as facts and as a line.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::{Lang, telling};
+use lamplight_scene::{say, word};
+use lamplight_sim::Cluster;
+
+use crate::protocol::{Raft, Role};
+
+/// How things stand. A node that is paused does nothing, so it neither leads nor stands here.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Headline {
+    /// The nodes are just starting.
+    Starting,
+    /// So few can take part that nothing can be elected or committed.
+    TooFew {
+        /// How many can.
+        able: usize,
+        /// Of how many.
+        nodes: usize,
+        /// How many it takes.
+        majority: usize,
+    },
+    /// The leader of the latest term that has one.
+    Leads {
+        /// Which node.
+        leader: NodeId,
+        /// Its term.
+        term: u64,
+        /// Up to where it knows the log to be committed.
+        commit: u64,
+        /// Who believes that it leads in an earlier term.
+        former: Vec<NodeId>,
+    },
+    /// Nobody leads, and this node wants to.
+    Stands {
+        /// Which node.
+        candidate: NodeId,
+        /// Whether it only asks who would vote for it.
+        in_advance: bool,
+        /// How many votes it has, its own included.
+        votes: usize,
+        /// How many it takes.
+        majority: usize,
+    },
+    /// Nobody leads, and nobody wants to yet.
+    NoLeader,
+}
+
+/// How things stand in this cluster.
+pub(super) fn of(cluster: &Cluster<Raft>) -> Headline {
+    let nodes = cluster.nodes().len();
+    let majority = nodes / 2 + 1;
+    let is_paused = |node: NodeId| cluster.host(node).is_some_and(|host| host.paused);
+    let able = || cluster.nodes().iter().flatten().filter(|node| !node.is_out() && !is_paused(node.id()));
+    if able().count() < majority {
+        if cluster.now_us() == 0 {
+            return Headline::Starting;
+        }
+        return Headline::TooFew { able: able().count(), nodes, majority };
+    }
+    let leaders = || able().filter(|node| node.is_leader());
+    if let Some(leader) = leaders().max_by_key(|node| node.term()) {
+        let former = leaders().map(Raft::id).filter(|other| *other != leader.id()).collect();
+        let (term, commit) = (leader.term(), leader.commit_index());
+        return Headline::Leads { leader: leader.id(), term, commit, former };
+    }
+    let stands = |node: &&Raft| matches!(node.role(), Role::Candidate | Role::PreCandidate);
+    match able().filter(stands).max_by_key(|node| (node.term(), node.role())) {
+        Some(node) => Headline::Stands {
+            candidate: node.id(),
+            in_advance: node.role() == Role::PreCandidate,
+            votes: node.votes().map_or(0, |votes| votes.granted.len().into()),
+            majority,
+        },
+        None => Headline::NoLeader,
+    }
+}
+
+/// The same as a line.
+pub(super) fn text(headline: &Headline, lang: Lang) -> String {
+    match headline {
+        Headline::Starting => word!(lang, "The nodes are starting.", "节点正在启动。").to_owned(),
+        Headline::TooFew { able, nodes, majority } => say!(
+            lang,
+            "{able} of {nodes} nodes can take part; {majority} are needed for anything to happen.",
+            "{nodes} 个节点中只有 {able} 个可以参与；至少需要 {majority} 个。"
+        ),
+        Headline::Leads { leader, term, commit: 0, former } if former.is_empty() => say!(
+            lang,
+            "{leader} leads in term {term}; it knows of no committed entry yet.",
+            "{leader} 在任期 {term} 领导；它还不知道有已提交的条目。"
+        ),
+        Headline::Leads { leader, term, commit, former } if former.is_empty() => say!(
+            lang,
+            "{leader} leads in term {term}; it knows the log to be committed up to index {commit}.",
+            "{leader} 在任期 {term} 领导；据它所知，日志已提交至索引 {commit}。"
+        ),
+        Headline::Leads { leader, term, former, .. } => {
+            let names: Vec<String> = former.iter().map(NodeId::to_string).collect();
+            let names = telling::listed(&names, lang);
+            let (verb, terms) = if former.len() == 1 {
+                ("believes that it leads", "an earlier term")
+            } else {
+                ("believe that they lead", "earlier terms")
+            };
+            say!(
+                lang,
+                "{leader} leads in term {term}. {names} still {verb}, in {terms}.",
+                "{leader} 在任期 {term} 领导。{names} 仍以为自己在更早的任期中领导。"
+            )
+        }
+        // A vote for itself counts once it is durable.
+        Headline::Stands { candidate, in_advance: false, votes: 0, .. } => say!(
+            lang,
+            "No leader. {candidate} stands for election and writes down its vote for itself.",
+            "没有领导者。{candidate} 参加选举，正在记下投给自己的一票。"
+        ),
+        Headline::Stands { candidate, in_advance: false, votes, majority } => say!(
+            lang,
+            "No leader. {candidate} has {votes} of the {majority} votes it needs.",
+            "没有领导者。{candidate} 需要 {majority} 票，已得 {votes} 票。"
+        ),
+        Headline::Stands { candidate, in_advance: true, votes, majority } => say!(
+            lang,
+            "No leader. {candidate} asks who would vote for it: {votes} of the {majority} that it needs.",
+            "没有领导者。{candidate} 正在询问谁愿意投票给它：需要 {majority} 个，已有 {votes} 个。"
+        ),
+        Headline::NoLeader => word!(
+            lang,
+            "No leader. Whoever's timer runs out first will stand for election.",
+            "没有领导者。谁的定时器先到期，谁就会发起选举。"
+        )
+        .to_owned(),
+    }
+}

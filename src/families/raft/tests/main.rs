@@ -1,0 +1,17 @@
+//! The integration tests of this family, linked as one program.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::indexing_slicing,
+    clippy::panic,
+    clippy::unreachable
+)]
+
+mod check_raft;
+mod field_raft;
+mod raft_oracle;
+mod raft_random;
+mod raft_rules;
+mod raft_shadow;
+mod raft_story;

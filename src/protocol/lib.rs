@@ -1,0 +1,47 @@
+//! The protocols: state machines without I/O, and the contract between them and whatever runs them.
+//!
+//! A participant is driven with one [`Input`] at a time and answers with [`Effects`]. It has no clock, no
+//! random source, no thread and no global of its own: virtual time and randomness are handed in with
+//! [`Surroundings`]. The same code can run on the virtual cluster of `lamplight-sim` or behind real sockets.
+//!
+//! * [`participant`]: the contract.
+//! * [`watched`] and [`commands`]: what the simulator and its readers want to know besides, which is no part of a protocol.
+//! * [`invalid`]: what can be wrong with options.
+//! * [`node_set`]: who has voted, who holds a role.
+//! * [`wal`]: a write-ahead log of checksummed frames, shared by all protocols that keep a log.
+//! * [`after_sync`]: what waits until a write is durable.
+//! * [`disk_clock`]: whether a disk hangs.
+//! * [`rules`]: the names of the rules that a protocol keeps, and how they are broken on purpose.
+//! * [`shared`]: how shared values are read without detours.
+//! * [`chunked`]: a sequence whose clones share what they have in common; what logs are kept in.
+//! * [`key_value`]: the replicated state machine that Raft and Multi-Paxos serve.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic))]
+
+// Modules name each layer as `crate::LAYER`.
+use crate as protocol;
+
+pub mod after_sync;
+pub mod chunked;
+pub mod commands;
+pub mod disk_clock;
+pub mod invalid;
+pub mod key_value;
+pub mod node_set;
+pub mod participant;
+pub mod rules;
+pub mod shared;
+pub mod sorted;
+pub mod wal;
+pub mod watched;
+
+pub use after_sync::AfterSync;
+pub use commands::Commands;
+pub use invalid::{Invalid, Problem};
+pub use node_set::NodeSet;
+pub use participant::{
+    ClientId, Disposition, Effect, EffectBody, Effects, Input, Monitor, NODES_MAX, NodeId, Observation,
+    Participant, RequestId, Setup, Surroundings, SyncId,
+};
+pub use rules::{RuleName, RuleSet};
+pub use watched::{Lane, Standing, Watched};

@@ -1,0 +1,34 @@
+//! The built-in scenarios.
+
+use crate::lang::{Caption, Lang};
+use crate::protocol::{Commands, Participant, Watched};
+use crate::sim::ClusterSetup;
+
+/// A built-in scenario.
+pub struct Preset<P: Participant> {
+    /// Its name behind the protocol's: `calm` of `raft/calm`.
+    pub name: &'static str,
+    /// What people call it.
+    pub title: Caption,
+    /// One line that says what to look for.
+    pub look_for: fn(Lang) -> &'static str,
+    /// The seed that shows it well.
+    pub seed: u64,
+    /// What the cluster starts from.
+    pub setup: fn() -> ClusterSetup<P>,
+}
+
+/// A protocol that comes with built-in scenarios.
+pub trait Presets: Watched + Commands {
+    /// For each scenario, in order: its full name (`raft/calm`), and a condition that first holds at the moment the
+    /// scenario is meant to show.
+    const POINTS: &'static [(&'static str, &'static str)] = &[];
+
+    /// The scenarios, the calmest first. There is at least one.
+    fn presets() -> Vec<Preset<Self>>;
+
+    /// The scenario of this name.
+    fn preset(name: &str) -> Option<Preset<Self>> {
+        Self::presets().into_iter().find(|preset| preset.name == name)
+    }
+}

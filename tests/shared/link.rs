@@ -1,0 +1,65 @@
+//! Tests of `scenario::link`.
+
+use lamplight::protocol::raft::Raft;
+use lamplight::scenario::link::*;
+use lamplight::scenario::{Presets, Scenario};
+
+fn link() -> String {
+    let preset = Raft::preset("leader-crash").unwrap();
+    let mut scenario = Scenario::<Raft>::of_setup((preset.setup)(), 7);
+    (scenario.preset, scenario.cursor) = (Some(preset.name), 420);
+    write(&scenario)
+}
+
+#[test]
+fn a_link_is_read_in_whatever_stood_around_it() {
+    let link = link();
+    let right = unpack(&link).unwrap();
+    assert!(right.whole && right.version == VERSION && link.starts_with("run=2."));
+    let (first, second) = link.split_at(40);
+    for text in [
+        format!("#{link}"),
+        format!("  https://example.org/lamplight/#{link}\n"),
+        format!("https://example.org/#{link}."),
+        format!("(see https://example.org/#{link})"),
+        format!("<https://example.org/?a=b#{link}>, he said"),
+        format!("https://example.org/#{link}?utm_source=chat&utm_medium=run"),
+        format!("https://example.org/#{}", link.replacen('=', "%3D", 1)),
+        format!("https://example.org/%23{}", link.replacen('=', "%3d", 1).replacen('.', "%2E", 1)),
+        format!("https://example.org/#{first}\r\n{second}"),
+        format!("https://example.org/#{first}\n {second}\nBest regards"),
+        format!("https://example.org/#{link}_"),
+    ] {
+        // What was written behind a link that a mail broke cannot be told from it.
+        if text.ends_with("regards") {
+            assert_eq!(unpack(&text).unwrap().protocol, "raft");
+        } else {
+            assert_eq!(unpack(&text).as_ref(), Ok(&right), "{text}");
+        }
+    }
+}
+
+#[test]
+fn what_is_missing_is_missing_whatever_stands_behind_it() {
+    let link = link();
+    for end in link.len() - 30..link.len() {
+        for behind in ["", ".", ")", "?utm_source=chat"] {
+            let text = format!("{}{behind}", &link[..end]);
+            assert!(!unpack(&text).is_ok_and(|unpacked| unpacked.whole), "{text}");
+        }
+    }
+    for text in ["raft/calm", "", "%", "%3D", "https://example.org/#about", "a run=2.x", "%25%2"] {
+        assert_eq!(fragment_of(text), None, "{text}");
+    }
+}
+
+#[test]
+fn a_link_of_version_1_is_opened_and_says_that_protocols_behave_differently_since() {
+    let old = link().replacen("run=2.", "run=1.", 1);
+    let read = read::<Raft>(&unpack(&old).unwrap());
+    assert_eq!(read.error, Some(LinkError::Earlier));
+    assert_eq!(read.scenario.map(|scenario| (scenario.seed, scenario.cursor)), Some((7, 420)));
+    let torn = unpack(&old[..old.len() - 2])
+        .map(|unpacked| lamplight::scenario::link::read::<Raft>(&unpacked).error);
+    assert!(matches!(torn, Err(LinkError::Damaged) | Ok(Some(LinkError::Damaged))), "{torn:?}");
+}

@@ -1,0 +1,14 @@
+//! Tests of the shared crates that need real protocols. A shared crate cannot depend on a family.
+
+mod compare;
+mod condition;
+mod expectations;
+mod find;
+mod inspect;
+mod link;
+mod open_run;
+mod player;
+mod replay;
+mod settings;
+mod stage;
+mod wire;

@@ -1,0 +1,72 @@
+//! Tests of `scene::settings`.
+
+use lamplight::protocol::Problem;
+use lamplight::scene::OpenCause;
+use lamplight::scene::registry::{PROTOCOLS, open};
+use lamplight::scene::settings::*;
+use serde_json::Value;
+
+fn figure(path: &str, figure: u64) -> Setting {
+    Setting { path: path.to_owned(), value: SettingValue::Figure(figure) }
+}
+
+#[test]
+fn every_scenario_of_every_protocol_has_a_form_and_starts_again_from_it() {
+    for card in lamplight::scene::catalogue(lamplight::lang::Lang::En) {
+        let file = open(&card.id).ok().unwrap().json();
+        let form = settings(&file);
+        assert!(form.contains(&figure("clients", file_clients(&file))), "{}", card.id);
+        let mut again = open_with(PROTOCOLS, &file, &form).ok().unwrap();
+        let mut same = open(&card.id).ok().unwrap();
+        assert_eq!((again.seek(200), again.digest()), (same.seek(200), same.digest()), "{}", card.id);
+    }
+}
+
+fn file_clients(file: &str) -> u64 {
+    let file: Value = serde_json::from_str(file).unwrap();
+    file["setup"]["clients"].as_u64().unwrap()
+}
+
+#[test]
+fn a_changed_setting_changes_the_run() {
+    let file = open("raft/calm").ok().unwrap().json();
+    let bench = open_with(PROTOCOLS, &file, &[figure("nodes", 7)]).ok().unwrap();
+    assert_eq!((bench.nodes(), bench.cursor()), (7, 0));
+}
+
+#[test]
+fn a_word_that_is_not_known_is_said_by_its_place_with_those_that_are() {
+    let file = catalogue_file("consistent-hashing");
+    let word = |path: &str, word: &str| Setting {
+        path: path.to_owned(),
+        value: SettingValue::Word(word.to_owned()),
+    };
+    let Err(SettingsError::Invalid(wrong)) =
+        open_with(PROTOCOLS, &file, &[figure("nodes", 4), word("options.algorithm", "roulette")])
+    else {
+        panic!("it was opened")
+    };
+    assert_eq!(wrong[0].field, "options.algorithm");
+    let Problem::UnknownWord { known } = &wrong[0].problem else { panic!("{wrong:?}") };
+    assert!(known.starts_with('`') && known.contains("`rendezvous`"), "{known}");
+}
+
+fn catalogue_file(protocol: &str) -> String {
+    let cards = lamplight::scene::catalogue(lamplight::lang::Lang::En);
+    let card = cards.iter().find(|card| card.protocol == protocol).unwrap();
+    open(&card.id).ok().unwrap().json()
+}
+
+#[test]
+fn what_is_invalid_is_said_by_its_place() {
+    let file = open("raft/calm").ok().unwrap().json();
+    let wrong = [figure("nodes", 0), figure("options.election_timeout_us_max", 1)];
+    let Err(SettingsError::Invalid(wrong)) = open_with(PROTOCOLS, &file, &wrong) else {
+        panic!("it was opened")
+    };
+    let fields: Vec<&str> = wrong.iter().map(|invalid| invalid.field.as_str()).collect();
+    assert!(fields.contains(&"nodes"), "{fields:?}");
+    assert!(fields.iter().any(|field| field.starts_with("options.election_timeout")), "{fields:?}");
+    let word = Setting { path: "options.pre_vote".to_owned(), value: SettingValue::Word("x".to_owned()) };
+    assert!(matches!(open_with(PROTOCOLS, &file, &[word]), Err(SettingsError::Other(OpenCause::Json(_)))));
+}
