@@ -1,6 +1,7 @@
 //! The code that ran: the very file that was compiled, fetched when it is wanted, with the lines marked.
 
 use std::borrow::Cow;
+use std::cell::Cell;
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
@@ -42,16 +43,21 @@ pub(crate) fn Source(props: &SourceProps) -> Html {
     {
         let files = files.clone();
         use_effect_with(file.clone(), move |file| {
-            let Some(file) = file.clone() else { return };
-            if files.iter().any(|(known, _)| *known == file) {
-                return;
+            // A late response for an earlier file must not replace the list that holds the current one.
+            let is_wanted = Rc::new(Cell::new(true));
+            if let Some(file) = file.clone().filter(|file| files.iter().all(|(known, _)| known != file)) {
+                let is_wanted = Rc::clone(&is_wanted);
+                spawn_local(async move {
+                    let text = dom::fetch_text(&format!("source/{file}")).await;
+                    if is_wanted.get() {
+                        let mut known: Vec<_> =
+                            files.iter().rev().take(FILES_KEPT - 1).rev().cloned().collect();
+                        known.push((file, text.map(Rc::from)));
+                        files.set(known);
+                    }
+                });
             }
-            spawn_local(async move {
-                let text = dom::fetch_text(&format!("source/{file}")).await;
-                let mut known: Vec<_> = files.iter().rev().take(FILES_KEPT - 1).rev().cloned().collect();
-                known.push((file, text.map(Rc::from)));
-                files.set(known);
-            });
+            move || is_wanted.set(false)
         });
     }
     let fetched = file.as_ref().and_then(|file| files.iter().find(|(known, _)| known == file));
