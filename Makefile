@@ -1,7 +1,7 @@
 # `make` alone lists what there is. A line with two hashes describes its target.
 
 .DEFAULT_GOAL := help
-.PHONY: help serve dev build test soak check-deep check-rules bench figure package docs-sites screenshots fmt setup clean
+.PHONY: help serve dev build test lint generate soak check-deep check-rules bench figure package docs-sites screenshots fmt setup clean
 
 # The port of `make serve` and `make dev`; if it is taken, the next free one is used.
 PORT ?= 8080
@@ -9,6 +9,9 @@ PORT ?= 8080
 BASE ?= /
 # Stages of `make test`, such as STAGES="fmt native"; all of them by default.
 STAGES ?=
+# Restricts `make dev`, `make test` and `make soak` to one folder of src/families/, such as FAMILY=raft.
+FAMILY ?=
+export FAMILY
 # Protocols of `make check-deep` and `make check-rules`; all of them by default.
 PROTOCOLS ?=
 # The protocol of `make figure`.
@@ -17,21 +20,29 @@ PROTOCOL ?= raft
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-11s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-serve: build ## Install what is missing, build the release page, serve it on loopback
+serve: setup ## Install what is missing, build a preview of the page into dist/, serve it on loopback
+	@scripts/build --preview
 	@exec node scripts/serve.mjs dist --port $(PORT) --base $(BASE)
 
-dev: setup ## The same with a quick, unoptimised build
+dev: setup ## The same with a quick, unoptimised build (FAMILY=raft builds one family)
 	@scripts/build --dev
 	@exec node scripts/serve.mjs target/dev-page --port $(PORT) --base $(BASE)
 
 build: setup ## Build the release page into dist/, for any static host and any sub-path
 	@scripts/build
 
-test: ## Run every check that must pass (STAGES="fmt native" runs some of them)
+test: ## Run every check that must pass (STAGES="fmt native" runs some of them, FAMILY=raft checks one family)
 	@scripts/test $(STAGES)
 
 soak: ## The same with the long tests, and each end-to-end test in all its languages and ways
 	@SOAK=1 scripts/test $(STAGES)
+
+lint: ## Run ESLint and strict tsc
+	@scripts/test eslint tsc
+
+generate: ## Rewrite the files that are generated from the Rust code (catalogue, schema, TypeScript types)
+	@scripts/setup rust
+	@LAMPLIGHT_WRITE=1 cargo test --workspace --test native generated
 
 check-deep: ## Put every protocol through 200,000 seeds at each of four sizes, then check-rules (hours; SEEDS, NODES, PROTOCOLS split it)
 	@scripts/check-deep $(PROTOCOLS)
@@ -58,7 +69,7 @@ screenshots: build ## Take the pictures of docs/screenshots/ anew
 	@node scripts/screenshots.mjs dist
 
 fmt: ## Format the code
-	@cargo fmt
+	@cargo fmt --all
 
 setup: ## Only install what the build needs and the machine lacks
 	@scripts/setup

@@ -5,7 +5,6 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { deflateRawSync } from "node:zlib";
-import { Module } from "./wasm.mjs";
 
 /** What is written anew for each place in which the element is. */
 const ENGINES_SCRIPT = /src\/embed\/engines\.js$/;
@@ -35,7 +34,7 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
   const engines = `export const ENGINES = {\n${lines.join("\n")}\n};\nexport const startWorker = () => ${worker};\nexport const SITE = ${site};\n`;
   const scripts = new Set(Object.values(places).map(({ script }) => script));
   await build({
-    entryPoints: entries.map((name) => `src/embed/${name}.js`),
+    entryPoints: entries.map((name) => `./src/embed/${name}`),
     outdir,
     bundle: true,
     splitting: true,
@@ -68,7 +67,7 @@ export async function bundleSingle({ outfile, protocol, script, wasm }) {
   const [, first] = firstScenarios().find(([name]) => name === protocol);
   const text = (value) => JSON.stringify(value);
   // Compressed, because text in base64 compresses badly, and is large on a disk.
-  const packed = deflateRawSync(new Module(readFileSync(wasm)).with({}), { level: 9 }).toString("base64");
+  const packed = deflateRawSync(readFileSync(wasm), { level: 9 }).toString("base64");
   const engines = `
     const unpack = async () => {
       const bytes = Uint8Array.from(atob(${text(packed)}), (one) => one.charCodeAt(0));

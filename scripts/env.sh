@@ -1,4 +1,5 @@
 # Sourced by the other scripts: where things are, which versions the build needs, and how to talk to people.
+# Every script must run on bash 3.2 with BSD tools, as on macOS; tests/scripts/ checks that.
 # shellcheck shell=bash
 
 set -euo pipefail
@@ -21,12 +22,12 @@ NODE_TOOLS_DIR="$TOOLS/node-tools-$(cksum < scripts/node-tools/package-lock.json
 export PATH="$NODE_TOOLS_DIR/node_modules/.bin:$TRUNK_DIR/bin:$WASM_BINDGEN_DIR/bin:$PATH"
 export NODE_TOOLS_DIR
 
-say() { printf '%s\n' "$*"; }
+say() { printf '%s\n' "$1"; }
 
 # fail MESSAGE...: one line per argument, then the end.
 fail() {
     printf '\n' >&2
-    printf '%s\n' "$@" >&2
+    printf '%s\n' ${1+"$@"} >&2
     exit 1
 }
 
@@ -35,25 +36,76 @@ have() { command -v "$1" > /dev/null 2>&1; }
 # as_root COMMAND...: runs it as root, through sudo where that is possible without a surprise.
 as_root() {
     if [ "$(id -u)" -eq 0 ]; then
-        "$@"
+        ${1+"$@"}
     elif have sudo && { sudo -n true 2> /dev/null || [ -t 0 ]; }; then
-        sudo "$@"
+        sudo ${1+"$@"}
     else
         return 1
     fi
+}
+
+# Prints the name of every family crate, registered or not.
+families() {
+    local manifest
+    for manifest in src/families/*/Cargo.toml; do basename "$(dirname "$manifest")"; done
+}
+
+# Prints the family that has this protocol's engine, or nothing: family_of PROTOCOL
+family_of() {
+    local family
+    for family in $(families); do
+        [ ! -e "src/families/$family/bin/engine-$1.rs" ] || say "$family"
+    done
+}
+
+check_family() {
+    [ -z "${FAMILY:-}" ] || [ -e "src/families/$FAMILY/Cargo.toml" ] ||
+        fail "Unknown family \"$FAMILY\". The families: $(families | xargs)"
+}
+
+check_protoc() {
+    # A development-only dependency brings a protoc for most systems, but not for this one.
+    if [ "$(uname -sm)" = "Darwin arm64" ] && ! have protoc; then
+        fail "The tests need protoc on this machine: brew install protobuf"
+    fi
+}
+
+# Exports the settings for wasm32 that a Cargo profile cannot express: set_wasm_flags PROFILE
+set_wasm_flags() {
+    case "$1" in
+        # wasm-bindgen discards DWARF, so writing it only costs time.
+        dev) export CARGO_PROFILE_DEV_DEBUG=false ;;
+        # Keeps the builder's home folder out of the shipped panic locations. The encoded form allows spaces in it.
+        web)
+            # shellcheck disable=SC2086 # a list of words
+            CARGO_ENCODED_RUSTFLAGS="$(for flag in ${RUSTFLAGS:-}; do printf '%s\037' "$flag"; done)"
+            export CARGO_ENCODED_RUSTFLAGS="$CARGO_ENCODED_RUSTFLAGS--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=/cargo"
+            ;;
+    esac
+}
+
+# Installs a folder's locked npm packages, unless they are current: install_npm_packages FOLDER
+install_npm_packages() {
+    local stamp="$1/node_modules/.lamplight-lock" lock
+    lock="$(cksum < "$1/package-lock.json")"
+    [ "$lock" != "$(cat "$stamp" 2> /dev/null)" ] || return 0
+    say "Installing the packages of $1 (npm)"
+    (cd "$1" && npm ci --ignore-scripts --no-fund --no-audit --loglevel=error)
+    say "$lock" > "$stamp"
 }
 
 # Sets CHROMIUM, CHROMEDRIVER and FIREFOX to what the system has; leaves them empty where it has none.
 find_browser() {
     local name
     CHROMIUM="${CHROMIUM:-}" CHROMEDRIVER="${CHROMEDRIVER:-}" FIREFOX="${FIREFOX:-}"
-    for name in chromium chromium-browser google-chrome-stable google-chrome; do
+    for name in chromium chromium-browser google-chrome-stable google-chrome \
+        /Applications/Chromium.app/Contents/MacOS/Chromium "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"; do
         [ -n "$CHROMIUM" ] || CHROMIUM="$(command -v "$name" || true)"
     done
     for name in chromedriver /usr/lib/chromium/chromedriver /usr/lib/chromium-browser/chromedriver; do
         [ -n "$CHROMEDRIVER" ] || CHROMEDRIVER="$(command -v "$name" || true)"
     done
-    for name in firefox-esr firefox; do
+    for name in firefox-esr firefox /Applications/Firefox.app/Contents/MacOS/firefox; do
         [ -n "$FIREFOX" ] || FIREFOX="$(command -v "$name" || true)"
     done
     export CHROMIUM CHROMEDRIVER FIREFOX

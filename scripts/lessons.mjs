@@ -161,9 +161,11 @@ function compareChallenges(text, isWritten) {
 }
 
 /** Writes the lessons into `folder`, which holds the page, its engines and `embed/`. */
-export async function buildLessons(folder, { writesChallenges = false } = {}) {
+export async function buildLessons(folder, { writesChallenges = false, family } = {}) {
   const { Cluster } = await import(pathToFileURL(resolve(folder, "embed/cluster.js")));
-  const { courses, glossaries } = readAll();
+  const { courses: all, glossaries } = readAll();
+  // A build of one family has only that family's engines, so it has only its course, and no welcome page.
+  const courses = all.filter(({ id }) => !family || id === family);
   const markdown = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("markdown-it");
   const render = (markdown.default ?? markdown)({ html: false, linkify: false, typographer: false });
   const out = join(folder, "learn");
@@ -196,11 +198,11 @@ export async function buildLessons(folder, { writesChallenges = false } = {}) {
   const sum = (all, size) => all.reduce((total, one) => total + size(one), 0);
   const lessons = sum(courses, (course) => course.lessons.length);
   const runs = sum(protocols, ({ scenarios }) => scenarios.length);
-  const first = await Cluster.open({ scenario: RUN.scenario, carrier: "thread" });
-  const nodes = first.state().stage.parties.filter(({ address }) => address.node !== undefined);
-  first.close();
+  const first = family ? undefined : await Cluster.open({ scenario: RUN.scenario, carrier: "thread" });
+  const nodes = first?.state().stage.parties.filter(({ address }) => address.node !== undefined);
+  first?.close();
   for (const lang of LANGS) {
-    write(`../welcome${suffix(lang)}`, firstPage({ lang, lessons, terms: glossaries[lang].size, runs, nodes }));
+    if (first) write(`../welcome${suffix(lang)}`, firstPage({ lang, lessons, terms: glossaries[lang].size, runs, nodes }));
     write(`index${suffix(lang)}`, listPage({ courses, lang }));
     write(`glossary${suffix(lang)}`, glossaryPage({ glossary: glossaries[lang], protocols, lang, render }));
     write(`sheet${suffix(lang)}`, sheetPage({ courses, lang, render }));
@@ -212,7 +214,7 @@ export async function buildLessons(folder, { writesChallenges = false } = {}) {
     `${lessons} lessons in ${LANGS.length} languages: ${count.place} places, ${count.claim} claims checked, ${count.unchecked} not, ` +
       `${count.predict} predictions, ${count.challenge} challenges`,
   );
-  compareChallenges(challenges, writesChallenges);
+  if (!family) compareChallenges(challenges, writesChallenges);
 }
 
 if (process.argv[1] && resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {

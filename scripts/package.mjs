@@ -7,6 +7,9 @@ import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, wri
 import { join } from "node:path";
 import { bundleEmbed, bundleSingle } from "./embed.mjs";
 
+/** A released export of `lamplight/engines/*`. */
+const LOAD_REST = "/** @deprecated An engine is a single module, so nothing is left to load. */\nexport async function loadRest() {}\n";
+
 const dist = process.argv[2] ?? "dist";
 const out = "target/package";
 rmSync(out, { recursive: true, force: true });
@@ -14,18 +17,18 @@ mkdirSync(join(out, "engines"), { recursive: true });
 
 const engines = {};
 for (const name of readdirSync(dist)) {
-  const [, protocol] = /^figure-(.+)-[0-9a-f]{16}\.js$/.exec(name) ?? [];
+  const [, protocol] = /^engine-(.+)-[0-9a-f]{16}\.js$/.exec(name) ?? [];
   if (!protocol) continue;
   // Names without digests: the version of the package says which ones they are.
   const stem = name.slice(0, -".js".length);
-  writeFileSync(join(out, "engines", `${protocol}.js`), readFileSync(join(dist, name), "utf8").replaceAll(`${stem}_`, `${protocol}_`));
-  for (const part of ["_bg.wasm", "_rest.wasm"]) copyFileSync(join(dist, stem + part), join(out, "engines", protocol + part));
+  const glue = readFileSync(join(dist, name), "utf8").replaceAll(`${stem}_`, `${protocol}_`);
+  writeFileSync(join(out, "engines", `${protocol}.js`), glue + LOAD_REST);
+  copyFileSync(join(dist, `${stem}_bg.wasm`), join(out, "engines", `${protocol}_bg.wasm`));
   engines[protocol] = { script: `./engines/${protocol}.js`, wasm: `./engines/${protocol}_bg.wasm` };
 }
 await bundleEmbed({ outdir: out, engines, site: "undefined", entries: ["lamplight", "package", "engine-worker"] });
 for (const protocol of Object.keys(engines)) {
-  // Here the whole module is in the file, and nothing comes later.
-  const [script, wasm] = [`target/engines/engine-${protocol}.js`, `target/engines/engine-${protocol}_bg.wasm`];
+  const [script, wasm] = [join(out, engines[protocol].script), join(out, engines[protocol].wasm)];
   await bundleSingle({ outfile: join(out, "single", `lamplight-${protocol}.js`), protocol, script, wasm });
 }
 copyFileSync("src/embed/lamplight.css", join(out, "lamplight.css"));

@@ -5,14 +5,14 @@ import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
-const skipped = new Set([".git", ".tools", "target", "dist", "node_modules", "tests", "benches", "docs"]);
+const skipped = new Set([".git", ".tools", "target", "dist", "tests", "benches", "docs"]);
 const hash = createHash("sha256");
 
 function add(folder) {
   for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const path = join(folder, entry.name);
-    // Prose but for the lessons, which are pages.
-    if (skipped.has(path) || (path.endsWith(".md") && !path.startsWith(join("static", "lessons")))) continue;
+    // Markdown below the top level holds lessons and glossaries, which are pages.
+    if (skipped.has(path) || entry.name === "node_modules" || (path.endsWith(".md") && folder === ".")) continue;
     if (entry.isDirectory()) add(path);
     else if (entry.isFile()) hash.update(`${path}\0`).update(createHash("sha256").update(readFileSync(path)).digest());
   }

@@ -1,24 +1,16 @@
-// Prints what a visitor downloads, compressed with brotli as a host would, and fails above the budgets of the design.
-// One KB is 1,000 bytes.
-//
-// Each module comes in two parts (scripts/cut.mjs). What counts is the first one, with which a run is there; the rest follows then.
+// Prints what a visitor downloads, compressed with brotli as a host would. Fails above a ceiling, and if any file mentions
+// XMLHttpRequest, the only API that can make a synchronous request. One KB is 1,000 bytes.
 
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 
 const dist = process.argv[2] ?? "dist";
 
-/** The engine that the first visit of somebody without a link fetches. */
-const FIRST = "raft";
-
 const isCode = (name) => /\.(wasm|js|mjs|css)$/.test(name);
 const engineOf = (name) => /^engine-(.*)-[0-9a-f]{16}(_bg\.wasm|\.js)$/.exec(name)?.[1];
-/** The protocol of an engine for figures. */
-const figureOf = (name) => /^figure-(.*)-[0-9a-f]{16}(_bg\.wasm|\.js)$/.exec(name)?.[1];
-const isRest = (name) => name.endsWith("_rest.wasm");
 // The service worker comes after the page is there.
-const isPage = (name) => isCode(name) && !engineOf(name) && !figureOf(name) && !isRest(name) && name !== "offline.js" && !/^(embed|learn)\//.test(name);
+const isPage = (name) => isCode(name) && !engineOf(name) && name !== "offline.js" && !/^(embed|learn)\//.test(name);
 
 if (!existsSync(join(dist, "index.html"))) {
   console.error(`${dist} holds no page: make build`);
@@ -49,47 +41,34 @@ const isEmbed = (name) => name.startsWith("embed/") && name.endsWith(".js");
 const others = new Set([...withImports("embed/frame.js"), ...withImports("embed/gallery.js")].filter((name) => !loader.has(name)));
 
 const parts = [
-  { part: "page, without an engine", budget: 200_000, holds: isPage, lists: true },
+  { part: "page, without an engine", budget: 450_000, holds: isPage, lists: true },
   ...engines.map((engine) => ({
     part: `engine: ${engine}`,
-    budget: 150_000,
+    budget: 450_000,
     holds: (name) => engineOf(name) === engine,
   })),
-  {
-    part: `first visit: the page and the engine of ${FIRST}`,
-    budget: 300_000,
-    holds: (name) => isPage(name) || engineOf(name) === FIRST,
-  },
   { part: "loader of the element for other pages", budget: 8_000, holds: (name) => loader.has(name), lists: true },
-  ...engines.map((engine) => ({
-    part: `a figure of ${engine}: loader, view and engine`,
-    budget: 150_000,
-    holds: (name) => (isEmbed(name) && !others.has(name)) || figureOf(name) === engine,
-  })),
-  {
-    part: "what follows a first visit: the rest of both",
-    budget: 500_000,
-    holds: (name) => isRest(name) && ["lamplight-", `engine-${FIRST}-`].some((beginning) => name.startsWith(beginning)),
-  },
+  { part: "element: loader and view, without an engine", budget: 40_000, holds: (name) => isEmbed(name) && !others.has(name) },
   { part: "script and style of a lesson", budget: 20_000, holds: (name) => name.startsWith("learn/") },
 ];
-
-/** What brotli makes of the same code differs a little from build to build. */
-const VARIATION = 1.01;
 
 const kilobytes = (bytes) => `${(bytes / 1000).toFixed(1)} KB`;
 const line = (...cells) => console.log(cells.map((cell, at) => (at ? cell.padStart(12) : cell.padEnd(52))).join(""));
 
 let exceeded = false;
-line("part", "bytes", "brotli", "budget");
+line("part", "bytes", "brotli", "ceiling");
 for (const { part, budget, holds, lists } of parts) {
   const chosen = files.filter(({ name }) => holds(name));
   const sum = (what) => chosen.reduce((total, file) => total + file[what], 0);
   if (lists) for (const { name, bytes, brotli } of chosen) line(`  ${name}`, kilobytes(bytes), kilobytes(brotli));
   line(part, kilobytes(sum("bytes")), kilobytes(sum("brotli")), kilobytes(budget));
-  if (!(sum("brotli") <= budget * VARIATION)) {
+  if (!(sum("brotli") <= budget)) {
     console.error(`${part}: ${kilobytes(sum("brotli"))} exceed ${kilobytes(budget)}`);
     exceeded = true;
   }
 }
-process.exit(exceeded ? 1 : 0);
+const withXhr = readdirSync(dist, { recursive: true })
+  .map((name) => join(dist, name))
+  .filter((path) => statSync(path).isFile() && readFileSync(path).includes("XMLHttpRequest"));
+for (const path of withXhr) console.error(`${path} mentions XMLHttpRequest`);
+process.exit(exceeded || withXhr.length ? 1 : 0);

@@ -10,7 +10,8 @@ try {
 
 // Who comes for the first time, and by no link, is asked what for. In a frame somebody else has chosen already, and where
 // nothing can be remembered nobody is asked each time anew.
-const { welcome, engines } = document.currentScript.dataset;
+const { welcome, engines, home } = document.currentScript.dataset;
+if (home && location.hash.length < 2) history.replaceState(null, "", `#${home}`);
 if (welcome && location.hash.length < 2 && window.top === window) {
   try {
     if (!["visited", "protocol"].some((name) => localStorage.getItem(`lamplight.${name}`))) {
@@ -23,22 +24,42 @@ if (welcome && location.hash.length < 2 && window.top === window) {
   }
 }
 
-/** The protocol of the run that will be opened first, as far as the address or the last visit tells, and whether all of its engine is wanted at once. */
-function firstRun() {
-  const named = /^#([a-z-]+)\//.exec(location.hash);
-  if (named || location.hash.length > 1) return [named?.[1], false];
+/** A stored preference, or null. */
+function remembered(name) {
   try {
-    const remembered = (what) => localStorage.getItem(`lamplight.${what}`);
-    return [remembered("protocol") ?? "raft", remembered("run") !== null];
+    return localStorage.getItem(`lamplight.${name}`);
   } catch {
-    return ["raft", false];
+    return null;
   }
+}
+
+/** The link to the first run's engine, and that run's scenario, as far as the address or the last visit tells. */
+function firstRun() {
+  const engineOf = (protocol) => document.getElementById(`engine-${protocol}`);
+  if (location.hash.length > 1) {
+    const [, scenario, protocol] = /^#(([a-z0-9-]+)\/[a-z0-9-]*)/.exec(location.hash) ?? [];
+    return { place: engineOf(protocol), scenario };
+  }
+  const place = engineOf(remembered("protocol")) ?? document.querySelector("link[rel=engine]");
+  return { place, scenario: remembered("run") ? undefined : place?.dataset.scenarios.split(" ")[0] };
+}
+
+/** Shows the loading indicator in the reader's language, and the poster if the run is a built-in scenario. */
+function showLoading(place, scenario) {
+  const lang = /^zh/i.test(remembered("lang") ?? navigator.language) ? "zh" : "en";
+  document.documentElement.dataset.loading = lang;
+  if (!place?.dataset.scenarios.split(" ").includes(scenario)) return;
+  const poster = Object.assign(new Image(), { className: "skeleton-poster", alt: "", fetchPriority: "high" });
+  poster.src = `./embed/posters/${scenario}.${lang}${innerWidth < 560 ? ".narrow" : ""}.svg`;
+  // DOMContentLoaded would also wait for the module scripts.
+  const parsed = new Promise((resolve) => document.addEventListener("readystatechange", resolve, { once: true }));
+  poster.onload = () => parsed.then(() => document.querySelector(".skeleton-stage")?.prepend(poster));
 }
 
 // Its engine is in a worker, which fetches and starts it while the page is still on its way. `engines.js` takes it over.
 if (engines && document.documentElement.dataset.start !== "elsewhere") {
-  const [protocol, isWhole] = firstRun();
-  const place = document.getElementById(`engine-${protocol}`);
+  const { place, scenario } = firstRun();
+  showLoading(place, scenario);
   try {
     if (place) {
       const worker = new Worker(engines, { type: "module" });
@@ -48,8 +69,8 @@ if (engines && document.documentElement.dataset.start !== "elsewhere") {
         event.preventDefault();
         worker.isGone = true;
       };
-      worker.postMessage({ script: place.href, module: new URL(place.dataset.wasm, document.baseURI).href, isWhole });
-      globalThis.firstEngine = { place, isWhole, worker, heard };
+      worker.postMessage({ script: place.href, module: new URL(place.dataset.wasm, document.baseURI).href });
+      globalThis.firstEngine = { place, worker, heard };
     }
   } catch {
     // There can be none here.

@@ -17,7 +17,7 @@ const AT_ONCE = 4;
 const OURS = `lamplight ${new URL(self.registration.scope).pathname} `;
 const NAME = OURS + VERSION;
 
-const isLasting = (url) => !/-[0-9a-f]{8,}(_bg|_rest)?\.(js|wasm|css)$/.test(url.pathname);
+const isLasting = (url) => !/-[0-9a-f]{8,}(_bg)?\.(js|wasm|css)$/.test(url.pathname);
 
 /**
  * Nobody waits for this, and somebody uses the page meanwhile. So it stores few files at a time, and pauses after them for as long as

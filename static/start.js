@@ -66,15 +66,9 @@ addEventListener("unhandledrejection", ({ reason }) => stop(reason));
 
 try {
   const page = await import(address("glue"));
-  // A release comes in two parts (`scripts/split.mjs`). Who opens a file waits for both.
-  document.addEventListener("whole", ({ detail }) => detail.push(page.loadRest?.()));
   await page.default({ module_or_path: address("wasm") });
   isRunning = true;
-  // Nothing of it is needed for a first look, which it would only slow down. If it does not come then, it comes when it is called.
-  shown()
-    .then(() => page.loadRest?.("low"))
-    .catch(() => {})
-    .then(workOffline);
+  shown().then(workOffline);
 } catch (error) {
   const stage = document.querySelector(".skeleton-stage");
   if (stage) stage.replaceWith(arm(failure));

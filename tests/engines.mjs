@@ -3,7 +3,7 @@
 //   node tests/engines.mjs [FOLDER]     engines from that folder instead of dist
 
 import { readFileSync, readdirSync } from "node:fs";
-import { basename, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expectedDigests } from "./digests/scenario.mjs";
 
@@ -13,15 +13,6 @@ const folder = resolve(process.argv[2] ?? "dist");
 
 const catalogue = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
 
-/** The second parts of engines that were read because something of them was called. */
-const rests = [];
-const files = process.getBuiltinModule("node:fs");
-const { readFileSync: read } = files;
-files.readFileSync = (path, ...more) => {
-  if (/_rest\.wasm$/.test(path)) rests.push(basename(String(path)));
-  return read(path, ...more);
-};
-
 let wrong = 0;
 const expect = (is, what) => {
   if (is) return;
@@ -29,16 +20,15 @@ const expect = (is, what) => {
   console.error(`not so: ${what}`);
 };
 
-const modules = readdirSync(folder).filter((name) => /^figure-.*\.js$/.test(name));
-expect(modules.length > 0, `there are engines in ${folder}`);
+const modules = readdirSync(folder).filter((name) => /^engine-.*\.js$/.test(name));
+expect(modules.length === catalogue.protocols.length, `each protocol has one engine in ${folder}`);
 for (const name of modules) {
-  const protocol = name.replace(/^figure-/, "").replace(/(-[0-9a-f]{16})?\.js$/, "");
+  const protocol = name.replace(/^engine-/, "").replace(/(-[0-9a-f]{16})?\.js$/, "");
   const glue = await import(pathToFileURL(join(folder, name)));
   glue.initSync({ module: readFileSync(join(folder, name.replace(/\.js$/, "_bg.wasm"))) });
   const engine = new glue.Engine();
 
-  // Who watches a built-in scenario to its point needs only the first part of the engine. (The runs before were of another one.)
-  rests.length = 0;
+  // Every built-in scenario opens and steps, in both languages.
   const { scenarios } = catalogue.protocols.find(({ name }) => name === protocol);
   for (const { id, point } of scenarios) {
     const watched = new glue.Engine();
@@ -49,7 +39,6 @@ for (const name of modules) {
     }
     watched.free();
   }
-  expect(rests.length === 0, `${protocol}: its scenarios are watched without ${rests}`);
   const started = performance.now();
   const expected = expectedDigests(protocol);
   let differing = 0;

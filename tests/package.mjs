@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, 
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { findEngines } from "../scripts/families.mjs";
 
 const VITE = "8.3.8";
 
@@ -24,7 +25,7 @@ try {
   run("npm", ["install", "--no-fund", "--no-audit", "--loglevel=error", "--ignore-scripts=false", archive, `vite@${VITE}`], folder);
 
   const { Cluster, protocols } = await import(pathToFileURL(join(folder, "node_modules/lamplight/package.js")));
-  expect(protocols().length === 6, `six protocols: ${protocols()}`);
+  expect(String(protocols()) === String(findEngines().map(({ protocol }) => protocol)), `the protocols of the catalogue: ${protocols()}`);
   for (const protocol of protocols()) {
     const cluster = await Cluster.open({ protocol });
     expect(cluster.carrier === "thread", `${protocol}: Node's own thread carries it`);
@@ -82,7 +83,7 @@ try {
   writeFileSync(join(folder, "src/main.js"), 'import "lamplight/element";\nimport { Cluster } from "lamplight";\nwindow.Cluster = Cluster;\n');
   run("node_modules/.bin/vite", ["build", "--logLevel", "error"], folder);
   const assets = readdirSync(join(folder, "dist/assets"));
-  expect(assets.filter((name) => name.endsWith(".wasm")).length === 12, `both parts of each engine are assets: ${assets}`);
+  expect(assets.filter((name) => name.endsWith(".wasm")).length === protocols().length, `each engine is one asset: ${assets}`);
   expect(assets.some((name) => /worker/.test(name)), `and so is the worker: ${assets}`);
   expect(existsSync(join(folder, "dist/index.html")), "Vite builds it");
   // For the end-to-end tests, which open it.

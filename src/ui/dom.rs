@@ -14,14 +14,6 @@ use crate::scene::FILE_BYTES_READ;
 extern "C" {
     #[wasm_bindgen(js_name = full_screen)]
     async fn ask_for_full_screen() -> JsValue;
-
-    #[wasm_bindgen(js_name = whole)]
-    async fn wait_for_the_whole() -> JsValue;
-}
-
-/// Waits until all of the page's module is there: it comes in two parts, and the first can do what most visits begin with.
-pub(crate) async fn whole() {
-    wait_for_the_whole().await;
 }
 
 /// Fills the screen with the page, or no longer. Returns whether the browser let it.

@@ -14,7 +14,7 @@ extern "C" {
     /// An engine, wherever it runs.
     type Engine;
 
-    async fn load(protocol: &str, afresh: bool, is_whole: bool) -> JsValue;
+    async fn load(protocol: &str, afresh: bool) -> JsValue;
 
     /// Gives the bytes of the answer, or a promise of them.
     #[wasm_bindgen(method, catch)]
@@ -54,8 +54,8 @@ impl Drop for Held {
 }
 
 /// Fetches and starts the engine of a protocol; another one than before if that has stopped. Nothing if its file is
-/// missing, cut short or refused. Whoever opens more than a scenario by its name wants the whole of it at once.
-pub(crate) async fn start(protocol: &str, afresh: bool, is_whole: bool) -> Option<Rc<Remote>> {
-    let engine = load(protocol, afresh, is_whole).await;
+/// missing, cut short or refused.
+pub(crate) async fn start(protocol: &str, afresh: bool) -> Option<Rc<Remote>> {
+    let engine = load(protocol, afresh).await;
     engine.is_object().then(|| Rc::new(Remote::new(Box::new(Held(engine.unchecked_into())))))
 }

@@ -32,16 +32,6 @@ impl Wanted {
         Wanted::from(Source::Text(text.into()))
     }
 
-    /// Whether it is a scenario by its name, perhaps at some step.
-    fn is_name(&self) -> bool {
-        matches!(&self.source, Source::Text(text) if text.contains('/') && !text.contains(['#', '{']))
-    }
-
-    /// Whether it is a file, or the text of one.
-    fn is_file(&self) -> bool {
-        !matches!(&self.source, Source::Text(text) if !text.contains('{'))
-    }
-
     /// What is found in its text, if it is one.
     fn find(&self, find: impl Fn(&str) -> Option<String>) -> Option<String> {
         match &self.source {
@@ -123,10 +113,7 @@ pub(crate) async fn open(
     cards: &[Card],
     lang: Lang,
 ) -> Result<Rc<Remote>, Failure> {
-    if wanted.is_file() {
-        dom::whole().await;
-    }
-    let Some(engine) = engines::start(&wanted.protocol(cards), wanted.afresh, !wanted.is_name()).await else {
+    let Some(engine) = engines::start(&wanted.protocol(cards), wanted.afresh).await else {
         let again = Wanted { afresh: true, ..wanted };
         return Err(Failure { text: words::no_engine(lang).to_owned(), salvaged: None, again: Some(again) });
     };

@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 
-use crate::scene::Selection;
 use super::motion::{Effect, Motion};
 use super::palette::Paint;
 use super::path::{Path, Point, snap};
+use crate::scene::Selection;
 
 /// A picture made of primitives.
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]

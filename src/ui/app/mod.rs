@@ -21,6 +21,7 @@ use super::words;
 use crate::scene::{Command, Lang};
 use crate::wire::{Remote, at_once};
 
+mod activity;
 mod exports;
 mod frames;
 mod listeners;
@@ -28,6 +29,7 @@ mod page;
 mod view;
 mod wishes;
 
+use activity::Activity;
 use page::Page;
 
 /// How much stands in the line: an engine that answers no more does not make it grow.
@@ -75,20 +77,6 @@ pub enum Msg {
     TakesLong,
     /// Somebody does not want to wait any longer.
     GiveUp,
-}
-
-impl Msg {
-    /// Whether the first part of the page's module can deal with it (`scripts/visits.mjs`). For anything else the page waits until the rest
-    /// is there, too, and the browser need not.
-    fn belongs_to_a_first_look(&self) -> bool {
-        match self {
-            Msg::Ask(Ask::Player(command)) => matches!(command, Command::PlayPause | Command::Step(_)),
-            // The diagram asks for this when it is there, and a first remark goes by itself.
-            Msg::Ask(Ask::DiagramMoved | Ask::Hush(_)) => true,
-            Msg::Ask(_) | Msg::AddressChanged | Msg::SystemChanged | Msg::Resized | Msg::Opened(..) => false,
-            _ => true,
-        }
-    }
 }
 
 /// What is being opened.
@@ -159,6 +147,8 @@ pub struct App {
     shown: RefCell<Html>,
     /// Whether it was drawn since the page was told so.
     is_drawn: Cell<bool>,
+    /// The activity that was published last.
+    activity: Option<Activity>,
     _listeners: Vec<EventListener>,
 }
 
@@ -180,6 +170,7 @@ impl Component for App {
             is_held: true,
             shown: RefCell::default(),
             is_drawn: Cell::default(),
+            activity: None,
             _listeners,
         }
     }
@@ -195,7 +186,7 @@ impl Component for App {
             }
             Msg::GoOn => {}
             Msg::TakesLong => {
-                // Something else than the engine may be late: a part of the page over a slow network.
+                // The page may be waiting for the browser rather than the engine.
                 let Some(wait) = &mut self.wait else { return false };
                 wait.is_long = wait.run.is_asked();
                 wait.patience = (!wait.is_long).then(|| be_patient(ctx.link()));
@@ -213,6 +204,7 @@ impl Component for App {
         if !self.is_held {
             self.go_on(ctx);
         }
+        self.publish_activity();
         self.is_due.get() && self.page.is_some()
     }
 
@@ -243,6 +235,7 @@ impl Component for App {
             self.line.push_front(Msg::Drawn);
         }
         self.go_on(ctx);
+        self.publish_activity();
         if self.is_due.get() && self.page.is_some() {
             ctx.link().send_message(Msg::GoOn);
         }
@@ -255,6 +248,14 @@ fn be_patient(to: &Scope<App>) -> Timeout {
 }
 
 impl App {
+    fn publish_activity(&mut self) {
+        let page = self.page.as_ref().filter(|_| self.line.is_empty() && !self.is_due.get());
+        let activity = page.map_or(Activity::Busy, |page| page.activity());
+        if self.activity.replace(activity) != Some(activity) {
+            activity.publish();
+        }
+    }
+
     fn has_changed(&self, is_changed: bool) {
         self.is_due.set(self.is_due.get() || is_changed);
     }

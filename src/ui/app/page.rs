@@ -9,6 +9,7 @@ use web_sys::Element;
 use yew::html::Scope;
 use yew::prelude::*;
 
+use super::activity::Activity;
 use super::{App, Entry, Msg, Opening, Post};
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::pacing::Pacing;
@@ -70,8 +71,8 @@ impl Layout {
 /// The state of the page.
 pub struct Page {
     post: Post,
-    /// Whether all of the page's module is known to be there.
-    is_whole: bool,
+    /// Whether a run is being opened.
+    is_opening: bool,
     pub(super) ui: Ui,
     pub(super) prefs: Prefs,
     pub(super) cards: Rc<Vec<Card>>,
@@ -139,7 +140,7 @@ impl Page {
         let ask = Callback::from(move |ask| asks.send(Msg::Ask(ask)));
         let mut page = Page {
             post,
-            is_whole: false,
+            is_opening: false,
             ui: Ui { lang: prefs.lang, ask },
             prefs,
             cards: Rc::new(catalogue::cards(prefs.lang)),
@@ -208,10 +209,6 @@ impl Page {
 
     /// Deals with what has happened. Returns the page, and whether it is to be drawn anew.
     pub async fn handle(mut self: Box<Self>, msg: Msg) -> (Box<Page>, bool) {
-        if !self.is_whole && !msg.belongs_to_a_first_look() {
-            dom::whole().await;
-            self.is_whole = true;
-        }
         let open = (self.menu, self.dialog, self.ui.lang);
         let is_changed = match msg {
             Msg::Ask(ask) => self.answer(ask).await,
@@ -241,6 +238,7 @@ impl Page {
             }
             Msg::Paint(began_ms, turn_ms) => self.on_paint(began_ms, turn_ms).await,
             Msg::Save => {
+                self.saving = None;
                 self.save().await;
                 false
             }
@@ -275,6 +273,17 @@ impl Page {
         }
         (self.dialog, self.menu) = (None, None);
         self.opened(opened, opening).await
+    }
+
+    /// What the page still has to do without further input.
+    pub(super) fn activity(&self) -> Activity {
+        if self.is_opening || self.frame.is_some() || self.painting.is_some() || self.explaining.is_some() {
+            Activity::Busy
+        } else if self.saving.is_some() {
+            Activity::Saving
+        } else {
+            Activity::Idle
+        }
     }
 
     /// The page was drawn.
@@ -398,6 +407,8 @@ impl Page {
         if entry == Entry::New {
             self.save().await;
         }
+        self.is_opening = true;
+        self.fetching = None;
         self.openings = self.openings.wrapping_add(1);
         // A module that has stopped would stop again, whichever run is opened.
         let afresh = wanted.afresh || self.run.as_ref().is_some_and(|run| run.fault().is_some());
@@ -439,6 +450,7 @@ impl Page {
 
     /// Shows what was opened, or why it could not be.
     async fn opened(&mut self, opened: Result<Rc<Remote>, Failure>, opening: &Opening) -> bool {
+        self.is_opening = false;
         match opened {
             Ok(run) => {
                 self.failure = None;

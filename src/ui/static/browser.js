@@ -10,10 +10,3 @@ export async function full_screen() {
     return false;
   }
 }
-
-/** Resolves when all of the page's own module is there (`start.js`). */
-export async function whole() {
-  const parts = [];
-  document.dispatchEvent(new CustomEvent("whole", { detail: parts }));
-  await Promise.allSettled(parts);
-}

@@ -4,23 +4,14 @@
 
 /** How long a worker may take to say anything before the page does without, in ms. */
 const START_MS_MAX = 8_000;
-/** When the rest of an engine is fetched, after what a first picture takes, in ms: see `scripts/split.mjs`. */
-const REST_MS = 600;
-
-/** Has what nobody has called yet fetched soon. It comes by itself when somebody calls it earlier. */
-function fetchRest({ loadRest }) {
-  if (loadRest) setTimeout(() => loadRest().catch(() => {}), REST_MS);
-}
 
 /** Starts an engine in this thread. `script` and `module` are addresses. */
-async function start({ script, module, isWhole }) {
+async function start({ script, module }) {
   const fetched = fetch(module);
   // Whoever waits for it hears what is wrong, and nobody else.
   fetched.catch(() => {});
   const glue = await import(script);
   await glue.default({ module_or_path: fetched });
-  if (isWhole) await glue.loadRest?.();
-  fetchRest(glue);
   return new glue.Engine();
 }
 
@@ -100,18 +91,17 @@ function inWorker(worker, heard = []) {
 let first = globalThis.firstEngine;
 
 /**
- * An engine for the protocol, or nothing if it could not be fetched or started. One that is started `afresh` shares nothing with others. All of
- * its code is there from the start if that `isWhole`: a link takes more than the name of a scenario.
+ * An engine for the protocol, or nothing if it could not be fetched or started. One that is started `afresh` shares nothing with others.
  */
-export async function load(protocol, afresh, isWhole) {
+export async function load(protocol, afresh) {
   const place = document.getElementById(`engine-${protocol}`);
   const begun = first;
   first = undefined;
-  const isIt = begun?.place === place && !afresh && begun.isWhole >= isWhole;
+  const isIt = begun?.place === place && !afresh;
   if (!isIt) begun?.worker.terminate();
   try {
     if (afresh) started += 1;
-    const what = { script: place.href, module: new URL(place.dataset.wasm, document.baseURI).href, isWhole };
+    const what = { script: place.href, module: new URL(place.dataset.wasm, document.baseURI).href };
     const engine = await (isIt ? inWorker(begun.worker, begun.heard) : inWorker(begin(what)));
     return engine ?? (await start({ ...what, script: started ? `${what.script}?${started}` : what.script }));
   } catch (error) {
