@@ -9,11 +9,9 @@ export default defineConfig({
   // A page waits now and then; three keep two processors busy.
   workers: 3,
   forbidOnly: Boolean(process.env.CI),
-  // Browsers and their workers on a busy machine lose a race now and then that no reader could see. A test that fails
-  // is tried once more; one that passes then is named in the summary, and more than a few of them fail
-  // (unsteady.mjs). One that fails twice fails.
-  retries: 1,
-  reporter: [["list"], ["json", { outputFile: "../../target/test-logs/e2e.json" }]],
+  // A test that passes only sometimes has found a race, in itself or in the product.
+  retries: 0,
+  reporter: [["list"], ...(process.env.E2E_COMPLETE ? [["./support/complete-reporter.js"]] : [])],
   // Generous, because three workers on two busy cores are slow now and then; a test that hangs still ends.
   timeout: 150_000,
   expect: { timeout: 25_000 },
@@ -24,8 +22,6 @@ export default defineConfig({
     // allows it.
     serviceWorkers: "block",
     screenshot: "only-on-failure",
-    // Only of the second try: recording every page takes a third of the time of all tests.
-    trace: "on-first-retry",
     launchOptions: {
       executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
       args: [

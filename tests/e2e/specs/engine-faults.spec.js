@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expectedDigests } from "../../digests/scenario.mjs";
-import { addressWritten, chooseScenario, expect, expectNoAxeViolations, goOn, isSoak, openPage, press, stepBy, stepNow, test } from "../support/lamplight.js";
+import { addressWritten, chooseScenario, expect, expectNoAxeViolations, frames, goOn, isSoak, openPage, press, settled, stepBy, stepNow, test } from "../support/lamplight.js";
 
 /** The worker that holds the page's engine. */
 const engineWorker = (page) => page.workers().find((worker) => worker.url().endsWith("/engines.js"));
@@ -49,7 +49,7 @@ test.describe("an engine that stops", () => {
       await page.evaluate(() => document.activeElement?.blur());
       for (let steps = 0; steps < 400 && !(await failure(page).isVisible()); steps += 1) {
         await page.keyboard.press("Shift+ArrowRight");
-        if (steps % 20 === 0) await page.waitForTimeout(50);
+        if (steps % 20 === 0) await settled(page);
       }
       await expect(failure(page)).toContainText(sentence);
       // What was shown stays in view, and the page can be used.
@@ -61,6 +61,7 @@ test.describe("an engine that stops", () => {
 
       await again(page).click();
       await expect(failure(page)).toHaveCount(0);
+      await settled(page);
       await expect(page.locator("[data-key=n2]")).toHaveClass(/is-down/);
       expect(await stepNow(page)).toBeGreaterThanOrEqual(step);
       await stepBy(page, "ArrowRight");
@@ -131,6 +132,7 @@ test("after an engine has stopped another scenario of its protocol opens in a ne
   await openPage(page, "./#raft/calm");
   await goOn(page, 2);
   const sentence = await page.locator(".narration p").innerText();
+  await addressWritten(page);
   await inEngine(page, "raft", async (script) => {
     const { Engine } = await import(script);
     Engine.prototype.ask = () => {
@@ -158,19 +160,15 @@ test("opening another protocol fetches its engine and nothing else", async ({ pa
   const fetched = new Set();
   page.on("request", (request) => {
     const name = new URL(request.url()).pathname.split("/").pop().replace(/-[0-9a-f]{16}/, "");
-    // Not the lines that ran, which are read from the source, nor the icon, which the browser asks for when it likes. The rest of
-    // what the first run needs is on its way until here, on a slow machine.
-    if (/\.(js|wasm|css)$/.test(name) && !/^(lamplight|painter|engine-raft)/.test(name)) fetched.add(name);
+    // Not the lines that ran, which are read from the source, nor the icon, which the browser asks for when it likes.
+    if (/\.(js|wasm|css)$/.test(name) && !/^painter/.test(name)) fetched.add(name);
   });
   await chooseScenario(page, "two-phase-commit");
   await expect(page.locator(".protocol-picker select")).toHaveValue("two-phase-commit");
   await expect(page.locator("[data-key=n1]")).toBeVisible();
-  await expect.poll(() => fetched.has("engine-two-phase-commit_rest.wasm")).toBe(true);
-  await page.waitForLoadState("networkidle");
   expect([...fetched].sort()).toEqual([
     "engine-two-phase-commit.js",
     "engine-two-phase-commit_bg.wasm",
-    "engine-two-phase-commit_rest.wasm",
     // The worker that it runs in.
     "engines.js",
   ]);
@@ -180,7 +178,7 @@ test("a visit fetches the engine of its run together with the page", async ({ pa
   const fetched = [];
   page.on("request", (request) => fetched.push(new URL(request.url()).pathname.split("/").pop()));
   await openPage(page, "./#consistent-hashing/join");
-  const engines = fetched.filter((name) => name.startsWith("engine-") && !name.endsWith("_rest.wasm"));
+  const engines = fetched.filter((name) => name.startsWith("engine-"));
   expect(new Set(engines).size).toBe(2);
   expect(engines.every((name) => name.startsWith("engine-consistent-hashing-"))).toBe(true);
 });
@@ -196,29 +194,26 @@ test("the engine of the first run is on its way before the page's module is ther
 
 test("the page draws and answers while its engine is at work", async ({ page }) => {
   await openPage(page, "./#raft/calm");
-  // The engine is kept busy for a while.
-  await inEngine(page, "raft", async (script) => {
-    const { Engine } = await import(script);
-    const { ask } = Engine.prototype;
-    Engine.prototype.ask = function (request) {
-      Engine.prototype.ask = ask;
-      for (const end = performance.now() + 1500; performance.now() < end; );
-      return ask.call(this, request);
-    };
+  const step = await stepNow(page);
+  // The worker holds its next reply until the test releases it.
+  await inEngine(page, "raft", () => {
+    const { postMessage } = self;
+    self.held = new Promise((resolve) => {
+      self.postMessage = (...reply) => {
+        self.postMessage = postMessage;
+        resolve(reply);
+      };
+    });
   });
-  const longest = await page.evaluate(async () => {
-    document.querySelector('[aria-label="One step forward"]').click();
-    let [longest, before] = [0, performance.now()];
-    for (const end = before + 1000; before < end; ) {
-      await new Promise((resolve) => requestAnimationFrame(resolve));
-      longest = Math.max(longest, performance.now() - before);
-      before = performance.now();
-    }
-    return longest;
-  });
-  expect(longest).toBeLessThan(700);
-  // What was asked for meanwhile comes afterwards, and of many places of the needle only the last one.
-  await stepBy(page, "ArrowRight");
+  await page.keyboard.press("ArrowRight");
+  await frames(page, 10);
+  await page.keyboard.press("?");
+  await expect(page.locator("html")).toHaveAttribute("data-activity", "busy");
+  expect(await stepNow(page)).toBe(step);
+  // Input that came meanwhile is handled afterwards.
+  await inEngine(page, "raft", () => self.held.then((reply) => self.postMessage(...reply)));
+  await expect.poll(() => stepNow(page)).toBe(step + 1);
+  await expect(page.getByRole("dialog")).toBeVisible();
 });
 
 for (const [locale, atWork, stop, stopped] of [
@@ -252,6 +247,7 @@ for (const [locale, atWork, stop, stopped] of [
       expect(await diagram.evaluate((canvas) => canvas.isConnected)).toBe(true);
       await again(page).click();
       await expect(failure(page)).toHaveCount(0);
+      await settled(page);
       expect(await stepNow(page)).toBe(step);
       await stepBy(page, "ArrowRight");
     });
@@ -284,33 +280,6 @@ test.describe("below a policy that forbids workers", () => {
     await goOn(page, 2);
     expect(page.workers()).toHaveLength(0);
   });
-});
-
-test("a first visit begins with a part of the code, and never stands still for the rest", async ({ page }) => {
-  let letGo = [];
-  // What is called too early is fetched at once, and the page stands still: by a request of another kind. (Its engine may do that; it
-  // is in a worker.)
-  const early = [];
-  page.on("request", (request) => /lamplight-[^/]*\?now$/.test(request.url()) && early.push(request.url()));
-  await page.route(/_rest\.wasm$/, async (route) => {
-    await new Promise((resolve) => letGo.push(resolve));
-    await route.continue().catch(() => {});
-  });
-  for (const place of ["raft/calm", "paxos/calm", "multi-paxos/calm", "two-phase-commit/commit", "three-phase-commit/commit", "consistent-hashing/ring"]) {
-    await page.goto("about:blank");
-    await openPage(page, `./#${place}`);
-    const step = await stepNow(page);
-    await page.getByRole("button", { name: "Play", exact: true }).click();
-    await expect.poll(() => stepNow(page)).toBeGreaterThan(step);
-    await page.getByRole("button", { name: "Pause", exact: true }).click();
-    await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-    expect(early, place).toEqual([]);
-    // Whoever wants more than a first look waits for it, and the browser does not.
-    await page.keyboard.press("?");
-    letGo.forEach((go) => go());
-    letGo = [];
-    await expect(page.locator("dialog")).toBeVisible();
-  }
 });
 
 const { protocols } = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));

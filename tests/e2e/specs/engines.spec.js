@@ -1,8 +1,8 @@
 // The same stories in Chromium and in a real Firefox: both tell and show the same, step by step, and both move what moves.
 
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { expect, test } from "../support/lamplight.js";
-import { nextMilestone, openScenario, picture, pictures, started, told } from "../support/reader.js";
+import { expect, settled, test } from "../support/lamplight.js";
+import { expectAnimated, nextMilestone, openScenario, picture, started, told } from "../support/reader.js";
 
 const stories = [
   ["raft/leader-crash", 6],
@@ -16,6 +16,7 @@ const stories = [
 /** Reads all stories, then plays one; returns what was told. */
 async function read(page, problems) {
   await started(page);
+  await settled(page);
   const account = [];
   for (const [scenario, milestones] of stories) {
     await openScenario(page, scenario);
@@ -27,14 +28,14 @@ async function read(page, problems) {
     expect(problems, scenario).toEqual([]);
   }
   // The circle of keys is painted, and the diagram.
-  expect((await picture(page, ".circle-canvas")).painted).toBeGreaterThan(500);
-  expect((await picture(page, ".diagram-frame canvas:not(.diagram-heads)")).painted).toBeGreaterThan(500);
+  await expect.poll(async () => (await picture(page, ".circle-canvas")).painted).toBeGreaterThan(500);
+  await expect.poll(async () => (await picture(page, ".diagram-frame canvas:not(.diagram-heads)")).painted).toBeGreaterThan(500);
 
   // While a run plays, messages and the diagram are painted anew again and again.
   await openScenario(page, "raft/calm");
   await page.evaluate(() => document.querySelector(".play").click());
-  expect(await pictures(page, ".stage-frame canvas.moving")).toBeGreaterThan(4);
-  expect(await pictures(page, ".diagram-frame canvas:not(.diagram-heads)")).toBeGreaterThan(3);
+  await expectAnimated(page, ".stage-frame canvas.moving");
+  await expectAnimated(page, ".diagram-frame canvas:not(.diagram-heads)");
   await page.evaluate(() => document.querySelector(".play").click());
   expect(problems).toEqual([]);
   return account;

@@ -2,7 +2,7 @@
 
 import AxeBuilder from "@axe-core/playwright";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { expect, expectContrast, openPage, test } from "../support/lamplight.js";
+import { expect, expectContrast, frames, openPage, test } from "../support/lamplight.js";
 
 const figure = (page) => page.locator("lamplight-cluster");
 const step = (page) => figure(page).evaluate((one) => one.state()?.place.step ?? 0);
@@ -72,7 +72,7 @@ test.describe("for the first time", () => {
       await page.goto("./");
       await expect(figure(page).getByRole("button", { name: "Play", exact: true })).toBeVisible();
       const stands = await step(page);
-      await page.waitForTimeout(1_500);
+      await frames(page, 90);
       expect(await step(page)).toBe(stands);
     });
   });

@@ -1,8 +1,7 @@
 // Keys count by what they say, however a keyboard makes that: French and German ones, Caps Lock, other scripts.
 
-import { isDeepStrictEqual } from "node:util";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { expect, test } from "../support/lamplight.js";
+import { expect, settled, test } from "../support/lamplight.js";
 import { started, waitFor } from "../support/reader.js";
 
 /** What a keyboard reports: the keyboard, what the key says, where it is, what is held, and what comes of it. */
@@ -57,25 +56,21 @@ async function press(page) {
       },
       [{ key, code, ...held }, Boolean(mac)],
     );
-  const settled = () => new Promise((done) => setTimeout(done, 350));
   const seek = async (code) => {
     await send(code, code, {});
-    await settled();
+    await settled(page);
   };
   const outcomes = [];
   for (const [, key, code, held, expected] of presses) {
     await page.evaluate(() => document.querySelectorAll(".toast .quiet").forEach((button) => button.click()));
     await send("3", "Digit3", {});
-    await settled();
+    await settled(page);
     const before = await state();
     await send(key, code, held);
-    await settled();
-    let after = await state();
-    // Where something comes of it, it comes late on a busy machine.
-    for (let waits = 0; waits < 20 && expected !== "nothing" && isDeepStrictEqual(after, before); waits += 1) {
-      await settled();
-      after = await state();
-    }
+    await settled(page);
+    // The search field takes the focus after the page is drawn.
+    if (expected === "search") await waitFor("the search field", async () => (await state()).field);
+    const after = await state();
     const moved = Number(after.step) - Number(before.step);
     let outcome = "nothing";
     if (after.dialog) outcome = /Settings/.test(after.dialog) ? "settings" : "help";
@@ -109,7 +104,7 @@ test("every keyboard reaches every key, in Chromium and in Firefox", async ({ pa
       await its.keyboard.down("Shift");
       await its.keyboard.press("ArrowRight");
       await its.keyboard.up("Shift");
-      await new Promise((done) => setTimeout(done, 400));
+      await settled(its);
     }
   };
   const firefox = await startFirefox();

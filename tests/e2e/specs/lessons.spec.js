@@ -5,7 +5,7 @@ import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { readLesson, skeleton } from "../../../scripts/lesson-text.mjs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { expect, folder, openPage, test } from "../support/lamplight.js";
+import { expect, folder, frames, openPage, test } from "../support/lamplight.js";
 
 const LESSON = "./learn/raft/1-an-election.html";
 
@@ -172,7 +172,7 @@ test("a term says what it means to whoever points at it, comes to it by keyboard
   await expect(meaning).toBeVisible();
   // It stays while it is read.
   await meaning.hover();
-  await page.waitForTimeout(400);
+  await frames(page, 30);
   await expect(meaning).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(meaning).toBeHidden();

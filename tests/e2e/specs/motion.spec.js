@@ -1,7 +1,7 @@
 // What moves: elements that can be reached and pressed while the run rests, strokes on a canvas while it plays. They are
 // painted by a worker, or by the page where a browser lets no worker paint.
 
-import { chooseItem, expect, goOn, openMenu, openPage, painted, shown, stepBy, test } from "../support/lamplight.js";
+import { chooseItem, expect, goOn, openMenu, openPage, painted, settled, shown, stepBy, test } from "../support/lamplight.js";
 
 const elements = (page) => page.locator(".stage .messages > *");
 const moving = ".stage-frame canvas.moving";
@@ -10,6 +10,7 @@ const moving = ".stage-frame canvas.moving";
 async function untilMessages(page) {
   do await stepBy(page, "ArrowRight");
   while ((await elements(page).count()) === 0);
+  await settled(page);
 }
 
 async function openRun(page) {
@@ -109,21 +110,17 @@ test("the inspector changes as a whole, not its links before its fields", async 
     const inspector = () => document.querySelector(".fields").innerHTML;
     const step = () => document.querySelector(".tape").getAttribute("aria-valuenow");
     const [seen, changed] = [[], []];
-    // Why a step happened is said last, when everything else shows the same step.
-    const isAtRest = () => document.querySelector(".why li.is-current .why-when")?.textContent.includes(`step ${step()} `);
-    for (let run = 0; run < 40; run += 1) {
-      for (let waited = 0; waited < 100 && !isAtRest(); waited += 1) await new Promise((resolve) => setTimeout(resolve, 20));
+    for (let run = 0; run < 40 && step() !== "0"; run += 1) {
+      while (document.documentElement.dataset.activity !== "idle") await new Promise(requestAnimationFrame);
       const [before, from] = [inspector(), step()];
       // At the very moment when the page shows the other step.
       const moved = new Promise((resolve) => {
         new MutationObserver(resolve).observe(document.querySelector(".tape"), { attributeFilter: ["aria-valuenow"] });
-        setTimeout(resolve, 1_000);
       });
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowLeft", bubbles: true }));
       await moved;
       if (step() !== from) seen.push(step());
       if (inspector() !== before) changed.push(step());
-      await new Promise((resolve) => setTimeout(resolve, 150));
     }
     return { seen, changed };
   });

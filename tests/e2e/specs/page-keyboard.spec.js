@@ -1,6 +1,6 @@
 // The whole story by keyboard alone (EXPERIENCE: "Everything works by keyboard").
 
-import { expect, openMenu, openPage, stepBy, stepNow as step, test } from "../support/lamplight.js";
+import { expect, openMenu, openPage, settled, stepBy, stepNow as step, test } from "../support/lamplight.js";
 
 /** Presses a key once for each milestone until `reached` is true of the stage. */
 async function milestonesUntil(page, reached) {
@@ -29,6 +29,7 @@ test("elect, submit, crash the leader, step back past the crash, act there, shar
   const name = await leader().getAttribute("data-key");
 
   // Submit a command.
+  await settled(page);
   await openMenu(page, "c1", "key");
   await page.keyboard.press("Enter");
   const command = page.getByRole("textbox", { name: "Command" });
@@ -36,6 +37,7 @@ test("elect, submit, crash the leader, step back past the crash, act there, shar
   await page.keyboard.press("Enter");
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await expect(page.locator(".narration")).toContainText(/c1/);
+  await settled(page);
 
   // Crash the leader: the first line of its menu.
   await focusParty(page, name);
@@ -85,8 +87,7 @@ test("keys act on the page, and leave fields, buttons and combinations alone", a
 
   // With Ctrl, Alt or Meta nothing happens.
   for (const key of ["Control+ArrowRight", "Alt+l", "Meta+."]) await page.keyboard.press(key);
-  // A step takes a moment to be there.
-  await page.waitForTimeout(500);
+  await settled(page);
   expect(await step(page)).toBe(first + 1);
 
   // Space on a focused button presses that button and does not play.
@@ -103,6 +104,8 @@ test("keys act on the page, and leave fields, buttons and combinations alone", a
   await page.keyboard.type("l.f?");
   await expect(page.getByRole("textbox", { name: "Command" })).toHaveValue("l.f?");
   await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  await settled(page);
   expect(await step(page)).toBe(first + 1);
 
   // Space plays and pauses; j and l change the speed; Home and End seek.

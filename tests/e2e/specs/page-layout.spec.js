@@ -1,6 +1,6 @@
 // What fits where, in both languages and both themes.
 
-import { expect, goOn, openPage, stepBy, test } from "../support/lamplight.js";
+import { addressWritten, expect, goOn, openPage, stepBy, stepNow, test } from "../support/lamplight.js";
 
 const sizes = [
   { width: 1280, height: 800 },
@@ -47,7 +47,8 @@ test("nothing jumps while the run plays", async ({ page }) => {
   await page.getByRole("combobox", { name: "Speed" }).selectOption("2");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   for (let looks = 0; looks < 5; looks += 1) {
-    await page.waitForTimeout(300);
+    const step = await stepNow(page);
+    await expect.poll(() => stepNow(page)).toBeGreaterThan(step);
     expect(await boxes()).toEqual(before);
   }
 });
@@ -71,7 +72,7 @@ test.describe("with reduced motion", () => {
     await stepBy(page, "ArrowRight");
     const discs = () => page.locator(".message .disc").evaluateAll((all) => all.map((disc) => disc.getAttribute("transform")));
     const before = await discs();
-    await page.waitForTimeout(400);
+    await addressWritten(page);
     expect(await discs()).toEqual(before);
   });
 });

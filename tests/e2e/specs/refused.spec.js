@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { chromium } from "@playwright/test";
 import { serve } from "../../../scripts/serve.mjs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { expect, expectNoAxeViolations, folder, openPage, stepBy, test } from "../support/lamplight.js";
-import { nextMilestone, openScenario, picture, pictures, started, told, waitFor } from "../support/reader.js";
+import { addressWritten, expect, expectNoAxeViolations, folder, openPage, stepBy, test } from "../support/lamplight.js";
+import { expectAnimated, nextMilestone, openScenario, picture, started, told, waitFor } from "../support/reader.js";
 
 const forgets = "does not let the page store anything";
 const toasts = (page) => page.evaluate(() => document.querySelector(".toasts").textContent);
@@ -144,8 +144,7 @@ test.describe("where the host or something on the way refuses", () => {
         await openPage(page, "./#raft/calm");
         for (let steps = 0; steps < 3; steps += 1) await stepBy(page, "Shift+ArrowRight");
         const step = await page.locator(".transport-figures strong").textContent();
-        await expect.poll(() => page.evaluate(() => location.hash.length)).toBeGreaterThan(20);
-        await page.waitForTimeout(400);
+        await addressWritten(page);
         // A browser that makes no elements any more is one that the page cannot go on in.
         await page.evaluate(() => {
           Document.prototype.createElement = Document.prototype.createElementNS = () => {
@@ -166,20 +165,14 @@ test.describe("where the host or something on the way refuses", () => {
   }
 });
 
-/** The worker that paints, failing some time after it was ready. */
-const failing = (source) =>
-  source.replace(/((?:self\.)?postMessage\("ready"\))/, "$1,setTimeout(()=>{throw new Error('the worker is gone')},700)");
-
 test("a worker that fails later: the page paints itself", async ({ page, problems }) => {
-  await page.route("**/painter.js", async (route) => {
-    const answer = await route.fetch();
-    const changed = failing(await answer.text());
-    expect(changed).toContain("the worker is gone");
-    await route.fulfill({ response: answer, body: changed });
-  });
   let warned = false;
   page.on("console", (message) => (warned ||= message.text().includes("the page paints itself")));
   await openPage(page, "./#consistent-hashing/ring");
+  await expect.poll(async () => (await picture(page, ".diagram-frame canvas")).painted).toBeGreaterThan(500);
+  const painter = page.workers().find((worker) => worker.url().endsWith("/painter.js"));
+  // The page may terminate the worker before it replies.
+  await painter.evaluate(() => reportError(new Error("the worker is gone"))).catch(() => {});
   await expect.poll(() => warned).toBe(true);
   // What was painted before is there, and what comes now.
   await expect.poll(async () => (await picture(page, ".circle-canvas")).painted).toBeGreaterThan(500);
@@ -187,8 +180,8 @@ test("a worker that fails later: the page paints itself", async ({ page, problem
   await expect.poll(async () => (await picture(page, diagram)).painted).toBeGreaterThan(500);
   await openScenario(page, "raft/calm");
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  expect(await pictures(page, ".stage-frame canvas.moving")).toBeGreaterThan(4);
-  expect(await pictures(page, diagram)).toBeGreaterThan(3);
+  await expectAnimated(page, ".stage-frame canvas.moving");
+  await expectAnimated(page, diagram);
   // The circle of the scenario before is gone, and what stood in for it, too.
   await expect(page.locator(".circle-canvas")).toHaveCount(0);
   await page.getByRole("button", { name: "Settings", exact: true }).click();
@@ -206,7 +199,7 @@ test("no worker at all: the page paints itself", async ({ page }) => {
   });
   await openPage(page, "./#raft/calm");
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  expect(await pictures(page, ".stage-frame canvas.moving")).toBeGreaterThan(4);
+  await expectAnimated(page, ".stage-frame canvas.moving");
 });
 
 test("the screen cannot be filled", async ({ page }) => {

@@ -1,7 +1,7 @@
 // Settings and help: language, theme, motion and units, by pointer and by keyboard, in both languages; and the one
 // sentence of a first visit.
 
-import { expect, expectNoAxeViolations, goOn, openPage, stepBy, test } from "../support/lamplight.js";
+import { addressWritten, expect, expectNoAxeViolations, goOn, openPage, stepBy, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": {
@@ -104,10 +104,11 @@ for (const [locale, say] of Object.entries(words)) {
       await page.keyboard.press("s");
       await choice(page, say.motion.group, say.motion.reduced).click();
       await page.keyboard.press("Escape");
+      await goOn(page, 1);
       for (let steps = 0; steps < 4; steps += 1) {
-        await goOn(page, 1);
+        await stepBy(page, "ArrowRight");
         const before = await discs(page);
-        await page.waitForTimeout(250);
+        await addressWritten(page);
         expect(await discs(page)).toEqual(before);
       }
       await page.reload();

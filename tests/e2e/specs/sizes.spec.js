@@ -1,7 +1,7 @@
 // A grid of sizes, from a small telephone to a large screen: stage, sentence and Play are in view, everything that can be
 // pressed can be pressed, nothing overflows; and type and stage grow with the room.
 
-import { expect, goOn, openMenu, openPage, test } from "../support/lamplight.js";
+import { expect, frames, goOn, openMenu, openPage, settled, test } from "../support/lamplight.js";
 
 const grid = [
   [320, 480], [320, 640], [360, 740], [375, 667], [375, 812], [412, 915], [480, 640], [568, 320], [600, 600], [640, 360],
@@ -73,10 +73,11 @@ function faults() {
 /** Resizes the window, and waits until the page has followed. */
 async function resize(page, [width, height]) {
   await page.setViewportSize({ width, height });
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done, 60)))));
-  // On a busy machine that takes longer. A page that stays too wide is found below.
-  const fits = () => document.documentElement.scrollWidth <= innerWidth;
-  await page.waitForFunction(fits, undefined, { timeout: 3_000 }).catch(() => {});
+  // The first round chooses the layout; in the second, the stage and the diagram measure their new boxes.
+  for (let round = 0; round < 2; round += 1) {
+    await frames(page, 2);
+    await settled(page);
+  }
 }
 
 for (const locale of ["en-GB", "zh-CN"]) {

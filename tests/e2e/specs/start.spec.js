@@ -26,6 +26,29 @@ test("the content security policy allows no inline code and no inline style", as
   expect(policy).not.toMatch(/unsafe-inline|unsafe-eval(?<!wasm-unsafe-eval)|\*/);
 });
 
+for (const [locale, width, address, text, poster] of [
+  ["en-GB", 1280, "./", "Loading the simulator…", "raft/calm.en.svg"],
+  ["zh-CN", 375, "./#paxos/duel?step=5", "正在加载模拟器…", "paxos/duel.zh.narrow.svg"],
+  ["en-GB", 1280, "./#raft/unknown", "Loading the simulator…", undefined],
+]) {
+  test.describe(`loading ${address}`, () => {
+    test.use({ locale, viewport: { width, height: 800 } });
+
+    test("an indicator, and the poster of a built-in scenario, show until the engine is ready", async ({ page }) => {
+      let release;
+      const held = new Promise((resolve) => (release = resolve));
+      await page.route("**/engine-*.wasm", (route) => held.then(() => route.continue()));
+      await page.goto(address, { waitUntil: "commit" });
+      await expect(page.getByRole("status")).toHaveText(text, { useInnerText: true });
+      if (poster) await expect(page.locator(`img[src$="/${poster}"]`)).toBeVisible();
+      await expectNoAxeViolations(page);
+      await expect(page.locator("img")).toHaveCount(poster ? 1 : 0);
+      release();
+      await expect(page.locator(".skeleton")).toHaveCount(0);
+    });
+  });
+}
+
 test.describe("with a file lost", () => {
   test.use({ errorsExpected: true });
 

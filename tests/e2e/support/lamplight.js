@@ -9,12 +9,12 @@
 import AxeBuilder from "@axe-core/playwright";
 import { test as base, expect } from "@playwright/test";
 import { serve } from "../../../scripts/serve.mjs";
-import { beenHere } from "./reader.js";
+import { beenHere, frames, settled } from "./reader.js";
 
 /** The built page; `PAGE=target/dev-page` tries another build. */
 export const folder = decodeURIComponent(new URL(`../../../${process.env.PAGE || "dist"}`, import.meta.url).pathname);
 
-export { expect };
+export { expect, frames, settled };
 
 /** Whether everything runs, as `make soak` wants it: in each language, way and size, and with every seed. */
 export const isSoak = Boolean(process.env.SOAK);
@@ -22,7 +22,7 @@ export const isSoak = Boolean(process.env.SOAK);
 export const test = base.extend({
   /**
    * Of a test in both languages, by pointer and by key, `make test` runs one, always the same; which one differs from test to test.
-   * `unsteady.mjs` sees to it that each has run.
+   * `complete-reporter.js` sees to it that each has run.
    */
   oneOfEach: [
     async ({}, use, testInfo) => {
@@ -90,6 +90,8 @@ export const test = base.extend({
 export async function openPage(page, address = "./") {
   await page.goto(address);
   await expect(page.locator("body > .skeleton")).toHaveCount(0);
+  // Lessons and the welcome page are not the workbench.
+  if (await page.locator("link#wasm").count()) await settled(page);
 }
 
 /** Chooses a built-in scenario by what the protocol and the scenario are called, or by the values of the lists. */
@@ -97,18 +99,16 @@ export async function chooseScenario(page, protocol, scenario) {
   const [name] = await page.locator(".protocol-picker select").selectOption(protocol);
   // The engine of another protocol has to be fetched first.
   await expect(page.locator(`.scenario option[value^="${name}/"]`)).not.toHaveCount(0);
+  await settled(page);
   if (scenario === undefined) return;
-  const before = page.url();
   await page.locator(".scenario select").selectOption(scenario);
-  // The address follows when the run is there; the same scenario again changes neither.
-  await page.waitForURL((url) => String(url) !== before, { timeout: 3_000 }).catch(() => {});
+  await settled(page);
 }
 
 /** The address holds the run as it is now: it is written a short time after the last step. */
 export async function addressWritten(page) {
-  let url = "";
-  const isChanging = () => url !== (url = page.url()) || !url.includes("#run=");
-  await expect.poll(isChanging, { intervals: [400] }).toBe(false);
+  await expect(page.locator("html")).toHaveAttribute("data-activity", "idle");
+  await expect(page).toHaveURL(/#run=/);
 }
 
 /**
@@ -236,11 +236,12 @@ export async function stepNow(page) {
 export async function stepBy(page, key) {
   const before = await stepNow(page);
   await page.keyboard.press(key);
-  await expect.poll(() => stepNow(page)).not.toBe(before);
+  await expect.poll(() => stepNow(page), { intervals: [30, 60, 120, 240] }).not.toBe(before);
 }
 
 /** Waits until the panels, which are drawn after the stage, have followed. */
 export async function drawn(page) {
+  await settled(page);
   await expect(page.locator(".column[aria-busy]")).toHaveCount(0);
 }
 
@@ -254,6 +255,7 @@ const STEPS_INSTEAD = 8;
 export async function goOn(page, milestones) {
   // A dialog that is still open would get the keys.
   await expect(page.getByRole("dialog")).toHaveCount(0);
+  await settled(page);
   await page.evaluate(() => document.activeElement?.blur());
   const end = page.locator(".toast").filter({ hasText: /No milestone lies ahead|前方没有关键步骤/ });
   for (let done = 0; done < milestones; done += 1) {
@@ -266,8 +268,9 @@ export async function goOn(page, milestones) {
     await expect(end).toHaveCount(0);
     await page.evaluate(() => document.activeElement?.blur());
     for (let steps = (milestones - done) * STEPS_INSTEAD; steps > 0; steps -= 1) await stepBy(page, "ArrowRight");
-    return;
+    break;
   }
+  await settled(page);
 }
 
 /** What a canvas shows at this moment; while something moves on it, it never comes to rest. */
@@ -283,9 +286,10 @@ export function shown(page, selector) {
 
 /** What a canvas shows when it has come to rest, to be compared with what it shows later. */
 export async function painted(page, selector) {
-  // What was asked for last is painted when nothing changes any more.
+  await settled(page);
+  // The painter is a worker, and can be a few frames behind.
   for (let last = await shown(page, selector); ; ) {
-    await page.waitForTimeout(100);
+    await frames(page, 6);
     const now = await shown(page, selector);
     if (now === last) return now;
     last = now;
@@ -344,15 +348,10 @@ export async function rows(page, name) {
   const tab = page.getByRole("tab", { name, exact: true });
   await tab.click();
   await expect(tab).toHaveAttribute("aria-selected", "true");
-  const read = () =>
-    page.locator(".table-frame tbody tr").evaluateAll((lines) =>
-      lines.map((line) => [...line.querySelectorAll("th, td")].map((cell) => cell.innerText.trim())),
-    );
-  // Tables are drawn after the stage.
-  for (let last = await read(); ; ) {
-    await page.waitForTimeout(200);
-    const now = await read();
-    if (JSON.stringify(now) === JSON.stringify(last)) return now;
-    last = now;
-  }
+  await settled(page);
+  // A long table fills its window of rows in the next frame.
+  await frames(page, 2);
+  return page.locator(".table-frame tbody tr").evaluateAll((lines) =>
+    lines.map((line) => [...line.querySelectorAll("th, td")].map((cell) => cell.innerText.trim())),
+  );
 }

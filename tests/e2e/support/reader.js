@@ -21,6 +21,16 @@ export async function waitFor(what, look, milliseconds = 60_000) {
   }
 }
 
+/** Waits for so many animation frames: whatever moves by itself has moved by then. */
+export const frames = (page, count) =>
+  page.evaluate(async (left) => {
+    for (; left > 0; left -= 1) await new Promise(requestAnimationFrame);
+  }, count);
+
+/** Waits until the workbench has handled all input and drawn the result (src/ui/app/activity.rs). A run that plays never settles. */
+export const settled = (page) =>
+  waitFor("the workbench settles", () => page.evaluate(() => ["saving", "idle"].includes(document.documentElement.dataset.activity)));
+
 /** The page has taken over the body and shows nodes. */
 export const started = (page) =>
   waitFor("the page starts", () => page.evaluate(() => document.querySelectorAll(".stage .party").length > 0));
@@ -31,6 +41,7 @@ export async function openScenario(page, id) {
   await waitFor(`${id} is open`, () =>
     page.evaluate((to) => document.querySelector(".scenario select").value === to, id),
   );
+  await settled(page);
 }
 
 /** Presses Shift and an arrow, which goes to the next milestone, and waits until stage and panels show it. */
@@ -42,7 +53,7 @@ export async function nextMilestone(page) {
   await page.keyboard.press("ArrowRight");
   await page.keyboard.up("Shift");
   await waitFor("another step", async () => (await step()) !== before);
-  await waitFor("the panels follow", () => page.evaluate(() => !document.querySelector(".column[aria-busy]")));
+  await settled(page);
 }
 
 /** What is told and shown at this step, in words. */
@@ -82,12 +93,8 @@ export const picture = (page, selector) =>
     return { painted, digest: String(digest) };
   }, selector);
 
-/** Watches a canvas for some time, and says how many different pictures it showed. */
-export async function pictures(page, selector, looks = 8) {
+/** Waits until a canvas has shown five different pictures. */
+export async function expectAnimated(page, selector) {
   const seen = new Set();
-  for (let look = 0; look < looks; look += 1) {
-    seen.add((await picture(page, selector)).digest);
-    await new Promise((done) => setTimeout(done, 120));
-  }
-  return seen.size;
+  await waitFor(`${selector} is animated`, async () => seen.add((await picture(page, selector)).digest).size >= 5);
 }
