@@ -193,7 +193,7 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
                 (None, condition) => seek_until(bench.as_mut(), &condition.unwrap_or_default())?,
             }
             let lang = Lang::from_tag(&lang);
-            let drawn = svg::draw(&bench.stage(lang), bench.circle().as_deref().map(|circle| (circle, lang)));
+            let drawn = svg::render(&*bench, lang);
             let picture = if poster { poster::in_both_themes(&drawn) } else { drawn };
             match path {
                 Some(path) => write_file(&path, |file| file.write_all(picture.as_bytes()))?,

@@ -32,6 +32,7 @@ pub mod draw;
 pub mod export;
 pub mod facts;
 pub mod find;
+mod frame;
 pub mod glossary;
 pub mod highlight;
 pub mod ink;

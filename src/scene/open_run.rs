@@ -9,6 +9,7 @@ use super::compare::Comparison;
 use super::condition::{self, Condition, Vocabulary};
 use super::detail::Detail;
 use super::facts::Fact;
+use super::frame::{Annotations, Frame, RecoveryCache, Violation};
 use super::metrics::{self, Metrics};
 use super::model::Prompt;
 use super::model::{
@@ -55,6 +56,7 @@ pub struct OpenRun<P: Portray> {
     told: Told,
     /// The circle that was found last, for the branch and cursor that it was found for.
     circle: RefCell<Option<(usize, u32, Rc<Circle>)>>,
+    recovered: RefCell<RecoveryCache>,
 }
 
 /// Sentences that were told: the causes of a step are mostly those of the step before it, and each of them is a step
@@ -86,6 +88,7 @@ impl<P: Portray> OpenRun<P> {
             trial: None,
             told: Told::default(),
             circle: RefCell::default(),
+            recovered: RefCell::default(),
         };
         run.seek(scenario.cursor);
         run
@@ -352,6 +355,18 @@ impl<P: Portray> Workbench for OpenRun<P> {
             stage.headline = telling::violation_text::<P>(violation, lang);
         }
         stage
+    }
+
+    fn frame(&self, lang: Lang) -> Frame {
+        let violation = self.history.recording().and_then(|recording| {
+            let (step, violation) = recording.violations().find(|(step, _)| *step < self.cursor())?;
+            let party = recording.info(*step).and_then(|info| info.party);
+            Some(Violation { invariant: P::violation_text(violation, lang).0, party })
+        });
+        let mut recovered = self.recovered.take();
+        let durable = recovered.crashed_nodes(self.history.cluster(), lang);
+        self.recovered.replace(recovered);
+        Frame::new(self.stage(lang), Annotations { violation, durable })
     }
 
     fn traffic(&self) -> Vec<Message> {

@@ -14,7 +14,7 @@ use super::model::Prompt;
 use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
 use crate::protocol::{NodeId, Participant};
 use crate::scenario::Presets;
-use crate::sim::Cluster;
+use crate::sim::{Address, Cluster};
 
 /// How a kind of message looks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -75,6 +75,12 @@ pub trait Portray: Presets {
     /// Where the nodes stand.
     fn layout(_options: &Self::Options) -> Layout {
         Layout::Ring
+    }
+
+    /// A layout of the protocol's own: the position of a party in the unit square, with y growing downwards. `None` leaves
+    /// it to [`Portray::layout`]. The renderer derives sizes, labels and message routes from the positions.
+    fn position(_party: Address, _nodes: u16, _options: &Self::Options) -> Option<(f32, f32)> {
+        None
     }
 
     /// The form of a node.

@@ -34,6 +34,12 @@ pub fn stage<P: Portray>(cluster: &Cluster<P>, lang: Lang) -> Stage {
         (0..setup.nodes).map(|node| node_party(cluster, NodeId(node), lang)).collect();
     let clients = (0..cluster.clients().len()).filter(|at| takes_part(cluster, *at));
     parties.extend(clients.map(|at| client_party(cluster, at, lang)));
+    for party in &mut parties {
+        let position = P::position(party.address, setup.nodes, &setup.options);
+        if let Some(position) = position.filter(|(x, y)| x.is_finite() && y.is_finite()) {
+            (party.x, party.y) = position;
+        }
+    }
     let mut messages = traffic(cluster);
     for entry in cluster.queue().iter() {
         // A search among those that are drawn, which stand in the order of their numbers.

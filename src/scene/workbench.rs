@@ -14,6 +14,7 @@ use super::circle::Circle;
 use super::compare::Comparison;
 use super::condition::{Condition, ConditionError, Vocabulary};
 use super::facts::Fact;
+use super::frame::{Annotations, Frame};
 use super::metrics::Metrics;
 use super::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Prompt, Sentence, SourceSpot,
@@ -178,6 +179,11 @@ pub trait Workbench {
 
     /// The cluster, drawn.
     fn stage(&self, lang: Lang) -> Stage;
+
+    /// The stage with everything else that [`super::draw::stage()`] shows of this moment.
+    fn frame(&self, lang: Lang) -> Frame {
+        Frame::new(self.stage(lang), Annotations::default())
+    }
 
     /// The messages of the stage without their descriptions, for one who paints many of them often.
     fn traffic(&self) -> Vec<Message>;

@@ -1,5 +1,7 @@
 //! The engine's end of the wire: it holds one run and answers.
 
+use std::rc::Rc;
+
 use serde::Serialize;
 
 use super::circle::{Compared, Placements};
@@ -90,8 +92,11 @@ impl Host {
                 player.set_hurries(hurries);
                 let done = player.apply(command, lang).map_err(|refusal| refusal.text(lang));
                 let is_seen = done.as_ref().is_ok_and(|change| change.cursor) && !player.is_playing();
-                let shown = is_seen.then(|| (player.bench().stage(lang), told(player, false, lang)));
-                Ok(self.reply(&done.map(|change| Done { change, shown })))
+                let frame = is_seen.then(|| player.bench().frame(lang));
+                let (stage, annotations) =
+                    frame.map(|frame| (Rc::unwrap_or_clone(frame.stage), frame.annotations)).unzip();
+                let shown = stage.map(|stage| (stage, told(player, false, lang)));
+                Ok(self.reply(&done.map(|change| (Done { change, shown }, annotations))))
             }
             Request::Tick { elapsed_us } => {
                 let change = self.player()?.tick(elapsed_us);
@@ -138,7 +143,7 @@ impl Host {
     fn look(&self, request: Request) -> Result<Vec<u8>, Wrong> {
         let bench = self.bench()?;
         Ok(match request {
-            Request::Stage { lang } => self.reply(&bench.stage(lang)),
+            Request::Stage { lang } => self.reply(&bench.frame(lang)),
             Request::Traffic => self.reply(&bench.traffic()),
             Request::Metrics => self.reply(&bench.metrics()),
             Request::Branches => self.reply(&bench.branches()),
@@ -336,8 +341,7 @@ pub(super) fn save(bench: &dyn Workbench, export: Export, bytes_max: usize, lang
         Export::Mermaid(from, to) => add(mermaid::write(bench, from, to, lang).trim_end()),
         Export::Stage => {
             size = Some((f64::from(svg::SIZE.0), f64::from(svg::SIZE.1)));
-            let circle = bench.circle();
-            add(&svg::draw(&bench.stage(lang), circle.as_ref().map(|circle| (&**circle, lang))))
+            add(&svg::render(bench, lang))
         }
         Export::Diagram(from_us, to_us) => {
             let picture = diagram::draw(bench, from_us, to_us, lang);

@@ -14,6 +14,7 @@ use super::reply::{Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved
 use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::circle::Circle;
 use crate::scene::compare::Comparison;
+use crate::scene::draw::{Annotations, Frame};
 use crate::scene::metrics::Metrics;
 use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
 use crate::scene::player::Change;
@@ -73,7 +74,7 @@ pub struct Remote {
 /// What came with the last answer for who asks next.
 struct Ahead {
     lang: Lang,
-    stage: Option<Stage>,
+    frame: Option<Frame>,
     told: Option<Told>,
 }
 
@@ -233,9 +234,13 @@ impl Remote {
         lang: Lang,
     ) -> Result<Change, String> {
         let request = Request::Command { command, glides, hurries, lang };
-        let done: Option<Result<Done, String>> = self.ask(request).await;
-        let Done { change, shown } = done.unwrap_or_else(|| Ok(Done::default()))?;
-        let ahead = |(stage, told)| Ahead { lang, stage: Some(stage), told: Some(told) };
+        let done: Option<Result<(Done, Option<Annotations>), String>> = self.ask(request).await;
+        let (Done { change, shown }, annotations) = done.unwrap_or_else(|| Ok(Default::default()))?;
+        let ahead = |(stage, told): (Stage, Told)| Ahead {
+            lang,
+            frame: Some(Frame::new(stage, annotations.unwrap_or_default())),
+            told: Some(told),
+        };
         self.ahead.replace(shown.map(ahead));
         Ok(change)
     }
@@ -262,7 +267,12 @@ impl Remote {
 
     /// The cluster, drawn.
     pub async fn stage(&self, lang: Lang) -> Option<Stage> {
-        let known = self.known(lang, |ahead| ahead.stage.take());
+        self.frame(lang).await.map(|frame| Rc::unwrap_or_clone(frame.stage))
+    }
+
+    /// The stage with its annotations: the input of the renderer.
+    pub async fn frame(&self, lang: Lang) -> Option<Frame> {
+        let known = self.known(lang, |ahead| ahead.frame.take());
         if known.is_some() {
             return known;
         }

@@ -44,7 +44,8 @@ pub enum Request {
         /// How slowly it is shown.
         slowdown: Option<u32>,
     },
-    /// Something for the player: a [`Result`] of [`Done`](super::Done) and, as a sentence, why it was refused.
+    /// Something for the player: a [`Result`] of [`Done`](super::Done) and, as a sentence, why it was refused. `Done` is
+    /// followed by an [`Option`] of its stage's [`Annotations`](crate::scene::draw::Annotations).
     Command {
         /// What.
         command: Command,
@@ -60,7 +61,8 @@ pub enum Request {
         /// How much, in µs.
         elapsed_us: u64,
     },
-    /// The cluster, drawn: a [`Stage`](crate::scene::model::Stage).
+    /// The cluster, drawn: a [`Stage`](crate::scene::model::Stage), followed by its
+    /// [`Annotations`](crate::scene::draw::Annotations).
     Stage {
         /// The reader's language.
         lang: Lang,

@@ -248,6 +248,6 @@ fn branches_that_are_compared_have_each_their_own_circle() {
     let picture = svg::draw_small(&compared.stages[1], Some((there, Lang::En)));
     let whole = svg::draw(&compared.stages[1], Some((there, Lang::En)));
     assert!(picture.contains(r#"<g class="circle">"#));
-    let dots = |picture: &str| picture.matches("<circle").count();
+    let dots = |picture: &str| picture.matches('M').count();
     assert_eq!(dots(&whole) - dots(&picture), there.placed.keys.len(), "only the keys are left out");
 }
