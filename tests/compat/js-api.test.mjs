@@ -1,0 +1,58 @@
+// The package keeps everything that release 0.1.0 offered. It may add to it. PACKAGE names another build to test.
+// The element's events, parts and CSS properties need a browser: tests/e2e/specs/compat.spec.js.
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { createRequire } from "node:module";
+import { resolve } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { describeApi } from "./js-api.mjs";
+
+const folder = resolve(process.env.PACKAGE ?? "target/package");
+const STORED = "tests/compat/stored/d06d5f3";
+const lines = (path) => readFileSync(path, "utf8").trim().split("\n");
+
+const { Cluster } = await import(pathToFileURL(resolve(folder, "package.js")));
+const current = new Set(await describeApi(folder));
+const released = lines("tests/compat/js-api.txt");
+const areaOf = (line) => /^\w+/.exec(line)[0];
+
+for (const area of new Set(released.map(areaOf))) {
+  test(`${area}: nothing is removed or retyped`, () => {
+    assert.deepEqual(released.filter((line) => areaOf(line) === area && !current.has(line)), []);
+  });
+}
+
+test("TypeScript written against the release still compiles", () => {
+  const ts = createRequire(resolve("scripts/lint/package.json"))("typescript");
+  const program = ts.createProgram(["tests/compat/consumer.ts"], {
+    strict: true,
+    noEmit: true,
+    skipDefaultLibCheck: true,
+    target: ts.ScriptTarget.ES2022,
+    module: ts.ModuleKind.Preserve,
+    types: [],
+    paths: { lamplight: [resolve(folder, "lamplight.d.ts")] },
+  });
+  assert.equal(ts.formatDiagnostics(ts.getPreEmitDiagnostics(program), ts.createCompilerHost({})), "");
+});
+
+const runs = new Map(lines(`${STORED}/links.tsv`).map((line) => line.split("\t")).map(([name, link, step, digest]) => [name, { link, step, digest }]));
+
+async function assertOpens(name, source) {
+  const { step, digest } = runs.get(name);
+  const cluster = await Cluster.open(source);
+  assert.deepEqual([name, cluster.state().place.step, await cluster.digest()], [name, Number(step), digest]);
+  cluster.close();
+}
+
+test("stored links open at the same step with the same digest", async () => {
+  for (const [name, { link }] of runs) await assertOpens(name, { link });
+});
+
+test("stored files open at the same step with the same digest", async () => {
+  const files = readdirSync(STORED).filter((name) => name.endsWith(".json"));
+  assert.notEqual(files.length, 0);
+  for (const name of files) await assertOpens(name.replace(/\.json$/, ""), { file: readFileSync(`${STORED}/${name}`, "utf8") });
+});
