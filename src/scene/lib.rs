@@ -4,7 +4,7 @@
 //! * [`circle`]: where keys lie, for the protocols that place them on one.
 //! * [`portray`]: what a protocol has to say about itself; [`registry`]: one line for each of them.
 //! * [`facts`]: what a node is and knows, by name; [`condition`]: when something is so.
-//! * [`turn`]: places on a circle. [`trace`]: a run as NDJSON; [`svg`]: the stage as a static picture, in the colours of [`ink`]; [`export`]: forms of other tools,
+//! * [`turn`]: places on a circle. [`trace`]: a run as NDJSON; [`svg`]: the stage as a static picture; [`export`]: forms of other tools,
 //!   written from an [`account`] of the run.
 //! * [`metrics`]: what an operator would chart; [`sparkline`]: how it is drawn small.
 //! * [`open_run`]: the workbench of any protocol, from [`stage`], [`inspect`], [`diagram`] and [`telling`].

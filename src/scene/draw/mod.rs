@@ -1,6 +1,7 @@
 //! One renderer: layouts produce a [`DisplayList`], and back ends draw its primitives. See `docs/RENDERING.md`.
 
 mod area;
+pub mod diagram;
 mod list;
 mod motion;
 pub mod palette;

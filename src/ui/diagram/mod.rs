@@ -19,7 +19,6 @@ pub(crate) use state::Diagram;
 
 pub(crate) use search::FIELD_ID as SEARCH_ID;
 
-mod paint;
 mod search;
 mod state;
 

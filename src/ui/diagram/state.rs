@@ -5,7 +5,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;
 
-use super::paint;
+use crate::scene::draw::diagram::{self as layout, ARROWS_MAX, Axes, HEADER_HEIGHT as HEAD};
+use crate::scene::draw::{Item, Paint};
 use crate::scene::model::{Arrow, Cause, Cone, Message, SpaceTime, Stage};
 use crate::scene::viewport::Viewport;
 use crate::scene::{Lang, Selection};
@@ -14,13 +15,6 @@ use crate::ui::canvas::{Canvas, Sketch};
 use crate::ui::colours::Colours;
 use crate::ui::dom::Room;
 use crate::ui::words;
-
-/// The height of the heads of the lanes. This and all else here is in units, of which each is a pixel or, where type is
-/// larger, more.
-pub(crate) const HEAD: f64 = 26.0;
-
-/// The most arrows that are asked for.
-const ARROWS_MAX: u32 = 1_500;
 
 /// How far from a point a step may be to be meant, in pixels.
 const REACH: f64 = 12.0;
@@ -66,8 +60,6 @@ pub(crate) struct Diagram {
     /// Its height.
     pub height: f64,
     covered: (u64, u64),
-    /// The lanes by their party.
-    lanes: Vec<(Address, usize)>,
     canvas: Option<Canvas>,
     heads: Option<Canvas>,
     /// What the heads were painted from.
@@ -153,14 +145,7 @@ impl Diagram {
     /// That was asked for, and here it is.
     pub(crate) fn take(&mut self, wanted: Wanted, data: SpaceTime, stage: &Stage) {
         (self.covered, self.data) = ((wanted.from_us, wanted.to_us), data);
-        self.lanes = self.data.lanes.iter().map(|lane| lane.address).zip(0..).collect();
-        self.lanes.sort_unstable();
-        // Parties are called the same here as on the stage.
-        for lane in &mut self.data.lanes {
-            if let Some(party) = stage.parties.iter().find(|party| party.address == lane.address) {
-                lane.name.clone_from(&party.name);
-            }
-        }
+        layout::name_lanes(&mut self.data, stage);
     }
 
     /// The cursor is at this moment. Returns whether the window has left what was asked for.
@@ -178,9 +163,18 @@ impl Diagram {
     /// Paints.
     pub(crate) fn paint(&mut self, lang: Lang) {
         let Some(canvas) = &self.canvas else { return };
-        let mut sketch = Sketch::new();
-        paint::paint(&mut sketch, self, lang);
-        canvas.show(sketch);
+        let mut diagram = layout::Diagram::new(&self.data, self.axes(), self.now_us, lang);
+        diagram.causes = &self.causes;
+        diagram.cone = Some(&self.cone);
+        diagram.selected_message = self.chosen.as_ref();
+        diagram.selected_party = self.chosen_party;
+        diagram.acting = self.here;
+        let mut body = diagram.body();
+        if let Some((top, bottom)) = self.stretch {
+            let band = Item::rect((0.0, top / self.scale), self.width, (bottom - top) / self.scale, 0.0);
+            body.push(band.fill(Paint::Cursor).opacity(0.18));
+        }
+        canvas.show(self.sketch(&body));
         let heads_of = Some(Heads {
             names: self.data.lanes.iter().map(|lane| lane.name.clone()).collect(),
             chosen_party: self.chosen_party,
@@ -189,9 +183,7 @@ impl Diagram {
         if let Some(heads) = &self.heads
             && self.heads_of != heads_of
         {
-            let mut sketch = Sketch::new();
-            paint::heads(&mut sketch, self);
-            heads.show(sketch);
+            heads.show(self.sketch(&diagram.header()));
             self.heads_of = heads_of;
         }
     }
@@ -219,31 +211,14 @@ impl Diagram {
         };
     }
 
-    /// Where a lane stands.
-    pub(crate) fn x(&self, address: Address) -> Option<f64> {
-        let at = self.lanes.binary_search_by_key(&address, |(lane, _)| *lane).ok()?;
-        self.lanes.get(at).map(|(_, lane)| self.lane_x(*lane))
+    fn axes(&self) -> Axes {
+        Axes::new(&self.data.lanes, (self.width, self.height), self.view.from_us(), self.view.span_us())
     }
 
-    /// Where the lane with this number stands.
-    pub(crate) fn lane_x(&self, at: usize) -> f64 {
-        let count = self.data.lanes.len().max(1) as f64;
-        // The pill of the cursor is at the right edge, so the last lane keeps a little away from it.
-        let (left, right) = (34.0, 46.0);
-        let step = (self.width - left - right) / (count - 1.0).max(1.0);
-        left + step * at as f64
-    }
-
-    /// Where a moment stands.
-    pub(crate) fn y(&self, time_us: u64) -> f64 {
-        HEAD + self.view.part(time_us as f64) * self.body()
-    }
-
-    /// Whether this arrow is the message that is chosen.
-    pub(crate) fn is_chosen(&self, arrow: &Arrow) -> bool {
-        self.chosen.as_ref().is_some_and(|message| {
-            (message.from, message.to, message.sent_us) == (arrow.from, arrow.to, arrow.sent_us)
-        })
+    fn sketch(&self, items: &[Item]) -> Sketch {
+        let mut sketch = Sketch::new();
+        sketch.items(items, self.now_us, &self.colours);
+        sketch
     }
 
     /// The first and the last step that are seen in the window, by the ends of its messages.
@@ -267,10 +242,11 @@ impl Diagram {
     /// The step at a point: the nearest end of an arrow, else the nearest mark, else the last step before.
     pub(crate) fn step_at(&self, (x, y): (f64, f64)) -> Option<(u32, Address)> {
         let (x, y) = (x / self.scale.max(1.0), y / self.scale.max(1.0));
+        let axes = self.axes();
         let mut best: Option<(f64, u32, Address)> = None;
         let mut offer = |address: Address, time_us: u64, step: u32| {
-            let Some(at_x) = self.x(address) else { return };
-            let far = (at_x - x).hypot(self.y(time_us) - y);
+            let Some(at_x) = axes.x(address) else { return };
+            let far = (at_x - x).hypot(axes.y(time_us) - y);
             if far < REACH && best.is_none_or(|(known, ..)| far < known) {
                 best = Some((far, step, address));
             }
@@ -288,7 +264,7 @@ impl Diagram {
         }
         if best.is_none() {
             // Somewhere on the line of a message: what it led to.
-            let on_line = self.data.arrows.iter().find(|arrow| self.distance(arrow, (x, y)) < 5.0);
+            let on_line = self.data.arrows.iter().find(|arrow| Self::distance(&axes, arrow, (x, y)) < 5.0);
             return on_line.map(|arrow| match arrow.received_step {
                 Some(step) => (step, arrow.to),
                 None => (arrow.sent_step, arrow.from),
@@ -297,9 +273,9 @@ impl Diagram {
         best.map(|(_, step, address)| (step, address))
     }
 
-    fn distance(&self, arrow: &Arrow, (x, y): (f64, f64)) -> f64 {
-        let (Some(x1), Some(x2)) = (self.x(arrow.from), self.x(arrow.to)) else { return f64::INFINITY };
-        let (y1, y2) = (self.y(arrow.sent_us), self.y(arrow.end_us));
+    fn distance(axes: &Axes, arrow: &Arrow, (x, y): (f64, f64)) -> f64 {
+        let (Some(x1), Some(x2)) = (axes.x(arrow.from), axes.x(arrow.to)) else { return f64::INFINITY };
+        let (y1, y2) = (axes.y(arrow.sent_us), axes.y(arrow.end_us));
         let (dx, dy) = (x2 - x1, y2 - y1);
         let part = (((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy).max(1.0)).clamp(0.0, 1.0);
         (x1 + part * dx - x).hypot(y1 + part * dy - y)
