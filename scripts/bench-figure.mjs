@@ -61,7 +61,7 @@ const see = async (isPlayer) => {
       })
     : new Promise((done) => place.addEventListener("ready", done, { once: true }));
   place.scrollIntoView();
-  const poster = until(() => (isPlayer ? place.textContent.includes("line 4") : place.shadowRoot.querySelector(".party")));
+  const poster = until(() => (isPlayer ? place.textContent.includes("line 4") : place.shadowRoot.querySelector(".poster, .party")));
   const usable = ready.then(painted).then(() => performance.now() - started);
   const times = [await poster, await usable];
   await new Promise((done) => setTimeout(done, 300));

@@ -38,15 +38,15 @@ const say = speaker({
   ],
 });
 
-/** What stands there until the cluster lives: who can talk to whom, at the places where the nodes will be. */
-function mesh(nodes) {
-  const at = ({ x, y }) => `${(x * 100).toFixed(1)} ${(y * 93.5).toFixed(1)}`;
-  const lines = nodes.flatMap((one, index) => nodes.slice(index + 1).map((other) => `M${at(one)}L${at(other)}`));
-  return `<svg class="mesh" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><path d="${lines.join("")}"/></svg>`;
+/** The poster that is shown until the engine is ready (`scripts/posters.mjs`). */
+function poster(lang) {
+  const file = (size) => `./embed/posters/welcome.${lang}${size}.svg`;
+  const sources = `<source media="(max-width: 60rem)" srcset="${file(".narrow")}"><source media="(max-width: 75rem), (max-height: 48rem)" srcset="${file(".medium")}">`;
+  return `<picture>${sources}<img src="${file("")}" alt=""></picture>`;
 }
 
 /** The page in one language, for the folder that holds `learn/`. */
-export function firstPage({ lang, lessons, terms, runs, nodes }) {
+export function firstPage({ lang, lessons, terms, runs }) {
   const t = (key, ...gaps) => escape(say(lang, key, ...gaps));
   const door = (key, href, ...gaps) => `<li><a id="${key}" href="${href}"><strong>${t(key)}</strong><span>${t(`${key}Text`, ...gaps)}</span></a></li>`;
   const body = `<header>
@@ -56,7 +56,7 @@ export function firstPage({ lang, lessons, terms, runs, nodes }) {
 <main>
 <h1>${t("title")}</h1>
 <p class="lead">${t("lead")}</p>
-<lamplight-cluster scenario="${RUN.scenario}" start="${escape(RUN.start)}" end="${escape(RUN.end)}" speed="2" controls="faults" autoplay loop loading="eager" lang="${tag(lang)}" site="./">${mesh(nodes)}</lamplight-cluster>
+<lamplight-cluster scenario="${RUN.scenario}" start="${escape(RUN.start)}" end="${escape(RUN.end)}" speed="2" controls="faults" autoplay loop loading="eager" lang="${tag(lang)}" site="./">${poster(lang)}</lamplight-cluster>
 <nav aria-labelledby="ask">
 <h2 id="ask">${t("ask")}</h2>
 <ul>

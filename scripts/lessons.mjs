@@ -10,7 +10,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { LessonError, readGlossary, readLesson, skeleton } from "./lesson-text.mjs";
 import { challengesText, sheetPage } from "./lesson-sheet.mjs";
-import { RUN, firstPage } from "./first-page.mjs";
+import { firstPage } from "./first-page.mjs";
 import { suffix } from "./html.mjs";
 import { glossaryPage, lessonPage, listPage } from "./lesson-pages.mjs";
 
@@ -198,11 +198,8 @@ export async function buildLessons(folder, { writesChallenges = false, family } 
   const sum = (all, size) => all.reduce((total, one) => total + size(one), 0);
   const lessons = sum(courses, (course) => course.lessons.length);
   const runs = sum(protocols, ({ scenarios }) => scenarios.length);
-  const first = family ? undefined : await Cluster.open({ scenario: RUN.scenario, carrier: "thread" });
-  const nodes = first?.state().stage.parties.filter(({ address }) => address.node !== undefined);
-  first?.close();
   for (const lang of LANGS) {
-    if (first) write(`../welcome${suffix(lang)}`, firstPage({ lang, lessons, terms: glossaries[lang].size, runs, nodes }));
+    if (!family) write(`../welcome${suffix(lang)}`, firstPage({ lang, lessons, terms: glossaries[lang].size, runs }));
     write(`index${suffix(lang)}`, listPage({ courses, lang }));
     write(`glossary${suffix(lang)}`, glossaryPage({ glossary: glossaries[lang], protocols, lang, render }));
     write(`sheet${suffix(lang)}`, sheetPage({ courses, lang, render }));

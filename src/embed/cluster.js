@@ -175,6 +175,11 @@ export class Cluster {
     return this.#ask("circle", this.#lang);
   }
 
+  /** @internal A display list as JSON, or a poster as SVG. `src/wire/picture.rs` defines the request. */
+  draw(request) {
+    return this.#ask("draw", JSON.stringify(request), this.#lang);
+  }
+
   /** The exact run, as the fragment of a link. */
   link() {
     return this.#ask("link");

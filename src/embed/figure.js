@@ -1,8 +1,8 @@
 // A figure of a run: the stage, one sentence, and what a reader may do.
 
 import { Cluster } from "./cluster.js";
+import { Drawing } from "./drawing.ts";
 import { SITE } from "./engines.js";
-import { Stage } from "./stage.js";
 import { say } from "./words.js";
 
 /** How many times slower than virtual time a run is played, at speed 1. */
@@ -41,8 +41,10 @@ export class Figure {
   #parts;
   #asked;
   #stage;
+  #diagram;
+  #diagramBox = html("div", { className: "diagram" });
+  #isRedrawQueued = false;
   #shown;
-  #circleText = "";
   #chosen;
   #controls = {};
   #isPlaying = false;
@@ -327,14 +329,10 @@ export class Figure {
 
   /** Shows the moment at which the run stands. */
   async #show() {
-    const { place, stage, sentence } = this.cluster.state();
+    const { place, sentence } = this.cluster.state();
     const isNew = this.#shown !== place.step;
     this.#shown = place.step;
-    if (this.#stage) {
-      this.#circleText = await this.cluster.circle();
-      this.#stage.show(stage, this.#circleText);
-      this.#stage.mark(this.#chosen?.name, this.#asked.point);
-    }
+    await this.#draw();
     const text = sentence?.text ?? say(this.#lang, "start");
     this.#parts.sentence.replaceChildren(text);
     if (sentence?.source) this.#parts.sentence.append(" ", html("span", { className: "source", textContent: sentence.source }));
@@ -344,6 +342,25 @@ export class Figure {
     if (isNew) this.#tell("step");
     this.#tellChallenge(place.step);
     await this.#notice(place);
+  }
+
+  /** Draws the stage and the diagram from the engine's display lists. */
+  async #draw() {
+    const marks = { selected: this.#chosen?.node, pointed: this.#asked.point };
+    const show = (picture, drawing) =>
+      drawing?.show(say(this.#lang, picture), async (view) => JSON.parse(await this.cluster.draw({ picture, ...view, ...marks })));
+    await Promise.all([show("stage", this.#stage), show("diagram", this.#diagram)]);
+  }
+
+  /** Draws again once pending commands have finished, because they may move the cursor temporarily. */
+  #redraw() {
+    if (this.#isRedrawQueued) return;
+    this.#isRedrawQueued = true;
+    const draw = () => {
+      this.#isRedrawQueued = false;
+      return this.#draw();
+    };
+    this.#wishes = this.#wishes.then(draw).catch(() => {});
   }
 
   /** Looks whether the condition of the challenge has come true by this step; no step since the last one is left out. */
@@ -422,14 +439,9 @@ export class Figure {
         parts.push(html("table", {}, ...all));
       }
     }
-    if (views.includes("diagram")) {
-      const parsed = new DOMParser().parseFromString(await this.cluster.exportDiagram(), "image/svg+xml");
-      const picture = document.importNode(parsed.documentElement, true);
-      picture.setAttribute("role", "img");
-      picture.setAttribute("aria-label", say(this.#lang, "diagram"));
-      parts.push(picture);
-    }
-    this.#parts.more.replaceChildren(...parts.map((part) => Object.assign(html("div", { tabIndex: 0 }, part))));
+    const { more } = this.#parts;
+    for (const child of [...more.children]) if (child !== this.#diagramBox) child.remove();
+    more.prepend(...parts.map((part) => html("div", { tabIndex: 0 }, part)));
   }
 
   #button(name, act, key = name) {
@@ -447,15 +459,35 @@ export class Figure {
     return button;
   }
 
+  /** Creates or removes the drawings. One that stays keeps its elements, so an attribute change does not flicker. */
+  #buildDrawings() {
+    const { views } = this.#asked;
+    const handlers = { resized: () => this.#redraw(), action: (target) => this.#action(target) };
+    if (views.includes("stage")) this.#stage ??= new Drawing(this.#parts.stage, "group", handlers);
+    else {
+      this.#stage?.close();
+      this.#stage = undefined;
+    }
+    if (views.includes("diagram")) {
+      this.#parts.more.append(this.#diagramBox);
+      this.#diagram ??= new Drawing(this.#diagramBox, "img", handlers);
+    } else {
+      this.#diagramBox.remove();
+      this.#diagram?.close();
+      this.#diagram = undefined;
+    }
+  }
+
+  /** Nodes can be selected where the fault buttons or the inspector use the selection. */
+  #action({ selection }) {
+    const { views, controls } = this.#asked;
+    const node = selection.Party?.node;
+    return node !== undefined && (controls === "faults" || views.includes("inspector")) ? () => this.#choose(node) : undefined;
+  }
+
   /** Makes what the author allows. */
   #build() {
-    const { views, controls } = this.#asked;
-    const hasFaults = controls === "faults";
-    const choose = hasFaults || views.includes("inspector") ? (name, node) => this.#choose(name, node) : undefined;
-    this.#stage?.close();
-    this.#stage = views.includes("stage")
-      ? new Stage(this.#parts.stage, { label: say(this.#lang, "stage"), choose })
-      : undefined;
+    this.#buildDrawings();
     const { bar, faults } = this.#parts;
     bar.setAttribute("role", "group");
     bar.setAttribute("aria-label", say(this.#lang, "controls"));
@@ -519,9 +551,10 @@ export class Figure {
     open.href = new URL(`#${link}`, new URL(site, document.baseURI)).href;
   }
 
-  #choose(name, node) {
+  #choose(node) {
+    const name = this.cluster.state().stage.parties.find(({ address }) => address.node === node)?.name;
     this.#chosen = this.#chosen?.name === name ? undefined : { name, node };
-    this.#stage?.mark(this.#chosen?.name, this.#asked.point);
+    this.#redraw();
     this.#writeControls();
     this.#wishes = this.#wishes.then(() => this.#showMore()).catch(() => {});
   }
@@ -584,6 +617,7 @@ export class Figure {
     cancelAnimationFrame(this.#frame);
     document.removeEventListener("visibilitychange", this.#onVisibility);
     this.#stage?.close();
+    this.#diagram?.close();
     for (const part of ["sentence", "challenge", "bar", "faults", "more"]) this.#parts[part].replaceChildren();
     this.#parts.challenge.classList.remove("reached");
     delete this.#parts.challenge.dataset.key;

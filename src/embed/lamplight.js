@@ -5,6 +5,7 @@
 //   <lamplight-cluster scenario="raft/calm"></lamplight-cluster>
 
 import { RUN, SHOWN, read, warn } from "./attributes.js";
+import { posterSuffix } from "./poster-sizes.js";
 import { styleSheet } from "./style.js";
 import { say } from "./words.js";
 
@@ -26,11 +27,11 @@ const pictures = new Map();
  * The first picture of a built-in scenario as the build has drawn it, fetched once for all figures of a page. Nothing where
  * an author wants another moment, or a bundler has put this script elsewhere.
  */
-function firstPicture({ run, start }) {
+function firstPicture({ run, start }, stage) {
   const isOther = run.link || run.file || run.seed || run.settings || start;
   if (isOther || !/\/(lamplight|part-[A-Z0-9]{8})\.js$/.test(import.meta.url)) return undefined;
   const { lang, protocol = "raft", scenario = protocol } = run;
-  const path = `posters/${scenario}.${/^zh/i.test(lang) ? "zh" : "en"}.svg`;
+  const path = `posters/${scenario}.${/^zh/i.test(lang) ? "zh" : "en"}${posterSuffix(stage)}.svg`;
   if (!pictures.has(path)) {
     const base = import.meta.url;
     const fetched = fetch(new URL(path, base)).then((answer) => (answer.ok ? answer.text() : ""));
@@ -239,7 +240,7 @@ export class LamplightCluster extends Base {
     stage.querySelector(".poster")?.remove();
     if (this.#figure) return;
     if (asked.poster) stage.prepend(html("img", { className: "poster", src: asked.poster, alt: asked.caption ?? say(asked.run.lang, "stage") }));
-    else if (!this.childElementCount && !this.textContent.trim()) this.#showFirst(firstPicture(asked));
+    else if (!this.childElementCount && !this.textContent.trim()) this.#showFirst(firstPicture(asked, stage));
   }
 
   /** Shows what the build has drawn, with its sentence, unless something else has come meanwhile. */
@@ -247,8 +248,10 @@ export class LamplightCluster extends Base {
     const text = await picture;
     const { stage, sentence } = this.#parts;
     if (!text || this.#figure || stage.querySelector(".poster")) return;
-    const drawn = document.importNode(new DOMParser().parseFromString(text, "image/svg+xml").documentElement, true);
-    drawn.classList.add("poster");
+    // The root's style attribute is for use as an image. A strict CSP forbids it here, where the colour scheme is inherited.
+    const markup = text.replace(/ style="[^"]*"/, "");
+    const drawn = document.importNode(new DOMParser().parseFromString(markup, "image/svg+xml").documentElement, true);
+    drawn.classList.add("poster", "palette");
     stage.prepend(drawn);
     sentence.textContent = drawn.querySelector("desc")?.textContent ?? "";
   }
@@ -277,6 +280,9 @@ export class LamplightCluster extends Base {
     this.#parts.load.remove();
     this.#parts.stage.querySelector(".failure")?.remove();
     this.setAttribute("aria-busy", "true");
+    const label = say(read(this).run.lang, "loading");
+    const indicator = html("div", { className: "loading", role: "progressbar", ariaLabel: label }, label);
+    this.#parts.stage.before(indicator);
     try {
       const { Figure } = await import("./figure.js");
       const figure = await Figure.open(this, this.#parts, read(this));
@@ -293,6 +299,7 @@ export class LamplightCluster extends Base {
       figure.begin();
       return figure;
     } finally {
+      indicator.remove();
       this.removeAttribute("aria-busy");
     }
   }

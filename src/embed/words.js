@@ -13,6 +13,7 @@ const WORDS = {
   faults: ["Faults", "故障"],
   open: ["Open in Lamplight", "在 Lamplight 中打开"],
   load: ["Load the figure", "加载图示"],
+  loading: ["Loading…", "加载中…"],
   crash: ["Crash {0}", "使 {0} 崩溃"],
   restart: ["Restart {0}", "重启 {0}"],
   disk: ["Lose the disk of {0}", "丢失 {0} 的磁盘"],

@@ -134,6 +134,11 @@ macro_rules! engine_module {
                     self.0.tables_json(Lang::from_tag(lang)).map_err(refused)
                 }
 
+                /// For the widget: a display list as JSON, or a poster as SVG.
+                pub fn draw(&mut self, request: &str, lang: &str) -> Result<String, JsError> {
+                    self.0.draw_text(request, Lang::from_tag(lang)).map_err(refused)
+                }
+
                 /// The circle of keys as elements of SVG; empty where there is none.
                 pub fn circle(&mut self, lang: &str) -> Result<String, JsError> {
                     self.0.circle_svg(Lang::from_tag(lang)).map_err(refused)

@@ -19,6 +19,7 @@ mod circle;
 pub mod engine;
 mod host;
 mod manifest;
+mod picture;
 mod plain;
 mod remote;
 mod reply;

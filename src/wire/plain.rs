@@ -45,7 +45,7 @@ struct Figure<'a> {
     sentence: Option<Sentence>,
 }
 
-fn json<T: Serialize>(value: &T) -> Result<String, Why> {
+pub(crate) fn json<T: Serialize>(value: &T) -> Result<String, Why> {
     serde_json::to_string(value).map_err(|error| error.to_string())
 }
 
@@ -187,8 +187,7 @@ impl Host {
     /// If no run is open.
     pub fn stage_svg(&mut self, lang: Lang) -> Result<String, Why> {
         let bench = self.player().map_err(|wrong| wrong.to_string())?.bench();
-        let circle = bench.circle();
-        Ok(svg::draw(&bench.stage(lang), circle.as_ref().map(|circle| (&**circle, lang))))
+        Ok(svg::render(bench, lang))
     }
 
     /// The exact run as a scenario file.

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { serve } from "../../../scripts/serve.mjs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
 import { FIGURES, figures, serveDocs, stepAll } from "../support/docs.js";
-import { expect, expectNoAxeViolations, folder, test } from "../support/lamplight.js";
+import { expect, expectNoAxeViolations, folder, frames, test } from "../support/lamplight.js";
 
 /** Every figure runs its own scenario, and none moves another. */
 function expectAll(seen) {
@@ -48,22 +48,20 @@ test("the same in Firefox", async ({ site }) => {
   }
 });
 
-test("a figure fetches the first part of its engine, and the rest when its reader wants more than to watch", async ({ page, site }) => {
+test("a figure fetches its engine once, whatever its reader does", async ({ page, site }) => {
   const docs = await serveDocs({ body: '<lamplight-cluster scenario="raft/calm" seed="7"></lamplight-cluster>', script: script(site) });
   const fetched = [];
-  page.on("request", (request) => fetched.push(/figure-raft-[0-9a-f]+_(bg|rest)\.wasm$/.exec(request.url())?.[1]));
+  page.on("request", (request) => fetched.push(request.url()));
   await page.goto(docs.url);
   const figure = page.locator("lamplight-cluster");
   await figure.evaluate((one) => one.step(20));
   const seen = () => figure.evaluate((one) => JSON.stringify(one.state()));
   const before = await seen();
-  expect(fetched.filter(Boolean)).toEqual(["bg"]);
-  // Nobody who watches needs a link of the very run.
   expect(await figure.evaluate((one) => one.link())).toMatch(/^run=2\./);
-  expect(fetched.filter(Boolean)).toEqual(["bg", "rest"]);
   expect(await seen()).toBe(before);
   await figure.evaluate((one) => one.step(1).then(() => one.intervene({ crash: { node: 0 } })));
   await expect(figure.locator(".sentence")).toContainText("n1 crashes");
+  expect(fetched.filter((url) => url.endsWith(".wasm"))).toEqual([expect.stringContaining("engine-raft")]);
   await docs.close();
 });
 
@@ -276,7 +274,7 @@ test("one that loops begins again at its start, again and again, and steps in or
     let last;
     await expect(async () => {
       last = await count();
-      await page.waitForTimeout(500);
+      await frames(page, 30);
       expect(await count()).toBe(last);
     }).toPass();
     return last;
@@ -466,7 +464,7 @@ test("a hundred figures that came and went leave nothing behind", async ({ page,
   // The engine runs in this very thread, because the script is of another origin: its module says how much it holds.
   const engine = () =>
     page.evaluate(async () => {
-      const [{ name }] = performance.getEntriesByType("resource").filter((one) => /figure-raft-\w+\.js$/.test(one.name));
+      const [{ name }] = performance.getEntriesByType("resource").filter((one) => /engine-raft-\w+\.js$/.test(one.name));
       const { memory } = await (await import(name)).default();
       return memory.buffer.byteLength;
     });
@@ -482,11 +480,11 @@ test("a picture with its sentence is there before any engine, and nothing moves 
   const style = `<link rel="stylesheet" href="${site.url}embed/lamplight.css">`;
   const body = `${figures().split("\n")[0].replace("></", ' caption="Five nodes."></')}<p id="after">After it.</p>`;
   const docs = await serveDocs({ body, script: script(site), head: style });
+  let [release, wanted, releaseScript, scriptWanted] = [];
   await page.route(/lamplight\.js$/, async (route) => {
-    await new Promise((done) => setTimeout(done, 400));
+    await scriptWanted;
     await route.continue();
   });
-  let [release, wanted] = [];
   await page.route(/\.wasm$/, async (route) => {
     await wanted;
     await route.continue();
@@ -499,15 +497,18 @@ test("a picture with its sentence is there before any engine, and nothing moves 
   });
   for (const width of [1280, 360]) {
     wanted = new Promise((done) => (release = done));
+    scriptWanted = new Promise((done) => (releaseScript = done));
     await page.setViewportSize({ width, height: 1400 });
     await page.goto(docs.url, { waitUntil: "commit" });
     const top = () => page.locator("#after").evaluate((one) => one.getBoundingClientRect().top);
     await expect(page.locator("#after")).toBeVisible();
+    await expect(page.locator("lamplight-cluster")).toHaveCSS("display", "block");
     const before = await top();
+    releaseScript();
     const figure = page.locator("lamplight-cluster");
-    await expect(figure.getByRole("img", { name: /n1/ }).first()).toBeVisible();
+    await expect(figure.getByRole("img").getByText("n1", { exact: true })).toBeVisible();
     await expect(figure.locator(".sentence")).not.toBeEmpty();
-    const [poster, sentence] = [await figure.locator(".poster .party").count(), await figure.locator(".sentence").textContent()];
+    const [poster, sentence] = [await figure.locator(".poster .parties > g").count(), await figure.locator(".sentence").textContent()];
     expect(poster).toBeGreaterThanOrEqual(5);
     release();
     await figure.evaluate((one) => one.ready());
@@ -534,7 +535,7 @@ test("on paper there is the moment that is shown, or the picture of a figure tha
   const sentence = await seen.evaluate((one) => one.state().sentence.text);
   await expect(seen.locator(".sentence")).toContainText(sentence);
   await expect(seen.locator(".party").first()).toBeVisible();
-  await expect(unseen.locator(".poster .party").first()).toBeVisible();
+  await expect(unseen.locator(".poster .parties > g").first()).toBeVisible();
   expect(await unseen.evaluate((one) => one.state())).toBeUndefined();
   await docs.close();
 });
@@ -664,6 +665,14 @@ test.describe("the frame", () => {
       addEventListener("message", ({ data }) => window.heard.push(data));
       window.speak = (data) => document.querySelector("iframe").contentWindow.postMessage(data, "*");
     });
+  /** Waits until the frame has handled all messages so far and its replies have arrived: messages keep their order. */
+  const roundTrip = async (page) => {
+    await page.frameLocator("iframe").locator("lamplight-cluster").evaluate((figure) => {
+      addEventListener("message", ({ data }) => data === "ping" && figure.link().then(() => parent.postMessage("pong", "*")));
+    });
+    await page.evaluate(() => window.speak("ping"));
+    await page.waitForFunction(() => window.heard.includes("pong"));
+  };
   const heard = (page, event) => page.evaluate((name) => window.heard.filter((data) => data.event === name), event);
 
   test("does what a trusted page asks for, and says how high it is", async ({ page, site }) => {
@@ -692,7 +701,7 @@ test.describe("the frame", () => {
       for (const data of [long, null, 1, "x", {}, { lamplight: 2, do: "play" }, { lamplight: 1, do: "step", with: "many" }]) window.speak(data);
     });
     await expect.poll(() => heard(page, "error").then((all) => all.length)).toBe(1);
-    await page.waitForTimeout(300);
+    await roundTrip(page);
     expect((await heard(page, "error")).length).toBeLessThanOrEqual(2);
     const length = await page.evaluate(() => history.length);
     expect(length).toBeLessThanOrEqual(2);
@@ -715,9 +724,9 @@ test.describe("the frame", () => {
     const inner = page.frameLocator("iframe").locator("lamplight-cluster");
     await expect(inner.getByRole("button", { name: "Play", exact: true })).toBeVisible();
     await page.evaluate(() => window.speak({ lamplight: 1, do: "seek", with: 40 }));
-    await page.waitForTimeout(300);
+    await roundTrip(page);
     expect(await inner.evaluate((one) => one.state().place.step)).not.toBe(40);
-    expect(await page.evaluate(() => window.heard)).toEqual([]);
+    expect(await page.evaluate(() => window.heard)).toEqual(["pong"]);
     await docs.close();
   });
 });

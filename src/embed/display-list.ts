@@ -1,0 +1,58 @@
+// The JSON form of `scene::draw::DisplayList`, as far as the DOM back end reads it. See docs/RENDERING.md.
+
+export type Point = readonly [x: number, y: number];
+
+export interface DisplayList {
+  width: number;
+  height: number;
+  now_us: number;
+  layers: Layer[];
+}
+
+export interface Layer {
+  key: string;
+  /** A layer whose revision the back end already has arrives without items. */
+  revision?: number;
+  items: Item[];
+}
+
+export interface Item {
+  key?: string;
+  class?: string;
+  at?: Point;
+  shape: Shape;
+  style?: Style;
+  target?: Target;
+  tooltip?: string;
+  motion?: Motion;
+}
+
+export type Shape =
+  | { type: "rect"; width: number; height: number; radius: number }
+  | { type: "circle"; radius: number }
+  | { type: "path"; d: string }
+  | { type: "text"; text: string; font: { size: number; weight: number }; anchor: string }
+  | { type: "group"; items: Item[] };
+
+export interface Style {
+  /** The name of a palette colour, as is `stroke`. */
+  fill?: string;
+  stroke?: string;
+  width?: number;
+  dash?: readonly [dash: number, gap: number];
+  round?: boolean;
+  opacity?: number;
+}
+
+export interface Target {
+  selection: unknown;
+  label: string;
+  selected: boolean;
+}
+
+export interface Motion {
+  effect: "travel" | "trail" | "countdown";
+  points: Point[];
+  from_us: number;
+  to_us: number;
+}

@@ -1,0 +1,100 @@
+//! Pictures for the widget: display lists as JSON, and posters as SVG.
+
+use serde::Deserialize;
+
+use super::host::Host;
+use super::plain::{Why, json};
+use crate::protocol::NodeId;
+use crate::scene::draw::diagram::{ARROWS_MAX, Axes, Diagram, name_lanes};
+use crate::scene::draw::svg::{Theme, document};
+use crate::scene::draw::{self, DisplayList, Layer, View};
+use crate::scene::ink::escape;
+use crate::scene::viewport::Viewport;
+use crate::scene::{Lang, Selection, Workbench};
+use crate::sim::Address;
+
+/// A poster omits a layer with more path segments than this, so that it loads well before the engine does.
+const POSTER_SEGMENTS_MAX: usize = 5_000;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Picture {
+    Stage,
+    Diagram,
+    Poster,
+}
+
+#[derive(Deserialize)]
+struct Request {
+    picture: Picture,
+    /// The size in CSS pixels.
+    width: u16,
+    height: u16,
+    selected: Option<NodeId>,
+    /// The names of the parties to highlight.
+    #[serde(default)]
+    pointed: Vec<String>,
+    /// The revisions of the layers that the caller already has.
+    #[serde(default)]
+    revisions: Vec<u32>,
+}
+
+impl Host {
+    /// Draws the run at its cursor. The request is JSON: `{"picture": "stage", "width": 700, "height": 500}`.
+    /// A `stage` or `diagram` is returned as a display list in JSON, and a `poster` as SVG.
+    ///
+    /// # Errors
+    /// If the request is invalid or no run is open.
+    #[doc(hidden)]
+    pub fn draw_text(&mut self, request: &str, lang: Lang) -> Result<String, Why> {
+        let request: Request = serde_json::from_str(request).map_err(|error| error.to_string())?;
+        let bench = self.player().map_err(|wrong| wrong.to_string())?.bench_mut();
+        let sentence = bench.sentence(bench.cursor(), lang);
+        let acting = sentence.as_ref().and_then(|sentence| sentence.address);
+        match request.picture {
+            Picture::Stage => json(&stage(bench, request, acting, lang)),
+            Picture::Diagram => json(&diagram(bench, &request, acting, lang)),
+            Picture::Poster => {
+                let description = sentence.map(|sentence| sentence.text).unwrap_or_default();
+                Ok(poster(stage(bench, request, acting, lang), &description))
+            }
+        }
+    }
+}
+
+fn stage(bench: &dyn Workbench, request: Request, acting: Option<Address>, lang: Lang) -> DisplayList {
+    let frame = bench.frame(lang);
+    let pointed = frame.stage.parties.iter().filter(|party| request.pointed.contains(&party.name));
+    let mut view = View::new(request.width.into(), request.height.into(), lang);
+    view.highlighted = pointed.map(|party| party.address).collect();
+    view.selection = request.selected.map(|node| Selection::Party(Address::Node(node)));
+    // Both rings have the accent colour, and the author's choice must be unambiguous.
+    view.acting = acting.filter(|_| view.highlighted.is_empty());
+    view.known_revisions = request.revisions;
+    let mut list = draw::stage(&frame, bench.circle().as_deref(), &view);
+    list.label.clone_from(&frame.stage.headline);
+    list
+}
+
+/// The window that the workbench shows while it follows the cursor.
+fn diagram(bench: &dyn Workbench, request: &Request, acting: Option<Address>, lang: Lang) -> DisplayList {
+    let mut window = Viewport::default();
+    window.follow(bench.now_us() as f64);
+    let mut data = bench.space_time(window.from_us() as u64, window.to_us() as u64, ARROWS_MAX as usize);
+    name_lanes(&mut data, &bench.stage(lang));
+    let size = (request.width.into(), request.height.into());
+    let axes = Axes::new(&data.lanes, size, window.from_us(), window.span_us()).labelled();
+    let mut diagram = Diagram::new(&data, axes, bench.now_us(), lang);
+    diagram.selected_party = request.selected.map(Address::Node);
+    diagram.acting = acting;
+    diagram.list()
+}
+
+/// An SVG that follows the colour scheme of its page, both inline and as an image.
+fn poster(mut list: DisplayList, description: &str) -> String {
+    let segments =
+        |layer: &Layer| layer.items.iter().filter_map(|item| Some(item.outline(0)?.segments().len())).sum();
+    list.layers.retain(|layer| POSTER_SEGMENTS_MAX >= segments(layer));
+    let root_end = format!(r#" style="color-scheme:light dark"><desc>{}</desc>"#, escape(description));
+    document(&list, Theme::Themed).replacen('>', &root_end, 1)
+}

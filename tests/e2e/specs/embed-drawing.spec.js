@@ -1,0 +1,214 @@
+// @ts-check
+// The widget draws the engine's display lists, so it shows what the workbench shows.
+
+import { readFileSync } from "node:fs";
+import { serveDocs } from "../support/docs.js";
+import { expect, test as base } from "../support/lamplight.js";
+
+const { protocols } = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
+
+const test = base.extend({
+  /** Opens a page with one widget under the strictest policy that the docs allow, and returns the widget. */
+  embed: async ({ page, site }, use) => {
+    const policy = `default-src 'none'; script-src ${site.origin} 'wasm-unsafe-eval'; connect-src ${site.origin}; img-src data:`;
+    const head = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
+    let docs;
+    await use(async (attributes) => {
+      docs = await serveDocs({ head, body: `<lamplight-cluster ${attributes}></lamplight-cluster>`, script: `${site.url}embed/lamplight.js` });
+      await page.goto(docs.url);
+      return page.locator("lamplight-cluster");
+    });
+    await docs?.close();
+  },
+});
+
+/** Delays every engine until the returned function is called. */
+async function holdEngines(page) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.context().route(/\.wasm$/, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+/** Steps until the engine reports a party or message with this field value, and returns it. */
+const stepUntil = (widget, list, field, value) =>
+  widget.evaluate(
+    async (element, [list, field, value]) => {
+      for (let steps = 0; steps < 500; steps += 1) {
+        await element.step();
+        const found = element.state().stage[list].find((one) => one[field] === value);
+        if (found) return found;
+      }
+      throw new Error(`no ${list} with ${field} = ${value}`);
+    },
+    [list, field, value],
+  );
+
+const party = (widget, name) => widget.locator(`.party[data-key=${name}]`);
+const strokes = (shapes) => shapes.evaluateAll((all) => all.map((shape) => getComputedStyle(shape).stroke));
+
+async function centre(shape) {
+  const { x, y, width, height } = await shape.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/** Checks that the stage has text, and that none of it is under 11 px or cut off. */
+async function expectLegible(widget) {
+  await expect(widget.locator(".stage text").first()).toBeVisible();
+  const illegible = (texts) =>
+    texts.flatMap((text) => {
+      const size = parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
+      const [box, stage] = [text, text.ownerSVGElement].map((one) => one.getBoundingClientRect());
+      const isCutOff = box.left < stage.left || box.right > stage.right || box.top < stage.top || box.bottom > stage.bottom;
+      return text.textContent && (size < 10.95 || isCutOff) ? [`${text.textContent}: ${size} px`] : [];
+    });
+  await expect.poll(() => widget.locator(".stage text").evaluateAll(illegible)).toEqual([]);
+}
+
+for (const { name } of protocols) {
+  test(`${name}: on a phone, poster and stage are legible and no message covers a label`, async ({ page, embed }) => {
+    await page.setViewportSize({ width: 356, height: 700 });
+    const release = await holdEngines(page);
+    const widget = await embed(`protocol="${name}"`);
+    await expect(widget.getByRole("progressbar", { name: "Loading…" })).toBeVisible();
+    await expectLegible(widget);
+    release();
+    await stepUntil(widget, "messages", "fate", "flying");
+    await expect(widget.locator(".poster, .loading")).toHaveCount(0);
+    await expectLegible(widget);
+    const covered = await widget.evaluate(async (element) => {
+      const found = [];
+      for (let steps = 0; steps < 40; steps += 1) {
+        await element.step();
+        for (const text of element.shadowRoot.querySelectorAll(".party text, .circle-middle text")) {
+          const { x, y, width, height } = text.getBoundingClientRect();
+          const hits = [0.1, 0.5, 0.9].map((part) => element.shadowRoot.elementFromPoint(x + width * part, y + height / 2));
+          if (width && hits.some((hit) => hit.closest(".message"))) found.push(text.textContent);
+        }
+      }
+      return found;
+    });
+    expect(covered).toEqual([]);
+  });
+}
+
+test("ring arcs have the colours of their nodes, and survive steps and resizing", async ({ page, embed }) => {
+  const widget = await embed('scenario="consistent-hashing/ring"');
+  await widget.evaluate((element) => element.step(3));
+  const colours = new Set(await strokes(widget.locator(".party:not(.is-client) > .body")));
+  expect(colours.size).toBeGreaterThan(2);
+  expect(new Set(await strokes(widget.locator(".ranges")))).toEqual(colours);
+  const arcs = await widget.locator(".ranges").first().getAttribute("d");
+  await page.setViewportSize({ width: 356, height: 700 });
+  await expect(widget.locator(".ranges").first()).not.toHaveAttribute("d", arcs);
+  await expectLegible(widget);
+});
+
+test("a paused node is marked, and a crashed node shows its durable state", async ({ embed }) => {
+  const widget = await embed('scenario="raft/calm" start="n3.commit_index >= 1"');
+  await widget.evaluate((element) => element.intervene({ pause: { node: 1 } }));
+  await expect(party(widget, "n2").locator(".pause")).toBeVisible();
+  await widget.evaluate((element) => element.intervene({ resume: { node: 1 } }));
+  await expect(widget.locator(".party .pause")).toHaveCount(0);
+  await expect(party(widget, "n2").locator(".body")).toHaveCSS("stroke-dasharray", "none");
+  await widget.evaluate((element) => element.intervene({ crash: { node: 2 } }));
+  await expect(party(widget, "n3")).toHaveAccessibleName(/on disk: term 1/);
+  await expect(party(widget, "n3").locator(".log-cell").first()).toBeVisible();
+});
+
+test("locks and unsynced writes are shown", async ({ embed }) => {
+  const widget = await embed('scenario="two-phase-commit/commit"');
+  for (const [field, marker] of [["is_locked", ".lock"], ["unsynced", ".unsynced"]]) {
+    const { name } = await stepUntil(widget, "parties", field, true);
+    await expect(party(widget, name).locator(marker)).toBeVisible();
+  }
+});
+
+test("a lost message never reaches its receiver", async ({ embed }) => {
+  const widget = await embed('scenario="raft/lossy"');
+  const { id, from, to } = await stepUntil(widget, "messages", "fate", "lost");
+  const nameOf = ({ node, client }) => (node === undefined ? `c${client + 1}` : `n${node + 1}`);
+  const [sender, receiver] = await Promise.all([from, to].map((address) => centre(party(widget, nameOf(address)).locator(".body"))));
+  const left = ({ x, y }) => Math.hypot(x - receiver.x, y - receiver.y);
+  const cross = widget.locator(`[data-key=m${id}] .cross`);
+  await expect(cross).toBeVisible();
+  const positions = await cross.evaluate(async (shape) => {
+    const all = [];
+    await shape.getRootNode().host.play();
+    while (shape.isConnected) {
+      const { x, y, width, height } = shape.getBoundingClientRect();
+      all.push({ x: x + width / 2, y: y + height / 2 });
+      await new Promise(requestAnimationFrame);
+    }
+    return all;
+  });
+  expect(left(positions.at(-1))).toBeLessThan(left(positions[0]));
+  expect(left(positions.at(-1))).toBeGreaterThan(0.4 * left(sender));
+});
+
+test("the legend and tooltips name messages", async ({ embed }) => {
+  const widget = await embed('scenario="raft/calm"');
+  const { id } = await stepUntil(widget, "messages", "kind", "AppendEntries");
+  await expect(widget.locator(".legend-entry").getByText("AppendEntries", { exact: true })).toBeVisible();
+  await expect(widget.locator(`[data-key=m${id}] > title`)).toContainText("AppendEntries");
+});
+
+test("a violation is shown from its step on", async ({ embed }) => {
+  const widget = await embed('scenario="raft/figure-8-broken" start="violated"');
+  await expect(widget.locator(".violation")).toContainText("Violated");
+  await widget.evaluate((element) => element.back());
+  await expect(widget.locator(".violation")).toHaveCount(0);
+});
+
+test("a node keeps focus and selection across steps and attribute changes", async ({ page, embed }) => {
+  const widget = await embed('scenario="raft/calm" controls="faults"');
+  const node = widget.getByRole("button", { name: /^n2,/ });
+  await node.focus();
+  await page.keyboard.press("Space");
+  await expect(node).toHaveAttribute("aria-pressed", "true");
+  await widget.evaluate((element) => element.step(40).then(() => element.setAttribute("point", "n4")));
+  await expect(widget.locator(".is-pointed")).toHaveAttribute("data-key", "n4");
+  await expect(node).toBeFocused();
+  await expect(node.locator(".ring")).toHaveCSS("stroke", "rgb(21, 101, 184)");
+  await page.keyboard.press("Enter");
+  await expect(node).toHaveAttribute("aria-pressed", "false");
+});
+
+test("the diagram follows the cursor, dark mode and the public properties", async ({ embed }) => {
+  const widget = await embed('scenario="raft/minority" views="diagram" theme="dark"');
+  const diagram = widget.getByRole("img", { name: "Space-time diagram" });
+  for (const step of [260, 20]) {
+    const nowUs = await widget.evaluate((element, step) => element.seek(step).then(() => element.state().place.now_us), step);
+    await expect(diagram.locator(".cursor text")).toBeInViewport({ ratio: 0.99 });
+    expect(parseFloat(await diagram.locator(".cursor").textContent())).toBeCloseTo(nowUs / 1_000, 0);
+  }
+  const background = diagram.locator("[data-key=header] rect").first();
+  await expect(background).toHaveCSS("fill", "rgb(21, 22, 26)");
+  await widget.evaluate((element) => element.setAttribute("theme", "light"));
+  await expect(background).toHaveCSS("fill", "rgb(250, 248, 243)");
+  await widget.evaluate((element) => element.style.setProperty("--lamplight-accent", "rgb(1, 2, 3)"));
+  await expect(diagram.locator(".cursor rect")).toHaveCSS("fill", "rgb(1, 2, 3)");
+});
+
+test("a lesson shows a legible poster and a loading indicator until its engine is ready", async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  const release = await holdEngines(page);
+  await page.goto("./learn/hashing/5-a-node-joins.zh.html");
+  const widget = page.locator("lamplight-cluster");
+  await expect(widget.getByRole("progressbar", { name: "加载中…" })).toBeVisible();
+  await expectLegible(widget);
+  release();
+  await expect(widget.locator(".poster, .loading")).toHaveCount(0);
+  await expectLegible(widget);
+});
+
+test("the welcome page shows a poster until its engine is ready", async ({ page }) => {
+  const release = await holdEngines(page);
+  await page.goto("./welcome.html");
+  const poster = page.locator("lamplight-cluster img");
+  await expect(page.getByRole("progressbar")).toBeVisible();
+  await expect(poster).toBeVisible();
+  expect(await poster.evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);
+  release();
+  await expect(poster).toBeHidden();
+});
