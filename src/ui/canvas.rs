@@ -2,14 +2,17 @@
 //! worker where the browser can do that. Without a graphics card that is most of the work of a frame.
 
 use std::cell::Cell;
+use std::f64::consts::TAU;
 
 use js_sys::{Array, Float32Array};
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::HtmlCanvasElement;
 use yew::NodeRef;
 
+use super::colours::Colours;
 use super::dom;
 use super::stage::svg::tenths;
+use crate::scene::draw::{Anchor, Font, Item, Point, Segment, Shape, Style};
 
 #[wasm_bindgen(module = "/static/painter.js")]
 extern "C" {
@@ -42,7 +45,6 @@ enum Op {
     Fill,
     FillRect,
     Text,
-    TextWithin,
     StrokeColour,
     FillColour,
     LineWidth,
@@ -54,22 +56,22 @@ enum Op {
     TextAlign,
 }
 
-/// A list of strokes, in CSS pixels. Every list begins with an empty canvas, solid lines that end bluntly, and full
-/// opacity.
+/// Display-list items as drawing commands, in CSS pixels. Every sketch begins with an empty canvas.
 #[derive(PartialEq, Default)]
 pub(crate) struct Sketch {
     list: Vec<f32>,
     words: Vec<String>,
+    /// The style and font that the commands so far have set.
+    style: Option<Style>,
+    font: Option<Font>,
+    /// Whether a path in that style has been started but not painted.
+    is_path_open: bool,
 }
 
 impl Sketch {
     /// An empty list.
     pub(crate) fn new() -> Sketch {
-        let mut sketch = Sketch::default();
-        sketch.alpha(1.0);
-        sketch.no_dash();
-        sketch.line_cap("butt");
-        sketch
+        Sketch::default()
     }
 
     fn push(&mut self, op: Op, figures: &[f64]) {
@@ -87,123 +89,103 @@ impl Sketch {
         at as f64
     }
 
-    /// Begins a path.
-    pub(crate) fn begin_path(&mut self) {
-        self.push(Op::BeginPath, &[]);
+    fn push_word(&mut self, op: Op, word: &str) {
+        let word = self.word(word);
+        self.push(op, &[word]);
     }
 
-    /// Goes on at a point.
-    pub(crate) fn move_to(&mut self, x: f64, y: f64) {
-        self.push(Op::MoveTo, &[x, y]);
+    /// Paints items as they are at this time. Consecutive shapes of one style become a single path.
+    pub(crate) fn items(&mut self, items: &[Item], time_us: u64, colours: &Colours) {
+        for item in items {
+            self.item(item, (0.0, 0.0), time_us, colours);
+        }
+        self.paint_path();
     }
 
-    /// Draws a line to a point.
-    pub(crate) fn line_to(&mut self, x: f64, y: f64) {
-        self.push(Op::LineTo, &[x, y]);
+    fn item(&mut self, item: &Item, parent: Point, time_us: u64, colours: &Colours) {
+        let (origin, style) = (item.origin(time_us), item.style);
+        let (x, y) = (parent.0 + origin.0, parent.1 + origin.1);
+        for child in item.children() {
+            self.item(child, (x, y), time_us, colours);
+        }
+        if style.fill.or(style.stroke).is_none() {
+            return;
+        }
+        self.set_style(style, colours);
+        if let Shape::Text { text, font, anchor } = &item.shape {
+            if self.font.replace(*font) != Some(*font) {
+                self.push_word(
+                    Op::Font,
+                    &format!("{} {}px {}", font.weight, tenths(font.size), colours.font),
+                );
+            }
+            self.push_word(Op::TextAlign, if *anchor == Anchor::Middle { "center" } else { anchor.name() });
+            let text = self.word(text);
+            return self.push(Op::Text, &[text, x, y]);
+        }
+        if !std::mem::replace(&mut self.is_path_open, true) {
+            self.push(Op::BeginPath, &[]);
+        }
+        match item.shape {
+            Shape::Rect { width, height, radius } => self.push(Op::RoundRect, &[x, y, width, height, radius]),
+            Shape::Circle { radius } => {
+                self.push(Op::MoveTo, &[x + radius, y]);
+                self.push(Op::Arc, &[x, y, radius, 0.0, TAU]);
+            }
+            _ => self.segments(item.outline(time_us).unwrap_or_default().segments(), (x, y), style),
+        }
+        // Its fill has to cover the outlines of earlier shapes.
+        if style.fill.and(style.stroke).is_some() {
+            self.paint_path();
+        }
     }
 
-    /// Draws a line between two points.
-    pub(crate) fn line(&mut self, from: (f64, f64), end: (f64, f64)) {
-        self.move_to(from.0, from.1);
-        self.line_to(end.0, end.1);
+    fn segments(&mut self, segments: &[Segment], (x, y): Point, style: Style) {
+        // Canvas angles are in radians, with 0 on the right.
+        let angle = |turn: f64| (turn - 0.25) * TAU;
+        // Thousands of squares are filled much faster one by one than as a path.
+        let square = if style.stroke.is_none() { Op::FillRect } else { Op::Rect };
+        for segment in segments {
+            match *segment {
+                Segment::Move(to) => self.push(Op::MoveTo, &[x + to.0, y + to.1]),
+                Segment::Line(to) => self.push(Op::LineTo, &[x + to.0, y + to.1]),
+                Segment::Arc { centre, radius, from, to } => {
+                    self.push(Op::Arc, &[x + centre.0, y + centre.1, radius, angle(from), angle(to)]);
+                }
+                Segment::Square(centre, half) => {
+                    self.push(square, &[x + centre.0 - half, y + centre.1 - half, 2.0 * half, 2.0 * half]);
+                }
+                _ => {}
+            }
+        }
     }
 
-    /// An arc around a point, between two angles in radians, clockwise from the right.
-    pub(crate) fn arc(&mut self, (x, y): (f64, f64), radius: f64, from: f64, end: f64) {
-        self.push(Op::Arc, &[x, y, radius, from, end]);
+    fn paint_path(&mut self) {
+        let Some(style) = self.style.filter(|_| std::mem::take(&mut self.is_path_open)) else { return };
+        for op in [style.fill.and(Some(Op::Fill)), style.stroke.and(Some(Op::Stroke))].into_iter().flatten() {
+            self.push(op, &[]);
+        }
     }
 
-    /// A whole circle that is not joined to what the path has so far.
-    pub(crate) fn circle(&mut self, (x, y): (f64, f64), radius: f64) {
-        self.move_to(x + radius, y);
-        self.arc((x, y), radius, 0.0, std::f64::consts::TAU);
-    }
-
-    /// A rectangle of the path.
-    pub(crate) fn rect(&mut self, x: f64, y: f64, width: f64, height: f64) {
-        self.push(Op::Rect, &[x, y, width, height]);
-    }
-
-    /// A rectangle of the path with round corners.
-    pub(crate) fn round_rect(&mut self, x: f64, y: f64, width: f64, height: f64, radius: f64) {
-        self.push(Op::RoundRect, &[x, y, width, height, radius]);
-    }
-
-    /// Draws the outline of the path.
-    pub(crate) fn stroke(&mut self) {
-        self.push(Op::Stroke, &[]);
-    }
-
-    /// Fills the path.
-    pub(crate) fn fill(&mut self) {
-        self.push(Op::Fill, &[]);
-    }
-
-    /// Fills a rectangle that is no part of the path.
-    pub(crate) fn fill_rect(&mut self, x: f64, y: f64, width: f64, height: f64) {
-        self.push(Op::FillRect, &[x, y, width, height]);
-    }
-
-    /// Writes a text.
-    pub(crate) fn text(&mut self, text: &str, x: f64, y: f64) {
-        let text = self.word(text);
-        self.push(Op::Text, &[text, x, y]);
-    }
-
-    /// Writes a text, no wider than this.
-    pub(crate) fn text_within(&mut self, text: &str, x: f64, y: f64, width: f64) {
-        let text = self.word(text);
-        self.push(Op::TextWithin, &[text, x, y, width]);
-    }
-
-    /// The colour of lines.
-    pub(crate) fn stroke_colour(&mut self, colour: &str) {
-        let colour = self.word(colour);
-        self.push(Op::StrokeColour, &[colour]);
-    }
-
-    /// The colour of areas and texts.
-    pub(crate) fn fill_colour(&mut self, colour: &str) {
-        let colour = self.word(colour);
-        self.push(Op::FillColour, &[colour]);
-    }
-
-    /// The width of lines.
-    pub(crate) fn line_width(&mut self, width: f64) {
-        self.push(Op::LineWidth, &[width]);
-    }
-
-    /// The ends of lines: `butt` or `round`.
-    pub(crate) fn line_cap(&mut self, cap: &'static str) {
-        let cap = self.word(cap);
-        self.push(Op::LineCap, &[cap]);
-    }
-
-    /// The opacity, from 0 to 1.
-    pub(crate) fn alpha(&mut self, alpha: f64) {
-        self.push(Op::Alpha, &[alpha]);
-    }
-
-    /// Lines are dashed: so long a dash, then so long a gap.
-    pub(crate) fn dash(&mut self, dash: f64, gap: f64) {
-        self.push(Op::Dash, &[dash, gap]);
-    }
-
-    /// Lines are solid again.
-    pub(crate) fn no_dash(&mut self) {
-        self.push(Op::NoDash, &[]);
-    }
-
-    /// The typeface and size, as in a style sheet.
-    pub(crate) fn font(&mut self, font: &str) {
-        let font = self.word(font);
-        self.push(Op::Font, &[font]);
-    }
-
-    /// Where texts stand: `left`, `center` or `right` of their place.
-    pub(crate) fn text_align(&mut self, align: &'static str) {
-        let align = self.word(align);
-        self.push(Op::TextAlign, &[align]);
+    fn set_style(&mut self, style: Style, colours: &Colours) {
+        if self.style == Some(style) {
+            return;
+        }
+        self.paint_path();
+        self.style = Some(style);
+        self.push(Op::Alpha, &[style.opacity.unwrap_or(1.0)]);
+        if let Some(fill) = style.fill {
+            self.push_word(Op::FillColour, colours.paint(fill));
+        }
+        if let Some(stroke) = style.stroke {
+            self.push_word(Op::StrokeColour, colours.paint(stroke));
+            self.push(Op::LineWidth, &[style.width]);
+            self.push_word(Op::LineCap, if style.round { "round" } else { "butt" });
+            match style.dash {
+                Some((dash, gap)) => self.push(Op::Dash, &[dash, gap]),
+                None => self.push(Op::NoDash, &[]),
+            }
+        }
     }
 }
 
@@ -220,10 +202,14 @@ pub(crate) struct Canvas {
 impl Canvas {
     /// Gives a canvas this size, in units of which each is so many CSS pixels. Nothing if it is not there.
     pub(crate) fn new(node: &NodeRef, width: f64, height: f64, scale: f64) -> Option<Canvas> {
-        let element = node.cast::<HtmlCanvasElement>()?;
+        Some(Canvas::of(node.cast()?, width, height, scale))
+    }
+
+    /// The same for an element that Yew does not manage.
+    pub(crate) fn of(element: HtmlCanvasElement, width: f64, height: f64, scale: f64) -> Canvas {
         dom::set_property(&element, "width", &format!("{}px", tenths(width * scale)));
         dom::set_property(&element, "height", &format!("{}px", tenths(height * scale)));
-        Some(Canvas { element, width, height, scale, shown: Cell::default() })
+        Canvas { element, width, height, scale, shown: Cell::default() }
     }
 
     /// Shows a sketch, in place of what it showed. Nothing is painted if that was the same.

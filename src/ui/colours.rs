@@ -4,27 +4,13 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::dom;
-use crate::scene::model::Tone;
+use crate::scene::draw::Paint;
 
 /// The colours as they are at present, in light or dark.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Colours {
-    /// Paper.
-    pub paper: String,
-    /// Ink.
-    pub ink: String,
-    /// Faint ink.
-    pub muted: String,
-    /// Hairlines.
-    pub hairline: String,
-    /// The cursor.
-    pub cursor: String,
-    /// Text on the cursor's colour.
-    pub on_cursor: String,
-    tones: [String; 7],
-    on_tones: [String; 7],
-    eras: [String; 6],
-    owners: [String; 6],
+    /// In the order of [`Paint::ALL`].
+    paints: Vec<String>,
     /// The typeface of the page.
     pub font: String,
 }
@@ -33,60 +19,22 @@ impl Colours {
     /// Reads them from the document: the style sheet computes them, `light-dark()` and all.
     pub(crate) fn read() -> Colours {
         let Some(probe) = probe() else { return Colours::default() };
-        let read = |value: &str| {
-            let _ = probe.style().set_property("color", value);
-            let style = dom::window().get_computed_style(&probe).ok().flatten();
-            style.and_then(|style| style.get_property_value("color").ok()).unwrap_or_default()
+        let style = dom::window().get_computed_style(&probe).ok().flatten();
+        let computed =
+            |name| style.as_ref().and_then(|style| style.get_property_value(name).ok()).unwrap_or_default();
+        let read = |paint: &Paint| {
+            let _ = probe.style().set_property("color", &format!("var(--{})", paint.name()));
+            computed("color")
         };
-        let tone = |name: &str| read(&format!("var(--{name})"));
-        let font = dom::window().get_computed_style(&probe).ok().flatten();
-        let font = font.and_then(|style| style.get_property_value("font-family").ok()).unwrap_or_default();
-        let colours = Colours {
-            paper: tone("paper"),
-            ink: tone("ink"),
-            muted: tone("muted"),
-            hairline: tone("hairline"),
-            cursor: tone("cursor"),
-            on_cursor: tone("on-cursor"),
-            tones: ["lane", "member", "contender", "amber", "good", "bad", "absent"].map(tone),
-            on_tones: ["paper", "on-member", "on-contender", "on-amber", "on-good", "on-bad", "paper"]
-                .map(tone),
-            eras: ["era0-line", "era1-line", "era2-line", "era3-line", "era4-line", "era5-line"].map(tone),
-            owners: ["owner0", "owner1", "owner2", "owner3", "owner4", "owner5"].map(tone),
-            font,
-        };
+        let colours =
+            Colours { paints: Paint::ALL.iter().map(read).collect(), font: computed("font-family") };
         probe.remove();
         colours
     }
 
-    /// The colour of a tone.
-    pub(crate) fn tone(&self, tone: Tone) -> &str {
-        match tone {
-            Tone::Owner(node) => self.owners.get(usize::from(node) % 6).map_or("", String::as_str),
-            Tone::Era(era) => self.eras.get((era % 6) as usize).map_or("", String::as_str),
-            tone => self.tones.get(place(tone)).map_or("", String::as_str),
-        }
-    }
-
-    /// The colour of what is written on a tone.
-    pub(crate) fn on_tone(&self, tone: Tone) -> &str {
-        match tone {
-            Tone::Owner(_) | Tone::Era(_) => &self.ink,
-            tone => self.on_tones.get(place(tone)).map_or("", String::as_str),
-        }
-    }
-}
-
-/// The place of a tone among the colours.
-fn place(tone: Tone) -> usize {
-    match tone {
-        Tone::Plain | Tone::Owner(_) | Tone::Era(_) => 0,
-        Tone::Member => 1,
-        Tone::Contender => 2,
-        Tone::Leader => 3,
-        Tone::Good => 4,
-        Tone::Bad => 5,
-        Tone::Absent => 6,
+    /// The CSS colour of a palette entry.
+    pub(crate) fn paint(&self, paint: Paint) -> &str {
+        self.paints.get(paint as usize).map_or("", String::as_str)
     }
 }
 

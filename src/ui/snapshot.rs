@@ -8,6 +8,7 @@ use super::ask::Panel;
 use crate::protocol::NodeId;
 use crate::scene::circle::Circle;
 use crate::scene::compare::Comparison;
+use crate::scene::draw::Annotations;
 use crate::scene::metrics::Metrics;
 use crate::scene::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Pending, Sentence, SourceSpot, Stage, Table, Tape,
@@ -109,6 +110,8 @@ pub(crate) struct Snapshot {
     pub look_for: Option<AttrValue>,
     /// The cluster.
     pub stage: Rc<Stage>,
+    /// What the stage shows in addition.
+    pub annotations: Annotations,
     /// The circle of keys, where there is one.
     pub circle: Option<Rc<Circle>>,
     /// What happened in the current step.
@@ -154,8 +157,8 @@ pub(crate) struct Snapshot {
 impl Snapshot {
     /// What must be right in every frame.
     pub(crate) async fn refresh_stage(&mut self, run: &Remote, lang: Lang) {
-        if let Some(stage) = run.stage(lang).await {
-            self.stage = Rc::new(stage);
+        if let Some(frame) = run.frame(lang).await {
+            (self.stage, self.annotations) = (frame.stage, frame.annotations);
         }
         self.refresh_figures(run);
     }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::page::{Layout, Page};
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::Selection;
+use crate::scene::draw::Frame;
 use crate::sim::Address;
 use crate::ui::actions;
 use crate::ui::ask::{Ask, Dialog, Panel};
@@ -91,6 +92,7 @@ impl Page {
         let (ui, lang) = (&self.ui, self.ui.lang);
         let selection = self.run.as_ref().and_then(|run| run.selection());
         let look_for = self.shot.look_for.clone();
+        let frame = Frame::new(self.shot.stage.clone(), self.shot.annotations.clone());
         let is_there = self.point() == Some(self.shot.figures.cursor);
         html! {
             <section class="column column-stage" aria-label={word!(lang, "Stage", "舞台")}>
@@ -99,11 +101,11 @@ impl Page {
                         if let Some(look_for) = look_for {
                             <p class={classes!("look-for", is_there.then_some("is-there"))} title={look_for.clone()}><strong>{ word!(lang, "Look for", "看点") }</strong>{ " " }{ look_for }</p>
                         }
-                        <p class="headline">{ self.shot.stage.headline.clone() }</p>
+                        <p class={classes!("headline", self.shot.annotations.violated().map(|_| "is-violated"))}>{ self.shot.stage.headline.clone() }</p>
                         // Remarks appear here, over text, because they must not cover anything that can be pressed.
                         <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={self.announcement.clone()} />
                     </div>
-                    <StageView ui={ui.clone()} stage={self.shot.stage.clone()} circle={self.shot.circle.clone()} {selection} here={self.shot.here()}
+                    <StageView ui={ui.clone()} {frame} circle={self.shot.circle.clone()} {selection} here={self.shot.here()}
                         is_playing={self.shot.figures.playing} motion={self.motion.clone()} colours={self.colours.clone()} />
                     <Narration ui={ui.clone()} sentence={self.shot.sentence.clone()} is_deed={self.shot.is_deed()}
                         is_fresh={self.shot.is_fresh()} is_narrow={self.layout == Layout::Narrow} />

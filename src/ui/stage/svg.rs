@@ -1,6 +1,6 @@
 //! Elements of the picture that are made and written here, past Yew.
 
-use web_sys::{Element, Node};
+use web_sys::Element;
 
 use crate::ui::dom::{self, set_attribute};
 
@@ -11,28 +11,6 @@ pub(crate) fn element(name: &str, attributes: &[(&str, &str)]) -> Option<Element
         set_attribute(&element, name, value);
     }
     Some(element)
-}
-
-/// The same, as the last child of another one.
-pub(crate) fn append(parent: &Element, name: &str, attributes: &[(&str, &str)]) -> Option<Element> {
-    let element = element(name, attributes)?;
-    parent.append_child(&element).ok()?;
-    Some(element)
-}
-
-/// A text without letters yet, as the last child of an element.
-pub(crate) fn append_text(parent: &Element) -> Option<Node> {
-    let text = dom::document().create_text_node("");
-    parent.append_child(&text).ok()
-}
-
-/// Shows an element, or does not.
-pub(crate) fn show(element: &Element, is_shown: bool) {
-    if is_shown {
-        let _ = element.remove_attribute("display");
-    } else {
-        set_attribute(element, "display", "none");
-    }
 }
 
 /// A length or place, to a tenth of a pixel.

@@ -17,7 +17,6 @@ function paint(to, list, words) {
     () => to.fill(),
     () => to.fillRect(next(), next(), next(), next()),
     () => to.fillText(words[next()], next(), next()),
-    () => to.fillText(words[next()], next(), next(), next()),
     () => (to.strokeStyle = words[next()]),
     () => (to.fillStyle = words[next()]),
     () => (to.lineWidth = next()),

@@ -47,7 +47,7 @@ for (const [locale, say] of Object.entries(words)) {
       const held = (await rows(page, say.acceptors)).slice(1, 5).map(([node, promised]) => [node, promised]);
       expect(held).toEqual(["n2", "n3", "n4", "n5"].map((node) => [node, "1.n2"]));
       await until(page, "ArrowRight", ".headline", say.isChosen);
-      await expect(page.locator(".quorum.tone-good.is-complete line")).not.toHaveCount(0);
+      await expect(page.locator(".quorum.tone-good.is-complete .spokes")).not.toHaveCount(0);
       await expectNoAxeViolations(page);
     });
 

@@ -1,0 +1,194 @@
+//! Pointer and keyboard input on the stage.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event};
+use yew::prelude::*;
+
+use super::motion::Motion;
+use super::picture::Picture;
+use crate::scene::draw::Point;
+use crate::scene::{Command, Selection};
+use crate::sim::Intervention;
+use crate::ui::ask::{Ask, Subject, Ui};
+use crate::ui::dom;
+use crate::ui::shared::Shared;
+
+/// A shorter drag is a click, not a partition. In units of the stage.
+const DRAG_MIN: f64 = 40.0;
+/// How far outside a target a click still hits it.
+const REACH: f64 = 6.0;
+
+/// The state that the stage's event handlers share.
+pub(super) struct Input {
+    pub ui: Ui,
+    pub motion: Shared<Motion>,
+    pub frame: NodeRef,
+    pub slider: NodeRef,
+    pub selection: Option<Selection>,
+    /// The target that was already selected when it was pressed; the click that follows opens its menu.
+    pub pressed: Rc<RefCell<Option<Selection>>>,
+    pub drag: UseStateHandle<Option<(Point, Point)>>,
+    pub hovered_key: UseStateHandle<Option<u64>>,
+}
+
+impl Input {
+    fn with<R>(&self, read: impl FnOnce(&mut Picture, u64) -> Option<R>) -> Option<R> {
+        self.motion.with(|motion| read(motion.picture.as_mut()?, motion.time_us)).flatten()
+    }
+
+    /// The pointer's position in units of the stage.
+    fn point(&self, event: &MouseEvent) -> Point {
+        let point = self.with(|picture, _| {
+            let (bounds, scale) =
+                (self.frame.cast::<Element>()?.get_bounding_client_rect(), picture.surface.list().scale);
+            Some((
+                (f64::from(event.client_x()) - bounds.left()) / scale,
+                (f64::from(event.client_y()) - bounds.top()) / scale,
+            ))
+        });
+        point.unwrap_or_default()
+    }
+
+    /// The target whose element received an event.
+    fn element_target(&self, event: &Event) -> Option<(Selection, Element)> {
+        let element = event.target()?.dyn_into::<Element>().ok()?.closest("[role=option]").ok()??;
+        let selection =
+            self.with(|picture, _| Some(picture.surface.targets().find(|(_, known)| **known == element)?.0))?;
+        Some((selection, element))
+    }
+
+    /// The target under the pointer, whether it is an element or painted on the canvas.
+    fn target(&self, event: &MouseEvent) -> Option<Selection> {
+        self.element_target(event).map(|(selection, _)| selection).or_else(|| {
+            let point = self.point(event);
+            self.with(|picture, time_us| {
+                Some(picture.surface.list().hit(point, REACH, time_us)?.0.target.as_ref()?.selection)
+            })
+        })
+    }
+
+    fn key_at(&self, point: Point) -> Option<u64> {
+        self.with(|picture, _| picture.layout.key_at(picture.inputs.circle.as_ref()?, point))
+    }
+
+    fn select(&self, selection: Selection) {
+        self.motion.with(|motion| {
+            motion.picture.as_mut().map(|picture| picture.surface.set_tab_stop(Some(selection)))
+        });
+        self.ui.play(Command::Select(Some(selection)));
+    }
+
+    fn open_menu(&self, selection: Selection, (x, y): Point) {
+        match selection {
+            Selection::Party(address) => self.ui.ask(Ask::Menu(Subject::Party(address), x, y)),
+            Selection::Message(id) => self.ui.ask(Ask::Menu(Subject::Message(id), x, y)),
+            Selection::Step(_) | Selection::Key(_) => {}
+        }
+    }
+
+    pub(super) fn focus_in(&self, event: &FocusEvent) {
+        if let Some((selection, _)) = self.element_target(event) {
+            self.select(selection);
+        }
+    }
+
+    pub(super) fn key_down(&self, event: &KeyboardEvent) {
+        let Some((selection, element)) = self.element_target(event) else { return };
+        match event.key().as_str() {
+            _ if event.ctrl_key() || event.alt_key() || event.meta_key() => return,
+            "ArrowDown" => self.move_focus(selection, 1),
+            "ArrowUp" => self.move_focus(selection, -1),
+            "Enter" | "ContextMenu" if !event.repeat() => self.open_menu(selection, centre(element)),
+            "F10" if event.shift_key() => self.open_menu(selection, centre(element)),
+            _ => return,
+        }
+        event.prevent_default();
+    }
+
+    fn move_focus(&self, from: Selection, by: isize) {
+        let next = self.with(|picture, _| {
+            let targets: Vec<_> = picture.surface.targets().collect();
+            let at = targets.iter().position(|(selection, _)| *selection == from)?;
+            Some(targets.get((at + targets.len()).saturating_add_signed(by) % targets.len())?.1.clone())
+        });
+        next.iter().for_each(dom::focus);
+    }
+
+    pub(super) fn pointer_down(&self, event: &PointerEvent) {
+        if event.button() != 0 {
+            return;
+        }
+        let (point, is_touch) = (self.point(event), event.pointer_type() == "touch");
+        let target =
+            self.target(event).or_else(|| self.key_at(point).filter(|_| is_touch).map(Selection::Key));
+        self.pressed.replace(target.filter(|_| target == self.selection));
+        match target {
+            Some(target) => self.select(target),
+            None if is_touch => {}
+            None => self.drag.set(Some((point, point))),
+        }
+    }
+
+    pub(super) fn pointer_move(&self, event: &PointerEvent) {
+        let point = self.point(event);
+        if let Some((from, _)) = *self.drag {
+            return self.drag.set(Some((from, point)));
+        }
+        // One title on the frame serves elements and canvas alike, and costs nothing during a seek.
+        let tooltip =
+            self.with(|picture, time_us| Some(picture.surface.list().hit(point, 2.0, time_us)?.1.to_owned()));
+        if let Some(frame) = self.frame.cast::<Element>() {
+            dom::set_attribute(&frame, "title", tooltip.as_deref().unwrap_or_default());
+        }
+        self.hovered_key.set(self.key_at(point).filter(|_| self.target(event).is_none()));
+    }
+
+    pub(super) fn pointer_up(&self, _: &PointerEvent) {
+        let Some((from, to)) = *self.drag else { return };
+        self.drag.set(None);
+        if (to.0 - from.0).hypot(to.1 - from.1) < DRAG_MIN {
+            let key = self.key_at(to);
+            // From the slider, the arrow keys reach the neighbouring keys.
+            key.and(self.slider.cast::<Element>()).iter().for_each(dom::focus);
+            return self.ui.play(Command::Select(key.map(Selection::Key)));
+        }
+        let minority = self.with(|picture, _| Some(picture.layout.minority((from, to)))).unwrap_or_default();
+        if !minority.is_empty() {
+            let groups = vec![minority.iter().filter_map(|address| address.node()).collect()];
+            self.ui.play(Command::Act(Intervention::Partition { groups }));
+        }
+    }
+
+    pub(super) fn pointer_leave(&self, _: &PointerEvent) {
+        self.drag.set(None);
+        self.hovered_key.set(None);
+    }
+
+    pub(super) fn click(&self, event: &MouseEvent) {
+        if let Some(target) = self.pressed.take().filter(|pressed| self.target(event) == Some(*pressed)) {
+            self.open_menu(target, (event.client_x().into(), event.client_y().into()));
+        }
+    }
+
+    pub(super) fn context_menu(&self, event: &MouseEvent) {
+        let (point, (x, y)) = (self.point(event), (event.client_x().into(), event.client_y().into()));
+        if let Some(target) = self.target(event) {
+            event.prevent_default();
+            self.open_menu(target, (x, y));
+        } else if let Some(link) =
+            self.with(|picture, _| picture.layout.link_at(&picture.inputs.frame.stage, point))
+        {
+            event.prevent_default();
+            self.ui.ask(Ask::Menu(Subject::Link(link), x, y));
+        }
+    }
+}
+
+/// The centre of a target's focus ring, in window coordinates.
+fn centre(element: Element) -> Point {
+    let bounds = element.query_selector(".ring").ok().flatten().unwrap_or(element).get_bounding_client_rect();
+    (bounds.left() + bounds.width() / 2.0, bounds.top() + bounds.height() / 2.0)
+}

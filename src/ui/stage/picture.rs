@@ -1,0 +1,62 @@
+//! The stage as it is currently shown: its inputs, its layout and its surface.
+
+use std::rc::Rc;
+
+use web_sys::Element;
+
+use super::surface::Surface;
+use crate::scene::circle::Circle;
+use crate::scene::draw::{Frame, StageLayout, View};
+use crate::scene::model::Message;
+use crate::ui::colours::Colours;
+
+/// Everything that the picture depends on, except the time.
+#[derive(Clone, PartialEq, Default)]
+pub(super) struct Inputs {
+    pub frame: Frame,
+    pub circle: Option<Rc<Circle>>,
+    pub view: View,
+    pub colours: Rc<Colours>,
+    pub is_playing: bool,
+}
+
+pub(super) struct Picture {
+    pub inputs: Inputs,
+    pub layout: StageLayout,
+    pub surface: Surface,
+    /// Messages that are newer than those of the frame. A crowded stage refreshes them more often than its nodes.
+    traffic: Option<Vec<Message>>,
+}
+
+impl Picture {
+    pub(super) fn new(element: &Element) -> Option<Picture> {
+        let surface = Surface::new(element)?;
+        Some(Picture { inputs: Inputs::default(), layout: StageLayout::default(), surface, traffic: None })
+    }
+
+    pub(super) fn show(&mut self, mut inputs: Inputs) {
+        let Inputs { frame, circle, view, colours, is_playing } = &mut inputs;
+        let old = &self.inputs;
+        if *colours == old.colours && (view.width, view.height) == (old.view.width, old.view.height) {
+            view.known_revisions =
+                self.surface.list().layers.iter().filter_map(|layer| layer.revision).collect();
+        }
+        let traffic = self.traffic.take().filter(|_| Rc::ptr_eq(&frame.stage, &old.frame.stage));
+        self.layout = StageLayout::new(&frame.stage, circle.is_some(), view);
+        self.surface.show(
+            self.layout.draw(frame, circle.as_deref(), view),
+            &view.known_revisions,
+            colours,
+            *is_playing,
+        );
+        self.inputs = inputs;
+        if let Some(messages) = traffic {
+            self.set_traffic(messages);
+        }
+    }
+
+    pub(super) fn set_traffic(&mut self, messages: Vec<Message>) {
+        self.surface.replace(self.layout.messages(&messages, &self.inputs.view));
+        self.traffic = Some(messages);
+    }
+}

@@ -1,0 +1,199 @@
+//! Shows a display list, choosing SVG elements or a canvas for each layer.
+//!
+//! From back to front: a canvas per dense still layer, an `<svg>` with the layers behind the first animated one, a canvas
+//! for animated layers (while the run plays, or when they are dense), and an `<svg>` with the rest.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlCanvasElement};
+
+use super::elements::Elements;
+use super::svg::tenths;
+use crate::scene::Selection;
+use crate::scene::draw::{DisplayList, Item, Layer};
+use crate::ui::canvas::{Canvas, Sketch};
+use crate::ui::colours::Colours;
+use crate::ui::dom::{self, set_attribute as set};
+
+/// For how many frames elements stay after playback starts, until the worker has painted their replacement.
+const HANDOVER_FRAMES: u8 = 3;
+
+enum Plane {
+    Elements(Elements),
+    Still(StillCanvas),
+}
+
+struct StillCanvas(HtmlCanvasElement);
+
+impl Drop for StillCanvas {
+    fn drop(&mut self) {
+        self.0.remove();
+    }
+}
+
+/// The elements that a display list is shown in.
+pub(super) struct Surface {
+    stills: Element,
+    back: Element,
+    moving: HtmlCanvasElement,
+    front: Element,
+    /// The canvas `moving`, while any layer is painted on it.
+    canvas: Option<Canvas>,
+    /// One for each layer of the list.
+    planes: Vec<(&'static str, Plane)>,
+    list: DisplayList,
+    colours: Rc<Colours>,
+    is_playing: bool,
+    handover: u8,
+    /// The one target that the Tab key stops at.
+    tab_stop: Option<(Selection, Element)>,
+}
+
+impl Surface {
+    pub(super) fn new(frame: &Element) -> Option<Surface> {
+        let find = |selector| frame.query_selector(selector).ok().flatten();
+        Some(Surface {
+            stills: find(".stills")?,
+            back: find(".stage-back")?,
+            moving: find(".moving")?.dyn_into().ok()?,
+            front: find(".stage")?,
+            canvas: None,
+            planes: Vec::new(),
+            list: DisplayList::default(),
+            colours: Rc::default(),
+            is_playing: false,
+            handover: 0,
+            tab_stop: None,
+        })
+    }
+
+    pub(super) fn list(&self) -> &DisplayList {
+        &self.list
+    }
+
+    /// Shows a list. Layers with a `known` revision keep their picture. Call [`Surface::animate`] afterwards.
+    pub(super) fn show(&mut self, list: DisplayList, known: &[u32], colours: &Rc<Colours>, is_playing: bool) {
+        let DisplayList { width, height, scale, .. } = list;
+        let is_resized = (width, height, scale) != (self.list.width, self.list.height, self.list.scale);
+        if is_resized {
+            for svg in [&self.back, &self.front] {
+                set(svg, "viewBox", &format!("0 0 {} {}", tenths(width), tenths(height)));
+                set(svg, "width", &tenths(width * scale));
+                set(svg, "height", &tenths(height * scale));
+            }
+        }
+        if list.label != self.list.label {
+            set(&self.front, "aria-label", &list.label);
+        }
+        if is_playing != self.is_playing {
+            self.handover = if is_playing { HANDOVER_FRAMES } else { 0 };
+        }
+        (self.list, self.colours, self.is_playing) = (list, Rc::clone(colours), is_playing);
+        self.match_planes();
+        for (layer, (_, plane)) in self.list.layers.iter().zip(&mut self.planes) {
+            match plane {
+                _ if is_painted(layer, is_playing) => {}
+                _ if layer.revision.is_some_and(|revision| known.contains(&revision)) => {}
+                Plane::Elements(elements) => elements.show(&layer.items),
+                Plane::Still(StillCanvas(canvas)) => {
+                    let mut sketch = Sketch::new();
+                    sketch.items(&layer.items, self.list.now_us, colours);
+                    Canvas::of(canvas.clone(), width, height, scale).show(sketch);
+                }
+            }
+        }
+        if !self.list.layers.iter().any(|layer| is_painted(layer, is_playing)) {
+            if let Some(canvas) = self.canvas.take() {
+                self.moving.set_class_name("moving is-empty");
+                canvas.show(Sketch::new());
+            }
+        } else if is_resized || self.canvas.is_none() {
+            self.moving.set_class_name("moving");
+            self.canvas = Some(Canvas::of(self.moving.clone(), width, height, scale));
+        }
+        self.set_tab_stop(self.tab_stop.as_ref().map(|(selection, _)| *selection));
+    }
+
+    /// Creates and removes planes so that there is one per layer.
+    fn match_planes(&mut self) {
+        let mut old = std::mem::take(&mut self.planes);
+        let mut svg = &self.back;
+        for layer in &self.list.layers {
+            if layer.animated {
+                svg = &self.front;
+            }
+            let known = old.iter().position(|(key, _)| *key == layer.key).map(|at| old.remove(at).1);
+            let plane = known.or_else(|| {
+                if layer.animated || !layer.dense {
+                    return Elements::new(svg, layer.key).map(Plane::Elements);
+                }
+                let canvas = dom::document().create_element("canvas").ok()?;
+                canvas.set_class_name(&format!("{}-canvas", layer.key));
+                self.stills.append_child(&canvas).ok()?.dyn_into().ok().map(StillCanvas).map(Plane::Still)
+            });
+            let Some(plane) = plane else { return };
+            self.planes.push((layer.key, plane));
+        }
+    }
+
+    /// Replaces a layer that is being painted on the moving canvas.
+    pub(super) fn replace(&mut self, layer: Layer) {
+        if let Some(shown) =
+            self.list.layers.iter_mut().find(|shown| shown.key == layer.key && self.is_playing)
+        {
+            *shown = layer;
+        }
+    }
+
+    /// Draws the animated layers as they are at this time.
+    pub(super) fn animate(&mut self, time_us: u64) {
+        self.handover = self.handover.saturating_sub(1);
+        let mut sketch = Sketch::new();
+        for (layer, (_, plane)) in self.list.layers.iter().zip(&mut self.planes) {
+            let (true, Plane::Elements(elements)) = (layer.animated, plane) else { continue };
+            if is_painted(layer, self.is_playing) {
+                sketch.items(&layer.items, time_us, &self.colours);
+                if self.handover == 0 {
+                    elements.show(&[]);
+                }
+            }
+            elements.animate(time_us);
+        }
+        if let Some(canvas) = &self.canvas {
+            canvas.show(sketch);
+        }
+    }
+
+    /// The targets that have an element, in keyboard order: the frontmost layer first.
+    pub(super) fn targets(&self) -> impl Iterator<Item = (Selection, &Element)> {
+        let layers = self.list.layers.iter().zip(&self.planes).rev();
+        let shown = layers.filter_map(|(layer, (_, plane))| match plane {
+            Plane::Elements(elements) if !is_painted(layer, self.is_playing) => Some(elements.targets()),
+            _ => None,
+        });
+        shown
+            .flatten()
+            .filter_map(|(item, element): (&Item, _)| Some((item.target.as_ref()?.selection, element)))
+    }
+
+    /// Makes this target the tab stop, or the first one if it is gone.
+    pub(super) fn set_tab_stop(&mut self, wanted: Option<Selection>) {
+        let found = self
+            .targets()
+            .find(|(selection, _)| Some(*selection) == wanted)
+            .or_else(|| self.targets().next());
+        let stop = found.map(|(selection, element)| (selection, element.clone()));
+        if stop != self.tab_stop {
+            for (stop, index) in [(&self.tab_stop, "-1"), (&stop, "0")] {
+                stop.iter().for_each(|(_, element)| set(element, "tabindex", index));
+            }
+            self.tab_stop = stop;
+        }
+    }
+}
+
+/// Whether a layer is on the moving canvas.
+fn is_painted(layer: &Layer, is_playing: bool) -> bool {
+    layer.animated && (layer.dense || is_playing)
+}
