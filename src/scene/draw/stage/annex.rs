@@ -17,7 +17,7 @@ pub(super) fn annex(party: &Party, slot: &Slot, detail: &Detail) -> Vec<Item> {
     let (x, y) = (area.centre.0 - slot.body.centre.0, area.centre.1 - slot.body.centre.1);
     let width = 2.0 * area.half.0;
     let caption =
-        |at, text: &str| label(at, SMALL.fit(text, width), SMALL).class("figure").fill(Paint::Muted);
+        |at, text: &str| label(at, SMALL.fit(text, width), SMALL).class("figure caption").fill(Paint::Muted);
     if party.address.node().is_none() {
         // As close to centred below the client as the box allows.
         let slack = ((width - SMALL.width(&party.role)) / 2.0).max(0.0);
