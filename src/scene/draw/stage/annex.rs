@@ -19,9 +19,15 @@ pub(super) fn annex(party: &Party, slot: &Slot, detail: &Detail) -> Vec<Item> {
     let caption =
         |at, text: &str| label(at, SMALL.fit(text, width), SMALL).class("figure caption").fill(Paint::Muted);
     if party.address.node().is_none() {
-        // As close to centred below the client as the box allows.
-        let slack = ((width - SMALL.width(&party.role)) / 2.0).max(0.0);
-        return vec![caption((x - x.clamp(-slack, slack), y), &party.role)];
+        let wrapped = SMALL.wrap(&party.role, width);
+        let first = wrapped.first().copied().filter(|_| area.half.1 >= CAPTION).unwrap_or(&party.role);
+        let rest = party.role.get(first.len()..).unwrap_or_default().trim_start();
+        let line = |(text, row): (&str, f64)| {
+            // As close to centred below the client as the box allows.
+            let slack = ((width - SMALL.width(text)) / 2.0).max(0.0);
+            caption((x - x.clamp(-slack, slack), y - area.half.1 + row * CAPTION), text)
+        };
+        return [(first, 0.5), (rest, 1.5)].map(line).into();
     }
     // Rows are stacked away from the body.
     let row_at = |offset: f64| (x, y + y.signum() * (offset - area.half.1));

@@ -3,6 +3,8 @@
 //! Text never shrinks. The layout tries levels of detail from richest to plainest and takes the first in which nothing
 //! overlaps. It reserves space regardless of what nodes currently hold, so they stay in place throughout a run.
 
+use std::cell::RefCell;
+
 use super::hash_ring::HashRing;
 use crate::scene::circle::Circle;
 use crate::scene::draw::area::Area;
@@ -10,6 +12,7 @@ use crate::scene::draw::path::{Point, distance};
 use crate::scene::draw::view::View;
 use crate::scene::model::{Outline, Party, Stage};
 use crate::sim::Address;
+use crate::sorted::SortedMap;
 
 /// Larger viewports magnify the stage, so that it is legible on a projector.
 const UNSCALED_MAX: Point = (620.0, 430.0);
@@ -25,6 +28,9 @@ pub(super) const RIM: f64 = 10.0;
 pub(super) const CAPTION: f64 = 14.0;
 pub(super) const ROW: f64 = 19.0;
 pub(super) const LEGEND_ROW: f64 = 20.0;
+/// The widths and line counts that are tried for a client's caption.
+const CLIENT_CAPTIONS: [(f64, f64); 7] =
+    [(130.0, 2.0), (100.0, 2.0), (170.0, 1.0), (76.0, 2.0), (130.0, 1.0), (100.0, 1.0), (76.0, 1.0)];
 /// Nodes above this unit height have their annex on top, out of the way of messages.
 const UPPER_HALF: f32 = 0.42;
 
@@ -89,6 +95,8 @@ pub struct StageLayout {
     pub(super) nodes: Vec<Slot>,
     pub(super) clients: Vec<Slot>,
     pub(super) ring: Option<HashRing>,
+    /// The routes found so far, by sender and receiver.
+    pub(super) routes: RefCell<SortedMap<(Address, Address), Vec<Point>>>,
 }
 
 impl StageLayout {
@@ -117,6 +125,15 @@ impl StageLayout {
         }
         layout.place_client_captions();
         layout
+    }
+
+    /// Lays out another moment, keeping the routes found so far if no party has moved.
+    pub fn update(&mut self, stage: &Stage, has_ring: bool, view: &View) {
+        let routes = self.routes.take();
+        let old = std::mem::replace(self, StageLayout::new(stage, has_ring, view));
+        if old == *self {
+            self.routes.replace(routes);
+        }
     }
 
     fn place_nodes(&mut self, nodes: &[&Party], has_ring: bool) {
@@ -180,9 +197,10 @@ impl StageLayout {
         const GRID: u8 = 20;
         let (width, height) = self.room;
         let is_roomy = height >= 300.0;
-        let half = if is_roomy || clients.len() > 9 { 15.0 } else { 12.0 };
+        let half = if is_roomy || clients.iter().any(|party| party.name.len() > 2) { 15.0 } else { 12.0 };
         let across = (width - 2.0 * half - 12.0).min(height * 1.7);
-        let down = height - 2.0 * half - 12.0 - if is_roomy { CAPTION } else { 0.0 };
+        let down =
+            height - 2.0 * half - 12.0 - if is_roomy { clients.len().min(2) as f64 * CAPTION } else { 0.0 };
         let body_at = |x: f64, y: f64| Area {
             centre: (width / 2.0 + (x - 0.5) * across, half + 6.0 + y * down),
             half: (half, half),
@@ -214,9 +232,10 @@ impl StageLayout {
         for at in 0..self.clients.len() {
             let annex = self.clients.get(at).and_then(|Slot { body, .. }| {
                 let inwards = ((0.5 - body.centre.0 / self.room.0) * 3.0).round().clamp(-1.0, 1.0);
-                let boxes = [170.0, 140.0, 110.0, 80.0].map(|width| {
+                let boxes = CLIENT_CAPTIONS.map(|(width, lines)| {
+                    let height = lines * CAPTION;
                     let x = body.centre.0 + inwards * (width / 2.0 - body.half.0);
-                    Area::rect((x, body.centre.1 + body.half.1 + 4.0 + CAPTION / 2.0), width, CAPTION)
+                    Area::rect((x, body.centre.1 + body.half.1 + 4.0 + height / 2.0), width, height)
                 });
                 boxes.into_iter().find(|area| {
                     self.is_free(*area, 2.0) && self.nodes.iter().all(|node| node.body.gap(*area) >= RIM)
@@ -304,7 +323,7 @@ fn details(nodes: &[&Party], has_ring: bool, (width, height): Point) -> Vec<Deta
     }
     for half in [24.0, 20.0, 17.0, 14.0, 12.0, 9.0, 7.0, 5.0, 3.5, 2.0] {
         let (body, spacing) = if are_cards { (card((half, half)), 0.4) } else { (disc(half), 0.7) };
-        if half <= (side * 0.09).max(12.0) {
+        if half <= (side * if has_ring { 0.06 } else { 0.09 }).max(12.0) {
             add(body, Status::Initial, 0, 0.0, half * spacing);
         }
     }

@@ -1,7 +1,7 @@
 //! Messages in flight.
 
 use super::glyphs::{self, LETTER_RADIUS_MIN, ORIGIN};
-use super::layout::{DETAILED_NODES_MAX, StageLayout};
+use super::layout::StageLayout;
 use super::routes::route;
 use crate::scene::Selection;
 use crate::scene::draw::list::{Item, Layer};
@@ -10,7 +10,7 @@ use crate::scene::draw::palette::Paint;
 use crate::scene::draw::path::{Path, Point};
 use crate::scene::draw::view::View;
 use crate::scene::model::{Fate, Message};
-use crate::sorted::{SortedMap, sort_by};
+use crate::sorted::sort_by;
 
 /// With more messages or nodes than this, the layer is dense.
 const SPARSE_MESSAGES_MAX: usize = 60;
@@ -29,16 +29,10 @@ impl StageLayout {
                 |message: &Message| (message.fate == Fate::Lost, Paint::line(message.tone), message.answer);
             sort_by(&mut ordered, |a, b| style(a).cmp(&style(b)));
         }
-        let mut routes = SortedMap::new();
         let mut items = Vec::with_capacity(messages.len());
         for message in ordered {
             let Some((from, to)) = self.slot(message.from).zip(self.slot(message.to)) else { continue };
-            let link = (message.from, message.to);
-            let points: Vec<Point> = routes.get(&link).cloned().unwrap_or_else(|| route(self, from, to));
-            let motion = flight(message, &points);
-            if self.nodes.len() <= DETAILED_NODES_MAX {
-                routes.insert(link, points);
-            }
+            let motion = flight(message, &route(self, from, to));
             let selection = Selection::Message(message.id);
             let is_selected = view.selection == Some(selection);
             let item = if are_dots && !is_selected {

@@ -7,10 +7,12 @@ use crate::scene::draw::path::{Point, distance, lerp};
 /// How many intervals of a candidate curve are tested for collisions.
 const SAMPLES: u8 = 40;
 /// How many straight legs approximate a curve.
-const LEGS: u8 = 8;
-/// Sideways offsets of the curve's control point, in order of preference.
-const BENDS: [f64; 15] =
-    [0.0, 30.0, -30.0, 60.0, -60.0, 90.0, -90.0, 120.0, -120.0, 150.0, -150.0, 190.0, -190.0, 240.0, -240.0];
+const LEGS: u8 = 12;
+/// Sideways offsets of a curve's control points, in order of preference.
+const BENDS: [f64; 13] =
+    [0.0, 20.0, -20.0, 45.0, -45.0, 70.0, -70.0, 100.0, -100.0, 140.0, -140.0, 190.0, -190.0];
+/// How many of them count as gentle.
+const GENTLE: usize = 5;
 /// A shorter route would not show which way its message goes.
 const LENGTH_MIN: f64 = 14.0;
 
@@ -21,52 +23,93 @@ pub(super) fn route(layout: &StageLayout, from: &Slot, to: &Slot) -> Vec<Point> 
         let middle = (layout.room.0 / 2.0 + 1.0, layout.room.1 / 2.0);
         return vec![beside(from.body, middle, radius + 7.0)];
     }
-    let (a, b) = (from.body.centre, to.body.centre);
-    let length = distance(a, b).max(1.0);
-    let shifted = |(x, y): Point, by: f64| (x - (b.1 - a.1) / length * by, y + (b.0 - a.0) / length * by);
-    // The two directions of a link run side by side.
-    let lane = radius * 0.45;
-    let curved = |bend: &f64| {
-        let (start, control, end) =
-            (shifted(a, lane), shifted(lerp(a, b, 0.5), lane + bend), shifted(b, lane));
-        let curve = |t: f64| lerp(lerp(start, control, t), lerp(control, end, t), t);
-        let (first, last) = free_span(layout, from, to, &curve)?;
-        let legs = if *bend == 0.0 { 1 } else { LEGS };
-        Some((0..=legs).map(|leg| curve(first + (last - first) * f64::from(leg) / f64::from(legs))).collect())
-    };
-    let bends = if layout.nodes.len() <= DETAILED_NODES_MAX { BENDS.as_slice() } else { &[] };
-    bends.iter().find_map(curved).unwrap_or_else(|| {
-        vec![
-            shifted(beside(from.body, b, radius + 2.0), lane),
-            shifted(beside(to.body, a, radius + 2.0), lane),
-        ]
-    })
+    let link = Link { layout, from, to, radius };
+    if layout.nodes.len() > DETAILED_NODES_MAX {
+        return link.straight();
+    }
+    let (mut known, key) = (layout.routes.take(), (from.address, to.address));
+    let points = known.get(&key).cloned().or_else(|| link.search()).unwrap_or_else(|| link.straight());
+    known.insert(key, points.clone());
+    layout.routes.replace(known);
+    points
 }
 
-/// The parameter range of a curve between its two parties, unless something else is in the way.
-fn free_span(
-    layout: &StageLayout,
-    from: &Slot,
-    to: &Slot,
-    curve: &impl Fn(f64) -> Point,
-) -> Option<(f64, f64)> {
-    let radius = layout.message_radius() + 1.0;
-    let parameter = |sample: u8| f64::from(sample) / f64::from(SAMPLES);
-    let disc = |sample: u8| Area::circle(curve(parameter(sample)), radius);
-    let touches = |slot: &Slot, disc: Area| {
-        slot.body.gap(disc) < 3.0 || slot.annex.is_some_and(|annex| annex.gap(disc) < 0.0)
-    };
-    let first = (0..=SAMPLES).rfind(|sample| touches(from, disc(*sample)))? + 1;
-    let last = (0..=SAMPLES).find(|sample| touches(to, disc(*sample)))?.checked_sub(1)?;
-    let is_free = |disc: Area| {
-        disc.is_within(layout.room)
-            && layout.ring.is_none_or(|ring| ring.summary_area().gap(disc) >= 0.0)
-            && !layout.nodes.iter().chain(&layout.clients).any(|slot| touches(slot, disc))
-    };
-    (first < last
-        && distance(disc(first).centre, disc(last).centre) >= LENGTH_MIN
-        && (first..=last).map(disc).all(is_free))
-    .then(|| (parameter(first), parameter(last)))
+struct Link<'a> {
+    layout: &'a StageLayout,
+    from: &'a Slot,
+    to: &'a Slot,
+    /// The radius of a message.
+    radius: f64,
+}
+
+impl Link<'_> {
+    /// Moves a point sideways into this direction's lane, and then by `bend`.
+    fn shifted(&self, (x, y): Point, bend: f64) -> Point {
+        let (a, b) = (self.from.body.centre, self.to.body.centre);
+        let by = (self.radius * 0.45 + bend) / distance(a, b).max(1.0);
+        (x - (b.1 - a.1) * by, y + (b.0 - a.0) * by)
+    }
+
+    fn straight(&self) -> Vec<Point> {
+        let end = |own: &Slot, other: &Slot| {
+            self.shifted(beside(own.body, other.body.centre, self.radius + 2.0), 0.0)
+        };
+        vec![end(self.from, self.to), end(self.to, self.from)]
+    }
+
+    /// The first curve that hits nothing, or else the one that hits least. Gentle arcs from body to body come first; the
+    /// other candidates may start and end at an annex.
+    fn search(&self) -> Option<Vec<Point>> {
+        let arcs = BENDS.map(|bend| (bend, bend));
+        let skewed = BENDS.into_iter().flat_map(|a| BENDS.map(|b| (a, b)));
+        let gentle = arcs.into_iter().take(GENTLE).map(|bends| (bends, false));
+        let (mut best, mut fewest) = (None, usize::MAX);
+        for (bends, ends_at_annex) in gentle.chain(arcs.into_iter().chain(skewed).map(|bends| (bends, true)))
+        {
+            let curve = self.curve(bends);
+            let disc = |sample: u8| Area::circle(curve(sample.into()), self.radius + 1.0);
+            let is_clear = |slot: &Slot, sample: u8| {
+                !touches(&Slot { annex: slot.annex.filter(|_| ends_at_annex), ..*slot }, disc(sample))
+            };
+            let first = (0..=SAMPLES).find(|sample| is_clear(self.from, *sample)).unwrap_or(SAMPLES);
+            let last = (0..=SAMPLES).rfind(|sample| is_clear(self.to, *sample)).unwrap_or(0);
+            if first >= last || distance(disc(first).centre, disc(last).centre) < LENGTH_MIN {
+                continue;
+            }
+            let hits = (first..=last).filter(|sample| self.is_blocked(disc(*sample))).take(fewest).count();
+            if hits < fewest && (first..=last).all(|sample| disc(sample).is_within(self.layout.room)) {
+                let legs = if bends == (0.0, 0.0) { 1 } else { LEGS };
+                let step = f64::from(last - first) / f64::from(legs);
+                best = Some((0..=legs).map(|leg| curve(f64::from(first) + step * f64::from(leg))).collect());
+                fewest = hits;
+            }
+            if fewest == 0 {
+                break;
+            }
+        }
+        best
+    }
+
+    /// A cubic Bézier curve between the two centres, with its parameter running from 0 to [`SAMPLES`].
+    fn curve(&self, bends: (f64, f64)) -> impl Fn(f64) -> Point {
+        let [a, b, c, d] = [(0.0, 0.0), (1.0 / 3.0, bends.0), (2.0 / 3.0, bends.1), (1.0, 0.0)]
+            .map(|(along, bend)| self.shifted(lerp(self.from.body.centre, self.to.body.centre, along), bend));
+        move |sample| {
+            let t = sample / f64::from(SAMPLES);
+            let middle = lerp(b, c, t);
+            lerp(lerp(lerp(a, b, t), middle, t), lerp(middle, lerp(c, d, t), t), t)
+        }
+    }
+
+    fn is_blocked(&self, disc: Area) -> bool {
+        let StageLayout { ring, nodes, clients, .. } = self.layout;
+        ring.is_some_and(|ring| ring.summary_area().gap(disc) < 0.0)
+            || nodes.iter().chain(clients).any(|slot| touches(slot, disc))
+    }
+}
+
+fn touches(slot: &Slot, disc: Area) -> bool {
+    slot.body.gap(disc) < 3.0 || slot.annex.is_some_and(|annex| annex.gap(disc) < 0.0)
 }
 
 /// The point at `clearance` outside a body, in the direction of another point.
