@@ -80,6 +80,8 @@ for (const name of readdirSync(staging, { recursive: true }).sort()) {
   const path = join(staging, name);
   // Whoever looks into the scripts has a network.
   if (path === worker || name.endsWith(".map") || !statSync(path).isFile()) continue;
+  // Offline, the largest poster stands in for the other sizes.
+  if (/\.(medium|narrow)\.svg$/.test(name)) continue;
   const address = name.split(sep).map(encodeURIComponent).join("/");
   files.push(address === "index.html" ? "./" : `./${address}`);
   digest.update(`${address}\0`).update(readFileSync(path));

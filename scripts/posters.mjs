@@ -6,11 +6,14 @@ import { pathToFileURL } from "node:url";
 import { POSTER_SIZES } from "../src/embed/poster-sizes.js";
 import { RUN } from "./first-page.mjs";
 
+/** On a phone, the welcome page has a lower stage than a lesson (`styles/first.css`). */
+const WELCOME_SIZES = POSTER_SIZES.map((size) => (size.suffix === ".narrow" ? { ...size, height: 184 } : size));
+
 /** Writes the current stage of `cluster` under each of `paths`, in both languages and every size. */
-async function write(cluster, folder, paths) {
+async function write(cluster, folder, paths, sizes = POSTER_SIZES) {
   for (const lang of ["en", "zh"]) {
     await cluster.speak(lang);
-    for (const { suffix, width, height } of POSTER_SIZES) {
+    for (const { suffix, width, height } of sizes) {
       const svg = await cluster.draw({ picture: "poster", width, height });
       for (const path of paths) {
         const file = join(folder, "posters", `${path}.${lang}${suffix}.svg`);
@@ -31,7 +34,7 @@ export async function writePosters(folder) {
       await write(cluster, folder, at === 0 ? [id, name] : [id]);
       if (id === RUN.scenario) {
         await cluster.until(RUN.start);
-        await write(cluster, folder, ["welcome"]);
+        await write(cluster, folder, ["welcome"], WELCOME_SIZES);
       }
       cluster.close();
     }

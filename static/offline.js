@@ -57,8 +57,10 @@ async function fromNetwork(request, stored) {
 async function answer(request, url) {
   const cache = await caches.open(NAME);
   const find = (what) => cache.match(what, { ignoreSearch: true, ignoreVary: true });
+  // Only the largest size of each poster is stored.
+  const address = request.url.replace(/\.(medium|narrow)\.svg$/, ".svg");
   // An address that is none of ours, such as index.html, is the page; a lesson is itself.
-  const stored = (await find(request)) ?? (request.mode === "navigate" ? await find("./") : undefined);
+  const stored = (await find(address)) ?? (request.mode === "navigate" ? await find("./") : undefined);
   return stored && !isLasting(url) ? stored : fromNetwork(request, stored);
 }
 

@@ -54,7 +54,7 @@ caption, h3 { text-align: start; font: inherit; font-weight: 600; margin: 0; }
 .ring { pointer-events: all; }
 .palette :focus-visible .ring { stroke: var(--focus); stroke-width: 3; opacity: 1; }
 
-.loading { position: absolute; z-index: 1; inset-block-start: 0.5rem; inset-inline-end: 0.5rem; display: flex; gap: 0.5em; align-items: center; padding: 0.1em 0.7em; font-size: 0.85em; border: 1px solid var(--lamplight-edge); border-radius: 1em; background: var(--lamplight-raised); }
+.loading { position: absolute; z-index: 1; inset-block-end: 0.5rem; inset-inline-end: 0.5rem; display: flex; gap: 0.5em; align-items: center; padding: 0.1em 0.7em; font-size: 0.85em; border: 1px solid var(--lamplight-edge); border-radius: 1em; background: var(--lamplight-raised); }
 .loading::before { content: ""; inline-size: 0.7em; block-size: 0.7em; border: 2px solid var(--lamplight-edge); border-block-start-color: var(--lamplight-accent); border-radius: 50%; animation: spin 1s linear infinite; }
 @keyframes spin { to { rotate: 1turn; } }
 @media (prefers-reduced-motion: reduce) { .loading::before { animation: none; } }

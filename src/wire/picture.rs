@@ -13,7 +13,7 @@ use crate::scene::viewport::Viewport;
 use crate::scene::{Lang, Selection, Workbench};
 use crate::sim::Address;
 
-/// A poster omits a layer with more path segments than this, so that it loads well before the engine does.
+/// A poster omits a layer of keys with more path segments than this, so that it loads before the engine does.
 const POSTER_SEGMENTS_MAX: usize = 5_000;
 
 #[derive(Deserialize)]
@@ -94,7 +94,7 @@ fn diagram(bench: &dyn Workbench, request: &Request, acting: Option<Address>, la
 fn poster(mut list: DisplayList, description: &str) -> String {
     let segments =
         |layer: &Layer| layer.items.iter().filter_map(|item| Some(item.outline(0)?.segments().len())).sum();
-    list.layers.retain(|layer| POSTER_SEGMENTS_MAX >= segments(layer));
+    list.layers.retain(|layer| !layer.key.ends_with("keys") || POSTER_SEGMENTS_MAX >= segments(layer));
     let root_end = format!(r#" style="color-scheme:light dark"><desc>{}</desc>"#, escape(description));
     document(&list, Theme::Themed).replacen('>', &root_end, 1)
 }

@@ -95,8 +95,9 @@ for (const { name } of protocols) {
 test("ring arcs have the colours of their nodes, and survive steps and resizing", async ({ page, embed }) => {
   const widget = await embed('scenario="consistent-hashing/ring"');
   await widget.evaluate((element) => element.step(3));
-  const colours = new Set(await strokes(widget.locator(".party:not(.is-client) > .body")));
-  expect(colours.size).toBeGreaterThan(2);
+  // n5 has not joined yet.
+  const colours = new Set(await strokes(widget.locator(".party:not(.is-client, [data-key=n5]) > .body")));
+  expect(colours.size).toBe(4);
   expect(new Set(await strokes(widget.locator(".ranges")))).toEqual(colours);
   const arcs = await widget.locator(".ranges").first().getAttribute("d");
   await page.setViewportSize({ width: 356, height: 700 });

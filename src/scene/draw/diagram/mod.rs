@@ -96,7 +96,7 @@ impl<'a> Diagram<'a> {
     pub fn header(&self) -> Vec<Item> {
         let lanes = || self.data.lanes.iter().enumerate();
         let widest = lanes().map(|(_, lane)| FONT.width(&lane.name)).fold(0.0, f64::max).min(NAME_WIDTH_MAX);
-        let stride = (((widest + 10.0) / self.axes.lane_gap()).ceil() as usize).max(1);
+        let stride = (((widest + 5.0) / self.axes.lane_gap()).ceil() as usize).max(1);
         let emphasized: Vec<usize> = lanes()
             .filter(|(_, lane)| [self.selected_party, self.acting].contains(&Some(lane.address)))
             .map(|(index, _)| index)
