@@ -41,8 +41,7 @@ lint: ## Run ESLint and strict tsc
 	@scripts/test eslint tsc
 
 generate: ## Rewrite the files that are generated from the Rust code (catalogue, schema, TypeScript types)
-	@scripts/setup rust
-	@LAMPLIGHT_WRITE=1 cargo test --workspace --test native generated
+	@scripts/generate
 
 check-deep: ## Put every protocol through 200,000 seeds at each of four sizes, then check-rules (hours; SEEDS, NODES, PROTOCOLS split it)
 	@scripts/check-deep $(PROTOCOLS)

@@ -1,4 +1,4 @@
-// Makes the lessons: reads `static/lessons/`, plays each of them in its engine, and writes pages that hold the text, with
+// Makes the lessons: reads `src/families/*/lessons/`, plays each of them in its engine, and writes pages that hold the text, with
 // a living figure beside it. What a lesson claims and its run does not show is an error of the build, with file and line.
 //
 //   node scripts/lessons.mjs [FOLDER]                  into FOLDER/learn, with the engines that are in FOLDER
@@ -10,6 +10,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { LessonError, readGlossary, readLesson, skeleton } from "./lesson-text.mjs";
 import { challengesText, sheetPage } from "./lesson-sheet.mjs";
+import { findEngines } from "./families.mjs";
 import { firstPage } from "./first-page.mjs";
 import { suffix } from "./html.mjs";
 import { glossaryPage, lessonPage, listPage } from "./lesson-pages.mjs";
@@ -102,22 +103,38 @@ async function checkChallenge({ line, goal, settings, chosen, solution }, { id, 
   solved.close();
 }
 
+/** The course of each registered family that has one, in catalogue order. */
+function findCourses() {
+  return [...new Set(findEngines().map(({ family }) => family))]
+    .map((id) => ({ id, folder: join("src/families", id, "lessons") }))
+    .filter(({ folder }) => existsSync(join(folder, "course.json")))
+    .map((course) => ({ ...course, ...JSON.parse(readFileSync(join(course.folder, "course.json"), "utf8")) }));
+}
+
+/** The terms of the glossaries in these folders. */
+function mergeGlossaries(folders, lang) {
+  const terms = new Map();
+  for (const file of folders.map((folder) => join(folder, `glossary.${lang}.md`)).filter(existsSync)) {
+    for (const [id, term] of readGlossary(file, readFileSync(file, "utf8"))) {
+      if (terms.has(id)) throw new LessonError(file, 1, `another glossary already defines ${id}`);
+      terms.set(id, term);
+    }
+  }
+  return terms;
+}
+
 /** All lessons, read and compared between the languages, by course. */
 export function readAll() {
-  const courses = JSON.parse(readFileSync(join(SOURCE, "courses.json"), "utf8"));
-  const glossaries = Object.fromEntries(
-    LANGS.map((lang) => {
-      const file = join(SOURCE, `glossary.${lang}.md`);
-      return [lang, readGlossary(file, readFileSync(file, "utf8"))];
-    }),
-  );
+  const courses = findCourses();
+  const folders = [SOURCE, ...courses.map(({ folder }) => folder)];
+  const glossaries = Object.fromEntries(LANGS.map((lang) => [lang, mergeGlossaries(folders, lang)]));
   const [first, ...others] = LANGS;
   for (const lang of others) {
     const [one, other] = [glossaries[first], glossaries[lang]].map((terms) => [...terms.keys()].sort().join(" "));
     if (one !== other) throw new LessonError(join(SOURCE, `glossary.${lang}.md`), 1, "it has other terms than the English one");
   }
   for (const course of courses) {
-    const folder = join(SOURCE, course.id);
+    const { folder } = course;
     const names = readdirSync(folder).filter((name) => name.endsWith(`.${first}.md`)).sort((a, b) => parseInt(a, 10) - parseInt(b, 10));
     course.lessons = names.map((name) => {
       const slug = basename(name, `.${first}.md`);

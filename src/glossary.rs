@@ -3,10 +3,10 @@
 pub use lamplight_scene::glossary::*;
 
 /// The glossary in English.
-pub const EN: &str = include_str!("../static/lessons/glossary.en.md");
+pub const EN: &str = include_str!(concat!(env!("OUT_DIR"), "/glossary.en.md"));
 
 /// The glossary in Chinese.
-pub const ZH: &str = include_str!("../static/lessons/glossary.zh.md");
+pub const ZH: &str = include_str!(concat!(env!("OUT_DIR"), "/glossary.zh.md"));
 
 /// What a term of the glossary means, in the reader's language: `meaning!(lang, "term")`.
 #[macro_export]

@@ -8,9 +8,13 @@
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
+#[path = "../src/families/mod.rs"]
+mod families;
 #[path = "../src/families/hashing/tests/hashing_digest.rs"]
 mod hashing_digest;
+#[path = "browser/mounted.rs"]
+mod mounted;
 #[path = "browser/page.rs"]
 mod page;
-#[path = "run_digests.rs"]
+#[path = "browser/run_digests.rs"]
 mod run_digests;

@@ -1,7 +1,5 @@
 //! `docs/scenario.schema.json` says what a scenario file is, no more and no less than what is read and written.
 
-use std::collections::BTreeMap;
-
 use lamplight::lang::Lang;
 use lamplight::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
 use lamplight::protocol::consistent_hashing::store::Dynamo;
@@ -10,109 +8,12 @@ use lamplight::protocol::paxos::synod::Synod;
 use lamplight::protocol::raft::Raft;
 use lamplight::scenario::json;
 use lamplight::scene::{catalogue, open};
-use lamplight::sim::random::Stream;
+use lamplight_testkit::schema::{Verdict, agrees_on_mutations, verdict_of};
+use lamplight_testkit::validator::faults;
 use serde_json::{Value, json};
 
 fn schema() -> Value {
     serde_json::from_str(include_str!("../docs/scenario.schema.json")).unwrap()
-}
-
-/// What is wrong with a value, by the keywords that our schema uses; any other keyword is an error.
-fn faults(root: &Value, schema: &Value, value: &Value, at: &str) -> Vec<String> {
-    let mut found = Vec::new();
-    let mut expect = |holds: bool, what: String| {
-        if !holds {
-            found.push(format!("{at}: {what}"));
-        }
-    };
-    let is_valid = |schema: &Value| faults(root, schema, value, at).is_empty();
-    let schemas = |list: &Value| list.as_array().unwrap().clone();
-    let mut deeper = Vec::new();
-    for (keyword, argument) in schema.as_object().unwrap() {
-        match keyword.as_str() {
-            "$schema" | "title" | "description" | "default" | "$defs" | "then" => {}
-            "$ref" => {
-                let pointer = argument.as_str().unwrap().strip_prefix('#').unwrap();
-                deeper.extend(faults(root, root.pointer(pointer).unwrap(), value, at));
-            }
-            "const" => expect(
-                value == argument || argument.is_number() && value.as_f64() == argument.as_f64(),
-                format!("{value} is not {argument}"),
-            ),
-            "uniqueItems" => {
-                let items = value.as_array().cloned().unwrap_or_default();
-                let is_new = |(at, item): (usize, &Value)| !items[..at].contains(item);
-                expect(items.iter().enumerate().all(is_new), format!("{value} has something twice"));
-            }
-            "enum" if argument.as_array().unwrap().iter().any(Value::is_number) => {
-                panic!("{at}: enum of numbers")
-            }
-            "enum" => {
-                expect(argument.as_array().unwrap().contains(value), format!("{value} is none of {argument}"))
-            }
-            "type" => {
-                let is = match argument.as_str().unwrap() {
-                    "object" => value.is_object(),
-                    "array" => value.is_array(),
-                    "string" => value.is_string(),
-                    "boolean" => value.is_boolean(),
-                    "null" => value.is_null(),
-                    // A number without a fraction is an integer, however it is written.
-                    "integer" => {
-                        value.is_u64() || value.is_i64() || value.as_f64().is_some_and(|f| f.fract() == 0.0)
-                    }
-                    other => panic!("type {other}"),
-                };
-                expect(is, format!("{value} is no {argument}"));
-            }
-            "minimum" => expect(value.as_f64() >= argument.as_f64(), format!("{value} < {argument}")),
-            "maximum" => expect(value.as_f64() <= argument.as_f64(), format!("{value} > {argument}")),
-            "maxItems" => expect(
-                value.as_array().is_none_or(|items| items.len() as u64 <= argument.as_u64().unwrap()),
-                "too many".to_owned(),
-            ),
-            "required" => {
-                for name in argument.as_array().unwrap() {
-                    expect(value.get(name.as_str().unwrap()).is_some(), format!("no {name}"));
-                }
-            }
-            "properties" => {
-                for (name, property) in argument.as_object().unwrap() {
-                    if let Some(inner) = value.get(name) {
-                        deeper.extend(faults(root, property, inner, &format!("{at}/{name}")));
-                    }
-                }
-            }
-            "additionalProperties" => {
-                assert_eq!(*argument, json!(false));
-                let known = schema["properties"].as_object().unwrap();
-                for name in value.as_object().into_iter().flatten().map(|(name, _)| name) {
-                    expect(known.contains_key(name), format!("unknown {name}"));
-                }
-            }
-            "items" => {
-                for (number, item) in value.as_array().into_iter().flatten().enumerate() {
-                    deeper.extend(faults(root, argument, item, &format!("{at}/{number}")));
-                }
-            }
-            "oneOf" => {
-                let valid = schemas(argument).iter().filter(|schema| is_valid(schema)).count();
-                expect(valid == 1, format!("{value} fits {valid} of the forms"));
-            }
-            "not" => expect(!is_valid(argument), format!("{argument} is not allowed")),
-            "anyOf" => expect(schemas(argument).iter().any(is_valid), format!("{value} fits no form")),
-            "allOf" => {
-                for schema in schemas(argument) {
-                    deeper.extend(faults(root, &schema, value, at));
-                }
-            }
-            "if" if is_valid(argument) => deeper.extend(faults(root, &schema["then"], value, at)),
-            "if" => {}
-            other => panic!("{at}: the test does not know {other}"),
-        }
-    }
-    found.extend(deeper);
-    found
 }
 
 fn faults_of(file: &Value) -> Vec<String> {
@@ -381,35 +282,19 @@ fn the_schema_knows_every_built_in_scenario_by_both_of_its_names() {
     assert!(open(&other.to_string()).is_err());
 }
 
-/// What becomes of a file.
-#[derive(PartialEq, Debug)]
-enum Verdict {
-    Read,
-    /// Its form is right, and its figures are out of bounds or do not fit each other: a script names a node that the
-    /// cluster does not have, a longest time is less than the shortest. The latter is beyond a schema.
-    Invalid,
-    Refused(json::JsonError),
-}
-
 fn verdict(text: &str) -> Verdict {
     use json::JsonError;
-    fn of<P: lamplight::scenario::Presets>(text: &str) -> Verdict {
-        match json::read::<P>(text) {
-            Ok(_) => Verdict::Read,
-            Err(JsonError::Invalid(_)) => Verdict::Invalid,
-            Err(JsonError::Form(why)) if why.contains("at the same step") => Verdict::Invalid,
-            Err(error) => Verdict::Refused(error),
-        }
+    fn parser<P: lamplight::scenario::Presets>() -> (&'static str, fn(&str) -> Verdict) {
+        (P::NAME, verdict_of::<P>)
     }
-    match json::protocol_of(text).as_deref() {
-        Ok("raft") => of::<Raft>(text),
-        Ok("paxos") => of::<Synod>(text),
-        Ok("multi-paxos") => of::<MultiPaxos>(text),
-        Ok("two-phase-commit") => of::<TwoPhaseCommit>(text),
-        Ok("three-phase-commit") => of::<ThreePhaseCommit>(text),
-        Ok("consistent-hashing") => of::<Dynamo>(text),
-        Ok(other) => Verdict::Refused(JsonError::Protocol(other.to_owned(), String::new())),
-        Err(error) => Verdict::Refused(error.clone()),
+    match json::protocol_of(text) {
+        Ok(protocol) => {
+            match crate::families::each_protocol!(parser).iter().find(|(name, _)| *name == protocol) {
+                Some((_, parse)) => parse(text),
+                None => Verdict::Refused(JsonError::Protocol(protocol, String::new())),
+            }
+        }
+        Err(error) => Verdict::Refused(error),
     }
 }
 
@@ -457,122 +342,13 @@ fn whole_files() -> Vec<Value> {
     files
 }
 
-/// Every place in a file.
-fn places(value: &Value, at: &str, found: &mut Vec<String>) {
-    found.push(at.to_owned());
-    match value {
-        Value::Object(fields) => {
-            for (name, field) in fields {
-                places(field, &format!("{at}/{}", name.replace('~', "~0").replace('/', "~1")), found);
-            }
-        }
-        Value::Array(items) => {
-            for (number, item) in items.iter().enumerate() {
-                places(item, &format!("{at}/{number}"), found);
-            }
-        }
-        _ => {}
-    }
-}
-
-/// One change to one place of a file.
-fn changed(file: &Value, stream: &mut Stream) -> Value {
-    let mut file = file.clone();
-    let mut all = Vec::new();
-    places(&file, "", &mut all);
-    let at = all[stream.between(0, all.len() as u64 - 1) as usize].clone();
-    let values = [
-        json!(null),
-        json!(true),
-        json!(false),
-        json!(0),
-        json!(1),
-        json!(-1),
-        json!(7.0),
-        json!(-0.0),
-        json!(1e3),
-        json!(1.5),
-        json!(u64::MAX),
-        json!(u32::MAX),
-        json!(i64::MIN),
-        json!(1e300),
-        json!(1_000_001),
-        json!(""),
-        json!("heal"),
-        json!("torn"),
-        json!([]),
-        json!({}),
-        json!([[]]),
-        json!([0]),
-        json!({ "node": 0 }),
-        json!({ "heal": null }),
-        json!("calm"),
-        json!("raft/calm"),
-    ];
-    let any = values[stream.between(0, values.len() as u64 - 1) as usize].clone();
-    let place = file.pointer_mut(&at).unwrap();
-    match (stream.between(0, 9), &mut *place) {
-        (0..=2, Value::Object(fields)) if !fields.is_empty() => {
-            let number = stream.between(0, fields.len() as u64 - 1) as usize;
-            let name = fields.keys().nth(number).unwrap().clone();
-            fields.remove(&name);
-        }
-        (3..=5, Value::Object(fields)) => {
-            let names =
-                ["colour", "node", "preset", "seed", "unsent", "$schema", "description", "options", "to"];
-            fields.insert(names[stream.between(0, names.len() as u64 - 1) as usize].to_owned(), any);
-        }
-        (6, Value::Object(fields)) => *place = Value::Array(fields.values().cloned().collect()),
-        (0..=4, Value::Array(items)) if !items.is_empty() => {
-            items.remove(stream.between(0, items.len() as u64 - 1) as usize);
-        }
-        (5, Value::Array(items)) => items.push(any),
-        (0..=3, Value::String(name)) => *place = json!({ (name.clone()): null }),
-        (4, Value::String(name)) => *place = json!({ (name.clone()): {} }),
-        (0..=3, Value::Number(number)) => {
-            let whole = number.as_f64().unwrap();
-            *place = json!(whole);
-        }
-        _ => *place = any,
-    }
-    file
-}
-
 /// Five thousand files, each changed in one to three places: what the schema allows is read, and what it refuses is
 /// refused, whatever the change was.
 #[test]
 fn the_schema_allows_exactly_what_is_read() {
     let schema = schema();
     let files = whole_files();
-    let (mut allowed, mut refused, mut wrong) = (0, 0, BTreeMap::new());
-    for number in 0..5_000 {
-        let mut stream = Stream::new(number, 11);
-        let mut file = files[stream.between(0, files.len() as u64 - 1) as usize].clone();
-        for _ in 0..1 + stream.bits().trailing_zeros().min(2) {
-            file = changed(&file, &mut stream);
-        }
-        let text = file.to_string();
-        let faults = faults(&schema, &schema, &file, "");
-        let verdict = verdict(&text);
-        let shown = || text.chars().take(3_000).collect::<String>();
-        if faults.is_empty() {
-            allowed += 1;
-            if let Verdict::Refused(why) = verdict {
-                let why = why.to_string();
-                wrong
-                    .entry(why.clone())
-                    .or_insert_with(|| format!("allowed, and refused: {why}: {}", shown()));
-            }
-        } else {
-            refused += 1;
-            if verdict == Verdict::Read {
-                let why = faults[0].split(": ").last().unwrap_or_default().to_owned();
-                wrong.entry(why).or_insert_with(|| format!("refused, and read: {faults:?}: {}", shown()));
-            }
-        }
-    }
-    let wrong: Vec<String> = wrong.into_values().take(12).collect();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
+    let (allowed, refused) = agrees_on_mutations(&schema, &files, verdict, 5_000);
     println!("{allowed} allowed, {refused} refused");
     assert!(allowed > 800 && refused > 800, "{allowed} allowed, {refused} refused");
 }

@@ -1,24 +1,5 @@
 //! The sentences of all scenarios stand in a file, so that they can be read, and what a change says anew is seen.
 
-use lamplight::cli::sentences;
-
-#[test]
-fn the_file_of_sentences_is_current() {
-    let mut now = Vec::new();
-    sentences::write(&mut now).unwrap();
-    let now = String::from_utf8(now).unwrap();
-    let file = include_str!("../docs/sentences.txt");
-    for (number, (now, kept)) in now.lines().zip(file.lines()).enumerate() {
-        assert_eq!(
-            now,
-            kept,
-            "line {}: `lamplight sentences > docs/sentences.txt` makes it anew",
-            number + 1
-        );
-    }
-    assert_eq!(now.lines().count(), file.lines().count(), "`lamplight sentences > docs/sentences.txt`");
-}
-
 /// What no sentence says: a figure with a full stop for "first", a bare name of a promise, two full stops, a name that
 /// was not filled in; and in Chinese, lists with a Western comma.
 #[test]

@@ -1,6 +1,5 @@
 //! Conditions over runs, and the facts that they are about.
 
-use lamplight::cli;
 use lamplight::lang::Lang;
 use lamplight::protocol::NodeId;
 use lamplight::scene::facts::FactValue;
@@ -10,23 +9,6 @@ use lamplight::sim::{Intervention, Unsynced};
 
 fn bench_of(scenario: &str) -> Box<dyn Workbench> {
     open(scenario).ok().unwrap()
-}
-
-/// All that can be named is documented: the tables of the document are those that the command prints.
-#[test]
-fn the_tables_of_the_document_are_current() {
-    let mut now = Vec::new();
-    cli::facts::write(&mut now).unwrap();
-    let now = String::from_utf8(now).unwrap();
-    let (_, kept) = include_str!("../docs/CONDITIONS.md").split_once("<!-- lamplight facts -->\n\n").unwrap();
-    for (now, kept) in now.lines().zip(kept.lines()) {
-        assert_eq!(now, kept, "what stands below the mark is what `lamplight facts` prints");
-    }
-    assert_eq!(
-        now.lines().count(),
-        kept.lines().count(),
-        "what `lamplight facts` prints stands below the mark"
-    );
 }
 
 /// Each scenario with a condition and others that hold, or do not hold, when it does first.

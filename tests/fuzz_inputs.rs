@@ -7,18 +7,21 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test fails by panicking")]
 
+#[path = "../src/families/mod.rs"]
+mod families;
+
 use std::sync::OnceLock;
 
 use lamplight::lang::Lang;
-use lamplight::protocol::consistent_hashing::store::Dynamo;
-use lamplight::protocol::paxos::multi::MultiPaxos;
-use lamplight::protocol::paxos::synod::Synod;
 use lamplight::protocol::raft::{Raft, Record};
 use lamplight::protocol::wal;
-use lamplight::scenario::{Presets, Scenario, json, link};
+use lamplight::scenario::{Presets, json, link};
 use lamplight::scene::{Workbench, catalogue, open, trace};
 use lamplight::sim::random::Stream;
-use lamplight::sim::{Chaos, Intervention, Unsynced, limits};
+use lamplight::sim::{Chaos, Intervention, Unsynced};
+use lamplight_testkit::fuzz::{
+    BASE64, JSON, mutated, pick, read_file, read_unpacked, run_file, with_extremes,
+};
 
 /// The most memory that the process may ever have had, in KiB, however hostile the inputs.
 const PEAK_KIB_MAX: u64 = 512 * 1024;
@@ -72,73 +75,31 @@ fn files() -> &'static [String] {
     })
 }
 
-fn pick<'a, T>(list: &'a [T], stream: &mut Stream) -> &'a T {
-    &list[stream.between(0, list.len() as u64 - 1) as usize]
-}
-
-/// Changes, removes, inserts, doubles and swaps a few bytes.
-fn mutated(input: &[u8], alphabet: &[u8], stream: &mut Stream) -> Vec<u8> {
-    let mut bytes = input.to_vec();
-    // Mostly one change, so that many inputs are wrong in one place only and are read far.
-    for _ in 0..1 + stream.bits().trailing_zeros().min(5) {
-        let at = stream.between(0, bytes.len() as u64) as usize;
-        let byte = *pick(alphabet, stream);
-        match stream.between(0, 5) {
-            0 if at < bytes.len() => bytes[at] = byte,
-            1 if at < bytes.len() => {
-                bytes.remove(at);
-            }
-            2 => bytes.insert(at, byte),
-            3 => bytes.truncate(at),
-            4 => {
-                let end = (at + stream.between(1, 30) as usize).min(bytes.len());
-                let piece = bytes[at..end].to_vec();
-                let to = stream.between(0, bytes.len() as u64) as usize;
-                bytes.splice(to..to, piece);
-            }
-            _ if at < bytes.len() => bytes[at] ^= 1 << stream.between(0, 7),
-            _ => {}
-        }
-    }
-    bytes
-}
-
 fn random_bytes(length_max: u64, stream: &mut Stream) -> Vec<u8> {
     (0..stream.between(0, length_max)).map(|_| stream.bits() as u8).collect()
 }
 
-/// What was read can be run: a little, because a hostile cursor is allowed to be far away.
-fn try_out<P: Presets>(mut scenario: Scenario<P>) {
-    scenario.cursor = scenario.cursor.min(40);
-    scenario.interventions.retain(|step, _| *step < 40);
-    match scenario.record() {
-        Ok(recording) => assert!(recording.steps() <= 41),
-        Err(interrupted) => assert!(interrupted.recording.steps() <= 41),
+/// The fuzz targets of one protocol.
+struct Readers {
+    name: &'static str,
+    link: fn(&str, &link::Unpacked, &mut Stream) -> bool,
+    file: fn(&str, &mut Stream) -> bool,
+    run: fn(&str) -> bool,
+}
+
+/// Input that names no known protocol goes to the first one.
+fn readers_of(protocol: &str) -> &'static Readers {
+    const fn readers<P: Presets>() -> Readers {
+        Readers { name: P::NAME, link: read_unpacked::<P>, file: read_file::<P>, run: run_file::<P> }
     }
+    static ALL: &[Readers] = &families::each_protocol!(readers);
+    ALL.iter().find(|readers| readers.name == protocol).unwrap_or(&ALL[0])
 }
 
 fn read_link(text: &str, stream: &mut Stream) -> bool {
     let Ok(unpacked) = link::unpack(text) else { return false };
-    match unpacked.protocol.as_str() {
-        "paxos" => read_unpacked::<Synod>(text, &unpacked, stream),
-        "multi-paxos" => read_unpacked::<MultiPaxos>(text, &unpacked, stream),
-        "consistent-hashing" => read_unpacked::<Dynamo>(text, &unpacked, stream),
-        _ => read_unpacked::<Raft>(text, &unpacked, stream),
-    }
+    (readers_of(&unpacked.protocol).link)(text, &unpacked, stream)
 }
-
-fn read_unpacked<P: Presets>(text: &str, unpacked: &link::Unpacked, stream: &mut Stream) -> bool {
-    let read = link::read::<P>(unpacked);
-    assert!(read.scenario.is_some() || read.error.is_some(), "{text}");
-    let Some(scenario) = read.scenario else { return false };
-    assert!(scenario.setup.validate().is_ok() && scenario.cursor <= limits::STEPS_MAX, "{text}");
-    if stream.chance(10_000) {
-        try_out(scenario);
-    }
-    true
-}
-
-const BASE64: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.=#%\xff";
 
 #[test]
 fn links_with_changed_characters() {
@@ -196,17 +157,6 @@ fn links_that_inflate_to_gigabytes() {
     assert_memory_is_bounded();
 }
 
-const JSON: &[u8] = b"{}[]\",:0123456789-+.eEnulltruefasehp_ \\u\n\x00\xff";
-
-fn read_file<P: Presets>(text: &str, stream: &mut Stream) -> bool {
-    let Ok(scenario) = json::read::<P>(text) else { return false };
-    assert!(scenario.setup.validate().is_ok(), "{text}");
-    if stream.chance(20_000) {
-        try_out(scenario);
-    }
-    true
-}
-
 #[test]
 fn scenario_files_with_changed_characters() {
     let mut read = 0;
@@ -214,58 +164,16 @@ fn scenario_files_with_changed_characters() {
         let mut stream = Stream::new(number, 4);
         let bytes = mutated(pick(files(), &mut stream).as_bytes(), JSON, &mut stream);
         let text = String::from_utf8_lossy(&bytes);
-        let is_read = match json::protocol_of(&text).as_deref() {
-            Ok("paxos") => read_file::<Synod>(&text, &mut stream),
-            Ok("multi-paxos") => read_file::<MultiPaxos>(&text, &mut stream),
-            Ok("consistent-hashing") => read_file::<Dynamo>(&text, &mut stream),
-            _ => read_file::<Raft>(&text, &mut stream),
-        };
+        let is_read = (readers_of(&json::protocol_of(&text).unwrap_or_default()).file)(&text, &mut stream);
         read += usize::from(is_read);
     }
     assert!(read > 2_000, "only {read} were still read: the changes are too coarse to get anywhere");
     assert_memory_is_bounded();
 }
 
-/// Puts a figure that is as large or as small as can be in the place of one of a file's.
-fn with_an_extreme(value: &mut serde_json::Value, at: &mut u64, figure: &serde_json::Value) {
-    use serde_json::Value;
-    match value {
-        Value::Number(_) => {
-            if *at == 0 {
-                *value = figure.clone();
-            }
-            *at = at.wrapping_sub(1);
-        }
-        Value::Array(items) => items.iter_mut().for_each(|item| with_an_extreme(item, at, figure)),
-        Value::Object(fields) => fields.values_mut().for_each(|field| with_an_extreme(field, at, figure)),
-        _ => {}
-    }
-}
-
-fn figures_of(value: &serde_json::Value) -> u64 {
-    use serde_json::Value;
-    match value {
-        Value::Number(_) => 1,
-        Value::Array(items) => items.iter().map(figures_of).sum(),
-        Value::Object(fields) => fields.values().map(figures_of).sum(),
-        _ => 0,
-    }
-}
-
-fn run_file<P: Presets>(text: &str) -> bool {
-    let Ok(mut scenario) = json::read::<P>(text) else { return false };
-    scenario.cursor = scenario.cursor.min(250);
-    scenario.interventions.retain(|step, _| *step < 250);
-    // Whatever the figures are, the run goes on or says why it does not.
-    let recording = scenario.record().unwrap_or_else(|interrupted| interrupted.recording);
-    assert!(recording.steps() <= 251);
-    true
-}
-
 /// Terms, ballots, counts and times at the ends of their ranges: what is read is run, and nothing overflows.
 #[test]
 fn files_with_figures_at_the_ends_of_their_ranges() {
-    use lamplight::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
     use serde_json::json;
     let mut files: Vec<serde_json::Value> =
         files().iter().map(|file| serde_json::from_str(file).unwrap()).collect();
@@ -277,42 +185,12 @@ fn files_with_figures_at_the_ends_of_their_ranges() {
             json!({ "format": 1, "protocol": "raft", "seed": u64::MAX, "cursor": 250, "setup": setup }),
         );
     }
-    let figures = [
-        json!(0),
-        json!(1),
-        json!(2),
-        json!(u16::MAX),
-        json!(u32::MAX),
-        json!(u32::MAX - 1),
-        json!(i64::MAX),
-        json!(i64::MIN),
-        json!(u64::MAX),
-        json!(-1),
-        json!(100),
-        json!(1_000_000),
-        json!(60_000_000),
-        json!(3_600_000_000_u64),
-        json!(86_400_000_000_u64),
-        json!(4_000_000),
-    ];
     let mut read = 0;
     for number in 0..2_500 {
         let mut stream = Stream::new(number, 8);
-        let mut file = pick(&files, &mut stream).clone();
-        file["cursor"] = json!(stream.between(0, 250));
-        for _ in 0..stream.between(0, 2) {
-            let mut at = stream.between(0, figures_of(&file).max(1) - 1);
-            with_an_extreme(&mut file, &mut at, pick(&figures, &mut stream));
-        }
+        let file = with_extremes(&files, &mut stream);
         let text = file.to_string();
-        read += usize::from(match file["protocol"].as_str() {
-            Some("paxos") => run_file::<Synod>(&text),
-            Some("multi-paxos") => run_file::<MultiPaxos>(&text),
-            Some("consistent-hashing") => run_file::<Dynamo>(&text),
-            Some("two-phase-commit") => run_file::<TwoPhaseCommit>(&text),
-            Some("three-phase-commit") => run_file::<ThreePhaseCommit>(&text),
-            _ => run_file::<Raft>(&text),
-        });
+        read += usize::from((readers_of(file["protocol"].as_str().unwrap()).run)(&text));
     }
     assert!(read > 1_000, "only {read} were read");
     assert_memory_is_bounded();

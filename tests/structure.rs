@@ -35,29 +35,64 @@ fn words_after<'a>(code: &'a str, lead: &'a str) -> impl Iterator<Item = &'a str
     code.split(lead).skip(1).map(move |rest| rest.split(|letter| !is_word(letter)).next().unwrap())
 }
 
-/// The layers of Rust code, the upper ones first, as the table of the architecture has them.
-fn layers() -> Vec<String> {
-    let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/ARCHITECTURE.md")).unwrap();
-    let table = text.split("## The layers").nth(1).unwrap().split("\n## ").next().unwrap();
-    let rows = table.lines().filter(|line| line.starts_with("| ")).skip(1);
-    let folder = |row: &str| Some(row.split("`src/").nth(1)?.split(['/', '.']).next()?.to_owned());
-    rows.filter_map(folder).filter(|name| !["embed", "lesson"].contains(&name.as_str())).collect()
+/// The shared crates, each with the crates that it may depend on.
+const LAYERS: [(&str, &[&str]); 7] = [
+    ("protocol", &[]),
+    ("sim", &["protocol"]),
+    ("check", &["protocol", "sim"]),
+    ("scene", &["protocol", "sim"]),
+    ("wire", &["protocol", "sim", "scene"]),
+    ("ui", &["protocol", "sim", "scene", "wire"]),
+    ("testkit", &["protocol", "sim", "check", "scene", "wire"]),
+];
+
+fn families() -> Vec<String> {
+    let entries = fs::read_dir("src/families").unwrap().map(Result::unwrap);
+    entries
+        .filter(|entry| entry.path().is_dir())
+        .map(|entry| entry.file_name().into_string().unwrap())
+        .collect()
+}
+
+/// This is why an edit to one family recompiles neither another family nor the UI.
+#[test]
+fn crates_depend_only_on_the_layers_below_them() {
+    let assert_within = |folder: &str, name: &str, allowed: &[&str]| {
+        let manifest = fs::read_to_string(format!("{folder}/{name}/Cargo.toml")).unwrap();
+        for other in words_after(&manifest, "\nlamplight-") {
+            assert!(other == name || allowed.contains(&other), "{name} depends on {other}");
+        }
+    };
+    for (name, allowed) in LAYERS {
+        assert_within("src", name, allowed);
+    }
+    for family in families() {
+        assert_within("src/families", &family, &["protocol", "sim", "check", "scene", "wire", "testkit"]);
+    }
 }
 
 #[test]
-fn each_layer_imports_only_from_those_below_it() {
-    let layers = layers();
-    assert!(layers.len() >= 8, "the table was read wrongly: {layers:?}");
-    let height = |name: &str| layers.iter().position(|layer| layer == name);
-    let mut upwards = Vec::new();
-    for (name, code) in sources("src") {
-        let own = name.split(['/', '.']).nth(1).unwrap();
-        let Some(from) = height(own) else { continue };
-        let imported: BTreeSet<&str> = words_after(&code, "crate::").collect();
-        let too_high = imported.into_iter().filter(|other| height(other).is_some_and(|to| to < from));
-        upwards.extend(too_high.map(|other| format!("{name} imports {other}")));
+fn scenario_code_does_not_import_the_views_in_its_crate() {
+    for (file, code) in sources("src/scene/scenario") {
+        for module in words_after(&code, "crate::") {
+            assert!(
+                ["protocol", "sorted", "sim", "lang", "scenario"].contains(&module),
+                "{file} imports {module}"
+            );
+        }
     }
-    assert_eq!(upwards, [] as [String; 0]);
+}
+
+#[test]
+fn every_registered_protocol_has_an_engine_and_digests() {
+    for lamplight::scene::registry::Protocol { name, .. } in lamplight::scene::registry::PROTOCOLS {
+        for file in [format!("bin/engine-{name}.rs"), format!("tests/digests/{name}.txt")] {
+            let owners = families()
+                .into_iter()
+                .filter(|family| Path::new(&format!("src/families/{family}/{file}")).exists());
+            assert_eq!(owners.count(), 1, "{file}");
+        }
+    }
 }
 
 /// A module by its path below the crate: `src/sim/cluster.rs` is `["sim", "cluster"]`.
@@ -98,7 +133,7 @@ impl Imports {
         let mut all = Imports::default();
         let sources: Vec<(ModulePath, String, String)> = sources("src")
             .into_iter()
-            .filter(|(file, _)| !file.starts_with("src/bin/") && file != "src/main.rs")
+            .filter(|(file, _)| !["/bin/", "/tests/", "/benches/"].iter().any(|part| file.contains(part)))
             .map(|(file, code)| {
                 let path = file.trim_start_matches("src/").trim_end_matches(".rs").split('/');
                 let module = path.filter(|part| !["mod", "lib"].contains(part)).map(str::to_owned).collect();
@@ -106,7 +141,8 @@ impl Imports {
             })
             .collect();
         all.files = sources.iter().map(|(module, file, _)| (module.clone(), file.clone())).collect();
-        for (module, _, code) in &sources {
+        // The root module only re-exports.
+        for (module, _, code) in sources.iter().filter(|(module, ..)| !module.is_empty()) {
             all.read(module, code);
         }
         all
@@ -149,7 +185,15 @@ impl Imports {
         let parts: Vec<String> = path.split("::").filter(|part| *part != "self").map(str::to_owned).collect();
         let up = parts.iter().take_while(|part| *part == "super").count();
         if parts.first()? == "crate" {
-            return Some(parts[1..].to_vec());
+            // A family or a shared crate names its own modules from its root, and the other layers as the root crate does.
+            let depth = if module.first()? == "families" { 2 } else { 1 };
+            let own = [module.get(..depth)?, &parts[1..]].concat();
+            let is_own = module[0] != "cli" && self.files.contains_key(own.get(..=depth)?);
+            return Some(if is_own { own } else { parts[1..].to_vec() });
+        }
+        if let Some(name) = parts[0].strip_prefix("lamplight_") {
+            let path = [&[name.to_owned()], &parts[1..]].concat();
+            return self.files.contains_key(&path[..1]).then_some(path);
         }
         let is_child = self.files.contains_key(&[module.as_slice(), &parts[..1]].concat());
         (up > 0 || is_child).then(|| [&module[..module.len() - up], &parts[up..]].concat())
@@ -211,6 +255,14 @@ fn every_file_of_tests_is_run() {
         .filter(|file| file.matches('/').count() == 1 && !programs.contains(file) && !named(file))
         .collect();
     assert!(left_out.is_empty(), "no program runs {left_out:?}");
+    for family in families() {
+        let folder = format!("src/families/{family}/tests/");
+        let main = fs::read_to_string(format!("{folder}main.rs")).unwrap();
+        for (file, _) in sources(&folder) {
+            let name = file[folder.len()..].split(['/', '.']).next().unwrap();
+            assert!(name == "main" || main.contains(&format!("mod {name};")), "no program runs {file}");
+        }
+    }
 }
 
 /// Files of one folder are one thing in several parts, and a module and its own children are, too. Between others one
@@ -230,29 +282,15 @@ fn no_files_of_different_folders_import_each_other_in_a_circle() {
     }
 }
 
-/// What knows a protocol by its name, besides its own folders: a further one has to be added there, and nowhere else.
+/// Only the list names a family. `src/lib.rs` does too, for the released paths.
 #[test]
-fn a_protocol_is_named_where_the_guide_says_and_nowhere_else() {
-    let protocols = ["TwoPhaseCommit", "ThreePhaseCommit", "Dynamo", "MultiPaxos", "Synod", "Raft"];
-    let own = ["raft", "paxos", "multi_paxos", "atomic_commit", "consistent_hashing"];
-    // What is measured is a busy cluster of Raft.
-    let is_measured = |name: &str| name == "src/check/measure.rs";
-    let is_own = |name: &str| is_measured(name) || name.split(['/', '.']).any(|part| own.contains(&part));
-    let mut named: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
-    for (name, code) in sources("src").into_iter().filter(|(name, _)| !is_own(name)) {
-        let is_word = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
-        let words: BTreeSet<&str> = code.split(|letter| !is_word(letter)).collect();
-        for protocol in protocols.into_iter().filter(|protocol| words.contains(protocol)) {
-            let place = if name.starts_with("src/bin/") { "src/bin/" } else { &name };
-            named.entry(place.to_owned()).or_default().insert(protocol);
-        }
-    }
-    let guide =
-        fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/ADDING_A_PROTOCOL.md")).unwrap();
-    let table = guide.split("## Where it stands").nth(1).unwrap();
-    for (place, protocols) in &named {
-        assert!(table.contains(place.as_str()), "{place} names {protocols:?}, and the guide does not say so");
-        assert_eq!(protocols.len(), 6, "{place} names some protocols and not the others: {protocols:?}");
-    }
-    assert_eq!(named.len(), 3, "{named:?}");
+fn no_other_code_names_a_family() {
+    let families = families();
+    let names_one =
+        |code: &str| words_after(code, "lamplight_").any(|name| families.iter().any(|family| family == name));
+    let outside = sources("src").into_iter().filter(|(file, _)| {
+        !families.iter().any(|family| file.starts_with(&format!("src/families/{family}/")))
+    });
+    let files: Vec<String> = outside.filter(|(_, code)| names_one(code)).map(|(file, _)| file).collect();
+    assert_eq!(files, ["src/families/mod.rs", "src/lib.rs"]);
 }

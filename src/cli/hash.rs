@@ -188,7 +188,7 @@ mod tests {
         Ok(String::from_utf8(output).unwrap())
     }
 
-    /// The owners were printed by libmemcached, as `tests/oracles/ketama.py` asks it.
+    /// The owners were printed by libmemcached, as `src/families/hashing/tests/oracles/ketama.py` asks it.
     #[test]
     fn a_ketama_pool_answers_as_libmemcached_does() {
         let pool = ["--algorithm", "ketama", "--node", "10.0.1.1:11212", "--node", "10.0.1.2:11212=3"];
@@ -220,7 +220,7 @@ mod tests {
         assert!((49..=51).contains(&on_a), "{on_a}");
     }
 
-    /// The buckets of the first figures are those of the paper's C code, as `tests/hashing_known_answers.rs` has them.
+    /// The buckets of the first figures are those of the paper's C code, as `src/families/hashing/tests/hashing_known_answers.rs` has them.
     #[test]
     fn jump_takes_numbers_as_they_are() {
         let nodes = ["--node", "a", "--node", "-b", "--node", "c"];

@@ -11,8 +11,10 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 
+use crate::families::each_protocol;
 use crate::lang::Lang;
 use crate::scenario::link::{self, LinkError};
+use crate::scenario::schema::{document, part};
 use crate::scene::{
     FILE_BYTES_READ, OpenCause, OpenError, Workbench, catalogue, open, open_file, open_with_seed, svg,
 };
@@ -90,6 +92,8 @@ enum Command {
     Facts,
     /// Print the built-in scenarios in both languages as JSON: what the page lists (static/catalogue.json)
     Manifest,
+    /// Print the JSON Schema of scenario files (docs/scenario.schema.json)
+    Schema,
     /// Read keys, a line each, and print which node owns each of them
     ///
     /// The nodes are numbered in the order in which they are given. With bounded-loads all keys are placed before the
@@ -222,6 +226,7 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
         Command::Sentences => sentences::write(output)?,
         Command::Facts => facts::write(output)?,
         Command::Manifest => manifest::write(output)?,
+        Command::Schema => writeln!(output, "{:#}", document(&each_protocol!(part)))?,
         Command::Hash(args) => {
             let done = hash::run(&args, io::stdin().lock(), output);
             done.map_err(|error| match error {

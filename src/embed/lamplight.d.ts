@@ -1,17 +1,5 @@
 /** Real distributed protocols on a virtual cluster: as an element for pages, and as plain data for scripts. */
 
-/** The protocols that the package brings. */
-export type Protocol =
-  | "raft"
-  | "paxos"
-  | "multi-paxos"
-  | "two-phase-commit"
-  | "three-phase-commit"
-  | "consistent-hashing";
-
-/** A node or a client, counted from 0: `{ node: 0 }` is n1. */
-export type Address = { node: number } | { client: number };
-
 /** What is opened: one of `scenario`, `link` and `file`, or `protocol` alone for its first scenario. */
 export interface Source {
   protocol?: Protocol;
@@ -31,133 +19,11 @@ export interface Source {
   carrier?: "auto" | "thread";
 }
 
-/** Where a run stands. Times are virtual, in µs. */
-export interface Place {
-  protocol: Protocol;
-  scenario: string;
-  /** As text, because it can have more digits than a number. */
-  seed: string;
-  nodes: number;
-  clients: number;
-  /** How many steps have happened, and how many are recorded. */
-  step: number;
-  recorded: number;
-  now_us: number;
-  recorded_us: number;
-}
-
-/** What a colour stands for; `era` is a term or ballot, `owner` a node. */
-export type Tone =
-  | "plain" | "member" | "contender" | "leader" | "good" | "bad" | "absent"
-  | { era: number } | { owner: number };
-
-export interface Cell {
-  text: string;
-  tone: Tone;
-  settled: boolean;
-  changed: boolean;
-  hint: string;
-}
-
-/** A node or client, with its place in the unit square. */
-export interface Party {
-  address: Address;
-  name: string;
-  x: number;
-  y: number;
-  outline: "disc" | "card" | "client";
-  tone: Tone;
-  role: string;
-  figure: string;
-  up: boolean;
-  paused: boolean;
-  timer: { set_us: number; due_us: number } | null;
-  tail: Cell[];
-  badge: Cell | null;
-  is_locked: boolean;
-  unsynced: boolean;
-  description: string;
-}
-
-/** A message under way. */
-export interface Message {
-  id: number;
-  from: Address;
-  to: Address;
-  kind: string;
-  letter: string;
-  tone: Tone;
-  answer: boolean;
-  sent_us: number;
-  due_us: number;
-  fate: "flying" | "lost" | "held";
-  description: string;
-}
-
-export interface Stage {
-  headline: string;
-  parties: Party[];
-  cuts: { from: Address; to: Address; both_ways: boolean }[];
-  quorums: { asked_by: Address; members: Address[]; tone: Tone; is_complete: boolean }[];
-  messages: Message[];
-  now_us: number;
-}
-
-/** What happened in a step, and the paper that asks for it. */
-export interface Sentence {
-  step: number;
-  time_us: number;
-  address: Address | null;
-  text: string;
-  source: string | null;
-  intervention: boolean;
-}
-
-export interface State {
-  place: Place;
-  stage: Stage;
-  sentence: Sentence | null;
-}
-
-export interface Mark {
-  step: number;
-  time_us: number;
-  address: Address | null;
-  kind: "crash" | "restart" | "network" | "intervention" | "milestone" | "violation";
-}
-
-export interface Tape {
-  eras: object[];
-  leaders: object[];
-  marks: Mark[];
-}
-
-export interface Table {
-  title: string;
-  note: string;
-  columns: string[];
-  rows: { name: string; address: Address | null; faint: boolean; cells: (Cell | null)[] }[];
-}
-
-export interface Inspection {
-  title: string;
-  /** `key` says what a field is, and no language changes it: `commit_index`. */
-  fields: { key: string; name: string; value: string; before: string | null; hint: string }[];
-}
-
 /** A named fact of a node. */
 export type Fact = number | string | boolean | null | Fact[];
 
-/** An intervention as it stands in scenario files. Any other of them works, too. */
-export type Intervention =
-  | { crash: { node: number } }
-  | { restart: { node: number } }
-  | { pause: { node: number } }
-  | { resume: { node: number } }
-  | { partition: { groups: number[][] } }
-  | { cut: { from: Address; to: Address; both_ways: boolean } }
-  | "heal"
-  | Record<string, object>;
+/** An intervention, written as in a scenario file. */
+export type Intervention = KnownIntervention | Record<string, object>;
 
 /** The engine has stopped and answers nothing more. */
 export class EngineFault extends Error {}
@@ -244,4 +110,949 @@ declare global {
   interface HTMLElementTagNameMap {
     "lamplight-cluster": LamplightCluster;
   }
+}
+
+// Everything below is generated from the Rust types by `make generate`.
+
+/**
+ * A party of the network: a node or a client.
+ */
+export type Address =
+  | {
+      node: NodeId;
+    }
+  | {
+      client: ClientId;
+    };
+
+/**
+ * One cell of a table or a log tail.
+ */
+export interface Cell {
+  /**
+   * Whether the current step changed it.
+   */
+  changed: boolean;
+  /**
+   * What it means, as a tooltip.
+   */
+  hint: string;
+  /**
+   * Filled when settled (committed, chosen, forced), outlined when not.
+   */
+  settled: boolean;
+  /**
+   * What stands in it.
+   */
+  text: string;
+  /**
+   * Its colour.
+   */
+  tone: Tone;
+}
+
+/**
+ * How often which fault happens. At each beat one fault is drawn by its weight; a weight of 0 rules it out.
+ * Every fault has its repair, which is drawn in the same way, so a cluster is never left broken for good
+ * while chaos lasts, and all is repaired when it ends.
+ */
+export interface Chaos {
+  /**
+   * The mean time between two faults, in µs.
+   */
+  beat_us_mean?: number;
+  /**
+   * A clock that skews and drifts.
+   */
+  clock?: number;
+  /**
+   * The tail of a log damaged.
+   */
+  corrupt_tail?: number;
+  /**
+   * Crash of a node, its unsynced writes torn.
+   */
+  crash?: number;
+  /**
+   * A connection cut in one direction.
+   */
+  cut?: number;
+  /**
+   * A message under way delayed.
+   */
+  delay?: number;
+  /**
+   * The longest that a message is delayed, in µs. A copy of a message comes at most half as late.
+   */
+  delay_us_max?: number;
+  /**
+   * The most disks that are lost or damaged in the whole run: more than a minority cannot be survived.
+   */
+  disks_lost_max?: number;
+  /**
+   * The most nodes that are out at the same time because their disk was lost or damaged; 0 for no limit but that of
+   * the whole run.
+   */
+  disks_out_max?: number;
+  /**
+   * A message under way lost.
+   */
+  drop?: number;
+  /**
+   * A message under way doubled.
+   */
+  duplicate?: number;
+  /**
+   * Messages doubled by the network itself, while chaos lasts.
+   */
+  duplication_ppm?: number;
+  /**
+   * All cuts healed.
+   */
+  heal?: number;
+  /**
+   * A message under way held, until it is released at a later beat.
+   */
+  hold?: number;
+  /**
+   * A disk lost.
+   */
+  lose_disk?: number;
+  /**
+   * Messages lost by the network itself, while chaos lasts.
+   */
+  loss_ppm?: number;
+  /**
+   * Partition into two groups.
+   */
+  partition?: number;
+  /**
+   * Pause of a node.
+   */
+  pause?: number;
+  /**
+   * How likely a message that is held goes on at a beat that is about messages, in parts per million.
+   */
+  release_ppm?: number;
+  /**
+   * Restart of a node that is down.
+   */
+  restart?: number;
+  /**
+   * End of a pause.
+   */
+  resume?: number;
+  /**
+   * A disk that becomes slow, or fast again.
+   */
+  slow_disk?: number;
+  /**
+   * The most nodes that are down, paused or out at the same time.
+   */
+  victims_max?: number;
+}
+
+/**
+ * A client of the cluster, counted from 0. People read it as `c1`, `c2`, …
+ */
+export type ClientId = number;
+
+/**
+ * A connection that is cut.
+ */
+export interface Cut {
+  /**
+   * Whether the other direction is cut as well.
+   */
+  both_ways: boolean;
+  /**
+   * One end.
+   */
+  from: Address;
+  /**
+   * The other end.
+   */
+  to: Address;
+}
+
+/**
+ * How a disk behaves.
+ */
+export interface DiskOptions {
+  /**
+   * The longest sync, in µs.
+   */
+  sync_us_max?: number;
+  /**
+   * The shortest sync, in µs.
+   */
+  sync_us_min?: number;
+}
+
+/**
+ * The number of a pending event: a message under way, a timer, a sync. Numbers are never used again.
+ */
+export type EventId = number;
+
+/**
+ * What will become of a message.
+ */
+export type Fate = "flying" | "lost" | "held";
+
+/**
+ * A named value in the inspector.
+ */
+export interface Field {
+  /**
+   * Its value before the current step, if that was another.
+   */
+  before: string | null;
+  /**
+   * What it means, as a tooltip.
+   */
+  hint: string;
+  /**
+   * What it is, whatever the language: `commit_index`. A fact that says the same has the same name
+   * ([`super::facts`]). Where a node has several of a kind, it says of what, too: `locks t1.2`. Empty where a field is
+   * only shown: those of clients, messages, steps and keys on a circle.
+   */
+  key: string;
+  /**
+   * Its name, in the reader's language.
+   */
+  name: string;
+  /**
+   * Its value now.
+   */
+  value: string;
+}
+
+/**
+ * What the inspector shows of a selection.
+ */
+export interface Inspection {
+  /**
+   * Its fields.
+   */
+  fields: Field[];
+  /**
+   * `n3 · follower`.
+   */
+  title: string;
+}
+
+/**
+ * How jitter is distributed around its mean.
+ */
+export type Jitter = "uniform" | "long_tail";
+
+/**
+ * One intervention. `C` is a client's command and `O` an operator's request: those of the protocol inside
+ * the cluster, and text where a person types them.
+ */
+export type KnownIntervention =
+  | {
+      crash: {
+        /**
+         * Which node.
+         */
+        node: NodeId;
+        /**
+         * It died half-way through its last step: so many of the last messages of that step never left it.
+         */
+        unsent?: number;
+        /**
+         * What becomes of its unsynced writes.
+         */
+        unsynced?: Unsynced;
+      };
+    }
+  | {
+      restart: {
+        /**
+         * Which node.
+         */
+        node: NodeId;
+      };
+    }
+  | {
+      pause: {
+        /**
+         * Which node.
+         */
+        node: NodeId;
+      };
+    }
+  | {
+      resume: {
+        /**
+         * Which node.
+         */
+        node: NodeId;
+      };
+    }
+  | {
+      cut: {
+        /**
+         * Whether the other direction is cut, too.
+         */
+        both_ways: boolean;
+        /**
+         * The sender.
+         */
+        from: Address;
+        /**
+         * The receiver.
+         */
+        to: Address;
+      };
+    }
+  | {
+      mend: {
+        /**
+         * One end.
+         */
+        from: Address;
+        /**
+         * The other end.
+         */
+        to: Address;
+      };
+    }
+  | {
+      partition: {
+        /**
+         * The groups.
+         */
+        groups: NodeId[][];
+      };
+    }
+  | "heal"
+  | {
+      drop: {
+        /**
+         * Which one.
+         */
+        event: EventId;
+      };
+    }
+  | {
+      hold: {
+        /**
+         * Which one.
+         */
+        event: EventId;
+      };
+    }
+  | {
+      release: {
+        /**
+         * Which one.
+         */
+        event: EventId;
+      };
+    }
+  | {
+      delay: {
+        /**
+         * By how much, in µs.
+         */
+        by_us: number;
+        /**
+         * Which one.
+         */
+        event: EventId;
+      };
+    }
+  | {
+      duplicate: {
+        /**
+         * When the copy arrives, in µs from now.
+         */
+        after_us: number;
+        /**
+         * Which one.
+         */
+        event: EventId;
+      };
+    }
+  | {
+      deliver_now: {
+        /**
+         * Which one.
+         */
+        event: EventId;
+      };
+    }
+  | {
+      choose: {
+        /**
+         * Which one.
+         */
+        event: EventId;
+      };
+    }
+  | {
+      network: {
+        /**
+         * Latency, loss and so on.
+         */
+        options: LinkOptions;
+      };
+    }
+  | {
+      link: {
+        /**
+         * The sender.
+         */
+        from: Address;
+        /**
+         * Latency, loss and so on; `None` for those of the network.
+         */
+        options?: LinkOptions | null;
+        /**
+         * The receiver.
+         */
+        to: Address;
+      };
+    }
+  | {
+      clock: {
+        /**
+         * How much faster than true time it runs, in parts per million.
+         */
+        drift_ppm: number;
+        /**
+         * Which node.
+         */
+        node: NodeId;
+        /**
+         * By how much it is ahead of true time, in µs.
+         */
+        skew_us: number;
+      };
+    }
+  | {
+      disk: {
+        /**
+         * Which node.
+         */
+        node?: NodeId | null;
+        /**
+         * Sync latency and so on.
+         */
+        options: DiskOptions;
+      };
+    }
+  | {
+      corrupt_tail: {
+        /**
+         * Which node.
+         */
+        node: NodeId;
+      };
+    }
+  | {
+      lose_disk: {
+        /**
+         * Which node.
+         */
+        node: NodeId;
+      };
+    }
+  | {
+      command: {
+        /**
+         * Which client.
+         */
+        client: ClientId;
+        /**
+         * What it asks for.
+         */
+        command: string;
+      };
+    }
+  | {
+      operation: {
+        /**
+         * Which node.
+         */
+        node: NodeId;
+        /**
+         * What is asked.
+         */
+        operation: string;
+      };
+    }
+  | {
+      workload: {
+        /**
+         * What the clients do.
+         */
+        workload?: Workload | null;
+      };
+    }
+  | {
+      chaos: {
+        /**
+         * How often which fault.
+         */
+        chaos?: Chaos | null;
+      };
+    };
+
+/**
+ * How one connection (or all of them) behaves.
+ */
+export interface LinkOptions {
+  /**
+   * How many of a million messages arrive twice.
+   */
+  duplication_ppm?: number;
+  /**
+   * How the jitter is distributed.
+   */
+  jitter?: Jitter;
+  /**
+   * The mean of what comes on top of the shortest latency (jitter), in µs.
+   */
+  jitter_us_mean?: number;
+  /**
+   * The shortest latency, in µs.
+   */
+  latency_us_min?: number;
+  /**
+   * How many of a million messages are lost.
+   */
+  loss_ppm?: number;
+  /**
+   * Whether a later message may overtake an earlier one. If not, it waits for it, as on a TCP connection.
+   */
+  reordering?: boolean;
+}
+
+/**
+ * A mark at one step.
+ */
+export interface Mark {
+  /**
+   * Whose lane it belongs to, if to one.
+   */
+  address: Address | null;
+  /**
+   * What it stands for.
+   */
+  kind: MarkKind;
+  /**
+   * Which step.
+   */
+  step: number;
+  /**
+   * When that was.
+   */
+  time_us: number;
+}
+
+/**
+ * What a mark on the scrubber or a lane stands for.
+ */
+export type MarkKind = "crash" | "restart" | "network" | "intervention" | "milestone" | "violation";
+
+/**
+ * A message between two parties.
+ */
+export interface Message {
+  /**
+   * Whether it answers another one: drawn hollow.
+   */
+  answer: boolean;
+  /**
+   * The whole of it as a sentence.
+   */
+  description: string;
+  /**
+   * When it arrives, if nothing happens to it.
+   */
+  due_us: number;
+  /**
+   * What will become of it.
+   */
+  fate: Fate;
+  /**
+   * Who sent it.
+   */
+  from: Address;
+  /**
+   * Its number, unique in the run.
+   */
+  id: EventId;
+  /**
+   * The kind, as the paper calls it.
+   */
+  kind: string;
+  /**
+   * The letter on its disc.
+   */
+  letter: string;
+  /**
+   * When it was sent.
+   */
+  sent_us: number;
+  /**
+   * Who is to get it.
+   */
+  to: Address;
+  /**
+   * Its colour.
+   */
+  tone: Tone;
+}
+
+/**
+ * A node of the cluster, counted from 0. People read it as `n1`, `n2`, …
+ */
+export type NodeId = number;
+
+/**
+ * The outline of a party.
+ */
+export type Outline = "disc" | "card" | "client";
+
+/**
+ * One node or client.
+ */
+export interface Party {
+  /**
+   * Who.
+   */
+  address: Address;
+  /**
+   * What it holds, where one value says it all: `1.n1 tea`. Filled when settled.
+   */
+  badge: Cell | null;
+  /**
+   * The whole of it as a sentence, for those who cannot see it.
+   */
+  description: string;
+  /**
+   * The figure below its name: `term 3`.
+   */
+  figure: string;
+  /**
+   * Whether somebody has locked what it holds.
+   */
+  is_locked: boolean;
+  /**
+   * What it is called: `n1`, `c1`, `coordinator`.
+   */
+  name: string;
+  /**
+   * Its form.
+   */
+  outline: Outline;
+  /**
+   * Whether it is paused.
+   */
+  paused: boolean;
+  /**
+   * What it does, in a word: `leader`, `in doubt 35 ms`.
+   */
+  role: string;
+  /**
+   * The end of its log, oldest first; few cells.
+   */
+  tail: Cell[];
+  /**
+   * The timer that matters most, if one is set.
+   */
+  timer: TimerArc | null;
+  /**
+   * Its colour.
+   */
+  tone: Tone;
+  /**
+   * Whether the disk has writes that are not durable yet.
+   */
+  unsynced: boolean;
+  /**
+   * Whether its process runs.
+   */
+  up: boolean;
+  /**
+   * Where it stands.
+   */
+  x: number;
+  /**
+   * Where it stands.
+   */
+  y: number;
+}
+
+/**
+ * Where a run stands, for a script. What it is called stays the same for as long as it is open.
+ */
+export interface Place {
+  clients: number;
+  nodes: number;
+  now_us: number;
+  protocol: Protocol;
+  recorded: number;
+  recorded_us: number;
+  scenario: string;
+  /**
+   * A text, because a number of JavaScript holds fewer digits.
+   */
+  seed: string;
+  /**
+   * How many steps have happened, and how many are recorded.
+   */
+  step: number;
+}
+
+/**
+ * The protocols in this package.
+ */
+export type Protocol =
+  "raft" | "paxos" | "multi-paxos" | "two-phase-commit" | "three-phase-commit" | "consistent-hashing";
+
+/**
+ * Those who have agreed to what one of them asks, as they become enough.
+ */
+export interface Quorum {
+  /**
+   * Who asks.
+   */
+  asked_by: Address;
+  /**
+   * Whether they are enough.
+   */
+  is_complete: boolean;
+  /**
+   * Who has agreed; the one who asks can be among them.
+   */
+  members: Address[];
+  /**
+   * Its colour.
+   */
+  tone: Tone;
+}
+
+/**
+ * A row of a table.
+ */
+export interface Row {
+  /**
+   * The party that it belongs to, if any: choosing the row chooses the party.
+   */
+  address: Address | null;
+  /**
+   * One for each column; `None` where there is nothing.
+   */
+  cells: (Cell | null)[];
+  /**
+   * Drawn faint: the node is down.
+   */
+  faint: boolean;
+  /**
+   * Whose row it is.
+   */
+  name: string;
+}
+
+/**
+ * One sentence of the narration.
+ */
+export interface Sentence {
+  /**
+   * Who it happened to.
+   */
+  address: Address | null;
+  /**
+   * Whether a person (or a script) did this.
+   */
+  intervention: boolean;
+  /**
+   * The paper and section that ask for it: `Raft §5.4.1`.
+   */
+  source: string | null;
+  /**
+   * The step that it tells.
+   */
+  step: number;
+  /**
+   * What happened and why.
+   */
+  text: string;
+  /**
+   * When that was.
+   */
+  time_us: number;
+}
+
+/**
+ * A stretch of a lane or of the scrubber.
+ */
+export interface Span {
+  /**
+   * Begins at this step.
+   */
+  from_step: number;
+  /**
+   * Begins at this time.
+   */
+  from_us: number;
+  /**
+   * What it is called; empty where the colour says it.
+   */
+  label: string;
+  /**
+   * Ends before this step.
+   */
+  to_step: number;
+  /**
+   * Ends at this time.
+   */
+  to_us: number;
+  /**
+   * Its colour.
+   */
+  tone: Tone;
+}
+
+/**
+ * The cluster at one moment.
+ */
+export interface Stage {
+  /**
+   * Connections that are not simply open.
+   */
+  cuts: Cut[];
+  /**
+   * One line that says how things stand.
+   */
+  headline: string;
+  /**
+   * Messages on their way, held or about to be lost.
+   */
+  messages: Message[];
+  /**
+   * The moment.
+   */
+  now_us: number;
+  /**
+   * Nodes first, in the order of their numbers, then clients.
+   */
+  parties: Party[];
+  /**
+   * Quorums that are forming or have formed.
+   */
+  quorums: Quorum[];
+}
+
+/**
+ * What a figure shows: all of it in one answer, because it is asked for in every step.
+ */
+export interface State {
+  place: Place;
+  sentence: Sentence | null;
+  stage: Stage;
+}
+
+/**
+ * A table: logs side by side, slots, records on disk, keys by owner.
+ */
+export interface Table {
+  /**
+   * The heads of the columns.
+   */
+  columns: string[];
+  /**
+   * The remark beside the name: `filled = committed`.
+   */
+  note: string;
+  /**
+   * The rows.
+   */
+  rows: Row[];
+  /**
+   * Its name.
+   */
+  title: string;
+}
+
+/**
+ * What the scrubber is painted with.
+ */
+export interface Tape {
+  /**
+   * Terms, ballots or phases, from the first step to the last.
+   */
+  eras: Span[];
+  /**
+   * When somebody led.
+   */
+  leaders: Span[];
+  /**
+   * Marks.
+   */
+  marks: Mark[];
+}
+
+/**
+ * A timer that runs.
+ */
+export interface TimerArc {
+  /**
+   * When it expires.
+   */
+  due_us: number;
+  /**
+   * When it was set.
+   */
+  set_us: number;
+}
+
+/**
+ * What a colour stands for. The style sheet decides what each looks like in light and dark.
+ */
+export type Tone =
+  | "plain"
+  | "member"
+  | "contender"
+  | "leader"
+  | "good"
+  | "bad"
+  | "absent"
+  | {
+      era: number;
+    }
+  | {
+      owner: number;
+    };
+
+/**
+ * What becomes of writes that were not yet durable when a node crashes.
+ */
+export type Unsynced = "torn" | "lost" | "kept";
+
+/**
+ * A steady workload: each client issues a random command, waits for the answer, thinks, and goes on.
+ */
+export interface Workload {
+  /**
+   * When they begin, in µs since the start of the run: before a leader is elected nobody can serve them.
+   */
+  begins_at_us?: number;
+  /**
+   * How many commands each client issues in all; 0 for no end.
+   */
+  commands_per_client?: number;
+  /**
+   * Over how many keys the commands spread.
+   */
+  keys?: number;
+  /**
+   * The mean time between an answer and the next command, in µs.
+   */
+  think_us_mean?: number;
 }

@@ -22,6 +22,7 @@ const STORE_BYTES_MAX: usize = PAYLOAD_BYTES_MAX / 2;
 
 /// What can be asked of the store.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "KeyValueCommand"))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Command {
     /// Read a key.

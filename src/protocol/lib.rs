@@ -30,6 +30,9 @@ pub mod key_value;
 pub mod node_set;
 pub mod participant;
 pub mod rules;
+#[cfg(feature = "schema")]
+#[doc(hidden)]
+pub mod schema;
 pub mod shared;
 pub mod sorted;
 pub mod wal;
@@ -44,4 +47,6 @@ pub use participant::{
     Participant, RequestId, Setup, Surroundings, SyncId,
 };
 pub use rules::{RuleName, RuleSet};
+#[cfg(feature = "schema")]
+pub use schema::HasSchema;
 pub use watched::{Lane, Standing, Watched};

@@ -14,6 +14,7 @@ use super::{Invalid, RuleName, RuleSet};
 
 /// A node of the cluster, counted from 0. People read it as `n1`, `n2`, …
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(extend("maximum" = NODES_MAX - 1)))]
 #[serde(transparent)]
 pub struct NodeId(pub u16);
 
@@ -22,6 +23,7 @@ pub const NODES_MAX: u16 = 100;
 
 /// A client of the cluster, counted from 0. People read it as `c1`, `c2`, …
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(extend("maximum" = 15)))]
 #[serde(transparent)]
 pub struct ClientId(pub u16);
 

@@ -113,6 +113,8 @@ macro_rules! rules {
             )+
         }
 
+        $crate::rules_schema!();
+
         /// Only what is broken is written.
         impl ::serde::Serialize for BreakRules {
             fn serialize<S: ::serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -145,6 +147,8 @@ macro_rules! rules {
                 }, )+
             ];
         }
+
+        const _: () = assert!(Rule::NAMES.len() <= u64::BITS as usize, "a protocol has at most 64 rules");
 
         impl From<Rule> for u8 {
             fn from(rule: Rule) -> u8 {
@@ -180,6 +184,13 @@ macro_rules! rules {
             }
         }
     };
+}
+
+#[cfg(not(feature = "schema"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! rules_schema {
+    () => {};
 }
 
 pub use crate::rules;

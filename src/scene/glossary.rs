@@ -53,6 +53,7 @@ pub const fn cut<const LENGTH: usize>(text: &str, from: usize) -> [u8; LENGTH] {
 macro_rules! meaning {
     (@glossary $tag:literal) => {
         concat!(
+            include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/glossary.", $tag, ".md")),
             include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../static/lessons/glossary.", $tag, ".md")),
         )
     };

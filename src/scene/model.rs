@@ -10,6 +10,7 @@ use crate::sim::{Address, Chaos, DiskOptions, EventId, LinkOptions, Workload};
 
 /// What a colour stands for. The style sheet decides what each looks like in light and dark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Tone {
     /// Nothing in particular.
@@ -34,6 +35,7 @@ pub enum Tone {
 
 /// The cluster at one moment.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Stage {
     /// One line that says how things stand.
     pub headline: String,
@@ -51,6 +53,7 @@ pub struct Stage {
 
 /// The outline of a party.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Outline {
     /// A node on the ring.
@@ -63,6 +66,7 @@ pub enum Outline {
 
 /// One node or client.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Party {
     /// Who.
     pub address: Address,
@@ -104,6 +108,7 @@ impl Eq for Party {}
 
 /// A timer that runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TimerArc {
     /// When it was set.
     pub set_us: u64,
@@ -113,6 +118,7 @@ pub struct TimerArc {
 
 /// A connection that is cut.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Cut {
     /// One end.
     pub from: Address,
@@ -124,6 +130,7 @@ pub struct Cut {
 
 /// Those who have agreed to what one of them asks, as they become enough.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Quorum {
     /// Who asks.
     pub asked_by: Address,
@@ -137,6 +144,7 @@ pub struct Quorum {
 
 /// What will become of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Fate {
     /// It is on its way.
@@ -149,6 +157,7 @@ pub enum Fate {
 
 /// A message between two parties.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Message {
     /// Its number, unique in the run.
     pub id: EventId,
@@ -176,6 +185,7 @@ pub struct Message {
 
 /// One cell of a table or a log tail.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Cell {
     /// What stands in it.
     pub text: String,
@@ -191,10 +201,12 @@ pub struct Cell {
 
 /// A table: logs side by side, slots, records on disk, keys by owner.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Table {
     /// Its name.
     pub title: String,
     /// Bars that show the same at a glance.
+    #[cfg_attr(feature = "schema", schemars(skip))]
     pub chart: Option<Chart>,
     /// The remark beside the name: `filled = committed`.
     pub note: String,
@@ -232,6 +244,7 @@ pub struct Bar {
 
 /// A row of a table.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Row {
     /// Whose row it is.
     pub name: String,
@@ -240,8 +253,10 @@ pub struct Row {
     /// Drawn faint: the node is down.
     pub faint: bool,
     /// The key that it is about, by its position on the circle: choosing the row chooses the key.
+    #[cfg_attr(feature = "schema", schemars(skip))]
     pub key: Option<u64>,
     /// Whether it is about what runs here, of all that the table compares.
+    #[cfg_attr(feature = "schema", schemars(skip))]
     pub is_current: bool,
     /// One for each column; `None` where there is nothing.
     pub cells: Vec<Option<Cell>>,
@@ -249,6 +264,7 @@ pub struct Row {
 
 /// A named value in the inspector.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Field {
     /// What it is, whatever the language: `commit_index`. A fact that says the same has the same name
     /// ([`super::facts`]). Where a node has several of a kind, it says of what, too: `locks t1.2`. Empty where a field is
@@ -294,6 +310,7 @@ impl Field {
 
 /// What the inspector shows of a selection.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Inspection {
     /// `n3 · follower`.
     pub title: String,
@@ -303,6 +320,7 @@ pub struct Inspection {
 
 /// One sentence of the narration.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Sentence {
     /// The step that it tells.
     pub step: u32,
@@ -338,6 +356,7 @@ pub struct SourceSpot {
 
 /// What a mark on the scrubber or a lane stands for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum MarkKind {
     /// A node crashed.
@@ -356,6 +375,7 @@ pub enum MarkKind {
 
 /// A mark at one step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Mark {
     /// Which step.
     pub step: u32,
@@ -369,6 +389,7 @@ pub struct Mark {
 
 /// A stretch of a lane or of the scrubber.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Span {
     /// Begins at this step.
     pub from_step: u32,
@@ -435,6 +456,7 @@ pub struct SpaceTime {
 
 /// What the scrubber is painted with.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Tape {
     /// Terms, ballots or phases, from the first step to the last.
     pub eras: Vec<Span>,

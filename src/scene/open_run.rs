@@ -228,6 +228,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         &self.name
     }
 
+    fn option_label(&self, field: &str, lang: Lang) -> Option<&'static str> {
+        P::option_label(field, lang)
+    }
+
     fn look_for(&self, lang: Lang) -> Option<&'static str> {
         let (_, name) = self.name.split_once('/')?;
         P::preset(name).map(|preset| (preset.look_for)(lang))

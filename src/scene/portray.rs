@@ -72,6 +72,11 @@ pub trait Portray: Presets {
     /// What people call the protocol.
     fn title(lang: Lang) -> &'static str;
 
+    /// The label of a field of the options, for the setup dialog. Without one, the dialog shows the field name.
+    fn option_label(_field: &str, _lang: Lang) -> Option<&'static str> {
+        None
+    }
+
     /// Where the nodes stand.
     fn layout(_options: &Self::Options) -> Layout {
         Layout::Ring
@@ -131,7 +136,9 @@ pub trait Portray: Presets {
     fn headline_text(headline: &Self::Headline, lang: Lang) -> String;
 
     /// Whether this timer is the one to draw around a node; the lowest rank of those that run is drawn.
-    fn timer_rank(timer: Self::Timer) -> Option<u8>;
+    fn timer_rank(timer: Self::Timer) -> Option<u8> {
+        Some(Self::timer_index(timer))
+    }
 
     /// What a timer is called.
     fn timer_name(timer: Self::Timer, lang: Lang) -> String;
@@ -146,11 +153,15 @@ pub trait Portray: Presets {
     fn reason_text(why: &Self::Reason, node: NodeId, lang: Lang) -> String;
 
     /// The paper and section that ask for it: `Raft §5.4.1`; empty where none does.
-    fn reason_source(why: &Self::Reason) -> &'static str;
+    fn reason_source(_why: &Self::Reason) -> &'static str {
+        ""
+    }
 
     /// How much a reader wants to hear this reason, of all the reasons of a step; the highest is told. A
     /// milestone should outrank what is merely routine.
-    fn reason_weight(why: &Self::Reason) -> u8;
+    fn reason_weight(why: &Self::Reason) -> u8 {
+        if Self::is_milestone(why) { 8 } else { 5 }
+    }
 
     /// A node's fields, for the inspector. Each has a key of its own, by which changes are found.
     fn fields(&self, options: &Self::Options, lang: Lang) -> Vec<Field>;
@@ -165,7 +176,9 @@ pub trait Portray: Presets {
     }
 
     /// Logs, state machine and the like of all nodes.
-    fn tables(nodes: &[Option<Self>], options: &Self::Options, lang: Lang) -> Vec<Table>;
+    fn tables(_nodes: &[Option<Self>], _options: &Self::Options, _lang: Lang) -> Vec<Table> {
+        Vec::new()
+    }
 
     /// The circle, where keys are placed on one ([`Layout::Circle`]). `known` is the last one that was found,
     /// possibly at another moment: most of it can be used again.
@@ -220,16 +233,22 @@ pub trait Portray: Presets {
     fn answer_text(answer: &Self::Answer, lang: Lang) -> String;
 
     /// An operation as a person would type it.
-    fn operation_text(operation: &Self::Operation) -> String;
+    fn operation_text(operation: &Self::Operation) -> String {
+        crate::scenario::json::text_of(operation)
+    }
 
     /// Reads an operation that a person typed or chose.
     ///
     /// # Errors
     /// What is wrong and what would be right.
-    fn parse_operation(text: &str, lang: Lang) -> Result<Self::Operation, String>;
+    fn parse_operation(_text: &str, lang: Lang) -> Result<Self::Operation, String> {
+        Err(crate::say!(lang, "This protocol has no operator commands.", "此协议没有运维命令。"))
+    }
 
     /// What an operator can ask of a node, now.
-    fn operations(&self, node: NodeId, nodes: u16, lang: Lang) -> Vec<Prompt>;
+    fn operations(&self, _node: NodeId, _nodes: u16, _lang: Lang) -> Vec<Prompt> {
+        Vec::new()
+    }
 
     /// A violation: the invariant's name, and the two facts that contradict each other.
     fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String);
@@ -238,7 +257,9 @@ pub trait Portray: Presets {
     fn trace_state(&self, before: Option<&Self>) -> Value;
 
     /// What the eras are called on the scrubber: `term 3`.
-    fn era_text(era: u64, lang: Lang) -> String;
+    fn era_text(_era: u64, _lang: Lang) -> String {
+        String::new()
+    }
 }
 
 /// The violation of a protocol's invariants.

@@ -12,7 +12,10 @@ pub fn problem_text(problem: &Problem, lang: Lang) -> String {
         crate::lang::Language::En => problem.to_string(),
         crate::lang::Language::Zh => match problem {
             P::OutOfRange { value, low, high } => format!("{value} 不在 {low} 到 {high} 之间"),
-            P::UnknownWord { known } => format!("不是 {known} 中的任何一个"),
+            P::UnknownWord { known } => match problem.custom_text() {
+                Some((_, chinese)) => chinese.to_owned(),
+                None => format!("不是 {known} 中的任何一个"),
+            },
             P::PartOutOfBounds { what, most } => format!("{what} 超出范围（最大为 {most}）"),
             P::TooFarFromZero { most } => format!("必须在 ±{most} 之内"),
             P::TooMany { count, most } => format!("有 {count} 项，最多只能有 {most} 项"),

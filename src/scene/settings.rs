@@ -7,6 +7,7 @@ use super::registry::{OpenCause, Opened, Protocol, open_among};
 use super::workbench::Workbench;
 use crate::protocol::{Invalid, Problem};
 use crate::scenario::json::JsonError;
+use crate::{Lang, word};
 
 /// A setting, by its place in the setup: `nodes`, `options.election_timeout_us_min`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -45,6 +46,17 @@ pub fn settings(file: &str) -> Vec<Setting> {
     let options = setup.get("options").and_then(Value::as_object);
     let options = options.into_iter().flatten();
     top.chain(options.filter_map(|(name, value)| setting(format!("options.{name}"), value))).collect()
+}
+
+/// The field name and label of each setting that has a label.
+pub fn labels(bench: &dyn Workbench, settings: &[Setting], lang: Lang) -> Vec<(String, &'static str)> {
+    let label = |field| match field {
+        "nodes" => Some(word!(lang, "Nodes", "节点数")),
+        "clients" => Some(word!(lang, "Clients", "客户端数")),
+        option => bench.option_label(option, lang),
+    };
+    let fields = settings.iter().filter_map(|setting| setting.path.rsplit('.').next());
+    fields.filter_map(|field| Some((field.to_owned(), label(field)?))).collect()
 }
 
 fn setting(path: String, value: &Value) -> Option<Setting> {

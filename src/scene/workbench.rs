@@ -95,6 +95,11 @@ pub trait Workbench {
     /// What to look for in it, if it is a built-in one.
     fn look_for(&self, lang: Lang) -> Option<&'static str>;
 
+    /// See [`Portray::option_label`](super::Portray::option_label).
+    fn option_label(&self, _field: &str, _lang: Lang) -> Option<&'static str> {
+        None
+    }
+
     /// The seed.
     fn seed(&self) -> u64;
 

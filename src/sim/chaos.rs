@@ -8,41 +8,58 @@ use super::{OutOfBounds, network::PartsPerMillion};
 /// Every fault has its repair, which is drawn in the same way, so a cluster is never left broken for good
 /// while chaos lasts, and all is repaired when it ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 pub struct Chaos {
     /// The mean time between two faults, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1_000, max = 60_000_000)))]
     pub beat_us_mean: u64,
     /// The most nodes that are down, paused or out at the same time.
     pub victims_max: u16,
     /// Crash of a node, its unsynced writes torn.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub crash: u32,
     /// Restart of a node that is down.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub restart: u32,
     /// Pause of a node.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub pause: u32,
     /// End of a pause.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub resume: u32,
     /// Partition into two groups.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub partition: u32,
     /// A connection cut in one direction.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub cut: u32,
     /// All cuts healed.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub heal: u32,
     /// A message under way lost.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub drop: u32,
     /// A message under way delayed.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub delay: u32,
     /// A message under way doubled.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub duplicate: u32,
     /// A message under way held, until it is released at a later beat.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub hold: u32,
     /// A clock that skews and drifts.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub clock: u32,
     /// A disk that becomes slow, or fast again.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub slow_disk: u32,
     /// The tail of a log damaged.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub corrupt_tail: u32,
     /// A disk lost.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub lose_disk: u32,
     /// The most disks that are lost or damaged in the whole run: more than a minority cannot be survived.
     pub disks_lost_max: u16,
@@ -52,13 +69,17 @@ pub struct Chaos {
     pub disks_out_max: u16,
     /// The longest that a message is delayed, in µs. A copy of a message comes at most half as late.
     #[serde(skip_serializing_if = "is_default_delay")]
+    #[cfg_attr(feature = "schema", schemars(range(min = 2_000, max = 60_000_000)))]
     pub delay_us_max: u64,
     /// How likely a message that is held goes on at a beat that is about messages, in parts per million.
     #[serde(skip_serializing_if = "is_default_release")]
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub release_ppm: PartsPerMillion,
     /// Messages lost by the network itself, while chaos lasts.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub loss_ppm: PartsPerMillion,
     /// Messages doubled by the network itself, while chaos lasts.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub duplication_ppm: PartsPerMillion,
 }
 

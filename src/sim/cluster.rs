@@ -48,6 +48,13 @@ pub mod kind_code {
     pub const INTERVENTION: u8 = 163;
     /// What a script asked for and could not be done.
     pub const NOT_POSSIBLE: u8 = 164;
+
+    /// Fails the build of a protocol that has more kinds than there are codes, or more rules than a `RuleSet` has bits.
+    pub(crate) const fn assert_fit(messages: usize, timers: usize, rules: usize) {
+        assert!(messages <= (REQUEST - MESSAGE) as usize, "a protocol has at most 64 message kinds");
+        assert!(timers <= (SYNCED - TIMER) as usize, "a protocol has at most 32 timer kinds");
+        assert!(rules <= u64::BITS as usize, "a protocol has at most 64 rules");
+    }
 }
 
 /// After how many steps what has lapsed is forgotten; the number of the step decides, so that every run does it alike.
@@ -106,6 +113,7 @@ pub(super) struct Occasion {
 impl<P: Participant> Cluster<P> {
     /// A cluster in which nothing has happened yet. The setup has been validated.
     pub fn new(setup: Arc<ClusterSetup<P>>, seed: u64) -> Self {
+        const { kind_code::assert_fit(P::MESSAGE_KINDS.len(), P::TIMERS.len(), P::RULES.len()) };
         let nodes = setup.nodes;
         let hosts = (0..nodes)
             .map(|node| {

@@ -16,11 +16,14 @@ pub const SYNC_US_MAX: u64 = 60_000_000;
 
 /// How a disk behaves.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 pub struct DiskOptions {
     /// The shortest sync, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(max = SYNC_US_MAX)))]
     pub sync_us_min: u64,
     /// The longest sync, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(max = SYNC_US_MAX)))]
     pub sync_us_max: u64,
 }
 

@@ -17,11 +17,13 @@ use crate::protocol::NodeId;
 
 /// The number of a pending event: a message under way, a timer, a sync. Numbers are never used again.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(transparent)]
 pub struct EventId(pub u32);
 
 /// What becomes of writes that were not yet durable when a node crashes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Unsynced {
     /// A part of them survives, drawn from the seed; the last one may be torn.
@@ -41,6 +43,7 @@ fn is_zero(count: &u16) -> bool {
 /// One intervention. `C` is a client's command and `O` an operator's request: those of the protocol inside
 /// the cluster, and text where a person types them.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "InterventionWith{O}"))]
 #[serde(remote = "Self", rename_all = "snake_case", deny_unknown_fields)]
 pub enum Intervention<C, O> {
     /// The process dies; what it had in memory is gone.
@@ -114,6 +117,7 @@ pub enum Intervention<C, O> {
         /// Which one.
         event: EventId,
         /// By how much, in µs.
+        #[cfg_attr(feature = "schema", schemars(range(max = LATENCY_US_MAX)))]
         by_us: u64,
     },
     /// A copy of a message is put under way.
@@ -121,6 +125,7 @@ pub enum Intervention<C, O> {
         /// Which one.
         event: EventId,
         /// When the copy arrives, in µs from now.
+        #[cfg_attr(feature = "schema", schemars(range(max = LATENCY_US_MAX)))]
         after_us: u64,
     },
     /// A message arrives, a timer expires, or a sync finishes at this very moment.
@@ -153,8 +158,10 @@ pub enum Intervention<C, O> {
         /// Which node.
         node: NodeId,
         /// By how much it is ahead of true time, in µs.
+        #[cfg_attr(feature = "schema", schemars(range(min = -SKEW_US_MAX, max = SKEW_US_MAX)))]
         skew_us: i64,
         /// How much faster than true time it runs, in parts per million.
+        #[cfg_attr(feature = "schema", schemars(range(min = -DRIFT_PPM_MAX, max = DRIFT_PPM_MAX)))]
         drift_ppm: i32,
     },
     /// How a node's disk behaves from now on; all disks where no node is named.

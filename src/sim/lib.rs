@@ -58,6 +58,7 @@ pub use workload::Workload;
 
 /// A party of the network: a node or a client.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Address {
     /// A node of the cluster.

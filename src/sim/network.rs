@@ -17,17 +17,22 @@ pub const LATENCY_US_MAX: u64 = 60_000_000;
 
 /// How one connection (or all of them) behaves.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 pub struct LinkOptions {
     /// The shortest latency, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(max = LATENCY_US_MAX)))]
     pub latency_us_min: u64,
     /// The mean of what comes on top of the shortest latency (jitter), in µs.
+    #[cfg_attr(feature = "schema", schemars(range(max = LATENCY_US_MAX)))]
     pub jitter_us_mean: u64,
     /// How the jitter is distributed.
     pub jitter: Jitter,
     /// How many of a million messages are lost.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub loss_ppm: PartsPerMillion,
     /// How many of a million messages arrive twice.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub duplication_ppm: PartsPerMillion,
     /// Whether a later message may overtake an earlier one. If not, it waits for it, as on a TCP connection.
     pub reordering: bool,
@@ -35,6 +40,7 @@ pub struct LinkOptions {
 
 /// How jitter is distributed around its mean.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Jitter {
     /// Evenly, from nothing to twice the mean.

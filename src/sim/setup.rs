@@ -11,9 +11,11 @@ pub type InterventionOf<P> = Intervention<<P as Participant>::Command, <P as Par
 
 /// An intervention that a scenario does by itself.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 pub struct Scripted<I> {
     /// When, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(max = limits::TIME_US_MAX)))]
     pub at_us: u64,
     /// Whether nodes are counted from the one that leads at that moment: node 0 stands for the leader, node 1
     /// for the one after it, and so on around. Where nobody leads they are counted from the first node.
@@ -25,11 +27,18 @@ pub struct Scripted<I> {
 
 /// Everything that a run starts from, besides its seed.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(inline, bound = "P: crate::protocol::HasSchema")
+)]
 #[serde(bound = "", default, deny_unknown_fields)]
 pub struct ClusterSetup<P: Participant> {
     /// How many nodes there are.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = limits::NODES_MAX)))]
     pub nodes: u16,
     /// How many clients there are.
+    #[cfg_attr(feature = "schema", schemars(range(max = limits::CLIENTS_MAX)))]
     pub clients: u16,
     /// The protocol's options.
     pub options: P::Options,
@@ -44,6 +53,7 @@ pub struct ClusterSetup<P: Participant> {
     /// Random faults from the start.
     pub chaos: Option<Chaos>,
     /// What happens at which time.
+    #[cfg_attr(feature = "schema", schemars(length(max = limits::INTERVENTIONS_MAX)))]
     pub script: Vec<Scripted<InterventionOf<P>>>,
 }
 

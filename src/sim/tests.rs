@@ -504,3 +504,12 @@ fn interventions_are_written_as_readable_json() {
     let read: InJson = serde_json::from_str(json).unwrap();
     assert_eq!(read.0[1].act, Intervention::Heal);
 }
+
+#[test]
+fn one_kind_or_rule_beyond_the_limits_is_refused() {
+    let fits = |messages, timers, rules| {
+        std::panic::catch_unwind(|| cluster::kind_code::assert_fit(messages, timers, rules)).is_ok()
+    };
+    assert!(fits(64, 32, 64));
+    assert!(!fits(65, 32, 64) && !fits(64, 33, 64) && !fits(64, 32, 65));
+}

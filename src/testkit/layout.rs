@@ -17,7 +17,8 @@ pub fn check<P: Portray>() {
     let mut failures = Vec::new();
     for preset in P::presets() {
         let id = format!("{}/{}", P::NAME, preset.name);
-        let mut bench = registry::open_among(&[registry::line::<P>()], &id, None).ok().expect("a preset opens");
+        let mut bench =
+            registry::open_among(&[registry::line::<P>()], &id, None).ok().expect("a preset opens");
         for (step, lang) in STEPS.into_iter().flat_map(|step| [(step, Lang::En), (step, Lang::Zh)]) {
             bench.seek(step);
             let (frame, circle) = (bench.frame(lang), bench.circle());
@@ -65,9 +66,11 @@ impl Bounds {
         let (x, y) = (parent.0 + item.at.0, parent.1 + item.at.1);
         match item.shape {
             Shape::Circle { radius } => Bounds { min: (x, y), max: (x, y), radius },
-            Shape::Rect { width, height, radius } => {
-                Bounds { min: (x + radius, y + radius), max: (x + width - radius, y + height - radius), radius }
-            }
+            Shape::Rect { width, height, radius } => Bounds {
+                min: (x + radius, y + radius),
+                max: (x + width - radius, y + height - radius),
+                radius,
+            },
             Shape::Text { ref text, font, anchor } => {
                 let width = font.width(text);
                 let left = match anchor {
@@ -75,7 +78,11 @@ impl Bounds {
                     Anchor::Middle => x - width / 2.0,
                     Anchor::End => x - width,
                 };
-                Bounds { min: (left, y - 0.75 * font.size), max: (left + width, y + 0.05 * font.size), radius: 0.0 }
+                Bounds {
+                    min: (left, y - 0.75 * font.size),
+                    max: (left + width, y + 0.05 * font.size),
+                    radius: 0.0,
+                }
             }
             _ => panic!("{item:?} has no bounds"),
         }
@@ -92,7 +99,10 @@ impl Bounds {
     }
 
     fn overlaps(self, other: Bounds) -> bool {
-        self.min.0 < other.max.0 && other.min.0 < self.max.0 && self.min.1 < other.max.1 && other.min.1 < self.max.1
+        self.min.0 < other.max.0
+            && other.min.0 < self.max.0
+            && self.min.1 < other.max.1
+            && other.min.1 < self.max.1
     }
 }
 
@@ -120,19 +130,31 @@ impl Label<'_> {
 }
 
 fn collect_labels<'a>(items: &'a [Item], parent: Point, time_us: u64, labels: &mut Vec<Label<'a>>) {
-    let container = items.iter().find(|item| ["body", "box"].contains(&&*item.class)).map(|item| Bounds::of(item, parent));
+    let container = items
+        .iter()
+        .find(|item| ["body", "box"].contains(&&*item.class))
+        .map(|item| Bounds::of(item, parent));
     for item in items {
         let (x, y) = item.origin(time_us);
         collect_labels(item.children(), (parent.0 + x, parent.1 + y), time_us, labels);
-        if let Shape::Text { text, font, .. } = &item.shape && !text.is_empty() {
+        if let Shape::Text { text, font, .. } = &item.shape
+            && !text.is_empty()
+        {
             let container = container.filter(|_| item.class != "figure caption");
-            labels.push(Label { text, class: &item.class, size: font.size, bounds: Bounds::of(item, parent), container });
+            labels.push(Label {
+                text,
+                class: &item.class,
+                size: font.size,
+                bounds: Bounds::of(item, parent),
+                container,
+            });
         }
     }
 }
 
 fn target(list: &DisplayList, selection: Selection) -> &Item {
-    let found = list.items().find(|item| item.target.as_ref().is_some_and(|target| target.selection == selection));
+    let found =
+        list.items().find(|item| item.target.as_ref().is_some_and(|target| target.selection == selection));
     found.unwrap_or_else(|| panic!("{selection:?} is not drawn"))
 }
 
@@ -159,10 +181,15 @@ fn check_messages(list: &DisplayList, frame: &Frame, labels: &[Label<'_>], defec
             defects.push(format!("{name} is lost, but flies more than halfway"));
         }
         // Where there is room, a message with a letter does not even pass behind text that has no box.
-        if let Some(Shape::Circle { radius: radius @ 8.0.. }) = part(disc, "body").map(|body| &body.shape) && list.width > 500.0 {
-            let route: Vec<Point> = (0..=16).map(|at| motion.position(motion.from_us + (motion.to_us - motion.from_us) * at / 16)).collect();
+        if let Some(Shape::Circle { radius: radius @ 8.0.. }) = part(disc, "body").map(|body| &body.shape)
+            && list.width > 500.0
+        {
+            let route: Vec<Point> = (0..=16)
+                .map(|at| motion.position(motion.from_us + (motion.to_us - motion.from_us) * at / 16))
+                .collect();
             let bare = labels.iter().filter(|label| label.container.is_none());
-            let crossed = bare.filter(|label| route.iter().any(|point| label.bounds.distance(*point) < *radius));
+            let crossed =
+                bare.filter(|label| route.iter().any(|point| label.bounds.distance(*point) < *radius));
             defects.extend(crossed.map(|label| format!("{name} crosses {:?}", label.text)));
         }
     }
@@ -171,7 +198,9 @@ fn check_messages(list: &DisplayList, frame: &Frame, labels: &[Label<'_>], defec
 /// A node's outline, timer and ranges have one colour.
 fn check_colours(list: &DisplayList, frame: &Frame, circle: Option<&Circle>, defects: &mut Vec<String>) {
     // The outline of an amber node is a darker shade of the same colour.
-    let colour = |item: &Item| item.style.stroke.map(|paint| if paint == Paint::Amber { Paint::Leader } else { paint });
+    let colour = |item: &Item| {
+        item.style.stroke.map(|paint| if paint == Paint::Amber { Paint::Leader } else { paint })
+    };
     for party in frame.stage.parties.iter().filter(|party| party.up && !party.paused) {
         let own = part(target(list, Selection::Party(party.address)), "body").and_then(colour);
         let timer = list.items().find(|item| item.key == format!("t{}", party.address));

@@ -101,6 +101,8 @@ pub(crate) struct Known {
     pub conditions: Conditions,
     /// What the run starts from.
     pub settings: Vec<Setting>,
+    /// The labels of those settings.
+    pub labels: super::option_names::Labels,
 }
 
 /// What is shown.

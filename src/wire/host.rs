@@ -154,7 +154,11 @@ impl Host {
             Request::Conditions => self.reply(&bench.conditions()),
             Request::Prompts { of: Address::Client(_), lang } => self.reply(&bench.commands(lang)),
             Request::Prompts { of: Address::Node(node), lang } => self.reply(&bench.operations(node, lang)),
-            Request::Settings => self.reply(&settings::settings(&bench.json())),
+            Request::Settings => {
+                let form = settings::settings(&bench.json());
+                let labels = [Lang::En, Lang::Zh].map(|lang| settings::labels(bench, &form, lang));
+                self.reply(&(form, labels))
+            }
             Request::Link => self.reply(&bench.link()),
             Request::File => self.reply(&bench.json()),
             Request::Export { export, bytes_max, lang } => {

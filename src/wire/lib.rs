@@ -24,6 +24,8 @@ mod plain;
 mod remote;
 mod reply;
 mod request;
+#[cfg(feature = "schema")]
+pub mod schema;
 
 pub use circle::CircleUpdate;
 pub use host::Host;

@@ -23,6 +23,7 @@ pub(crate) type Why = String;
 
 /// Where a run stands, for a script. What it is called stays the same for as long as it is open.
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 struct Place<'a> {
     protocol: &'static str,
     scenario: &'a str,
@@ -39,7 +40,8 @@ struct Place<'a> {
 
 /// What a figure shows: all of it in one answer, because it is asked for in every step.
 #[derive(Serialize)]
-struct Figure<'a> {
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "State"))]
+pub(crate) struct Figure<'a> {
     place: Place<'a>,
     stage: Stage,
     sentence: Option<Sentence>,

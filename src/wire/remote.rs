@@ -1,6 +1,7 @@
 //! The other end of the wire: what a page, a widget or a test holds of a run.
 
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
 use std::future::{Future, ready};
 use std::pin::{Pin, pin};
 use std::rc::Rc;
@@ -357,7 +358,13 @@ impl Remote {
 
     /// What the run starts from.
     pub async fn settings(&self) -> Vec<Setting> {
-        self.get(Request::Settings).await
+        self.labelled_settings(Lang::En).await.0
+    }
+
+    /// The settings, and their labels by field name.
+    pub async fn labelled_settings(&self, lang: Lang) -> (Vec<Setting>, BTreeMap<String, String>) {
+        let (settings, [en, zh]): (_, [_; 2]) = self.get(Request::Settings).await;
+        (settings, if lang.language == Lang::Zh.language { zh } else { en })
     }
 
     /// The exact run as the fragment of a link.

@@ -1,12 +1,14 @@
-// The runs whose digests stand in this folder, as scenario files: those of `tests/run_digests.rs`.
+// The runs whose digests are in each family's tests/digests/, as scenario files: those of `src/testkit/digests.rs`.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 
 const STEPS = 600;
 
 /** Of a protocol: `[scenario file, digest]`, for each seed. */
 export function expectedDigests(protocol) {
-  const lines = readFileSync(new URL(`${protocol}.txt`, import.meta.url), "utf8").trim().split("\n");
+  const families = new URL("../../src/families/", import.meta.url);
+  const files = readdirSync(families).map((family) => new URL(`${family}/tests/digests/${protocol}.txt`, families));
+  const lines = readFileSync(files.find(existsSync), "utf8").trim().split("\n");
   return lines.map((line) => {
     const [seed, digest] = line.split("\t");
     const setup = {

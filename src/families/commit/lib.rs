@@ -1,7 +1,7 @@
 //! Two-phase and three-phase commit.
 //!
 //! Without features, this crate is a protocol library with no I/O. `check` adds the checker, `scene` the scenarios and
-//! narration, and `engine` the WebAssembly entry points.
+//! narration, `schema` the JSON Schema of the options, and `engine` the WebAssembly entry points.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic))]
 

@@ -92,8 +92,13 @@ fn misspelt(text: &str, said: &str) -> Option<String> {
 }
 
 #[derive(Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(inline, bound = "P: crate::protocol::HasSchema")
+)]
 #[serde(bound = "", deny_unknown_fields)]
-struct File<P: Participant> {
+pub(super) struct File<P: Participant> {
     /// Where an editor finds the schema.
     #[serde(
         rename = "$schema",
@@ -101,22 +106,33 @@ struct File<P: Participant> {
         deserialize_with = "given",
         skip_serializing_if = "Option::is_none"
     )]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
     schema: Option<String>,
     /// What whoever wrote it says about it.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
     description: Option<String>,
+    /// The version of the file format.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = FORMAT)))]
     format: u32,
     protocol: String,
     /// A preset to start from; `setup` is left out then.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
     preset: Option<String>,
+    /// The seed. Defaults to the preset's seed, or to 1.
     #[serde(default)]
     seed: Option<u64>,
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "ClusterSetup<P>"))]
     setup: Option<ClusterSetup<P>>,
+    /// Interventions, at most one per step.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(length(max = limits::INTERVENTIONS_MAX)))]
     interventions: Vec<Done<InterventionOf<P>>>,
+    /// The number of steps that have run at the moment that is shown.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(range(max = limits::STEPS_MAX)))]
     cursor: u32,
 }
 
@@ -126,9 +142,11 @@ fn given<'de, D: Deserializer<'de>, T: Deserialize<'de>>(deserializer: D) -> Res
 }
 
 #[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
 #[serde(deny_unknown_fields)]
 struct Done<I> {
     /// How many steps had happened.
+    #[cfg_attr(feature = "schema", schemars(range(max = limits::STEPS_MAX)))]
     step: u32,
     act: I,
 }

@@ -17,6 +17,8 @@ pub mod link;
 pub mod numbers;
 pub mod preset;
 mod replay;
+#[cfg(feature = "schema")]
+pub mod schema;
 pub mod slips;
 pub mod text;
 

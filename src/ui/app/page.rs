@@ -327,7 +327,7 @@ impl Page {
             (None, Some(Dialog::Operation(node))) => {
                 known.prompts = run.prompts(Address::Node(NodeId(node)), lang).await;
             }
-            (None, Some(Dialog::Setup)) => known.settings = run.settings().await,
+            (None, Some(Dialog::Setup)) => (known.settings, known.labels) = run.labelled_settings(lang).await,
             _ => {}
         }
     }

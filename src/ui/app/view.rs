@@ -263,7 +263,7 @@ impl Page {
                 html! { <ConditionsDialog {ui} conditions={known.conditions} {refusal} /> }
             }
             Some(Dialog::Setup) => {
-                html! { <SetupDialog {ui} known={known.settings.clone()} wrong={self.wrong.clone()} {refusal} /> }
+                html! { <SetupDialog {ui} known={known.settings.clone()} labels={known.labels.clone()} wrong={self.wrong.clone()} {refusal} /> }
             }
             Some(Dialog::Seed) => html! { <SeedDialog {ui} seed={run.facts().seed} /> },
             Some(Dialog::Deeds) => deeds::dialog(&ui, &self.shot.deeds),

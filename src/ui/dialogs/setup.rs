@@ -13,7 +13,7 @@ use crate::lang::plural;
 use crate::scene::Lang;
 use crate::scene::settings::{Setting, SettingValue};
 use crate::ui::ask::{Ask, Ui};
-use crate::ui::option_names::{plain_name, with_plain_names};
+use crate::ui::option_names::{Labels, with_plain_names};
 use crate::wire::WrongSetting;
 use crate::{say, word};
 
@@ -24,6 +24,8 @@ pub(crate) struct SetupProps {
     pub ui: Ui,
     /// What the run starts from.
     pub known: Vec<Setting>,
+    /// The labels of those settings.
+    pub labels: Labels,
     /// What was wrong with the last attempt.
     pub wrong: Rc<Vec<WrongSetting>>,
     /// What else was wrong.
@@ -70,10 +72,10 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
         let value = typed.get(path).unwrap_or(&setting.value);
         let wrong = match unreadable.get(path) {
             Some(_) => Some(word!(lang, "A whole number, please.", "请输入整数。").to_owned()),
-            None => problems(&props.wrong, path, lang),
+            None => problems(&props.wrong, path, &props.labels, lang),
         };
         let text = unreadable.get(path).cloned();
-        row(path, value, text, wrong, set.clone(), lang)
+        row(path, value, text, wrong, set.clone(), &props.labels)
     };
     // What was wrong and has no field of its own, such as two options that do not fit together.
     let paths: Vec<&str> = known.iter().map(|setting| setting.path.as_str()).collect();
@@ -86,7 +88,7 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
             <form class="conditions" {onsubmit}>
                 <div class="settings">{ for known.iter().map(field) }</div>
                 for other in others {
-                    <p class="wrong" role="alert">{ with_plain_names(&other.text_with_name, lang) }</p>
+                    <p class="wrong" role="alert">{ with_plain_names(&other.text_with_name, &props.labels) }</p>
                 }
                 if let Some(refusal) = &props.refusal { <p class="wrong" role="alert">{ refusal.clone() }</p> }
                 <p class="hint">{ word!(lang,
@@ -101,10 +103,10 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
     }
 }
 
-fn problems(wrong: &[WrongSetting], path: &str, lang: Lang) -> Option<String> {
+fn problems(wrong: &[WrongSetting], path: &str, labels: &Labels, lang: Lang) -> Option<String> {
     let of_path = wrong.iter().filter(|wrong| wrong.path == path);
     let texts: Vec<&str> = of_path.map(|wrong| wrong.text.as_str()).collect();
-    (!texts.is_empty()).then(|| with_plain_names(&texts.join(word!(lang, "; ", "；")), lang))
+    (!texts.is_empty()).then(|| with_plain_names(&texts.join(word!(lang, "; ", "；")), labels))
 }
 
 /// A field. Its name in scenario files, by which it can be looked up, is its tooltip.
@@ -114,7 +116,7 @@ fn row(
     text: Option<String>,
     wrong: Option<String>,
     set: impl Fn(&str, Result<SettingValue, String>) + 'static,
-    lang: Lang,
+    labels: &Labels,
 ) -> Html {
     let name = path.rsplit('.').next().unwrap_or(path).to_owned();
     let id = format!("setting-{name}");
@@ -150,8 +152,8 @@ fn row(
             }
         }
     };
-    let label = match plain_name(&name, lang) {
-        Some(plain) => html! { plain },
+    let label = match labels.get(&name) {
+        Some(plain) => html! { plain.clone() },
         None => html! { <code>{ name.replace('_', "_\u{200b}") }</code> },
     };
     let switch = matches!(value_now, SettingValue::Switch(_));

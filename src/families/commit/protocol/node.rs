@@ -175,6 +175,7 @@ impl<V: Variant> Node<V> {
 
 /// What an operator can ask of a running node.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, serde::Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "CommitOperation"))]
 #[serde(rename_all = "snake_case")]
 pub enum Operation {
     /// Compact the log now.

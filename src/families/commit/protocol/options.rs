@@ -18,16 +18,19 @@ const MILLION: u128 = 1_000_000;
 
 /// What a key holds at the start.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Balance {
     /// Which key.
     pub at: Place,
     /// What it holds.
+    #[cfg_attr(feature = "schema", schemars(range(min = -VALUE_MAX, max = VALUE_MAX)))]
     pub balance: i64,
 }
 
 /// What is done against deadlocks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum DeadlockHandling {
     /// Sites tell the coordinator who waits for whom; it aborts the youngest of a circle. The time-out for
@@ -42,23 +45,30 @@ pub enum DeadlockHandling {
 
 /// How resource managers and the work before the vote behave, the same in both protocols.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 pub struct ResourceOptions {
     /// What a key holds that is not listed in `balances`.
+    #[cfg_attr(feature = "schema", schemars(range(min = -VALUE_MAX, max = VALUE_MAX)))]
     pub opening_balance: i64,
     /// What the listed keys hold at the start.
+    #[cfg_attr(feature = "schema", schemars(length(max = BALANCES_MAX)))]
     pub balances: Vec<Balance>,
     /// What is done against deadlocks.
     pub deadlock: DeadlockHandling,
     /// How long the coordinator waits for the work to be done, locks included, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub work_timeout_us: u64,
     /// How long a site that has not voted waits to be asked before it aborts on its own, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub prepare_timeout_us: u64,
     /// How long the coordinator waits before it repeats what was not answered, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub retransmit_us: u64,
     /// The log is compacted when it has grown to so many records; 0 for never.
     pub checkpoint_records: u32,
     /// Of how many transactions that have ended a compacted log still tells how, at least 1.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = OUTCOMES_KEPT_MAX)))]
     pub outcomes_kept: u32,
 }
 
@@ -219,6 +229,7 @@ pub const THREE_PHASE_RULES: &[RuleName] = Rule::NAMES.split_at(TWO_PHASE_ONLY).
 
 /// What two-phase commit takes the absence of information for (Mohan, Lindsay and Obermarck 1986).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Presumption {
     /// Every outcome is logged by force and acknowledged.
@@ -251,6 +262,7 @@ impl Presumption {
 
 /// The options of two-phase commit.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 pub struct TwoPhaseOptions {
     /// What the absence of information means.
@@ -262,8 +274,10 @@ pub struct TwoPhaseOptions {
     /// Whether a participant in doubt asks the other participants, not only the coordinator.
     pub cooperative_termination: bool,
     /// How long the coordinator waits for votes, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub vote_timeout_us: u64,
     /// How long a participant in doubt waits before it asks for the decision, each time, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub decision_timeout_us: u64,
     /// How resource managers work.
     pub resources: ResourceOptions,
@@ -305,19 +319,25 @@ impl TwoPhaseOptions {
 /// Its time-outs take a silent process for a crashed one, so they have to exceed the longest that a live one
 /// can take. That is what the first three options bound; outside these bounds the protocol can split.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 pub struct ThreePhaseOptions {
     /// The longest time that a message takes, in µs, as the time-outs assume it.
+    #[cfg_attr(feature = "schema", schemars(range(max = TIMEOUT_US_MAX)))]
     pub latency_us_max: u64,
     /// The longest time that a disk sync takes, in µs, as the time-outs assume it.
+    #[cfg_attr(feature = "schema", schemars(range(max = TIMEOUT_US_MAX)))]
     pub sync_us_max: u64,
     /// How far a clock may be off, in parts per million of the time that passes.
+    #[cfg_attr(feature = "schema", schemars(range(max = 499_999)))]
     pub clock_drift_ppm_max: u32,
     /// How long whoever asks (for votes, for acknowledgements, for states) waits for answers, in µs. More
     /// than two latencies and a sync.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub answer_timeout_us: u64,
     /// How long a participant waits for whoever leads it before it takes that one for crashed, in µs. More
     /// than two answer time-outs, a sync and a latency.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub decision_timeout_us: u64,
     /// Whether a participant that has only read drops out after its vote.
     pub read_only_vote: bool,

@@ -8,6 +8,7 @@ mod commands;
 mod facts;
 pub mod headline;
 mod messages;
+mod option_labels;
 mod reasons;
 mod records;
 mod tables;
@@ -283,6 +284,10 @@ impl<V: Staged> Portray for Node<V> {
 
     fn outline() -> Outline {
         Outline::Card
+    }
+
+    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
+        option_labels::label(field, lang)
     }
 
     fn face(kind: u8) -> Face {

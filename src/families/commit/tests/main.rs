@@ -17,4 +17,6 @@ mod commit_split;
 mod commit_story;
 mod commit_story_three_phase;
 mod commit_synchronous;
+mod conformance;
 mod field_commit;
+mod headlines;

@@ -6,6 +6,7 @@ mod facts;
 pub mod headline;
 mod key;
 mod messages;
+mod option_labels;
 mod reasons;
 mod tables;
 
@@ -105,6 +106,10 @@ impl Portray for Dynamo {
 
     fn layout(_: &Options) -> Layout {
         Layout::Circle
+    }
+
+    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
+        option_labels::label(field, lang)
     }
 
     fn face(kind: u8) -> Face {

@@ -9,6 +9,7 @@
 )]
 
 mod check_hashing;
+mod conformance;
 mod field_hashing;
 mod hashing_balance;
 mod hashing_digest;
@@ -17,3 +18,4 @@ mod hashing_known_answers;
 mod hashing_limits;
 mod hashing_properties;
 mod hashing_store;
+mod headlines;

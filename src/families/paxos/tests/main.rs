@@ -9,7 +9,9 @@
 )]
 
 mod check_paxos;
+mod conformance;
 mod field_paxos;
+mod headlines;
 mod paxos_exhaustive;
 mod paxos_extremes;
 mod paxos_multi;

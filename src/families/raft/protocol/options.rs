@@ -13,16 +13,20 @@ pub const INITIAL_ENTRIES_MAX: usize = 1_000;
 
 /// The options of a Raft cluster, the same for all nodes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "RaftOptions"))]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// The shortest time without word from a leader after which a follower stands for election, in µs
     /// (Raft §5.2; the paper suggests 150 ms). Also how long a follower protects its leader from others when
     /// `check_quorum` is on.
+    #[cfg_attr(feature = "schema", schemars(range(min = 200, max = DURATION_US_MAX)))]
     pub election_timeout_us_min: u64,
     /// The longest such time, in µs. Each node draws anew from the range each time, so that votes rarely
     /// split (Raft §5.2; the paper suggests 300 ms).
+    #[cfg_attr(feature = "schema", schemars(range(min = 200, max = DURATION_US_MAX)))]
     pub election_timeout_us_max: u64,
     /// How often a leader sends heartbeats, in µs (Raft §5.2).
+    #[cfg_attr(feature = "schema", schemars(range(min = 100, max = DURATION_US_MAX)))]
     pub heartbeat_interval_us: u64,
     /// Whether a node asks if it could win before it raises its term (Ongaro's thesis §9.6), so that one
     /// that was cut off does not depose a working leader when it returns.
@@ -33,23 +37,31 @@ pub struct Options {
     /// How linearizable reads are served.
     pub reads: ReadPolicy,
     /// The most entries in one AppendEntries message.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1_024)))]
     pub entries_per_message_max: u32,
     /// The most AppendEntries messages with entries that may be under way to one follower without an answer
     /// (pipelining, thesis §10.2.1).
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 256)))]
     pub messages_in_flight_max: u32,
     /// The most entries that a leader may hold which are not yet committed; more requests are turned away.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 100_000)))]
     pub uncommitted_entries_max: u32,
     /// The most reads that may wait at a leader; more are turned away.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 100_000)))]
     pub waiting_reads_max: u32,
     /// After how many applied entries a node takes a snapshot and compacts its log (Raft §7); 0 for never.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub snapshot_every_entries: u32,
     /// How many entries a node keeps behind its snapshot, so that a follower which is a little slow needs no
     /// snapshot.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub log_tail_entries: u32,
     /// The most bytes of a snapshot in one InstallSnapshot message (Raft §7, Figure 13).
+    #[cfg_attr(feature = "schema", schemars(range(min = 16, max = 1_048_576)))]
     pub snapshot_chunk_bytes_max: u32,
     /// The terms of the entries in each node's log at its very first start, to begin where a figure of the
     /// paper does. Nodes without a list begin with an empty log.
+    #[cfg_attr(feature = "schema", schemars(inner(length(max = INITIAL_ENTRIES_MAX))))]
     pub initial_logs: Vec<Vec<Term>>,
     /// Rules to break on purpose, so that one can see what each is for.
     pub break_rules: BreakRules,
@@ -57,6 +69,7 @@ pub struct Options {
 
 /// How linearizable reads are served. Lease reads (thesis §6.4.1) will be one more way.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ReadPolicy {
     /// The leader makes sure that it still leads by one round of heartbeats (thesis §6.4).

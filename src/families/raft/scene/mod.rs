@@ -4,6 +4,7 @@ mod facts;
 mod followers;
 pub mod headline;
 mod messages;
+mod option_labels;
 mod reasons;
 mod tables;
 mod trace;
@@ -69,6 +70,10 @@ impl Portray for Raft {
 
     fn elects_leaders() -> bool {
         true
+    }
+
+    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
+        option_labels::label(field, lang)
     }
 
     fn face(kind: u8) -> Face {

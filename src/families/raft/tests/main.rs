@@ -9,7 +9,9 @@
 )]
 
 mod check_raft;
+mod conformance;
 mod field_raft;
+mod headlines;
 mod raft_oracle;
 mod raft_random;
 mod raft_rules;

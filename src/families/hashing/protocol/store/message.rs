@@ -28,6 +28,7 @@ pub struct Offered {
 
 /// What a client asks for (§4.1).
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "StoreCommand"))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Command {
     /// Read a key: all its versions, and a context to write with.
@@ -122,6 +123,7 @@ pub enum Answer {
 
 /// What an operator asks of a node (§4.8.1: membership changes are explicit).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "StoreOperation"))]
 #[serde(rename_all = "snake_case")]
 pub enum Operation {
     /// Become a member.

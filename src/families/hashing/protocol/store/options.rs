@@ -23,58 +23,81 @@ const VECTOR_ENTRIES_MAX: u64 = 10_000;
 
 /// The options of the store, the same for all nodes. N, R and W are the paper's (§4.5).
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "StoreOptions"))]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// N: on how many nodes a key lies (§4.3).
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = REPLICAS_MAX)))]
     pub replicas: u16,
     /// R: how many of them a read waits for (§4.5).
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = REPLICAS_MAX)))]
     pub read_quorum: u16,
     /// W: on how many disks a write is before the client is told (§4.5).
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = REPLICAS_MAX)))]
     pub write_quorum: u16,
     /// How keys are assigned to nodes.
+    #[cfg_attr(feature = "schema", schemars(extend("not" = { "enum": ["jump", "anchor", "bounded-loads"] })))]
     pub algorithm: Algorithm,
     /// Points per unit of weight on the circle (§4.2), for the algorithms that have a number of them to set;
     /// 0 for the algorithm's own default.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000)))]
     pub virtual_nodes: u32,
     /// The weight of each node; 1 for those that the list does not reach.
+    #[cfg_attr(feature = "schema", schemars(length(max = NODES_MAX), inner(range(min = 1, max = WEIGHT_MAX))))]
     pub weights: Vec<u32>,
     /// How many nodes are members at the start, beginning with the first; 0 for all. The others wait to be
     /// told to join.
+    #[cfg_attr(feature = "schema", schemars(range(max = NODES_MAX)))]
     pub initial_members: u16,
     /// How many keys are on the disks at the start, `user:0`, `user:1`, …
+    #[cfg_attr(feature = "schema", schemars(range(max = 10_000)))]
     pub initial_keys: u32,
     /// Whether other nodes stand in for owners that do not answer, and keep a hint for them (§4.6).
     pub sloppy_quorum: bool,
     /// For how many keys a node stands in for others at a time (§4.6); beyond that it takes none in before it has handed
     /// some over. 0 for no bound.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub hinted_keys_max: u32,
     /// Whether a read brings the replicas that answered it up to date (§5).
     pub read_repair: bool,
     /// c = 1 + ε in thousandths: no node is given more than c times its share of the reads that a node passes
     /// on (Mirrokni, Thorup and Zadimoghaddam, SODA 2018); 0 for no bound, so that all reads of a key go to
     /// its first owner.
+    #[cfg_attr(feature = "schema", schemars(extend("anyOf" = [{ "const": 0 }, { "minimum": 1_001 }])))]
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub read_load_factor_thousandths: u32,
     /// How often a node tells another one what it knows of the members, in µs (§4.8.1).
+    #[cfg_attr(feature = "schema", schemars(range(min = 1_000, max = DURATION_US_MAX)))]
     pub gossip_interval_us: u64,
     /// After how long without news a node is taken for failed, in µs (§4.8.3).
+    #[cfg_attr(feature = "schema", schemars(range(min = 1_000, max = DURATION_US_MAX)))]
     pub suspect_after_us: u64,
     /// How long a coordinator waits for a replica before it asks another node, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1_000, max = DURATION_US_MAX)))]
     pub replica_timeout_us: u64,
     /// How often a node compares its Merkle trees with another one's, in µs; 0 for never (§4.7).
+    #[cfg_attr(feature = "schema", schemars(extend("anyOf" = [{ "const": 0 }, { "minimum": 1_000 }])))]
+    #[cfg_attr(feature = "schema", schemars(range(max = DURATION_US_MAX)))]
     pub anti_entropy_interval_us: u64,
     /// How often a node tries to hand over what belongs to others, in µs (§4.6).
+    #[cfg_attr(feature = "schema", schemars(range(min = 1_000, max = DURATION_US_MAX)))]
     pub handoff_interval_us: u64,
     /// The most keys in one message of a handover.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1_024)))]
     pub chunk_keys: u32,
     /// After how many records the log on disk is compacted; 0 for never.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub compact_every_records: u32,
     /// How many writers a version vector names; of more, the oldest are dropped when a version is made (§4.4). 0 for no
     /// bound.
+    #[cfg_attr(feature = "schema", schemars(range(max = 10_000)))]
     pub vector_entries_max: u32,
     /// How long a tombstone stays, at the least, on the disk of each owner, in µs; 0 for ever. After that it waits until no
     /// member keeps anything for others from before and all owners have confirmed that they have nothing older, and for the same
     /// time again. So while a member is down no tombstone goes. A node that was removed with an older version, and comes back later than this, brings
     /// the key back.
+    #[cfg_attr(feature = "schema", schemars(extend("anyOf" = [{ "const": 0 }, { "minimum": 1_000 }])))]
+    #[cfg_attr(feature = "schema", schemars(range(max = DURATION_US_MAX)))]
     pub tombstone_grace_us: u64,
     /// Rules to break on purpose, so that one can see what each is for.
     pub break_rules: BreakRules,

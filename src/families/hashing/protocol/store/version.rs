@@ -22,6 +22,7 @@ use crate::protocol::key_hash;
 
 /// Who makes versions: a node in one of its lives. A life ends when the node forgets what it has written.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Writer {
     /// The node.
@@ -42,6 +43,7 @@ pub struct Dot {
 
 /// What was seen of one writer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 struct Seen {
     writer: Writer,
     /// All its versions up to this one.
@@ -65,6 +67,7 @@ impl Seen {
 /// so everybody sees the same vector for the same version. An entry that is cut off makes a descendant look concurrent:
 /// a version that was replaced long ago may come back beside newer ones, and none is ever lost.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct VersionVector {
     /// By writer; no writer occurs twice.

@@ -198,6 +198,7 @@ pub enum Answer {
 
 /// What an operator can ask of a running node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "MultiPaxosOperation"))]
 #[serde(rename_all = "snake_case")]
 pub enum Operation {
     /// Try to become the leader now, without waiting for a timer.

@@ -10,6 +10,7 @@ const TIME_US_MAX: u64 = 3_600_000_000;
 
 /// The options of [`super::MultiPaxos`]. Every node learns: each keeps a copy of the state machine.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "MultiPaxosOptions"))]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// The nodes that may lead; all of them if left open.
@@ -17,16 +18,21 @@ pub struct Options {
     /// The nodes that accept; all of them if left open.
     pub acceptors: Option<NodeSet>,
     /// How many acceptors have to promise; a majority if left open ("Flexible Paxos").
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = NODES_MAX)))]
     pub phase_1_quorum: Option<u16>,
     /// How many acceptors have to accept; a majority if left open ("Flexible Paxos").
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = NODES_MAX)))]
     pub phase_2_quorum: Option<u16>,
     /// The shortest time without word from a leader after which a node wants to lead itself, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub election_timeout_us_min: u64,
     /// The longest such time, in µs. Each node draws anew from the range each time, so that one of them is
     /// usually the only one.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub election_timeout_us_max: u64,
     /// How often a leader lets the others hear from it, and how long it or a proposer in phase 1 waits before
     /// it asks silent acceptors again, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub heartbeat_interval_us: u64,
     /// Whether a node that hears no leader asks the acceptors first whether they would promise a ballot, and begins
     /// one only if a quorum would; those that hear a leader say no. Without it a node that is cut off from the leader
@@ -39,17 +45,23 @@ pub struct Options {
     /// can outbid each other for ever ("Paxos Made Simple" §2.4).
     pub back_off: bool,
     /// The most slots that may be in phase 2 at a time (the "window").
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1_024)))]
     pub window_slots: u32,
     /// The most commands that may wait at a leader for a slot, and the most reads that may wait to be confirmed;
     /// more are turned away.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 100_000)))]
     pub waiting_max: u32,
     /// After how many applied slots a node takes a snapshot and trims its log; 0 for never.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub snapshot_every_slots: u32,
     /// How many applied slots a node keeps, so that another that is a little behind needs no snapshot.
+    #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub kept_slots: u32,
     /// The most slots in one answer to a node that catches up.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1_024)))]
     pub catch_up_slots_max: u32,
     /// The most bytes of a snapshot in one message.
+    #[cfg_attr(feature = "schema", schemars(range(min = 16, max = 1_048_576)))]
     pub snapshot_chunk_bytes_max: u32,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,

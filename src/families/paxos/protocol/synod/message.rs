@@ -109,6 +109,7 @@ pub enum Record {
 
 /// What a client asks for.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "PaxosCommand"))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Command {
     /// Get this value chosen, unless another one is; and say which one was.
@@ -138,6 +139,7 @@ pub enum Answer {
 
 /// What an operator can ask of a running node.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "PaxosOperation"))]
 #[serde(rename_all = "snake_case")]
 pub enum Operation {
     /// Begin a new ballot now, without waiting for a timer. A proposer without a value of its own only finishes

@@ -10,6 +10,7 @@ const TIME_US_MAX: u64 = 3_600_000_000;
 
 /// The options of [`super::Synod`].
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "PaxosOptions"))]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// The nodes that propose; all of them if left open.
@@ -19,22 +20,29 @@ pub struct Options {
     /// The nodes that learn; all of them if left open.
     pub learners: Option<NodeSet>,
     /// How many acceptors have to promise; a majority if left open ("Flexible Paxos").
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = NODES_MAX)))]
     pub phase_1_quorum: Option<u16>,
     /// How many acceptors have to accept; a majority if left open ("Flexible Paxos").
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = NODES_MAX)))]
     pub phase_2_quorum: Option<u16>,
     /// Whether a proposer whose ballot was refused waits for a random time before it tries a higher one.
     /// Without it two proposers can outbid each other for ever ("Paxos Made Simple" §2.4).
     pub back_off: bool,
     /// The shortest time to back off, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub back_off_us_min: u64,
     /// The longest time to back off after a first refusal, in µs; it doubles with each further one, sixteenfold
     /// at most.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub back_off_us_max: u64,
     /// How long a proposer waits before it asks silent acceptors again, in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub resend_us: u64,
     /// How long a learner that knows no chosen value waits before it asks (again), in µs.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub ask_again_us: u64,
     /// How many records the log on disk may hold before it is replaced by the few that still matter.
+    #[cfg_attr(feature = "schema", schemars(range(min = 4, max = 1_000_000)))]
     pub records_max: u32,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,

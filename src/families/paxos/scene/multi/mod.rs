@@ -3,6 +3,7 @@
 mod facts;
 pub mod headline;
 mod messages;
+mod option_labels;
 mod reasons;
 mod slots;
 
@@ -65,6 +66,10 @@ impl Portray for MultiPaxos {
 
     fn elects_leaders() -> bool {
         true
+    }
+
+    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
+        option_labels::label(field, lang)
     }
 
     fn face(kind: u8) -> Face {

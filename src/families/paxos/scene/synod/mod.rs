@@ -3,6 +3,7 @@
 mod facts;
 pub mod headline;
 mod messages;
+mod option_labels;
 mod reasons;
 mod tables;
 
@@ -103,6 +104,10 @@ impl Portray for Synod {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Paxos, one decree", "Paxos（单次决议）")
+    }
+
+    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
+        option_labels::label(field, lang)
     }
 
     fn face(kind: u8) -> Face {

@@ -1,9 +1,8 @@
 //! Each scenario shows its point soon: played as a reader plays it, at the speed that the page begins with.
 
-use lamplight::lang::Lang;
-use lamplight::scenario::points::POINTS;
-use lamplight::scene::player::Command;
-use lamplight::scene::{Player, Workbench, catalogue, open};
+use lamplight_scene::{Command, Lang, Player, Portray};
+
+use crate::{open, scenarios};
 
 /// A frame of a screen, in µs.
 const FRAME_US: u64 = 16_667;
@@ -14,13 +13,9 @@ const WATCHED_US: u64 = 40_000_000;
 /// Among how many steps a moment is looked for.
 const STEPS_MAX: u32 = 6_000;
 
-fn scenario(id: &str) -> Box<dyn Workbench> {
-    open(id).map_err(|error| error.cause).unwrap()
-}
-
 /// After how much real time a reader who plays a scenario has seen each of these steps.
-fn seen_after(id: &str, steps: [Option<u32>; 4], lang: Lang) -> [Option<u64>; 4] {
-    let mut player = Player::new(scenario(id));
+fn seen_after<P: Portray>(id: &str, steps: [Option<u32>; 4], lang: Lang) -> [Option<u64>; 4] {
+    let mut player = Player::new(open::<P>(id));
     player.apply(Command::Play, lang).unwrap();
     let (mut real_us, mut seen) = (0, [None; 4]);
     while real_us < WATCHED_US
@@ -38,15 +33,10 @@ fn seen_after(id: &str, steps: [Option<u32>; 4], lang: Lang) -> [Option<u64>; 4]
     seen
 }
 
-#[test]
-fn every_scenario_names_its_point() {
-    let scenarios: Vec<String> = catalogue(Lang::En).into_iter().map(|card| card.id).collect();
-    let points: Vec<&str> = POINTS.iter().map(|(id, _)| *id).collect();
-    assert_eq!(scenarios, points);
-}
-
-#[test]
-fn every_scenario_shows_its_point_within_fifteen_seconds_and_a_milestone_stops_there() {
+/// Every scenario names its point, reaches it in time, and has a milestone there. Writes a table to `folder`.
+pub fn check<P: Portray>(folder: &str) {
+    let named: Vec<&str> = P::POINTS.iter().map(|(id, _)| *id).collect();
+    assert_eq!(scenarios::<P>(), named);
     let mut wrong = Vec::new();
     let seconds =
         |real_us: Option<u64>| real_us.map_or("–".to_owned(), |us| format!("{:.1}", us as f64 / 1e6));
@@ -54,8 +44,8 @@ fn every_scenario_shows_its_point_within_fifteen_seconds_and_a_milestone_stops_t
     let mut table =
         "| scenario | message | leader | command | point | step | what is said there |\n".to_owned();
     table.push_str("|---|---|---|---|---|---|---|\n");
-    for (id, point) in POINTS {
-        let mut bench = scenario(id);
+    for (id, point) in P::POINTS {
+        let mut bench = open::<P>(id);
         let mut first = |text: &str| {
             let condition = bench.condition(text).unwrap_or_else(|error| panic!("{id}: {error}"));
             bench.until(&condition, 1, STEPS_MAX)
@@ -69,7 +59,7 @@ fn every_scenario_shows_its_point_within_fifteen_seconds_and_a_milestone_stops_t
         player.apply(Command::Milestone { forward: true }, Lang::En).unwrap();
         let has_milestone = player.bench().cursor() == step;
         for lang in [Lang::En, Lang::Zh] {
-            let seen = seen_after(id, steps, lang);
+            let seen = seen_after::<P>(id, steps, lang);
             let told = player.bench_mut().sentence(step, lang).unwrap().text;
             table.push_str(&format!("| {id} | {} | {step} | {told} |\n", seen.map(seconds).join(" | ")));
             if seen[3].is_none_or(|point| point > POINT_US_MAX) || !has_milestone {
@@ -77,6 +67,6 @@ fn every_scenario_shows_its_point_within_fifteen_seconds_and_a_milestone_stops_t
             }
         }
     }
-    std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/points.md"), table).unwrap();
+    std::fs::write(format!("{folder}/points-{}.md", P::NAME), table).unwrap();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

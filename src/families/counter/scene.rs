@@ -1,0 +1,160 @@
+//! How the counter is drawn and narrated.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb};
+use lamplight_scene::model::{Field, Prompt, Tone};
+use lamplight_scene::portray::{Face, Portrait, Portray};
+use lamplight_scene::{Lang, meaning, say, word};
+use lamplight_sim::Cluster;
+use serde_json::{Value, json};
+
+use crate::protocol::{
+    Command, Counter, Gossip, GossipTimer, LostIncrement, Options, OwnCount, Reason, Reply,
+};
+
+impl Portray for Counter {
+    /// The smallest and the largest sum among the nodes that are up.
+    type Headline = Option<(u64, u64)>;
+
+    const FACTS: &'static [FactOf<Self>] = &[FactOf::new(
+        "sum",
+        FactKind::Number,
+        |lang| word!(lang, "the value of the counter at this node", "该节点上计数器的值"),
+        |node, _| FactValue::number(node.sum()),
+    )];
+    const VERBS: &'static [Verb] = &[];
+
+    fn title(lang: Lang) -> &'static str {
+        word!(lang, "Counter", "计数器")
+    }
+
+    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
+        (field == "gossip_us").then_some(word!(lang, "Gossip interval, µs", "Gossip 间隔（µs）"))
+    }
+
+    fn face(_: u8) -> Face {
+        Face { letter: 'G', tone: Tone::Member, answer: false }
+    }
+
+    fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {
+        let (role, tone) = match self.own() {
+            Some(_) => (word!(lang, "replica", "副本"), Tone::Member),
+            None => (word!(lang, "read-only", "只读"), Tone::Bad),
+        };
+        Portrait { role: role.to_owned(), figure: self.sum().to_string(), tone, tail: Vec::new() }
+    }
+
+    fn headline(cluster: &Cluster<Self>) -> Self::Headline {
+        let sums = || cluster.nodes().iter().flatten().map(Counter::sum);
+        sums().min().zip(sums().max())
+    }
+
+    fn headline_text(headline: &Self::Headline, lang: Lang) -> String {
+        match headline {
+            None => say!(lang, "No replica is up.", "没有运行中的副本。"),
+            Some((min, max)) if min == max => {
+                say!(lang, "All live replicas read {max}.", "运行中的副本都读到 {max}。")
+            }
+            Some((min, max)) => say!(lang, "Replicas read {min} to {max}.", "各副本读到 {min} 到 {max}。"),
+        }
+    }
+
+    fn timer_name(_: GossipTimer, lang: Lang) -> String {
+        say!(lang, "gossip timer", "gossip 定时器")
+    }
+
+    fn message_text(Gossip(counts): &Gossip, lang: Lang) -> String {
+        say!(lang, "Gossip with the vector {counts:?}", "Gossip，向量 {counts:?}")
+    }
+
+    fn message_fields(Gossip(counts): &Gossip, lang: Lang) -> Vec<Field> {
+        vec![Field::shown(word!(lang, "vector", "向量"), format!("{counts:?}"))]
+    }
+
+    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
+        match why {
+            Reason::Starts(own) => {
+                say!(lang, "{node} starts with count {own}.", "{node} 启动，计数为 {own}。")
+            }
+            Reason::ReadOnly => {
+                say!(lang, "{node} lost its count and is read-only.", "{node} 丢失了计数，只能读取。")
+            }
+            Reason::Writes(own) => {
+                say!(lang, "{node} writes count {own} to disk.", "{node} 将计数 {own} 写入磁盘。")
+            }
+            Reason::Durable(own) => say!(
+                lang,
+                "Count {own} is durable, so {node} acknowledges it.",
+                "计数 {own} 已持久化，{node} 予以确认。"
+            ),
+            Reason::Reads(sum) => say!(lang, "{node} replies with {sum}.", "{node} 答复 {sum}。"),
+            Reason::Gossips => {
+                say!(lang, "{node} sends its vector to its peers.", "{node} 把向量发给其他节点。")
+            }
+            Reason::Merges(from, sum) => say!(
+                lang,
+                "{node} merges {from}'s vector and reads {sum}.",
+                "{node} 合并 {from} 的向量，读到 {sum}。"
+            ),
+            Reason::Overloaded => say!(
+                lang,
+                "{node} refuses: too many writes await fsync.",
+                "{node} 拒绝：等待 fsync 的写入过多。"
+            ),
+        }
+    }
+
+    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
+        vec![
+            Field::new("sum", word!(lang, "sum", "总数"), self.sum().to_string())
+                .hint(meaning!(lang, "g-counter")),
+        ]
+    }
+
+    fn record_text(OwnCount(own): &OwnCount, lang: Lang) -> String {
+        say!(lang, "count {own}", "计数 {own}")
+    }
+
+    fn command_text(command: &Command) -> String {
+        match command {
+            Command::Add => "add".to_owned(),
+            Command::Read => "read".to_owned(),
+        }
+    }
+
+    fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {
+        match text.trim() {
+            "add" => Ok(Command::Add),
+            "read" => Ok(Command::Read),
+            _ => Err(say!(lang, "Type “add” or “read”.", "请输入 add 或 read。")),
+        }
+    }
+
+    fn commands(lang: Lang) -> Vec<Prompt> {
+        vec![Prompt { label: say!(lang, "Add one", "加一"), example: "add".to_owned() }]
+    }
+
+    fn answer_text(reply: &Reply, lang: Lang) -> String {
+        match reply {
+            Reply::Added(node, own) => say!(lang, "increment {own} at {node}", "{node} 的第 {own} 次递增"),
+            Reply::Sum(sum) => sum.to_string(),
+            Reply::Unavailable => say!(lang, "unavailable", "不可用"),
+        }
+    }
+
+    fn violation_text(
+        LostIncrement { node, acknowledged, own }: &LostIncrement,
+        lang: Lang,
+    ) -> (String, String) {
+        let facts = say!(
+            lang,
+            "{node} acknowledged count {acknowledged}, but now has {own}.",
+            "{node} 曾确认计数 {acknowledged}，现在却只有 {own}。"
+        );
+        (say!(lang, "Durability", "持久性"), facts)
+    }
+
+    fn trace_state(&self, _: Option<&Self>) -> Value {
+        json!({ "sum": self.sum(), "own": self.own() })
+    }
+}

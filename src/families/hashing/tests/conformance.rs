@@ -1,0 +1,28 @@
+//! The conformance suite.
+
+use lamplight_hashing::Dynamo;
+use lamplight_testkit::conformance;
+
+conformance!(
+    consistent_hashing,
+    Dynamo,
+    headlines: crate::headlines::StoreHeard,
+    rarely_found: [
+        ("read_of_too_few", 3, 18),
+        ("range_of_an_older_ring", 5, 58),
+        ("joining_owner_missed", 5, 117),
+        ("refilling_answers_reads", 3, 232),
+    ],
+    excused: [
+        (
+            "former_owner_counts",
+            "made good by another rule: whoever knows that it does not own the key knows who does and tells it, and for each \
+             of those that were not written to a write needs one disk more (joining_owner_missed)"
+        ),
+    ],
+);
+
+#[test]
+fn disks_are_lost_repeatedly() {
+    assert!(lamplight_testkit::rules::loses_disks_repeatedly::<Dynamo>());
+}

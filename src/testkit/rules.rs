@@ -1,0 +1,105 @@
+//! A check is worth what it finds: each rule that a protocol keeps is broken in turn, and the faults drawn from seeds
+//! have to find that out. A rule that they do not find stands in a list with the reason why.
+
+#![expect(clippy::disallowed_types, reason = "how long a check takes is the machine's time")]
+
+use std::ops::Range;
+use std::time::Instant;
+
+use lamplight_check::Checkable;
+use lamplight_check::range::{Report, check};
+use lamplight_check::run::{Plan, Subject, run};
+use lamplight_protocol::RuleName;
+
+/// How many seeds may be needed, half of them with three nodes and half with five.
+const SEEDS: u64 = 2_000;
+
+/// Rules that few seeds find, each with the nodes and the first seed that do. They are tried first, so that a run of the
+/// tests need not go through all seeds before them; where one finds nothing any more, the search goes through all.
+/// `make check-rules` counts how many find each.
+pub type RarelyFound = [(&'static str, u16, u64)];
+
+/// The nodes and the first seed that find a broken rule.
+fn first_found<P: Checkable>(rule: &RuleName, rarely_found: &RarelyFound) -> Option<(u16, u64)>
+where
+    Subject<P>: Sync,
+    Report<P>: Send,
+{
+    let found_among = |nodes: u16, seeds: Range<u64>| {
+        let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: Some(rule.index) };
+        let report = check(&subject, seeds, Plan::of::<P>(), 1);
+        report.failures.first().map(|(seed, _)| (nodes, *seed))
+    };
+    let known = rarely_found.iter().find(|(name, ..)| *name == rule.name);
+    assert!(
+        known.is_none_or(|(.., seed)| *seed < SEEDS / 2),
+        "{}: its seed is not among the first",
+        rule.name
+    );
+    let found = known.and_then(|(.., nodes, seed)| found_among(*nodes, *seed..seed + 1));
+    // Most rules are found within a few seeds with one of the two sizes, so they take turns.
+    let mut slices = [0..20, 20..200, 200..SEEDS / 2].into_iter();
+    found.or_else(|| {
+        slices.find_map(|seeds| [3, 5].into_iter().find_map(|nodes| found_among(nodes, seeds.clone())))
+    })
+}
+
+/// Breaks each rule, prints what finds it, and wants all to be found but those in the list, which have a reason.
+pub fn every_broken_rule_is_found<P: Checkable>(rarely_found: &RarelyFound, excused: &[(&str, &str)])
+where
+    Subject<P>: Sync,
+    Report<P>: Send,
+{
+    let mut survivors = Vec::new();
+    for rule in P::RULES {
+        if let Some((_, why)) = excused.iter().find(|(name, _)| *name == rule.name) {
+            println!("{:20} {:45} not looked for: {why}", P::NAME, rule.name);
+            continue;
+        }
+        let started = Instant::now();
+        let found = first_found::<P>(rule, rarely_found);
+        let ms = started.elapsed().as_millis();
+        match found {
+            Some((nodes, seed)) => {
+                println!("{:20} {:45} {nodes} nodes, seed {seed}, {ms} ms", P::NAME, rule.name)
+            }
+            None => survivors.push(rule.name),
+        }
+    }
+    assert!(survivors.is_empty(), "{}: no seed finds that these are broken: {survivors:?}", P::NAME);
+    for (name, _) in excused {
+        assert!(P::RULES.iter().any(|rule| rule.name == *name), "{}: there is no rule {name}", P::NAME);
+    }
+}
+
+/// The guard of each rule decides something in some run: otherwise the faults do not reach what the rule is for.
+pub fn every_guard_is_reached<P: Checkable>(seeds: u64)
+where
+    Subject<P>: Sync,
+    Report<P>: Send,
+{
+    let mut rules = lamplight_check::run::RuleCounts::default();
+    let mut faults = lamplight_check::faults::Faults::default();
+    let mut kinds = Vec::new();
+    for nodes in [3, 5] {
+        let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: None };
+        let report = check(&subject, 0..seeds / 2, Plan::of::<P>(), 1);
+        assert!(report.failures.is_empty(), "{nodes} nodes: {:?}", report.failures);
+        rules.add(&report.rules);
+        faults.add(&report.faults);
+        let setup = P::draw_setup(nodes, &mut lamplight_sim::random::Stream::new(0, 0));
+        kinds = P::fault_model(&setup).kinds();
+    }
+    let missed: Vec<_> =
+        P::RULES.iter().filter(|rule| rules.of(rule.index) == 0).map(|rule| rule.name).collect();
+    assert!(missed.is_empty(), "{}: guards that no run reaches: {missed:?}", P::NAME);
+    let unused: Vec<_> = kinds.into_iter().filter(|kind| faults.of(kind) == 0).collect();
+    assert!(unused.is_empty(), "{}: faults that no run draws: {unused:?}", P::NAME);
+}
+
+/// Whether some three-node run loses more than three disks, each after the previous one was recovered.
+pub fn loses_disks_repeatedly<P: Checkable>() -> bool {
+    let subject = Subject::<P>::Protocol { nodes: 3, adjust: |_| {}, broken: None };
+    let mut runs = (0..100).map(|seed| run(&subject, seed, Plan::of::<P>()));
+    runs.any(|run| run.faults.of("lose disk") + run.faults.of("corrupt tail") > 3)
+}

@@ -1,0 +1,8 @@
+//! Code and data written against a release keep working. Nothing recorded here is edited to make a test pass.
+
+/// The example of release d06d5f3, byte for byte.
+#[path = "adding_a_protocol/main.rs"]
+mod adding_a_protocol;
+mod cli;
+mod rust_api;
+mod stored;
