@@ -1,22 +1,26 @@
 // Measures the built page in headless Chromium: frames a second while it plays, seek and render, first paint.
 // Prints a table beside the budgets; read it as ratios, because machines are noisy.
+//   node scripts/bench-page.mjs [--quick] [FOLDER]
+// FOLDER is a built site (default: dist). --quick measures only frame rates and seeks.
 
 import { spawn } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
 
 const { chromium } = createRequire(new URL("../tests/e2e/package.json", import.meta.url))("@playwright/test");
 
+const { values: { quick }, positionals: [dist = "dist"] } = parseArgs({ options: { quick: { type: "boolean" } }, allowPositionals: true });
 const port = 8391;
 const address = `http://127.0.0.1:${port}/`;
 const line = (what, measured, budget) => console.log(`  ${what.padEnd(72)} ${measured.padStart(16)}   ${budget}`);
 
 /** The engine of the page, in Node. */
-const name = readdirSync("dist").find((file) => /^engine-raft-.*\.js$/.test(file));
-const { Engine, initSync } = await import(pathToFileURL(resolve("dist", name)));
-initSync({ module: readFileSync(join("dist", name.replace(/\.js$/, "_bg.wasm"))) });
+const name = readdirSync(dist).find((file) => /^engine-raft-.*\.js$/.test(file));
+const { Engine, initSync } = await import(pathToFileURL(resolve(dist, name)));
+initSync({ module: readFileSync(join(dist, name.replace(/\.js$/, "_bg.wasm"))) });
 
 /** A link to a run that is made from a scenario file. */
 function linkOf(setup, cursor) {
@@ -53,9 +57,10 @@ const frameRate = (page) =>
 
 const sorted = (values) => [...values].sort((a, b) => a - b);
 const median = (values) => sorted(values)[values.length >> 1];
-const percentiles = (values) => `${median(values).toFixed(1)} / ${sorted(values)[Math.floor(values.length * 0.95)].toFixed(1)}`;
+const p95 = (values) => sorted(values)[Math.floor(values.length * 0.95)];
+const percentiles = (values) => `${median(values).toFixed(1)} / ${p95(values).toFixed(1)}`;
 
-const server = spawn("node", ["scripts/serve.mjs", "dist", "--port", String(port)], { stdio: "ignore" });
+const server = spawn("node", ["scripts/serve.mjs", dist, "--port", String(port)], { stdio: "ignore" });
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
   args: ["--no-sandbox", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"],
@@ -111,12 +116,14 @@ try {
   await new Promise((resolve) => setTimeout(resolve, 500));
   console.log("\nThe page in Chromium, without a GPU");
 
-  const starts = [];
-  for (let run = 0; run < 9; run += 1) starts.push(await start());
-  const of = (what) => median(starts.map((start) => start[what])).toFixed(0);
-  line("first paint, cold, ms", of("paint"), "<= 250");
-  line("first picture of the run, cold, ms", of("picture"), "<= 300");
-  line("answer to a key that is pressed then, cold, ms", of("answer"), "<= 300");
+  if (!quick) {
+    const starts = [];
+    for (let run = 0; run < 9; run += 1) starts.push(await start());
+    const of = (what) => median(starts.map((start) => start[what])).toFixed(0);
+    line("first paint, cold, ms", of("paint"), "<= 250");
+    line("first picture of the run, cold, ms", of("picture"), "<= 300");
+    line("answer to a key that is pressed then, cold, ms", of("answer"), "<= 300");
+  }
 
   {
     // What an animation can have at most on this machine.
@@ -149,7 +156,7 @@ try {
     await page.context().close();
   }
 
-  {
+  if (!quick) {
     // A page at rest is given a link to a far step, as if somebody had pasted it.
     const page = await open();
     await page.waitForTimeout(1000);
@@ -177,7 +184,7 @@ try {
     // are written and laid out; and until the page's thread has painted them, too. Beside it the least that this browser
     // takes on this machine to show as much, which is what a seek cannot be faster than: the same elements written by
     // hand, with no run behind them.
-    const [seeks, leasts, alone] = await page.evaluate(async () => {
+    const [seeks, leasts, alone] = await page.evaluate(async (quick) => {
       const slider = document.querySelector(".tape");
       // Nobody asks again and again whether it is there: that would keep the engine's answer waiting.
       const isShown = () =>
@@ -226,7 +233,7 @@ try {
       const watch = new MutationObserver(() => (hasChanged = true));
       // To be told of every attribute would cost some of that time.
       watch.observe(document, { subtree: true, childList: true, characterData: true, attributeFilter: ["aria-busy"] });
-      for (let run = 0; run < 120; run += 1) {
+      for (let run = 0; run < (quick ? 0 : 120); run += 1) {
         await new Promise((resolve) => setTimeout(resolve, (run * 5) % 17));
         hasChanged = false;
         const started = performance.now();
@@ -260,15 +267,20 @@ try {
         slider.setAttribute("aria-valuenow", run);
       });
       return [times, byHand, alone];
-    });
+    }, quick);
     // During the first ones the browser still compiles what they need.
     const [first, later] = [(times) => times.slice(0, 20), (times) => times.slice(20)];
     line(`seek and render p50 / p95, ${title}`, percentiles(later(seeks.rendered)), `<= ${budget}`);
     line(`  until it is painted, too`, percentiles(later(seeks.painted)), "<= 16");
     line(`  the first 20 of a visit, until they are painted`, percentiles(first(seeks.painted)), "");
+    line(`  the same elements written by hand, until they are painted`, percentiles(later(leasts.painted)), "");
+    line(`  seek / by hand, painted, p95`, (p95(later(seeks.painted)) / p95(later(leasts.painted))).toFixed(1), "<= 3");
+    if (quick) {
+      await page.context().close();
+      continue;
+    }
     line(`  a key that stands alone, until the stage is painted in a frame`, percentiles(later(alone.stage)), "");
     line(`  all panels after it, with why it happened and the code`, percentiles(later(alone.panels)), "<= 50");
-    line(`  the same elements written by hand, until they are painted`, percentiles(later(leasts.painted)), "");
 
     // The elements are as the page left them again.
     await page.reload();
