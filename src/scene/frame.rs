@@ -83,7 +83,7 @@ impl RecoveryCache {
             return Some(state.clone());
         }
         let process = cluster.on_disk(node)?;
-        let portrait = process.portrait(node, &cluster.setup().options, lang);
+        let portrait = process.durable_portrait(node, &cluster.setup().options, lang);
         let (badge, is_locked) = (process.badge(lang), process.is_locked());
         let state = Durable { node, figure: portrait.figure, tail: portrait.tail, badge, is_locked };
         self.0.push((disk.clone(), lang, state.clone()));

@@ -109,6 +109,12 @@ pub trait Portray: Presets {
     /// How a node looks.
     fn portrait(&self, node: NodeId, options: &Self::Options, lang: Lang) -> Portrait;
 
+    /// How a crashed node looks, given the process that would start from its disk. Override it to leave out what recovery
+    /// itself writes.
+    fn durable_portrait(&self, node: NodeId, options: &Self::Options, lang: Lang) -> Portrait {
+        self.portrait(node, options, lang)
+    }
+
     /// Since when it stands as it does, in µs of its own clock, where a reader wants to see how long that is.
     fn stands_since_us(&self) -> Option<u64> {
         None

@@ -8,6 +8,7 @@ mod inspect;
 mod link;
 mod open_run;
 mod player;
+mod rendering;
 mod replay;
 mod settings;
 mod stage;

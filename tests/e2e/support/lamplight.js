@@ -338,7 +338,7 @@ export async function until(page, key, selector, text) {
   for (let times = 0; times < 80; times += 1) {
     await stepBy(page, key);
     await drawn(page);
-    if (text.test(await part.innerText())) return;
+    if (text.test(await part.evaluate((element) => element.innerText ?? element.textContent))) return;
   }
   await expect(part).toContainText(text);
 }

@@ -298,6 +298,26 @@ impl<V: Staged> Portray for Node<V> {
         portrait(self.into(), lang)
     }
 
+    fn durable_portrait(&self, _: NodeId, _: &Self::Options, lang: Lang) -> Portrait {
+        // Recovery appends abort records that are not on the disk yet.
+        let node: View<'_> = self.into();
+        let recovered =
+            node.log.entries().iter().rev().filter(|entry| entry.write == crate::protocol::Write::Recovered);
+        let cells = recovered.take(TAIL_CELLS).map(|entry| {
+            let text = records::text(&entry.record, lang);
+            Cell {
+                hint: text.clone(),
+                text,
+                tone: records::tone(&entry.record),
+                settled: true,
+                changed: false,
+            }
+        });
+        let mut tail: Vec<Cell> = cells.filter(|cell| cell.tone != Tone::Plain).collect();
+        tail.reverse();
+        Portrait { tail, ..portrait(node, lang) }
+    }
+
     fn stands_since_us(&self) -> Option<u64> {
         self.site()?.in_doubt().next()?.1.in_doubt_since_us
     }

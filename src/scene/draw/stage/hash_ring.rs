@@ -254,7 +254,7 @@ impl HashRing {
         };
         let lines = (0..=sentences.len())
             .rev()
-            .find_map(|count| [1.9, 1.6].iter().find_map(|wide| arrange(count, wide * radius)));
+            .find_map(|count| [1.9, 1.6, 1.4].iter().find_map(|wide| arrange(count, wide * radius)));
         Item::group(lines.unwrap_or_default()).key("summary").class("circle-middle").at(self.centre)
     }
 
@@ -268,18 +268,18 @@ impl HashRing {
             path.push(Segment::Arc { centre: self.centre, radius: self.radius, from: key.turn, to });
             items.push(Item::path(path).stroke(Paint::Ink, 2.0).dash(1.0, 4.0).round());
         }
-        let (mut previous, mut outwards) = (f64::INFINITY, 0.0);
+        let mut ahead = f64::NEG_INFINITY;
         for (rank, stop) in stops.iter().enumerate() {
-            // Stops that would overlap are stacked outwards.
-            outwards =
-                if (stop.turn - previous).abs() * TAU * self.radius < STOP { outwards + STOP } else { 0.0 };
-            previous = stop.turn;
+            // A stop that would overlap the one before it moves on clockwise.
+            ahead = (stop.turn - key.turn).rem_euclid(1.0).max(ahead + STOP / (TAU * self.radius));
             let disc = Item::circle(ORIGIN, 8.0)
                 .class("box")
                 .fill(Paint::Paper)
                 .stroke(Paint::line(placed.tone(stop.node)), 2.0);
             let number = label(ORIGIN, (rank + 1).to_string(), SMALL_BOLD);
-            items.push(Item::group(vec![disc, number]).class("circle-stop").at(self.at(outwards, stop.turn)));
+            items.push(
+                Item::group(vec![disc, number]).class("circle-stop").at(self.at(0.0, key.turn + ahead)),
+            );
         }
         items.push(
             Item::circle(self.key_position(key), 5.0)

@@ -31,6 +31,8 @@ pub(super) const LEGEND_ROW: f64 = 20.0;
 /// The widths and line counts that are tried for a client's caption.
 const CLIENT_CAPTIONS: [(f64, f64); 7] =
     [(130.0, 2.0), (100.0, 2.0), (170.0, 1.0), (76.0, 2.0), (130.0, 1.0), (100.0, 1.0), (76.0, 1.0)];
+/// Captions give way until a hash ring has this radius, which its summary needs.
+const RING_RADIUS_MIN: f64 = 68.0;
 /// Nodes above this unit height have their annex on top, out of the way of messages.
 const UPPER_HALF: f32 = 0.42;
 
@@ -83,9 +85,27 @@ impl Slot {
     }
 }
 
-/// The positions and sizes of everything on a stage, in units.
+/// What a layout depends on.
 #[derive(Clone, PartialEq, Debug, Default)]
+struct Inputs {
+    parties: Vec<(Address, f32, f32, Outline)>,
+    viewport: Point,
+    has_ring: bool,
+    has_legend: bool,
+}
+
+impl Inputs {
+    fn of(stage: &Stage, has_ring: bool, view: &View) -> Inputs {
+        let parties =
+            stage.parties.iter().map(|party| (party.address, party.x, party.y, party.outline)).collect();
+        Inputs { parties, viewport: (view.width, view.height), has_ring, has_legend: view.legend }
+    }
+}
+
+/// The positions and sizes of everything on a stage, in units.
+#[derive(Clone, Debug, Default)]
 pub struct StageLayout {
+    inputs: Inputs,
     pub(super) scale: f64,
     pub(super) size: Point,
     /// The size without the legend.
@@ -112,7 +132,8 @@ impl StageLayout {
             _ => 1,
         };
         let room = (size.0, size.1 - f64::from(legend_rows) * LEGEND_ROW - 3.0);
-        let mut layout = StageLayout { scale, size, room, legend_rows, ..StageLayout::default() };
+        let inputs = Inputs::of(stage, has_ring, view);
+        let mut layout = StageLayout { inputs, scale, size, room, legend_rows, ..StageLayout::default() };
         let (nodes, clients): (Vec<&Party>, Vec<&Party>) =
             stage.parties.iter().partition(|party| party.address.node().is_some());
         let mut details = details(&nodes, has_ring, size).into_iter().peekable();
@@ -127,12 +148,10 @@ impl StageLayout {
         layout
     }
 
-    /// Lays out another moment, keeping the routes found so far if no party has moved.
+    /// Lays out another moment. Within one run and viewport this rarely changes anything, and the routes are kept.
     pub fn update(&mut self, stage: &Stage, has_ring: bool, view: &View) {
-        let routes = self.routes.take();
-        let old = std::mem::replace(self, StageLayout::new(stage, has_ring, view));
-        if old == *self {
-            self.routes.replace(routes);
+        if self.inputs != Inputs::of(stage, has_ring, view) {
+            *self = StageLayout::new(stage, has_ring, view);
         }
     }
 
@@ -177,6 +196,7 @@ impl StageLayout {
     }
 
     fn nodes_fit(&self) -> bool {
+        let is_plain = self.detail.status == Status::Initial;
         let apart = |a: &Slot, b: &Slot| {
             let clears = |a: &Slot, b: &Slot| {
                 a.annex.is_none_or(|annex| {
@@ -185,11 +205,12 @@ impl StageLayout {
             };
             a.body.gap(b.body) >= self.detail.spacing && clears(a, b) && clears(b, a)
         };
-        self.ring.is_none_or(|ring| ring.radius >= 0.23 * self.room.0.min(self.room.1))
-            && self.nodes.iter().enumerate().all(|(at, a)| {
-                a.areas().all(|area| area.is_within(self.room))
-                    && self.nodes.iter().skip(at + 1).all(|b| apart(a, b))
-            })
+        self.ring.is_none_or(|ring| {
+            ring.radius >= RING_RADIUS_MIN.min(0.28 * self.room.0.min(self.room.1)) || is_plain
+        }) && self.nodes.iter().enumerate().all(|(at, a)| {
+            a.areas().all(|area| area.is_within(self.room))
+                && self.nodes.iter().skip(at + 1).all(|b| apart(a, b))
+        })
     }
 
     /// Puts each client on the free spot nearest to its position. Returns whether all found one.
@@ -301,7 +322,7 @@ fn details(nodes: &[&Party], has_ring: bool, (width, height): Point) -> Vec<Deta
         let (half_height, rows) = match height {
             360.0.. => (34.0, 2),
             280.0.. => (24.0, 2),
-            230.0.. => (24.0, 1),
+            195.0.. => (24.0, 1),
             _ => (24.0, 0),
         };
         for half_width in [62.0, 54.0, 48.0, 42.0, 34.0] {
@@ -314,7 +335,7 @@ fn details(nodes: &[&Party], has_ring: bool, (width, height): Point) -> Vec<Deta
         }
         let largest = (side * if has_ring { 0.055 } else { 0.07 }).clamp(14.0, 24.0).round();
         for rows in (0..=rows).rev() {
-            for (lines, annex_width) in [(1, 124.0), (1, 104.0), (2, 78.0), (1, 62.0)] {
+            for (lines, annex_width) in [(1, 124.0), (1, 108.0), (2, 78.0), (1, 62.0)] {
                 for radius in [largest, 14.0] {
                     add(disc(radius), Status::Caption(lines), rows, annex_width, 30.0);
                 }

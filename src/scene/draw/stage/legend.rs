@@ -1,8 +1,8 @@
 //! The strip below the stage: what the symbols on it mean, and which invariant has been violated.
 
 use super::glyphs::{self, LETTER_RADIUS_MIN, ORIGIN, SMALL, SMALL_BOLD, label};
-use super::layout::{LEGEND_ROW, StageLayout};
-use super::parties::{LABELLED_MIN, TIMER_MIN};
+use super::layout::{LEGEND_ROW, StageLayout, Status};
+use super::parties::{INITIAL_MIN, LABELLED_MIN, TIMER_MIN, initial};
 use crate::scene::Lang;
 use crate::scene::draw::list::{Anchor, Item};
 use crate::scene::draw::palette::Paint;
@@ -104,6 +104,13 @@ fn entries<'a>(layout: &StageLayout, frame: &'a Frame, lang: Lang) -> Vec<(Item,
     }
     if any_marker(|party| party.is_locked) {
         entries.push((glyphs::lock(Paint::Muted), word!(lang, "locked", "已加锁")));
+    }
+    if layout.detail.status == Status::Initial && half >= INITIAL_MIN {
+        for Party { role, .. } in stage.parties.iter().filter(|party| party.address.node().is_some()) {
+            if entries.iter().all(|(_, name)| name != role) {
+                entries.push((label(ORIGIN, initial(role), SMALL), role));
+            }
+        }
     }
     if let Some(quorum) = stage.quorums.first() {
         let symbol =

@@ -51,10 +51,14 @@ pub(super) fn links(layout: &StageLayout, stage: &Stage) -> Vec<Item> {
             // A one-way cut is marked nearer to the node that no longer receives.
             let shift =
                 if cut.both_ways { 0.0 } else { 0.22 * from.body.gap(to.body) / distance(a, b).max(1.0) };
+            let mut mark = lerp(a, b, 0.5 + shift);
+            if let Some(summary) = layout.ring.map(|ring| ring.summary_area())
+                && distance(mark, summary.centre) < summary.corner
+            {
+                mark = lerp(a, b, 0.5 + (summary.corner + 6.0) / distance(a, b).max(1.0));
+            }
             let line = Item::line(a, b).stroke(Paint::Bad, 1.0).dash(3.0, 5.0).opacity(0.7);
-            items.push(
-                Item::group(vec![line, glyphs::cross(5.0).at(lerp(a, b, 0.5 + shift))]).class("link is-cut"),
-            );
+            items.push(Item::group(vec![line, glyphs::cross(5.0).at(mark)]).class("link is-cut"));
         } else if at.is_multiple_of(stride) {
             faint.polyline([a, b]);
         }

@@ -20,6 +20,8 @@ use crate::{say, word};
 /// The least half height of a node with text and markers, and of one with a timer.
 pub(super) const LABELLED_MIN: f64 = 12.0;
 pub(super) const TIMER_MIN: f64 = 7.0;
+/// The least half height of a node with the initial of its role.
+pub(super) const INITIAL_MIN: f64 = 20.0;
 
 /// A running node that appears on the hash ring has the colour of its ranges.
 fn tone(party: &Party, circle: Option<&Circle>) -> Tone {
@@ -37,11 +39,12 @@ fn with_durable_state<'a>(party: &'a Party, frame: &Frame, lang: Lang) -> Cow<'a
         return Cow::Borrowed(party);
     };
     let mut party = party.clone();
-    let hints = state.badge.iter().chain(state.tail.last()).map(|cell| cell.hint.as_str());
+    let hints = state.badge.iter().map(|cell| cell.hint.as_str());
     let parts: Vec<&str> =
         [state.figure.as_str()].into_iter().chain(hints).filter(|part| !part.is_empty()).collect();
     if !parts.is_empty() {
-        party.description += &say!(lang, "; on disk: {}", "；磁盘上：{}", parts.join(", "));
+        let status = say!(lang, "{}, {} (on disk)", "{}, {}（磁盘上）", party.role, parts.join(", "));
+        party.description = party.description.replacen(&party.role, &status, 1);
     }
     let state = state.clone();
     Cow::Owned(Party {
@@ -101,6 +104,11 @@ pub(super) fn parties(
                 let badge_has_lock = party.badge.is_some() && layout.detail.rows > 0;
                 items.extend(markers(party, body, Paint::line(tone), badge_has_lock, violates, view.lang));
             }
+            let mut name = party.description.clone();
+            if items.iter().any(|item| item.key == "tail") {
+                let cells: Vec<&str> = party.tail.iter().map(|cell| cell.text.as_str()).collect();
+                name += &say!(view.lang, "; log: {}", "；日志：{}", cells.join(", "));
+            }
             let flags = [
                 (is_client, "is-client"),
                 (!party.up, "is-down"),
@@ -113,13 +121,14 @@ pub(super) fn parties(
                 .at(slot.body.centre)
                 .key(address.to_string())
                 .class(glyphs::class("party", tone, &flags));
-            Some(
-                group
-                    .target(Selection::Party(address), &party.description, is_selected)
-                    .tooltip(&party.description),
-            )
+            Some(group.target(Selection::Party(address), name, is_selected).tooltip(&party.description))
         };
     frame.stage.parties.iter().filter_map(draw).collect()
+}
+
+/// One letter abbreviates an English role; a Chinese one takes two characters.
+pub(super) fn initial(role: &str) -> String {
+    role.chars().take(if role.is_ascii() { 1 } else { 2 }).map(|letter| letter.to_ascii_uppercase()).collect()
 }
 
 /// The text inside a body.
@@ -147,11 +156,8 @@ fn inscription(party: &Party, body: Area, status: Status) -> Vec<Item> {
         Status::Inside if half >= 20.0 => {
             vec![name(-13.5, 13.0), figure(0.5, &party.role), figure(13.5, &party.figure)]
         }
-        Status::Initial if half >= 20.0 => {
-            // One letter identifies an English role; a Chinese one takes two characters.
-            let initial: String =
-                party.role.chars().take(if party.role.is_ascii() { 1 } else { 2 }).collect();
-            vec![name(-5.0, 13.0), figure(8.5, &initial.to_ascii_uppercase())]
+        Status::Initial if half >= INITIAL_MIN => {
+            vec![name(-5.0, 13.0), figure(8.5, &initial(&party.role))]
         }
         // The number alone is more useful than a truncated name.
         _ if half < 14.0 && party.name.len() > 2 => {

@@ -9,10 +9,14 @@ const SAMPLES: u8 = 40;
 /// How many straight legs approximate a curve.
 const LEGS: u8 = 12;
 /// Sideways offsets of a curve's control points, in order of preference.
-const BENDS: [f64; 13] =
-    [0.0, 20.0, -20.0, 45.0, -45.0, 70.0, -70.0, 100.0, -100.0, 140.0, -140.0, 190.0, -190.0];
+const BENDS: [f64; 15] =
+    [0.0, 20.0, -20.0, 45.0, -45.0, 70.0, -70.0, 100.0, -100.0, 140.0, -140.0, 190.0, -190.0, 260.0, -260.0];
 /// How many of them count as gentle.
 const GENTLE: usize = 5;
+/// The least distance between a message and a party's outline.
+const BODY_CLEARANCE: f64 = 3.0;
+/// Passing behind a party costs as much as reaching four units into the box of a text.
+const BODY_PENALTY: usize = 16;
 /// A shorter route would not show which way its message goes.
 const LENGTH_MIN: f64 = 14.0;
 
@@ -63,7 +67,7 @@ impl Link<'_> {
         let arcs = BENDS.map(|bend| (bend, bend));
         let skewed = BENDS.into_iter().flat_map(|a| BENDS.map(|b| (a, b)));
         let gentle = arcs.into_iter().take(GENTLE).map(|bends| (bends, false));
-        let (mut best, mut fewest) = (None, usize::MAX);
+        let (mut best, mut lowest) = (None, usize::MAX);
         for (bends, ends_at_annex) in gentle.chain(arcs.into_iter().chain(skewed).map(|bends| (bends, true)))
         {
             let curve = self.curve(bends);
@@ -76,14 +80,15 @@ impl Link<'_> {
             if first >= last || distance(disc(first).centre, disc(last).centre) < LENGTH_MIN {
                 continue;
             }
-            let hits = (first..=last).filter(|sample| self.is_blocked(disc(*sample))).take(fewest).count();
-            if hits < fewest && (first..=last).all(|sample| disc(sample).is_within(self.layout.room)) {
+            let add = |sum: usize, sample| Some(sum + self.penalty(disc(sample))).filter(|sum| *sum < lowest);
+            let Some(cost) = (first..=last).try_fold(0, add) else { continue };
+            if (first..=last).all(|sample| disc(sample).is_within(self.layout.room)) {
                 let legs = if bends == (0.0, 0.0) { 1 } else { LEGS };
                 let step = f64::from(last - first) / f64::from(legs);
                 best = Some((0..=legs).map(|leg| curve(f64::from(first) + step * f64::from(leg))).collect());
-                fewest = hits;
+                lowest = cost;
             }
-            if fewest == 0 {
+            if lowest == 0 {
                 break;
             }
         }
@@ -101,15 +106,19 @@ impl Link<'_> {
         }
     }
 
-    fn is_blocked(&self, disc: Area) -> bool {
+    /// The cost of a message at this position. Grazing the box of a text is cheap, because text rarely fills it.
+    fn penalty(&self, disc: Area) -> usize {
         let StageLayout { ring, nodes, clients, .. } = self.layout;
-        ring.is_some_and(|ring| ring.summary_area().gap(disc) < 0.0)
-            || nodes.iter().chain(clients).any(|slot| touches(slot, disc))
+        let slots = || nodes.iter().chain(clients);
+        let text = slots().filter_map(|slot| slot.annex).chain(ring.map(|ring| ring.summary_area()));
+        let depths = text.map(|area| (-area.gap(disc)).ceil() as usize);
+        depths.map(|depth| depth * depth).sum::<usize>()
+            + BODY_PENALTY * usize::from(slots().any(|slot| slot.body.gap(disc) < BODY_CLEARANCE))
     }
 }
 
 fn touches(slot: &Slot, disc: Area) -> bool {
-    slot.body.gap(disc) < 3.0 || slot.annex.is_some_and(|annex| annex.gap(disc) < 0.0)
+    slot.body.gap(disc) < BODY_CLEARANCE || slot.annex.is_some_and(|annex| annex.gap(disc) < 0.0)
 }
 
 /// The point at `clearance` outside a body, in the direction of another point.
