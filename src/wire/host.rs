@@ -9,6 +9,7 @@ use super::reply::{
     Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
 };
 use super::request::{Export, PanelsWanted, Request, Source};
+use crate::scene::draw::StageLayout;
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::problems::{invalid_text, problem_text};
 use crate::scene::registry::{self, OpenError, Progress, Protocol, begin_among, begin_file_among};
@@ -28,7 +29,9 @@ const OPENING_STEPS: u32 = 500;
 pub struct Host {
     protocols: &'static [Protocol],
     clock_ms: fn() -> f64,
-    player: Option<Player>,
+    pub(super) player: Option<Player>,
+    /// The widget's last layout, which caches message routes.
+    pub(super) layout: StageLayout,
     /// What could be saved of what was refused last.
     salvaged: Option<Box<dyn Workbench>>,
     /// What is being opened.
@@ -53,6 +56,7 @@ impl Host {
             protocols,
             clock_ms,
             player: None,
+            layout: StageLayout::default(),
             salvaged: None,
             opening: None,
             openings: 0,

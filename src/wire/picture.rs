@@ -4,16 +4,17 @@ use serde::Deserialize;
 
 use super::host::Host;
 use super::plain::{Why, json};
+use super::reply::Wrong;
 use crate::protocol::NodeId;
 use crate::scene::draw::diagram::{ARROWS_MAX, Axes, Diagram, name_lanes};
 use crate::scene::draw::svg::{Theme, document};
-use crate::scene::draw::{self, DisplayList, Layer, View};
+use crate::scene::draw::{DisplayList, Layer, StageLayout, View};
 use crate::scene::ink::escape;
 use crate::scene::viewport::Viewport;
 use crate::scene::{Lang, Selection, Workbench};
 use crate::sim::Address;
 
-/// A poster omits a layer of keys with more path segments than this, so that it loads before the engine does.
+/// A poster omits the keys of a layer with more path segments than this, so that it loads before the engine does.
 const POSTER_SEGMENTS_MAX: usize = 5_000;
 
 #[derive(Deserialize)]
@@ -48,21 +49,27 @@ impl Host {
     #[doc(hidden)]
     pub fn draw_text(&mut self, request: &str, lang: Lang) -> Result<String, Why> {
         let request: Request = serde_json::from_str(request).map_err(|error| error.to_string())?;
-        let bench = self.player().map_err(|wrong| wrong.to_string())?.bench_mut();
+        let bench = self.player.as_mut().ok_or_else(|| Wrong::NoRun.to_string())?.bench_mut();
         let sentence = bench.sentence(bench.cursor(), lang);
         let acting = sentence.as_ref().and_then(|sentence| sentence.address);
         match request.picture {
-            Picture::Stage => json(&stage(bench, request, acting, lang)),
+            Picture::Stage => json(&stage(bench, &mut self.layout, request, acting, lang)),
             Picture::Diagram => json(&diagram(bench, &request, acting, lang)),
             Picture::Poster => {
                 let description = sentence.map(|sentence| sentence.text).unwrap_or_default();
-                Ok(poster(stage(bench, request, acting, lang), &description))
+                Ok(poster(stage(bench, &mut self.layout, request, acting, lang), &description))
             }
         }
     }
 }
 
-fn stage(bench: &dyn Workbench, request: Request, acting: Option<Address>, lang: Lang) -> DisplayList {
+fn stage(
+    bench: &dyn Workbench,
+    layout: &mut StageLayout,
+    request: Request,
+    acting: Option<Address>,
+    lang: Lang,
+) -> DisplayList {
     let frame = bench.frame(lang);
     let pointed = frame.stage.parties.iter().filter(|party| request.pointed.contains(&party.name));
     let mut view = View::new(request.width.into(), request.height.into(), lang);
@@ -71,7 +78,9 @@ fn stage(bench: &dyn Workbench, request: Request, acting: Option<Address>, lang:
     // Both rings have the accent colour, and the author's choice must be unambiguous.
     view.acting = acting.filter(|_| view.highlighted.is_empty());
     view.known_revisions = request.revisions;
-    let mut list = draw::stage(&frame, bench.circle().as_deref(), &view);
+    let circle = bench.circle();
+    layout.update(&frame.stage, circle.is_some(), &view);
+    let mut list = layout.draw(&frame, circle.as_deref(), &view);
     list.label.clone_from(&frame.stage.headline);
     list
 }
@@ -94,7 +103,9 @@ fn diagram(bench: &dyn Workbench, request: &Request, acting: Option<Address>, la
 fn poster(mut list: DisplayList, description: &str) -> String {
     let segments =
         |layer: &Layer| layer.items.iter().filter_map(|item| Some(item.outline(0)?.segments().len())).sum();
-    list.layers.retain(|layer| !layer.key.ends_with("keys") || POSTER_SEGMENTS_MAX >= segments(layer));
+    for layer in list.layers.iter_mut().filter(|layer| POSTER_SEGMENTS_MAX < segments(layer)) {
+        layer.items.retain(|item| item.class != "keys");
+    }
     let root_end = format!(r#" style="color-scheme:light dark"><desc>{}</desc>"#, escape(description));
     document(&list, Theme::Themed).replacen('>', &root_end, 1)
 }
