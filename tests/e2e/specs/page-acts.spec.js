@@ -1,6 +1,6 @@
 // What one does with pointer: faults, conditions, links that are wrong.
 
-import { expect, goOn, openPage, stepNow, test } from "../support/lamplight.js";
+import { addressWritten, expect, goOn, openPage, settled, stepNow, test } from "../support/lamplight.js";
 
 const strong = (page) => page.locator(".transport-figures strong");
 
@@ -72,6 +72,7 @@ test("a message is held, released and dropped", async ({ page }) => {
     await page.keyboard.press("Enter");
     await page.getByRole("menuitem", { name, exact: true }).click();
     await expect(same).toHaveClass(fate);
+    await settled(page);
   }
   await same.focus();
   await page.keyboard.press("Enter");
@@ -147,7 +148,7 @@ test("why leads back to its cause", async ({ page }) => {
 test("the last run survives a reload without a link", async ({ page }) => {
   await openPage(page, "./");
   await goOn(page, 1);
-  await expect.poll(() => page.evaluate(() => location.hash)).not.toBe("");
+  await addressWritten(page);
   const at = await strong(page).textContent();
   await page.goto("about:blank");
   await openPage(page, "./");
@@ -170,7 +171,7 @@ test.describe("on a small screen", () => {
 test("a damaged link says what is wrong, and the page goes on", async ({ page }) => {
   await openPage(page, "./");
   await goOn(page, 1);
-  await expect.poll(() => page.evaluate(() => location.hash)).not.toBe("");
+  await addressWritten(page);
   const hash = await page.evaluate(() => location.hash);
   await page.evaluate((damaged) => { location.hash = damaged; }, `${hash.slice(0, -6)}AAAAAA`);
   await expect(page.getByRole("alert")).not.toBeEmpty();

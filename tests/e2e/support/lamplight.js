@@ -75,6 +75,15 @@ export const test = base.extend({
         await session?.send("Emulation.setCPUThrottlingRate", { rate: slower }).catch(() => {});
       });
     }
+    // Workers that answer so many ms late find tests that do not wait for the engine: `LATENCY=30 scripts/e2e`.
+    if (process.env.LATENCY) {
+      await context.addInitScript((latency) => {
+        const { postMessage } = Worker.prototype;
+        Worker.prototype.postMessage = function (...message) {
+          setTimeout(() => postMessage.apply(this, message), latency);
+        };
+      }, Number(process.env.LATENCY));
+    }
     context.on("console", (message) => {
       if (message.type() === "error") problems.push(`console: ${message.text()}`);
     });
@@ -296,8 +305,17 @@ export async function painted(page, selector) {
   }
 }
 
+/** Waits until earlier input has taken effect, so that a closing menu or dialog cannot take the focus afterwards. */
+async function readyForInput(page) {
+  await page.waitForFunction(() => {
+    const isPlaying = /Pause|暂停/.test(document.querySelector(".play")?.ariaLabel);
+    return isPlaying || document.documentElement.dataset.activity !== "busy";
+  });
+}
+
 /** Opens the menu of a node, a client or a message of the stage, by pointer or by key. */
 export async function openMenu(page, key, by = "pointer") {
+  await readyForInput(page);
   const item = page.locator(`.stage [data-key="${key}"]`);
   // The box of a message reaches back to where it came from: its disc is what one presses.
   const place = /^m\d/.test(key) ? item.locator(".disc") : item;
@@ -326,6 +344,7 @@ export async function chooseItem(page, name, by = "pointer") {
 
 /** Presses a button, by pointer or by key. */
 export async function press(button, by = "pointer") {
+  await readyForInput(button.page());
   if (by === "pointer") await button.click();
   else await button.press("Enter");
 }
