@@ -135,7 +135,7 @@ export function readAll() {
   }
   for (const course of courses) {
     const { folder } = course;
-    const names = readdirSync(folder).filter((name) => name.endsWith(`.${first}.md`)).sort((a, b) => parseInt(a, 10) - parseInt(b, 10));
+    const names = readdirSync(folder).filter((name) => name.endsWith(`.${first}.md`) && !name.startsWith("glossary.")).sort((a, b) => parseInt(a, 10) - parseInt(b, 10));
     course.lessons = names.map((name) => {
       const slug = basename(name, `.${first}.md`);
       const texts = {};
