@@ -280,16 +280,21 @@ export class Figure {
 
   /** Asks for the next step, while the present one stays in view. */
   async #ask() {
-    const { step, now_us: nowUs } = this.cluster.state().place;
-    const isAtEnd = this.#endStep !== undefined && step >= this.#endStep;
     // Whoever pauses takes it away, and what comes then is of no use any more.
     const asked = { isAsked: true };
     this.#flight = asked;
-    let next = step;
+    let step, nowUs, next;
+    // The engine draws the step at its cursor, so the cursor moves only after pending drawing has finished.
+    const stepped = this.#wishes.then(async () => {
+      if (this.#flight !== asked) return;
+      ({ step, now_us: nowUs } = this.cluster.state().place);
+      const isAtEnd = this.#endStep !== undefined && step >= this.#endStep;
+      next = isAtEnd ? step : await this.cluster.step();
+      await this.#lookForChallenge();
+    });
+    this.#wishes = stepped.catch(() => {});
     try {
-      if (!isAtEnd) next = await this.cluster.step();
-      // What is shown meanwhile asks for nothing of where the run stands, and this step is the only one that is new.
-      if (this.#flight === asked) await this.#lookForChallenge();
+      await stepped;
     } catch (error) {
       this.#flight = undefined;
       this.#isPlaying = false;

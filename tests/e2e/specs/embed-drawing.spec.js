@@ -147,6 +147,26 @@ test("a lost message never reaches its receiver", async ({ embed }) => {
   expect(left(positions.at(-1))).toBeGreaterThan(0.4 * left(sender));
 });
 
+test("during playback, the stage and the sentence show the same step", async ({ embed }) => {
+  const widget = await embed('scenario="raft/calm" start="5" end="35" speed="20"');
+  const steps = await widget.evaluate(async (element) => {
+    await element.ready();
+    const all = [];
+    element.addEventListener("step", () => {
+      const drawn = [...element.shadowRoot.querySelectorAll(".party")].map((one) => one.ariaLabel);
+      all.push({ ...element.state(), drawn, said: element.shadowRoot.querySelector(".sentence").textContent });
+    });
+    await element.play();
+    await new Promise((resolve) => element.addEventListener("pause", resolve));
+    return all;
+  });
+  expect(steps.map(({ place }) => place.step)).toEqual(Array.from({ length: 30 }, (_, index) => index + 6));
+  for (const { stage, sentence, drawn, said } of steps) {
+    expect(drawn).toEqual(stage.parties.map(({ description }) => expect.stringContaining(description)));
+    expect(said).toContain(sentence.text);
+  }
+});
+
 test("the legend and tooltips name messages", async ({ embed }) => {
   const widget = await embed('scenario="raft/calm"');
   const { id } = await stepUntil(widget, "messages", "kind", "AppendEntries");
