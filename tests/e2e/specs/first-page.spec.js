@@ -62,7 +62,7 @@ test.describe("for the first time", () => {
     page.on("request", (request) => asked.push(new URL(request.url()).pathname));
     await openPage(page, "./#paxos/survivor");
     await expect(page.locator(".scenario select")).toHaveValue("paxos/survivor");
-    expect(asked.filter((path) => /welcome|learn|embed/.test(path))).toEqual([]);
+    expect(asked.filter((path) => /welcome|learn|embed/.test(path))).toEqual([expect.stringMatching(/\/posters\/paxos\/survivor\.en\.svg$/)]);
   });
 
   test.describe("where less motion is wanted", () => {
