@@ -113,7 +113,7 @@ test("a paused node is marked, and a crashed node shows its durable state", asyn
   await expect(widget.locator(".party .pause")).toHaveCount(0);
   await expect(party(widget, "n2").locator(".body")).toHaveCSS("stroke-dasharray", "none");
   await widget.evaluate((element) => element.intervene({ crash: { node: 2 } }));
-  await expect(party(widget, "n3")).toHaveAccessibleName(/on disk: term 1/);
+  await expect(party(widget, "n3")).toHaveAccessibleName(/term 1 \(on disk\)/);
   await expect(party(widget, "n3").locator(".log-cell").first()).toBeVisible();
 });
 
