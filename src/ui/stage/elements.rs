@@ -3,10 +3,12 @@
 //! It bypasses Yew because almost every step changes the stage. Elements are reused, and only attributes that differ are
 //! written.
 
+use std::rc::Rc;
+
 use web_sys::Element;
 
 use super::svg::{self, tenths, thousandths, translate};
-use crate::scene::draw::{Effect, Item, Paint, Shape, Style};
+use crate::scene::draw::{DisplayList, Effect, Item, Paint, Point, Shape, Style};
 use crate::ui::dom::{self, set_attribute as set};
 
 /// How many detached subtrees a layer keeps. Reusing one is much faster than creating it.
@@ -20,11 +22,21 @@ struct Node {
     progress: Option<f64>,
 }
 
+/// A layer of a shared list, by index. Sharing avoids a deep copy at every step. The default is empty.
+#[derive(Default)]
+pub(super) struct SharedLayer(pub Rc<DisplayList>, pub usize);
+
+impl SharedLayer {
+    fn items(&self) -> &[Item] {
+        self.0.layers.get(self.1).map_or(&[], |layer| &layer.items)
+    }
+}
+
 /// The elements of a layer.
 pub(super) struct Elements {
     group: Node,
     /// What the children of the group show, in the same order.
-    items: Vec<Item>,
+    shown: SharedLayer,
     spare: Vec<(Node, Item)>,
 }
 
@@ -36,31 +48,29 @@ impl Elements {
         parent.append_child(&element).ok()?;
         Some(Elements {
             group: Node { element, children: Vec::new(), progress: None },
-            items: Vec::new(),
+            shown: SharedLayer::default(),
             spare: Vec::new(),
         })
     }
 
-    pub(super) fn show(&mut self, items: &[Item]) {
-        if self.items == items {
-            return;
-        }
+    pub(super) fn show(&mut self, layer: SharedLayer) {
+        let (old, items) = (self.shown.items(), layer.items());
         let is_decoration = |items: &[Item]| items.iter().all(|item| item.target.is_none());
-        if is_decoration(&self.items) != is_decoration(items) {
+        if is_decoration(old) != is_decoration(items) {
             set_or_remove(&self.group.element, "aria-hidden", is_decoration(items).then_some("true"));
         }
-        self.group.reconcile(&self.items, items, Some(&mut self.spare));
-        self.items = items.to_vec();
+        self.group.reconcile(old, items, Some(&mut self.spare));
+        self.shown = layer;
     }
 
     pub(super) fn animate(&mut self, time_us: u64) {
-        self.group.animate(&self.items, time_us);
+        self.group.animate(self.shown.items(), time_us);
     }
 
     /// The selectable items with their elements.
     pub(super) fn targets(&self) -> impl Iterator<Item = (&Item, &Element)> {
         let elements = self.group.children.iter().map(|node| &node.element);
-        self.items.iter().zip(elements).filter(|(item, _)| item.target.is_some())
+        self.shown.items().iter().zip(elements).filter(|(item, _)| item.target.is_some())
     }
 }
 
@@ -73,7 +83,9 @@ impl Drop for Elements {
 /// Whether the element of one item can show the other.
 fn is_compatible(a: &Item, b: &Item) -> bool {
     let effect = |item: &Item| item.motion.as_ref().map(|motion| motion.effect);
-    a.shape.tag() == b.shape.tag() && effect(a) == effect(b) && a.target.is_some() == b.target.is_some()
+    std::mem::discriminant(&a.shape) == std::mem::discriminant(&b.shape)
+        && effect(a) == effect(b)
+        && a.target.is_some() == b.target.is_some()
 }
 
 impl Node {
@@ -95,6 +107,12 @@ impl Node {
     /// Makes the children, which show `old`, show `new`. With a pool of spares, an element may change its key.
     fn reconcile(&mut self, old: &[Item], new: &[Item], mut spare: Option<&mut Vec<(Node, Item)>>) {
         let is_same = |a: &Item, b: &Item| a.key == b.key && is_compatible(a, b);
+        if old.len() == new.len() && old.iter().zip(new).all(|(a, b)| is_same(a, b)) {
+            for (node, (was, item)) in self.children.iter_mut().zip(old.iter().zip(new)) {
+                node.update(Some(was), item);
+            }
+            return;
+        }
         let mut free: Vec<_> = self.children.drain(..).zip(old).enumerate().collect();
         let mut take = |fits: &dyn Fn(&Node, &Item) -> bool| {
             free.iter().position(|(_, (node, was))| fits(node, was)).map(|at| free.remove(at))
@@ -137,9 +155,7 @@ impl Node {
     }
 
     fn updated(mut self, old: &Item, new: &Item) -> Node {
-        if old != new {
-            self.update(Some(old), new);
-        }
+        self.update(Some(old), new);
         self
     }
 
@@ -160,8 +176,9 @@ impl Node {
                 set(element, "aria-selected", if target.selected { "true" } else { "false" });
             }
         }
-        if old.map(|old| old.at).unwrap_or_default() != new.at {
-            write_origin(element, &new.shape, new.at);
+        let origin = old.map(|old| old.at).unwrap_or_default();
+        if origin != new.at {
+            write_origin(element, &new.shape, Some(origin), new.at);
         }
         write_style(element, &old.map(|old| old.style).unwrap_or_default(), &new.style);
         if old.is_some_and(|old| old.motion != new.motion) {
@@ -187,21 +204,25 @@ impl Node {
             match motion.effect {
                 Effect::Trail => set(&node.element, "d", &motion.trail(time_us).to_string()),
                 Effect::Countdown => set(&node.element, "stroke-dashoffset", &thousandths(progress)),
-                _ => write_origin(&node.element, &item.shape, item.origin(time_us)),
+                _ => write_origin(&node.element, &item.shape, None, item.origin(time_us)),
             }
         }
     }
 }
 
 /// Uses coordinates where an element has them, because browsers paint each transformed element separately.
-fn write_origin(element: &Element, shape: &Shape, (x, y): (f64, f64)) {
+fn write_origin(element: &Element, shape: &Shape, old: Option<Point>, (x, y): Point) {
     let names = match shape {
         Shape::Rect { .. } | Shape::Text { .. } => ("x", "y"),
         Shape::Circle { .. } => ("cx", "cy"),
         _ => return set(element, "transform", &translate((x, y))),
     };
-    set(element, names.0, &tenths(x));
-    set(element, names.1, &tenths(y));
+    if old.is_none_or(|old| old.0 != x) {
+        set(element, names.0, &tenths(x));
+    }
+    if old.is_none_or(|old| old.1 != y) {
+        set(element, names.1, &tenths(y));
+    }
 }
 
 fn write_shape(element: &Element, old: Option<&Shape>, new: &Shape) {

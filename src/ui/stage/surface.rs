@@ -8,7 +8,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement};
 
-use super::elements::Elements;
+use super::elements::{Elements, SharedLayer};
 use super::svg::tenths;
 use crate::scene::Selection;
 use crate::scene::draw::{DisplayList, Item, Layer};
@@ -42,7 +42,7 @@ pub(super) struct Surface {
     canvas: Option<Canvas>,
     /// One for each layer of the list.
     planes: Vec<(&'static str, Plane)>,
-    list: DisplayList,
+    list: Rc<DisplayList>,
     colours: Rc<Colours>,
     is_playing: bool,
     handover: u8,
@@ -60,7 +60,7 @@ impl Surface {
             front: find(".stage")?,
             canvas: None,
             planes: Vec::new(),
-            list: DisplayList::default(),
+            list: Rc::default(),
             colours: Rc::default(),
             is_playing: false,
             handover: 0,
@@ -89,13 +89,13 @@ impl Surface {
         if is_playing != self.is_playing {
             self.handover = if is_playing { HANDOVER_FRAMES } else { 0 };
         }
-        (self.list, self.colours, self.is_playing) = (list, Rc::clone(colours), is_playing);
+        (self.list, self.colours, self.is_playing) = (Rc::new(list), Rc::clone(colours), is_playing);
         self.match_planes();
-        for (layer, (_, plane)) in self.list.layers.iter().zip(&mut self.planes) {
+        for ((index, layer), (_, plane)) in self.list.layers.iter().enumerate().zip(&mut self.planes) {
             match plane {
                 _ if is_painted(layer, is_playing) => {}
                 _ if layer.revision.is_some_and(|revision| known.contains(&revision)) => {}
-                Plane::Elements(elements) => elements.show(&layer.items),
+                Plane::Elements(elements) => elements.show(SharedLayer(Rc::clone(&self.list), index)),
                 Plane::Still(StillCanvas(canvas)) => {
                     let mut sketch = Sketch::new();
                     sketch.items(&layer.items, self.list.now_us, colours);
@@ -139,8 +139,10 @@ impl Surface {
 
     /// Replaces a layer that is being painted on the moving canvas.
     pub(super) fn replace(&mut self, layer: Layer) {
-        if let Some(shown) =
-            self.list.layers.iter_mut().find(|shown| shown.key == layer.key && self.is_playing)
+        if let Some(shown) = Rc::make_mut(&mut self.list)
+            .layers
+            .iter_mut()
+            .find(|shown| shown.key == layer.key && self.is_playing)
         {
             *shown = layer;
         }
@@ -155,7 +157,7 @@ impl Surface {
             if is_painted(layer, self.is_playing) {
                 sketch.items(&layer.items, time_us, &self.colours);
                 if self.handover == 0 {
-                    elements.show(&[]);
+                    elements.show(SharedLayer::default());
                 }
             }
             elements.animate(time_us);
