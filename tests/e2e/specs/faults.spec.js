@@ -251,15 +251,9 @@ test("a line that is dragged across the stage cuts the network, and the line's o
   const cut = page.locator(".link.is-cut");
   await expect(cut.first()).toBeVisible();
   const before = await cut.count();
-  // A place of it that no other line crosses.
-  const line = await cut.first().evaluate((element) => {
-    const [x1, y1, x2, y2] = ["x1", "y1", "x2", "y2"].map((name) => Number(element.getAttribute(name)));
-    const frame = element.ownerSVGElement.getBoundingClientRect();
-    const parts = Array.from({ length: 30 }, (_, at) => 0.2 + at / 50);
-    const places = parts.map((part) => [frame.x + x1 + (x2 - x1) * part, frame.y + y1 + (y2 - y1) * part]);
-    return places.find(([x, y]) => element.parentElement.contains(document.elementFromPoint(x, y)));
-  });
-  await page.mouse.click(...line, { button: "right" });
+  // Its cross is at its midpoint, which no other link passes through.
+  const cross = await cut.first().locator(".cross").boundingBox();
+  await page.mouse.click(cross.x + cross.width / 2, cross.y + cross.height / 2, { button: "right" });
   await page.getByRole("menuitem", { name: "Mend the connection" }).click();
   await expect(cut).toHaveCount(before - 1);
 });
