@@ -11,13 +11,15 @@ use super::svg::{self, tenths, thousandths, translate};
 use crate::scene::draw::{DisplayList, Effect, Item, Paint, Point, Shape, Style};
 use crate::ui::dom::{self, set_attribute as set};
 
-/// How many detached subtrees a layer keeps. Reusing one is much faster than creating it.
+/// How many detached subtrees an element keeps. Reusing one is much faster than creating it.
 const SPARE_MAX: usize = 60;
 
 /// The element of an item.
 struct Node {
     element: Element,
     children: Vec<Node>,
+    /// Detached children, with what they last showed.
+    spare: Vec<(Node, Item)>,
     /// The progress of the item's motion when it was last written.
     progress: Option<f64>,
 }
@@ -37,7 +39,6 @@ pub(super) struct Elements {
     group: Node,
     /// What the children of the group show, in the same order.
     shown: SharedLayer,
-    spare: Vec<(Node, Item)>,
 }
 
 impl Elements {
@@ -47,9 +48,8 @@ impl Elements {
             svg::element("g", &[("class", key), ("role", "presentation"), ("aria-hidden", "true")])?;
         parent.append_child(&element).ok()?;
         Some(Elements {
-            group: Node { element, children: Vec::new(), progress: None },
+            group: Node { element, children: Vec::new(), spare: Vec::new(), progress: None },
             shown: SharedLayer::default(),
-            spare: Vec::new(),
         })
     }
 
@@ -59,7 +59,7 @@ impl Elements {
         if is_decoration(old) != is_decoration(items) {
             set_or_remove(&self.group.element, "aria-hidden", is_decoration(items).then_some("true"));
         }
-        self.group.reconcile(old, items, Some(&mut self.spare));
+        self.group.reconcile(old, items, true);
         self.shown = layer;
     }
 
@@ -99,13 +99,13 @@ impl Node {
             set(&element, "pathLength", "1");
             set(&element, "stroke-dasharray", "1 2");
         }
-        let mut node = Node { element, children: Vec::new(), progress: None };
+        let mut node = Node { element, children: Vec::new(), spare: Vec::new(), progress: None };
         node.update(None, item);
         Some(node)
     }
 
-    /// Makes the children, which show `old`, show `new`. With a pool of spares, an element may change its key.
-    fn reconcile(&mut self, old: &[Item], new: &[Item], mut spare: Option<&mut Vec<(Node, Item)>>) {
+    /// Makes the children, which show `old`, show `new`. With `may_rekey`, an element may be reused for another key.
+    fn reconcile(&mut self, old: &[Item], new: &[Item], may_rekey: bool) {
         let is_same = |a: &Item, b: &Item| a.key == b.key && is_compatible(a, b);
         if old.len() == new.len() && old.iter().zip(new).all(|(a, b)| is_same(a, b)) {
             for (node, (was, item)) in self.children.iter_mut().zip(old.iter().zip(new)) {
@@ -118,7 +118,7 @@ impl Node {
             free.iter().position(|(_, (node, was))| fits(node, was)).map(|at| free.remove(at))
         };
         let mut matches: Vec<_> = new.iter().map(|item| take(&|_, was| is_same(was, item))).collect();
-        if spare.is_some() {
+        if may_rekey {
             // The focused element must not silently become another item.
             let focused = dom::document().active_element();
             for (found, item) in matches.iter_mut().zip(new).filter(|(found, _)| found.is_none()) {
@@ -132,11 +132,13 @@ impl Node {
             let stays = found.as_ref().map(|(at, _)| *at).filter(|at| *at >= in_order_from);
             let node = match found {
                 Some((_, (node, was))) => Some(node.updated(was, item)),
-                None => spare.as_mut().and_then(|spare| {
-                    let (node, was) =
-                        spare.swap_remove(spare.iter().position(|(_, was)| is_compatible(was, item))?);
-                    Some(node.updated(&was, item))
-                }),
+                None => {
+                    let find =
+                        |fits: &dyn Fn(&Item) -> bool| self.spare.iter().position(|(_, was)| fits(was));
+                    let at = find(&|was| is_same(was, item))
+                        .or_else(|| find(&|was| may_rekey && is_compatible(was, item)));
+                    at.map(|at| self.spare.remove(at)).map(|(node, was)| node.updated(&was, item))
+                }
             };
             let Some(node) = node.or_else(|| Node::new(item)) else { break };
             match (stays, self.children.last()) {
@@ -148,8 +150,8 @@ impl Node {
         }
         for (_, (node, was)) in free {
             node.element.remove();
-            if let Some(spare) = spare.as_mut().filter(|spare| spare.len() < SPARE_MAX) {
-                spare.push((node, was.clone()));
+            if self.spare.len() < SPARE_MAX {
+                self.spare.push((node, was.clone()));
             }
         }
     }
@@ -186,7 +188,7 @@ impl Node {
         }
         match &new.shape {
             Shape::Group { items } => {
-                self.reconcile(old.map(Item::children).unwrap_or_default(), items, None)
+                self.reconcile(old.map(Item::children).unwrap_or_default(), items, false)
             }
             shape if old.is_some_and(|old| old.shape == *shape) => {}
             shape => write_shape(element, old.map(|old| &old.shape), shape),
