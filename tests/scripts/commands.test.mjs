@@ -28,7 +28,6 @@ function project(t) {
   write("Cargo.lock", 'name = "wasm-bindgen"\nversion = "0.2.0"\n');
   write("static/catalogue.json", JSON.stringify({ protocols: ["paxos", "chain"].map((name) => ({ name, scenarios: [] })) }));
   write("src/protocol/lib.rs", "mod wal;\n");
-  write("docs/seeds.txt", "# seeds\n");
   for (const [family, protocol] of [["one", "paxos"], ["two", "chain"], ["example", "unregistered"]]) {
     for (const file of ["Cargo.toml", "protocol/mod.rs", `bin/engine-${protocol}.rs`]) write(`src/families/${family}/${file}`);
     for (const profile of ["debug", "preview", "web"]) write(`target/wasm32-unknown-unknown/${profile}/engine-${protocol}.wasm`);
@@ -102,11 +101,10 @@ test("test ends with the totals, and fails if a stage does", (t) => {
   assert.match(run("test unknown", {}, 1).stderr, /no stage "unknown"/);
 });
 
-test("check-rules and check-deep default to every protocol, and check-deep resumes", (t) => {
-  const { run, read } = project(t);
+test("check-rules and check-deep default to every protocol", (t) => {
+  const { run } = project(t);
   const variables = { LAMPLIGHT: "lamplight", NODES: "3", SEEDS: "0..10" };
   assert.deepEqual(run("check-rules", variables).calls.match(/check \w+/g), ["check paxos", "check chain"]);
-  run("check-deep", variables);
-  assert.match(read("docs/seeds.txt"), /^chain +3 +2000 +0 +10 .*\npaxos +3/m);
-  assert.equal(run("check-deep paxos", variables).calls, "");
+  assert.deepEqual(run("check-deep", variables).calls.match(/check \w+/g), ["check paxos", "check chain"]);
+  assert.deepEqual(run("check-deep paxos", { ...variables, PART: "6" }).calls.match(/\d+\.\.\d+/g), ["0..6", "6..10"]);
 });
