@@ -1,7 +1,7 @@
 //! An engine as a WebAssembly module: one protocol, with the [wire](crate) as its only way in and out.
 //!
 //! It touches no document, so it runs in a page, in a worker and in Node alike. `src/families/*/bin/engine-*.rs` are the modules,
-//! a line each; `scripts/engines` builds them.
+//! a line each; `scripts/build` builds them.
 
 /// Names that the expansion of [`engine_module!`](crate::engine_module) uses.
 #[doc(hidden)]

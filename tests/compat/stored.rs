@@ -37,3 +37,27 @@ fn links_of_5588e95_open_with_a_warning() {
         assert!(error.salvaged.unwrap().recorded() > 0, "{name}");
     }
 }
+
+/// Seven of the 26 files were already refused by d06d5f3.
+#[test]
+fn files_of_5588e95_that_d06d5f3_opened_still_open() {
+    const REFUSED: [&str; 7] = [
+        "multi-paxos_calm_hold-release",
+        "multi-paxos_duel",
+        "paxos_duel_delay-duplicate",
+        "paxos_duel_hold-release",
+        "raft_calm_drop",
+        "raft_leader-crash_crash-drop-command",
+        "raft_leader-crash_delay-duplicate",
+    ];
+    let mut opened = 0;
+    for entry in fs::read_dir("tests/compat/stored/5588e95").unwrap().map(Result::unwrap) {
+        let name = entry.file_name().into_string().unwrap();
+        if name.strip_suffix(".json").is_some_and(|name| !REFUSED.contains(&name)) {
+            let error = open(&fs::read_to_string(entry.path()).unwrap()).err();
+            assert_eq!(error.map(|error| error.cause), None, "{name}");
+            opened += 1;
+        }
+    }
+    assert_eq!(opened, 19);
+}
