@@ -66,8 +66,9 @@ async fn the_buttons_step_forward_and_back() {
 async fn the_keyboard_seeks() {
     for scenario in first_scenarios() {
         let (page, mut reference) = mount(&scenario).await;
-        let recorded = page.run.state().recorded;
-        for (key, step) in [("Home", 0), ("End", recorded), ("5", recorded / 2)] {
+        let state = page.run.state();
+        let halfway = reference.cursor_at(state.recorded_us / 2);
+        for (key, step) in [("Home", 0), ("End", state.recorded), ("5", halfway)] {
             page.press(key);
             expect_step(&page, &mut *reference, step).await;
         }
