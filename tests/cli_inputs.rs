@@ -302,3 +302,31 @@ fn the_help_of_hash_says_how_ports_change_the_answer_of_ketama() {
     };
     assert_ne!(owners(["a", "b"], "ketama"), owners(["a:11211", "b:11211"], "ketama"));
 }
+
+#[test]
+fn a_closed_pipe_does_not_change_the_verdict() {
+    for (arguments, status) in [
+        (&["check", "raft", "--seeds", "0..6", "--break", "commit_without_majority"][..], 1),
+        (&["check", "raft", "--seeds", "0..1"], 0),
+        (&["run", "raft/calm", "--until", "3 nodes lead", "--steps", "50", "--trace", "-"], 1),
+        (&["grade", "raft/1-an-election", "raft/calm"], 1),
+    ] {
+        let (reader, writer) = std::io::pipe().unwrap();
+        drop(reader);
+        let done =
+            Command::new(env!("CARGO_BIN_EXE_lamplight")).args(arguments).stdout(writer).output().unwrap();
+        assert_eq!((done.status.code(), text(&done.stderr)), (Some(status), String::new()), "{arguments:?}");
+    }
+}
+
+#[test]
+fn impossible_sizes_are_refused_before_any_work() {
+    for protocol in lamplight::scene::registry::PROTOCOLS {
+        for nodes in ["0", "101"] {
+            let error =
+                refusal(&["check", protocol.name, "--seeds", "0..1", "--each-rule", "--nodes", nodes]);
+            assert!(error.contains(&format!("nodes: {nodes} is not between 1 and 100")), "{error}");
+        }
+    }
+    assert!(refusal(&["run", "raft/calm", "--steps", "4000001"]).contains("at most 4000000 steps"));
+}

@@ -13,6 +13,7 @@ use crate::check::{Checkable, FaultModel};
 use crate::lang::Lang;
 use crate::scenario::{About, Presets, Scenario, json, link};
 use crate::scene::model::MarkKind;
+use crate::scene::problems::invalid_texts;
 use crate::scene::{Portray, Workbench};
 use crate::sim::ClusterSetup;
 use crate::sim::random::Stream;
@@ -142,11 +143,7 @@ where
             Subject::Setup(Box::new(setup))
         }
     };
-    let example = subject_setup(&subject);
-    example.validate().map_err(|invalid| {
-        let list: Vec<_> = invalid.iter().map(ToString::to_string).collect();
-        CliError::Input(list.join("; "))
-    })?;
+    let example = valid_setup(&subject)?;
     let model = P::fault_model(&example);
     let plan = Plan { steps: args.steps.unwrap_or(P::STEPS), ..Plan::of::<P>() };
     let report = check(&subject, args.seeds.0.clone(), plan, FAILURES_MAX);
@@ -178,6 +175,7 @@ where
     }
     let (nodes, Seeds(seeds)) = (args.nodes.unwrap_or(NODES_DEFAULT), &args.seeds);
     let plan = Plan { steps: args.steps.unwrap_or(P::STEPS), ..Plan::of::<P>() };
+    valid_setup(&Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: None })?;
     let mut all_found = true;
     writeln!(output, "{} with {nodes} nodes, seeds {}..{}", P::NAME, seeds.start, seeds.end)?;
     writeln!(output, "found by seeds | first seed |     ms | rule")?;
@@ -194,11 +192,14 @@ where
     Ok(if all_found { Ending::Well } else { Ending::Violation })
 }
 
-fn subject_setup<P: Checkable>(subject: &Subject<P>) -> ClusterSetup<P> {
-    match subject {
+/// One setup of the subject, or why it is invalid.
+fn valid_setup<P: Checkable>(subject: &Subject<P>) -> Result<ClusterSetup<P>, CliError> {
+    let setup = match subject {
         Subject::Protocol { nodes, .. } => P::draw_setup(*nodes, &mut Stream::new(0, 0)),
         Subject::Setup(setup) => (**setup).clone(),
-    }
+    };
+    setup.validate().map_err(|invalid| CliError::Input(invalid_texts(&invalid, Lang::En)))?;
+    Ok(setup)
 }
 
 fn print<P: Portray + Checkable>(

@@ -27,6 +27,7 @@ pub mod grade;
 pub mod hash;
 pub mod manifest;
 pub mod mdbook;
+mod pipe;
 pub mod poster;
 pub mod run;
 pub mod sentences;
@@ -156,7 +157,13 @@ pub fn main() -> ExitCode {
             return ExitCode::from(if help.use_stderr() { 2 } else { 0 });
         }
     };
-    let mut output = BufWriter::new(io::stdout().lock());
+    let stdout: Box<dyn Write> = match arguments.command {
+        Command::Check(_) | Command::Grade(_) | Command::Run(run::RunArgs { until: Some(_), .. }) => {
+            Box::new(pipe::IgnoreClosed(io::stdout().lock()))
+        }
+        _ => Box::new(io::stdout().lock()),
+    };
+    let mut output = BufWriter::new(stdout);
     let result = execute(arguments.command, &mut output).and_then(|ending| {
         output.flush()?;
         Ok(ending)

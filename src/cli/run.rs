@@ -64,6 +64,12 @@ pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
             }
             bench.seek(found.unwrap_or(steps_max));
         }
+        (Some(steps), _) if steps > limits::STEPS_MAX => {
+            return Err(CliError::Input(format!(
+                "--steps: a run has at most {} steps, not {steps}",
+                limits::STEPS_MAX
+            )));
+        }
         (Some(steps), _) => {
             bench.seek(steps);
         }
