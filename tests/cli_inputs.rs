@@ -330,3 +330,14 @@ fn impossible_sizes_are_refused_before_any_work() {
     }
     assert!(refusal(&["run", "raft/calm", "--steps", "4000001"]).contains("at most 4000000 steps"));
 }
+
+#[test]
+fn a_hyphen_is_standard_output_and_other_files_are_still_written() {
+    for command in [["render", "raft/calm", "--step", "20"], ["export", "raft/calm", "--format", "mermaid"]] {
+        assert_eq!(output(&[&command[..], &["--output", "-"]].concat()), output(&command));
+    }
+    let run = |flags: &[&str]| output(&[&["run", "raft/calm", "--steps", "20"], flags].concat());
+    let metrics = file("beside-trace.prom", "");
+    assert_eq!(run(&["--trace", "-", "--metrics", &metrics]), run(&["--trace", "-"]));
+    assert_eq!(std::fs::read_to_string(metrics).unwrap(), run(&["--metrics", "-"]));
+}

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use super::run::write_trace;
-use super::{CliError, open_scenario, seek, write_file};
+use super::{CliError, file_of, open_scenario, seek, write_file};
 use crate::lang::Lang;
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::{Workbench, svg};
@@ -99,7 +99,7 @@ pub fn run(args: &ExportArgs, output: &mut dyn Write) -> Result<(), CliError> {
         )));
     }
     let bench = bench.as_ref();
-    match &args.output {
+    match file_of(&args.output) {
         Some(path) => write_file(path, |file| write(args, bench, to, file)),
         None => Ok(write(args, bench, to, output)?),
     }

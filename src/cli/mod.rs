@@ -206,8 +206,8 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
             let lang = Lang::from_tag(&lang);
             let drawn = svg::render(&*bench, lang);
             let picture = if poster { poster::in_both_themes(&drawn) } else { drawn };
-            match path {
-                Some(path) => write_file(&path, |file| file.write_all(picture.as_bytes()))?,
+            match file_of(&path) {
+                Some(path) => write_file(path, |file| file.write_all(picture.as_bytes()))?,
                 None => output.write_all(picture.as_bytes())?,
             }
         }
@@ -333,6 +333,11 @@ fn seek_until(bench: &mut dyn Workbench, condition: &str) -> Result<(), CliError
     let parsed = bench.condition(condition).map_err(|error| CliError::Input(error.to_string()))?;
     let found = bench.until(&parsed, 0, run::UNTIL_STEPS_DEFAULT);
     seek(bench, found.ok_or_else(|| CliError::Input(format!("{condition:?} does not come true")))?)
+}
+
+/// The file that an output option names. `-` names standard output, not a file.
+fn file_of(option: &Option<PathBuf>) -> Option<&Path> {
+    option.as_deref().filter(|path| path.as_os_str() != "-")
 }
 
 fn write_file(path: &Path, write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<(), CliError> {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use super::{CliError, Ending, open_scenario, write_file};
+use super::{CliError, Ending, file_of, open_scenario, write_file};
 use crate::lang::Lang;
 use crate::scene::export::prometheus;
 use crate::scene::model::MarkKind;
@@ -84,23 +84,26 @@ pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
         }
         (None, None) => {}
     }
-    match &args.trace {
-        Some(path) if path.as_os_str() == "-" => {
-            write_trace(bench.as_ref(), output)?;
-            return Ok(ending);
-        }
-        Some(path) => write_file(path, |file| write_trace(bench.as_ref(), file))?,
-        None => {}
+    if let Some(path) = file_of(&args.trace) {
+        write_file(path, |file| write_trace(bench.as_ref(), file))?;
     }
-    match &args.metrics {
-        Some(path) if path.as_os_str() == "-" => {
-            output.write_all(prometheus::write(bench.as_ref()).as_bytes())?;
-            return Ok(ending);
+    if let Some(path) = file_of(&args.metrics) {
+        write_file(path, |file| file.write_all(prometheus::write(bench.as_ref()).as_bytes()))?;
+    }
+    let [prints_trace, prints_metrics] =
+        [&args.trace, &args.metrics].map(|path| path.is_some() && file_of(path).is_none());
+    if prints_trace {
+        if prints_metrics {
+            eprintln!(
+                "lamplight: the trace uses standard output, so no metrics are written; use --metrics FILE"
+            );
         }
-        Some(path) => {
-            write_file(path, |file| file.write_all(prometheus::write(bench.as_ref()).as_bytes()))?;
-        }
-        None => {}
+        write_trace(bench.as_ref(), output)?;
+        return Ok(ending);
+    }
+    if prints_metrics {
+        output.write_all(prometheus::write(bench.as_ref()).as_bytes())?;
+        return Ok(ending);
     }
     let cursor = bench.cursor();
     let marks = bench.tape(Lang::En).marks;
