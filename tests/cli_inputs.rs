@@ -341,3 +341,21 @@ fn a_hyphen_is_standard_output_and_other_files_are_still_written() {
     assert_eq!(run(&["--trace", "-", "--metrics", &metrics]), run(&["--trace", "-"]));
     assert_eq!(std::fs::read_to_string(metrics).unwrap(), run(&["--metrics", "-"]));
 }
+
+#[test]
+fn hash_reads_keys_in_any_marked_encoding_and_bounds_their_length() {
+    let hash = |keys: &[u8]| {
+        with_input(&["hash", "--algorithm", "ketama", "--node", "a", "--node", "b", "--node", "c"], keys)
+    };
+    let expected = text(&hash("user:1\n键\n".as_bytes()).stdout);
+    assert!(expected.starts_with("user:1\tb\n键\t"), "{expected}");
+    let marked = "\u{feff}user:1\r\n键\r\n";
+    let utf16 = |bytes: fn(u16) -> [u8; 2]| marked.encode_utf16().flat_map(bytes).collect();
+    for keys in [marked.as_bytes().to_vec(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+        assert_eq!(text(&hash(&keys).stdout), expected);
+    }
+    assert!(hash(b"caf\xe9\n").stdout.starts_with(b"caf\xe9\t"), "unmarked input stays as it is");
+    let endless = hash(&vec![b'k'; 2 << 20]);
+    assert_eq!(endless.status.code(), Some(2));
+    assert!(text(&endless.stderr).starts_with("lamplight: line 1: a key has at most 1048576 bytes"));
+}

@@ -1,8 +1,9 @@
 //! `lamplight hash`: reads keys, a line each, and prints which node owns each of them.
 
-use std::io::{self, BufRead, Write};
+use std::io::{self, BufRead, BufReader, Read, Write};
 
 use clap::Args;
+use encoding_rs_io::DecodeReaderBytesBuilder;
 
 use crate::protocol::NodeId;
 use crate::protocol::consistent_hashing::jump::jump_bucket;
@@ -80,6 +81,9 @@ impl std::str::FromStr for NodeArg {
 /// How much is shown of a key that is no number.
 const KEY_CHARS_SHOWN: usize = 40;
 
+/// The longest key, in bytes.
+const KEY_BYTES_MAX: u64 = 1 << 20;
+
 /// Why `lamplight hash` stopped.
 #[derive(Debug, thiserror::Error)]
 pub enum HashError {
@@ -106,10 +110,11 @@ pub enum HashError {
 }
 
 /// Runs `lamplight hash` from one stream to another. A key is the bytes of a line without its end.
+/// A byte order mark is dropped, and UTF-16 that starts with one is converted to UTF-8.
 ///
 /// # Errors
 /// A limit of the algorithm, or a stream that fails.
-pub fn run(args: &HashArgs, mut input: impl BufRead, mut output: impl Write) -> Result<(), HashError> {
+pub fn run(args: &HashArgs, input: impl BufRead, mut output: impl Write) -> Result<(), HashError> {
     let settings = Settings {
         virtual_nodes: args.virtual_nodes,
         load_factor_thousandths: args.load_factor_thousandths,
@@ -130,10 +135,18 @@ pub fn run(args: &HashArgs, mut input: impl BufRead, mut output: impl Write) -> 
     let mut held: Vec<Vec<u8>> = Vec::new();
     let mut line = Vec::new();
     let mut number = 0;
-    while input.read_until(b'\n', &mut line)? > 0 {
+    let mut input =
+        BufReader::new(DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(input));
+    // Two more bytes leave room for CRLF.
+    while input.by_ref().take(KEY_BYTES_MAX + 2).read_until(b'\n', &mut line)? > 0 {
         let key = line.strip_suffix(b"\n").unwrap_or(&line);
         let key = key.strip_suffix(b"\r").unwrap_or(key);
         number += 1;
+        if key.len() as u64 > KEY_BYTES_MAX {
+            let message =
+                format!("line {number}: a key has at most {KEY_BYTES_MAX} bytes; put one key on each line");
+            return Err(io::Error::new(io::ErrorKind::InvalidData, message).into());
+        }
         let node = if args.numeric_keys {
             let numeric = std::str::from_utf8(key).ok().and_then(|key| key.trim().parse().ok());
             let Some(numeric) = numeric else {

@@ -97,6 +97,8 @@ enum Command {
     Schema,
     /// Read keys, a line each, and print which node owns each of them
     ///
+    /// A key has at most 1 MiB. Input with a byte order mark may be UTF-8 or UTF-16; its keys are hashed as UTF-8.
+    ///
     /// The nodes are numbered in the order in which they are given. With bounded-loads all keys are placed before the
     /// first line is printed, since a later key may move an earlier one.
     ///
@@ -237,7 +239,9 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
         Command::Hash(args) => {
             let done = hash::run(&args, io::stdin().lock(), output);
             done.map_err(|error| match error {
-                hash::HashError::Io(error) => CliError::Output(error),
+                hash::HashError::Io(error) if error.kind() != io::ErrorKind::InvalidData => {
+                    CliError::Output(error)
+                }
                 other => CliError::Input(other.to_string()),
             })?;
         }
