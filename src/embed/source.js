@@ -9,6 +9,9 @@ const SOURCE_LENGTH_MAX = 4_000_000;
 /** More than the beginning of a link that names the protocol. */
 const START_BYTES_MAX = 4_096;
 
+/** A link starts with a checksum, whose bytes can look like a quoted name. */
+const CHECKSUM_BYTES = 4;
+
 /** The names of the protocols that there are. */
 export const protocols = () => Object.keys(ENGINES);
 
@@ -22,11 +25,13 @@ async function startOfLink(text) {
     const bytes = Uint8Array.from(atob(packed.replaceAll("-", "+").replaceAll("_", "/")), (one) => one.charCodeAt(0));
     const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
     let start = "";
+    let offset = 0;
     const decoder = new TextDecoder();
     while (start.length < START_BYTES_MAX) {
       const { value, done } = await reader.read();
       if (done) break;
-      start += decoder.decode(value, { stream: true });
+      start += decoder.decode(value.subarray(Math.max(0, CHECKSUM_BYTES - offset)), { stream: true });
+      offset += value.length;
     }
     reader.cancel().catch(() => {});
     return start;

@@ -56,3 +56,10 @@ test("stored files open at the same step with the same digest", async () => {
   assert.notEqual(files.length, 0);
   for (const name of files) await assertOpens(name.replace(/\.json$/, ""), { file: readFileSync(`${STORED}/${name}`, "utf8") });
 });
+
+test("a link opens when its checksum looks like a quoted name", async () => {
+  const cluster = await Cluster.open({ link: "#run=2.ASYA2f-0CSIwInJhZnQiClsiY2FsbSIsMzA4NjAxMzA2NF0KMTcKMTQ4Cg" });
+  const { scenario, seed, step } = cluster.state().place;
+  assert.deepEqual([scenario, seed, step], ["raft/calm", "17", 148]);
+  cluster.close();
+});
