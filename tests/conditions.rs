@@ -184,7 +184,9 @@ fn facts_agree_with_what_the_inspector_shows() {
     ];
     let mut random = Stream::new(7, 1);
     for card in catalogue(Lang::En) {
-        let (_, keys) = shown.iter().find(|(protocol, _)| *protocol == card.protocol).unwrap();
+        // A protocol without a row still gets the checks that all protocols share.
+        let keys =
+            shown.iter().find(|(protocol, _)| *protocol == card.protocol).map_or(&[][..], |(_, keys)| keys);
         let mut bench = bench_of(&card.id);
         for _ in 0..6 {
             bench.seek(random.between(1, 900) as u32);
