@@ -60,7 +60,7 @@ impl Portray for Counter {
     }
 
     fn timer_name(_: GossipTimer, lang: Lang) -> String {
-        say!(lang, "gossip timer", "gossip 定时器")
+        say!(lang, "gossip", "传播")
     }
 
     fn message_text(Gossip(counts): &Gossip, lang: Lang) -> String {
