@@ -2,7 +2,7 @@
 //!
 //! Its forms are used by scripts, so they stay as they are. It exits with 0 where all is well, with 1 where `check` found
 //! a violation, what `run --until` waits for never comes, or a run that is graded does not solve its challenge; and with 2
-//! where the input could not be used, with one line that says why.
+//! where the input could not be used, with one line that says why. After Ctrl-C it exits with 130.
 
 use std::fs::File;
 use std::io::{self, BufWriter, Read, Write};
@@ -29,6 +29,7 @@ pub mod manifest;
 pub mod mdbook;
 mod pipe;
 pub mod poster;
+mod progress;
 pub mod run;
 pub mod sentences;
 
@@ -166,11 +167,13 @@ pub fn main() -> ExitCode {
         _ => Box::new(io::stdout().lock()),
     };
     let mut output = BufWriter::new(stdout);
+    progress::enable();
     let result = execute(arguments.command, &mut output).and_then(|ending| {
         output.flush()?;
         Ok(ending)
     });
     match result {
+        Ok(_) if progress::interrupted() => ExitCode::from(progress::EXIT_INTERRUPTED),
         Ok(Ending::Well) => ExitCode::SUCCESS,
         Ok(Ending::Violation | Ending::Never) => ExitCode::from(1),
         // Whoever reads our output has seen enough.
