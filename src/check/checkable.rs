@@ -1,9 +1,10 @@
 //! What a check has to know of a protocol.
 
+use super::audit::Audit;
 use super::faults::FaultModel;
 use super::history::OperationOf;
 use super::judge::Judge;
-use crate::protocol::{Commands, Standing, Watched};
+use crate::protocol::{ClientId, Commands, Standing, Watched};
 use crate::sim::random::Stream;
 use crate::sim::{Cluster, ClusterSetup};
 
@@ -50,6 +51,9 @@ pub trait Checkable: Watched + Commands {
     /// What operators do besides, by the names under which it is counted; see [`Checkable::operation_kind`].
     const OPERATION_KINDS: &'static [&'static str] = &[];
 
+    /// Whether operational nodes must finish their work while crashed nodes stay down; see [`Checkable::unfinished`].
+    const NON_BLOCKING: bool = false;
+
     /// A cluster to be put through faults. What may differ from run to run without changing what is promised
     /// is drawn: how often snapshots are taken, which of two ways is taken, how busy the clients are.
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Self>;
@@ -60,6 +64,34 @@ pub trait Checkable: Watched + Commands {
     /// Makes some of the runs harder in one respect. What it draws comes from a stream of its own, so the other runs stay
     /// as they are.
     fn harden(_setup: &mut ClusterSetup<Self>, _faults: &mut FaultModel, _stream: &mut Stream) {}
+
+    /// Draws an idle client's next command from every variant and shape that the protocol accepts, including those that
+    /// [`Commands::random_command`] never draws. `history` has the run's operations so far, oldest first. Under faults,
+    /// such commands replace part of the workload in three runs of four. `None` leaves the client to the workload.
+    fn draw_command(
+        _cluster: &Cluster<Self>,
+        _client: ClientId,
+        _history: &[OperationOf<Self>],
+        _stream: &mut Stream,
+    ) -> Option<Self::Command> {
+        None
+    }
+
+    /// Records the protocol's own properties and counters at the end of each run, including a failed one. Record each
+    /// property exactly once, as checked or as skipped. The conformance suite requires some run to raise each counter.
+    fn audit(
+        _cluster: &Cluster<Self>,
+        _judge: &Self::Judge,
+        _history: &[OperationOf<Self>],
+        _audit: &mut Audit,
+    ) {
+    }
+
+    /// Describes work that an operational node has begun and not finished, such as an undecided transaction. A
+    /// non-blocking protocol brings this to `None` without the nodes that are down.
+    fn unfinished(_cluster: &Cluster<Self>) -> Option<String> {
+        None
+    }
 
     /// What an operator might ask of this node at any moment.
     fn draw_operation(&self, _setup: &ClusterSetup<Self>, _stream: &mut Stream) -> Option<Self::Operation> {

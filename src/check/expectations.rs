@@ -46,6 +46,15 @@ impl Expectations {
         faults: &mut FaultModel,
         commands: u64,
     ) -> Expectations {
+        Self::settle_and_explain(setup, faults, commands).0
+    }
+
+    /// Like [`Expectations::settle`], and also returns the reason if progress is not expected.
+    pub(crate) fn settle_and_explain<P: Checkable>(
+        setup: &mut ClusterSetup<P>,
+        faults: &mut FaultModel,
+        commands: u64,
+    ) -> (Expectations, Option<&'static str>) {
         // Chance is the check's own part: whatever chaos a script begins would go beyond what was drawn.
         setup.script.retain(|scripted| !matches!(scripted.act, Intervention::Chaos { .. }));
         let loses = |act: &_| matches!(act, Intervention::LoseDisk { .. } | Intervention::CorruptTail { .. });
@@ -66,12 +75,22 @@ impl Expectations {
         let think_us = setup.workload.map_or(0, |workload| workload.think_us_mean.saturating_mul(2));
         let command_us =
             (ATTEMPTS * client.timeout_us.saturating_add(client.backoff_us)).saturating_add(think_us);
-        Expectations {
+        let no_progress = if lost > most {
+            Some("the script loses more disks than the protocol tolerates")
+        } else if setup.network.loss_ppm > LOSS_PPM_MAX {
+            Some("the network loses more than 30% of all messages")
+        } else if !P::promises_progress(setup) {
+            Some("the protocol does not guarantee progress with these options, latencies and disks")
+        } else {
+            None
+        };
+        let expected = Expectations {
             script_ends_us: setup.script.iter().map(|scripted| scripted.at_us).max().unwrap_or(0),
-            progress: lost <= most && setup.network.loss_ppm <= LOSS_PPM_MAX && P::promises_progress(setup),
+            progress: no_progress.is_none(),
             agreement: P::promises_agreement(setup),
             patience_us: command_us.saturating_mul(commands),
-        }
+        };
+        (expected, no_progress)
     }
 }
 

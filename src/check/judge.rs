@@ -13,6 +13,9 @@ use crate::sim::{Cluster, ClusterSetup, Step};
 
 /// Who judges the runs of a protocol.
 pub trait Judge<P: Participant>: Sized {
+    /// Whether it checks anything. If not, durability is reported as skipped.
+    const CHECKS_DISKS: bool = true;
+
     /// The judge of a cluster that has not yet started.
     fn new(setup: &ClusterSetup<P>) -> Self;
 
@@ -38,6 +41,8 @@ pub enum Replacement {
 
 /// Nobody judges.
 impl<P: Participant> Judge<P> for () {
+    const CHECKS_DISKS: bool = false;
+
     fn new(_: &ClusterSetup<P>) -> Self {}
 
     fn durable(&mut self, _: NodeId, _: P::Record) {}

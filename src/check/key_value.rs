@@ -1,7 +1,10 @@
 //! The key-value store as one copy that takes one command at a time. Each key is checked by itself.
 
+mod commands;
+
 use std::sync::Arc;
 
+pub use self::commands::{count_shapes, draw_command, draw_unusual_text};
 use super::Judgement;
 use super::history::Operation;
 use super::linearizability::{self, Contradiction, Model, Verdict};

@@ -3,6 +3,7 @@
 //! * [`checkable`]: what a check has to know of a protocol. [`faults`]: what a run is put through.
 //! * [`expectations`]: what may be expected of a run, given what it starts from.
 //! * [`run`]: one seed; [`range`]: many of them, on all processors.
+//! * [`audit`]: which properties those runs checked, and which they skipped.
 //! * [`explore`]: every reachable state of a small cluster.
 //! * [`judge`]: who looks at what the disks hold, and not at what a node says of it.
 //! * [`history`], [`linearizability`], [`key_value`]: what clients saw, and whether one copy explains it.
@@ -14,6 +15,7 @@ use crate as check;
 use lamplight_protocol::{self as protocol, sorted};
 use lamplight_sim as sim;
 
+pub mod audit;
 pub mod checkable;
 pub mod expectations;
 pub mod explore;

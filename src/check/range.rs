@@ -6,9 +6,10 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
+use super::audit::Audit;
 use super::checkable::Checkable;
 use super::faults::Faults;
-use super::run::{Failure, Finding, Plan, RuleCounts, Run, Subject, run};
+use super::run::{Failure, Finding, Plan, RuleCounts, Run, Scope, Subject, run_audited};
 
 /// What came out of a range of seeds.
 #[derive(Clone, Debug)]
@@ -76,31 +77,52 @@ where
     Subject<P>: Sync,
     Report<P>: Send,
 {
+    check_audited(subject, seeds, plan, Scope::default(), failures_max, &|| true).0
+}
+
+/// Like [`check`], and also returns which properties were checked. Worker threads call `proceed` before each run. Once it
+/// returns `false` they stop, and the report covers the runs that had begun.
+pub fn check_audited<P>(
+    subject: &Subject<P>,
+    seeds: Range<u64>,
+    plan: Plan,
+    scope: Scope,
+    failures_max: u64,
+    proceed: &(dyn Fn() -> bool + Sync),
+) -> (Report<P>, Audit)
+where
+    P: Checkable,
+    Subject<P>: Sync,
+    Report<P>: Send,
+{
     let next = AtomicU64::new(seeds.start);
     let failures = AtomicU64::new(0);
-    let whole = Mutex::new(Report::default());
+    let whole = Mutex::new((Report::default(), Audit::default()));
     let workers = thread::available_parallelism().map_or(1, NonZeroUsize::get);
-    thread::scope(|scope| {
+    thread::scope(|threads| {
         for _ in 0..workers {
-            scope.spawn(|| {
-                let mut report = Report::default();
+            threads.spawn(|| {
+                let (mut report, mut audit) = (Report::default(), Audit::default());
                 while failures.load(Ordering::Relaxed) < failures_max {
                     let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if seed >= seeds.end {
+                    if seed >= seeds.end || !proceed() {
                         break;
                     }
-                    let run = run(subject, seed, plan);
+                    let (run, audited) = run_audited(subject, seed, plan, scope);
+                    audit.add(&audited);
                     if run.failure.is_some() {
                         failures.fetch_add(1, Ordering::Relaxed);
                     }
                     report.add(run);
                 }
                 // A worker that panicked took its own report with it; the others' are as good as before.
-                whole.lock().unwrap_or_else(|poisoned| poisoned.into_inner()).merge(report);
+                let mut whole = whole.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
+                whole.0.merge(report);
+                whole.1.add(&audit);
             });
         }
     });
-    let mut report = whole.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
+    let (mut report, audit) = whole.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
     report.failures.sort_by_key(|(seed, _)| *seed);
-    report
+    (report, audit)
 }

@@ -4,17 +4,23 @@
 //! judge that reads the disks, look at every step. Then everything is repaired, and each client must be served again.
 //! Then as many nodes as the protocol tolerates are down, slow or half cut off, and each client must be served all the
 //! same. At last all is repaired once more and the clients stop, and the cluster must come to the state that the
-//! protocol promises. What the clients were told is judged as a whole.
+//! protocol promises. What the clients were told is judged as a whole. A non-blocking protocol has one more phase, before
+//! the last: see `non_blocking`.
 
+mod commands;
 mod late;
+mod non_blocking;
 mod operators;
 mod straggler;
+mod verdict;
 
 use std::sync::Arc;
 
+use self::commands::WideCommands;
 use self::late::{Occasion, Post};
 use self::straggler::Straggler;
-use super::checkable::{Checkable, Judgement, Tolerance};
+use super::audit::{self, Audit};
+use super::checkable::{Checkable, Tolerance};
 use super::expectations::{Expectations, endless};
 use super::faults::{FaultModel, Faults};
 use super::history::OperationLog;
@@ -46,6 +52,31 @@ impl Plan {
         Plan { steps: P::STEPS, progress: 3, patience_us: 30_000_000 }
     }
 }
+
+/// The optional parts of a run. The default is what `lamplight check` uses.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Scope {
+    workload_only: bool,
+    require_non_blocking: bool,
+}
+
+impl Scope {
+    /// Leaves out [`Checkable::draw_command`]. A regression test that names a seed uses this, so that its faults stay the
+    /// same when the drawn commands change.
+    #[must_use]
+    pub fn workload_only(self) -> Scope {
+        Scope { workload_only: true, ..self }
+    }
+
+    /// Runs the non-blocking phase even if the protocol does not claim [`Checkable::NON_BLOCKING`].
+    #[must_use]
+    pub fn require_non_blocking(self) -> Scope {
+        Scope { require_non_blocking: true, ..self }
+    }
+}
+
+/// Why liveness cannot be expected of a cluster for which [`Checkable::is_crippled`] holds.
+const CRIPPLED: &str = "lost disks left too few nodes to serve clients";
 
 /// The most steps of each of the last two phases, should virtual time pass too slowly.
 const PHASE_STEPS_MAX: u32 = 400_000;
@@ -165,9 +196,21 @@ const STREAM: u64 = 1 << 40;
 /// The number of the stream from which is drawn which runs are harder than the others. With this number none of the seeds
 /// that tests name is among them, so those show what they always did.
 const HARDER: u64 = STREAM + 23;
+/// The number of the stream for [`Checkable::draw_command`].
+const COMMANDS: u64 = STREAM + 24;
 
 /// Runs one seed.
 pub fn run<P: Checkable>(subject: &Subject<P>, seed: u64, plan: Plan) -> Run<P> {
+    run_audited(subject, seed, plan, Scope::default()).0
+}
+
+/// Runs one seed, and also returns which properties were checked.
+pub fn run_audited<P: Checkable>(
+    subject: &Subject<P>,
+    seed: u64,
+    plan: Plan,
+    scope: Scope,
+) -> (Run<P>, Audit) {
     let mut stream = Stream::new(seed, STREAM);
     let mut setup = match subject {
         Subject::Protocol { nodes, .. } => P::draw_setup(*nodes, &mut stream),
@@ -182,7 +225,7 @@ pub fn run<P: Checkable>(subject: &Subject<P>, seed: u64, plan: Plan) -> Run<P> 
             P::break_rule(&mut setup.options, *rule);
         }
     }
-    let expected = Expectations::settle(&mut setup, &mut faults, plan.progress);
+    let (expected, no_progress) = Expectations::settle_and_explain(&mut setup, &mut faults, plan.progress);
     setup.chaos = Some(faults.draw_chaos(setup.nodes, &mut stream));
     let aimed_ppm = faults.draw_aimed_ppm(&mut stream);
     faults.late = faults.late.draw(&mut stream);
@@ -190,9 +233,21 @@ pub fn run<P: Checkable>(subject: &Subject<P>, seed: u64, plan: Plan) -> Run<P> 
     let cluster = Cluster::new(Arc::new(setup), seed);
     let log = Log::of(&cluster);
     let (post, scratch) = (Post::default(), Scratch::default());
-    let mut bench =
-        Bench { cluster, stream, faults, expected, aimed_ppm, post, straggler: None, scratch, log };
-    let finding = bench.all_phases(Plan { patience_us, ..plan }).err();
+    let mut bench = Bench {
+        cluster,
+        stream,
+        faults,
+        expected,
+        aimed_ppm,
+        post,
+        straggler: None,
+        scratch,
+        log,
+        wide: WideCommands::new(Stream::new(seed, COMMANDS), !scope.workload_only),
+        non_blocking: P::NON_BLOCKING || scope.require_non_blocking,
+        audit: Audit::default(),
+    };
+    let finding = bench.all_phases(Plan { patience_us, ..plan }, no_progress).err();
     bench.conclude(seed, finding)
 }
 
@@ -213,6 +268,8 @@ struct Log<P: Checkable> {
     occasion: Option<Occasion>,
     /// Who has been started again since somebody last looked.
     restarted: Option<NodeId>,
+    /// The client that received a final reply in the last step.
+    finished: Option<ClientId>,
 }
 
 impl<P: Checkable> Log<P> {
@@ -229,6 +286,7 @@ impl<P: Checkable> Log<P> {
             eventful: None,
             occasion: None,
             restarted: None,
+            finished: None,
         }
     }
 }
@@ -262,6 +320,12 @@ impl<P: Checkable> Watcher<P> for Log<P> {
         self.rules.count(step.rules);
         self.eventful = eventful(step);
         self.occasion = Occasion::of(step);
+        self.finished = match (step.happening, step.party) {
+            (Happening::Answered { answer, .. }, Some(Address::Client(client))) => {
+                (P::disposition(answer) == Disposition::Done).then_some(client)
+            }
+            _ => None,
+        };
         if let Happening::Intervention { act: Intervention::Restart { node }, .. } = step.happening {
             self.restarted = Some(*node);
         }
@@ -306,41 +370,38 @@ struct Bench<P: Checkable> {
     straggler: Option<Straggler>,
     scratch: Scratch<P>,
     log: Log<P>,
+    wide: WideCommands,
+    /// Whether the run has the non-blocking phase.
+    non_blocking: bool,
+    audit: Audit,
 }
 
 impl<P: Checkable> Bench<P> {
-    fn all_phases(&mut self, plan: Plan) -> Result<(), Finding<P>> {
+    fn all_phases(&mut self, plan: Plan, no_progress: Option<&'static str>) -> Result<(), Finding<P>> {
         self.under_faults(plan.steps)?;
         self.repair()?;
         // What a script does later than anybody waits for is still to come, and nothing is promised before.
-        if !self.expected.progress || self.cluster.now_us() < self.expected.script_ends_us {
+        let is_early = self.cluster.now_us() < self.expected.script_ends_us;
+        if let Some(reason) =
+            no_progress.or(is_early.then_some("the script does not end within the step limit"))
+        {
+            self.skip_remaining_phases(reason);
             return Ok(());
         }
         if let Some(workload) = endless(self.cluster.workload()) {
             self.act(Intervention::Workload { workload: Some(workload) })?;
         }
-        self.make_progress(plan)?;
-        if self.impair(plan)? {
-            self.make_progress(plan)?;
+        self.make_progress(plan, audit::LIVENESS_AFTER_REPAIR)?;
+        if let Some(reason) = self.impair(plan)? {
+            self.audit.skipped(audit::LIVENESS_UNDER_FAILURES, reason);
+        } else {
+            self.make_progress(plan, audit::LIVENESS_UNDER_FAILURES)?;
             self.repair()?;
         }
+        if self.non_blocking {
+            self.keep_nodes_down(plan)?;
+        }
         self.come_to_rest(plan)
-    }
-
-    fn conclude(self, seed: u64, finding: Option<Finding<P>>) -> Run<P> {
-        let setup = self.cluster.setup().clone();
-        let steps = self.cluster.steps();
-        // A history up to a violation is judged only if nothing was found before.
-        let finding = finding.or_else(|| match P::judge(&setup, self.log.clients.operations()) {
-            Judgement::Kept => None,
-            Judgement::Broken(why) => Some(Finding::Clients(why)),
-            // What was not decided may as well be wrong.
-            Judgement::Undecided(part) => Some(Finding::Undecided(part)),
-        });
-        let interventions = self.log.interventions;
-        let failure = finding.map(|finding| Failure { finding, setup, interventions, steps });
-        let acknowledged = self.log.clients.answered() as u64;
-        Run { seed, steps, faults: self.log.used, acknowledged, rules: self.log.rules, failure }
     }
 
     /// Takes one step by the schedule.
@@ -382,6 +443,7 @@ impl<P: Checkable> Bench<P> {
         let goes_on = |cluster: &Cluster<P>, ends_us| {
             cluster.steps() < steps || (cluster.now_us() < ends_us && cluster.steps() < PHASE_STEPS_MAX)
         };
+        self.issue_first_commands()?;
         while goes_on(&self.cluster, self.expected.script_ends_us) {
             if self.cluster.steps() >= next_deed {
                 next_deed = self.cluster.steps() + self.stream.between(50, 500) as u32;
@@ -390,6 +452,7 @@ impl<P: Checkable> Bench<P> {
                 }
             }
             self.step()?;
+            self.issue_next_command()?;
             self.late_messages()?;
             self.operators_at_work()?;
             self.straggle()?;
@@ -529,11 +592,14 @@ impl<P: Checkable> Bench<P> {
         Ok(())
     }
 
-    /// Impairs as many nodes as the protocol says that it tolerates. Returns whether it did.
-    fn impair(&mut self, plan: Plan) -> Result<bool, Finding<P>> {
+    /// Impairs as many nodes as the protocol says that it tolerates. Returns the reason if it impairs none.
+    fn impair(&mut self, plan: Plan) -> Result<Option<&'static str>, Finding<P>> {
         let Tolerance { down, slow, unheard, deaf } = P::tolerance(self.cluster.setup());
-        if down.max(slow).max(unheard).max(deaf) == 0 || P::is_crippled(&self.cluster) {
-            return Ok(false);
+        if down.max(slow).max(unheard).max(deaf) == 0 {
+            return Ok(Some("with this setup, the protocol needs every node to serve all clients"));
+        }
+        if P::is_crippled(&self.cluster) {
+            return Ok(Some(CRIPPLED));
         }
         // A node that has yet to come back counts as impaired, and whoever never comes back takes a place for good.
         let is_out = |bench: &Self, node| bench.cluster.node(node).is_none_or(P::is_out);
@@ -566,7 +632,11 @@ impl<P: Checkable> Bench<P> {
             2 => unheard,
             _ => deaf,
         };
-        let Some(most) = most.checked_sub(out).filter(|most| *most > 0) else { return Ok(false) };
+        // If this kind of failure is not tolerated, crash nodes rather than skip the phase.
+        let (kind, most) = if most == 0 { (0, down) } else { (kind, most) };
+        let Some(most) = most.checked_sub(out).filter(|most| *most > 0) else {
+            return Ok(Some("nodes that have not recovered already use up the tolerated failures"));
+        };
         let count = self.stream.between(1, u64::from(most)) as u16;
         // Whoever leads is the one whose absence hurts; the others follow around the ring.
         let first = match self.cluster.leader().filter(|_| self.stream.chance(500_000)) {
@@ -579,7 +649,7 @@ impl<P: Checkable> Bench<P> {
         for node in chosen {
             self.impair_one(node, kind)?;
         }
-        Ok(true)
+        Ok(None)
     }
 
     fn impair_one(&mut self, node: NodeId, kind: u64) -> Result<(), Finding<P>> {
@@ -607,10 +677,14 @@ impl<P: Checkable> Bench<P> {
         Ok(())
     }
 
-    fn make_progress(&mut self, plan: Plan) -> Result<(), Finding<P>> {
-        if P::is_crippled(&self.cluster) {
+    fn make_progress(&mut self, plan: Plan, property: &'static str) -> Result<(), Finding<P>> {
+        let is_idle = self.cluster.setup().clients == 0 || plan.progress == 0;
+        let crippled = P::is_crippled(&self.cluster).then_some(CRIPPLED);
+        if let Some(reason) = crippled.or(is_idle.then_some("no client has a command to complete")) {
+            self.audit.skipped(property, reason);
             return Ok(());
         }
+        self.audit.checked(property);
         let before = self.log.served.clone();
         let clients = self.cluster.setup().clients;
         let unserved = |log: &Log<P>| {
@@ -638,6 +712,12 @@ impl<P: Checkable> Bench<P> {
     // ---- the third phase ----
 
     fn come_to_rest(&mut self, plan: Plan) -> Result<(), Finding<P>> {
+        if self.expected.agreement {
+            self.audit.checked(audit::CONVERGENCE);
+        } else {
+            self.audit
+                .skipped(audit::CONVERGENCE, "the options turn replica repair off, so replicas may differ");
+        }
         self.act(Intervention::Workload { workload: None })?;
         let deadline_us = self.cluster.now_us() + plan.patience_us;
         // Who is thousands of entries behind may be sent them one by one, and in another order than they were sent.

@@ -7,8 +7,9 @@ use std::ops::Range;
 use std::time::Instant;
 
 use lamplight_check::Checkable;
-use lamplight_check::range::{Report, check};
-use lamplight_check::run::{Plan, Subject, run};
+use lamplight_check::audit::{self, Audit};
+use lamplight_check::range::{Report, check, check_audited};
+use lamplight_check::run::{Failure, Plan, Scope, Subject, run, run_audited};
 use lamplight_protocol::RuleName;
 
 /// How many seeds may be needed, half of them with three nodes and half with five.
@@ -73,6 +74,7 @@ where
 }
 
 /// The guard of each rule decides something in some run: otherwise the faults do not reach what the rule is for.
+/// The same runs must draw every fault and every case that the protocol counts, and check every property.
 pub fn every_guard_is_reached<P: Checkable>(seeds: u64)
 where
     Subject<P>: Sync,
@@ -81,9 +83,12 @@ where
     let mut rules = lamplight_check::run::RuleCounts::default();
     let mut faults = lamplight_check::faults::Faults::default();
     let mut kinds = Vec::new();
+    let mut audit = Audit::default();
     for nodes in [3, 5] {
         let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: None };
-        let report = check(&subject, 0..seeds / 2, Plan::of::<P>(), 1);
+        let (report, audited) =
+            check_audited(&subject, 0..seeds / 2, Plan::of::<P>(), Scope::default(), 1, &|| true);
+        audit.add(&audited);
         assert!(report.failures.is_empty(), "{nodes} nodes: {:?}", report.failures);
         rules.add(&report.rules);
         faults.add(&report.faults);
@@ -95,6 +100,20 @@ where
     assert!(missed.is_empty(), "{}: guards that no run reaches: {missed:?}", P::NAME);
     let unused: Vec<_> = kinds.into_iter().filter(|kind| faults.of(kind) == 0).collect();
     assert!(unused.is_empty(), "{}: faults that no run draws: {unused:?}", P::NAME);
+    let unseen: Vec<_> = audit.counters().filter(|(_, amount)| *amount == 0).collect();
+    assert!(unseen.is_empty(), "{}: cases that no run exercises: {unseen:?}", P::NAME);
+    for (property, tally) in audit.properties() {
+        let recorded = tally.checked + tally.skipped.values().sum::<u64>();
+        assert_eq!(recorded, seeds / 2 * 2, "{}: {property} is not recorded once per run", P::NAME);
+        // A protocol need not have a disk checker, or tolerate any failure.
+        let is_optional = [audit::DURABILITY, audit::LIVENESS_UNDER_FAILURES].contains(&property);
+        assert!(is_optional || tally.checked > 0, "{}: {property} is never checked: {tally:?}", P::NAME);
+    }
+}
+
+/// Reruns a seed that once found a bug, with the steady workload that it had then.
+pub fn rerun<P: Checkable>(subject: &Subject<P>, seed: u64, plan: Plan) -> Option<Failure<P>> {
+    run_audited(subject, seed, plan, Scope::default().workload_only()).0.failure
 }
 
 /// Whether some three-node run loses more than three disks, each after the previous one was recovered.

@@ -3,11 +3,13 @@
 //! Strict two-phase locking together with an atomic commit makes transactions linearizable as a whole, whatever
 //! they are about. That is checked from what clients were told, besides the invariants AC1 to AC5.
 
+mod commands;
 mod records;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use self::commands::{Generator, specified_operations};
 pub use self::records::Records;
 use crate::protocol::node::Node;
 use crate::protocol::three_phase::ThreePhase;
@@ -15,15 +17,16 @@ use crate::protocol::transaction::VALUE_MAX;
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{
     Answer, Balance, COORDINATOR, Command, DeadlockHandling, Duty, Message, Operation, OperatorRequest,
-    Place, Presumption, Reading, ResourceOptions, ThreePhaseCommit, ThreePhaseOptions, TwoPhaseCommit,
-    TwoPhaseOptions, Variant,
+    Phase, Place, Presumption, Reading, Refusal, ResourceOptions, ThreePhaseCommit, ThreePhaseOptions,
+    TwoPhaseCommit, TwoPhaseOptions, Variant,
 };
+use lamplight_check::audit::Audit;
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::faults::{AIMED_PPM, LateMessages};
 use lamplight_check::history::{Operation as Asked, OperationOf};
 use lamplight_check::linearizability::{self, Model, Verdict};
 use lamplight_check::{Checkable, FaultModel, Judgement};
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Chaos, Cluster, ClusterSetup, DiskOptions, LinkOptions, Workload};
 
@@ -61,7 +64,7 @@ impl Accounts<'_> {
     fn commit(&self, state: &State, command: &Command) -> Option<(State, Vec<(Place, i64)>)> {
         let mut state = state.clone();
         let mut readings = Vec::new();
-        let operations = command.operations(self.nodes).ok()?;
+        let operations = specified_operations(command, self.nodes)?;
         for operation in operations.iter() {
             let at = operation.at();
             let before = state.get(at).copied().unwrap_or_else(|| self.opening(at));
@@ -154,6 +157,16 @@ fn holds_for_this_life(message: &Message) -> bool {
 const WORK_MAX: usize = 2_000_000;
 
 fn judge(nodes: u16, resources: &ResourceOptions, history: &[Asked<Command, Answer>]) -> Judgement {
+    for Asked { client, command, answered, .. } in history {
+        let Some((step, answer)) = answered else { continue };
+        let is_refused = matches!(answer, Answer::Refused { why } if *why != Refusal::Stale);
+        if is_refused == specified_operations(command, nodes).is_some() {
+            let validity = if is_refused { "a valid" } else { "an invalid" };
+            return Judgement::Broken(format!(
+                "{client}, step {step}: {answer:?} for {validity} command: {command:?}"
+            ));
+        }
+    }
     let told = |asked: &Asked<Command, Answer>| {
         asked.answered.as_ref().map(|(step, answer)| (*step, Told::of(answer)))
     };
@@ -237,6 +250,21 @@ fn unsettled<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
     undecided.map(|entry| format!("{} has not decided {}", entry.node, entry.transaction))
 }
 
+/// A transaction that an operational node has not decided. A node that has crashed since it voted is not operational for
+/// that transaction: it may have to wait for the others, even in three-phase commit.
+fn unfinished<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
+    cluster.nodes().iter().flatten().find_map(|node| {
+        let transaction = match (node.coordinator(), node.site()) {
+            (Some(coordinator), _) => {
+                let mut open = coordinator.transactions();
+                open.find(|(_, book)| !matches!(book.phase, Phase::Completing(_) | Phase::Asking))?.0
+            }
+            (None, site) => site?.branches().find(|(_, branch)| !branch.recovered)?.0,
+        };
+        Some(format!("{} has not decided {transaction}", node.id()))
+    })
+}
+
 fn is_out<V: Variant>(node: &Node<V>) -> bool {
     matches!(node.duty(), Duty::Out(_))
 }
@@ -272,6 +300,23 @@ impl Checkable for TwoPhaseCommit {
 
     fn holds_for_this_life(message: &Message) -> bool {
         holds_for_this_life(message)
+    }
+
+    fn draw_command(
+        cluster: &Cluster<Self>,
+        _: ClientId,
+        _: &[OperationOf<Self>],
+        stream: &mut Stream,
+    ) -> Option<Command> {
+        Some(Generator { nodes: cluster.setup().nodes, keys: cluster.workload()?.keys, stream }.command())
+    }
+
+    fn audit(cluster: &Cluster<Self>, _: &Self::Judge, history: &[OperationOf<Self>], audit: &mut Audit) {
+        commands::count_shapes(cluster.setup().nodes, history, audit);
+    }
+
+    fn unfinished(cluster: &Cluster<Self>) -> Option<String> {
+        unfinished(cluster)
     }
 
     fn draw_operation(&self, _: &ClusterSetup<Self>, _: &mut Stream) -> Option<OperatorRequest> {
@@ -317,6 +362,8 @@ impl Checkable for TwoPhaseCommit {
 
 impl Checkable for ThreePhaseCommit {
     type Judge = Records<ThreePhase>;
+
+    const NON_BLOCKING: bool = true;
 
     /// The bounds that the protocol is told are those that the network, the disks and the clocks keep, often without
     /// any room to spare.
@@ -393,6 +440,23 @@ impl Checkable for ThreePhaseCommit {
 
     fn holds_for_this_life(message: &Message) -> bool {
         holds_for_this_life(message)
+    }
+
+    fn draw_command(
+        cluster: &Cluster<Self>,
+        _: ClientId,
+        _: &[OperationOf<Self>],
+        stream: &mut Stream,
+    ) -> Option<Command> {
+        Some(Generator { nodes: cluster.setup().nodes, keys: cluster.workload()?.keys, stream }.command())
+    }
+
+    fn audit(cluster: &Cluster<Self>, _: &Self::Judge, history: &[OperationOf<Self>], audit: &mut Audit) {
+        commands::count_shapes(cluster.setup().nodes, history, audit);
+    }
+
+    fn unfinished(cluster: &Cluster<Self>) -> Option<String> {
+        unfinished(cluster)
     }
 
     fn draw_operation(&self, _: &ClusterSetup<Self>, _: &mut Stream) -> Option<OperatorRequest> {

@@ -1,12 +1,13 @@
 //! Atomic commit under random faults: nothing breaks, and what is broken on purpose is found.
 
-use lamplight_check::Checkable;
-use lamplight_check::range::{Report, check};
-use lamplight_check::run::{Finding, Plan, Subject};
+use lamplight_check::range::{Report, check, check_audited};
+use lamplight_check::run::{Finding, Plan, Scope, Subject};
+use lamplight_check::{Checkable, audit};
 use lamplight_commit::protocol::{CommitViolation, ThreePhaseCommit, TwoPhaseCommit};
 use lamplight_protocol::Monitor;
 use lamplight_sim::ClusterSetup;
 use lamplight_sim::random::Stream;
+use lamplight_testkit::rules::rerun;
 
 fn report<P: Checkable>(nodes: u16, seeds: u64, failures: u64, adjust: fn(&mut ClusterSetup<P>)) -> Report<P>
 where
@@ -44,14 +45,44 @@ fn two_phase_commit_survives_every_kind_of_fault() {
 fn an_abort_that_a_second_crash_takes_back_may_become_a_commit() {
     let subject = Subject::<TwoPhaseCommit>::Protocol { nodes: 4, adjust: |_| {}, broken: None };
     let plan = Plan { steps: 2_000, ..Plan::of::<TwoPhaseCommit>() };
-    let report = check(&subject, 4_910_983..4_910_984, plan, 1);
-    assert!(report.failures.is_empty(), "{:?}", report.failures.first().map(|(_, failure)| &failure.finding));
+    assert_eq!(rerun(&subject, 4_910_983, plan).map(|failure| failure.finding), None);
 }
 
 #[test]
 fn three_phase_commit_survives_the_crashes_that_it_is_made_for() {
     expect_all_well::<ThreePhaseCommit>(5, 150);
     expect_all_well::<ThreePhaseCommit>(3, 150);
+}
+
+/// Twenty short runs with the non-blocking phase: the findings, and how many runs reached that phase.
+fn with_nodes_kept_down<P: Checkable>(scope: Scope) -> (Vec<Finding<P>>, u64)
+where
+    Subject<P>: Sync,
+    Report<P>: Send,
+{
+    let subject = Subject::<P>::Protocol { nodes: 4, adjust: |_| {}, broken: None };
+    let plan = Plan { steps: 300, ..Plan::of::<P>() };
+    let (report, audit) = check_audited(&subject, 0..20, plan, scope, u64::MAX, &|| true);
+    let findings = report.failures.into_iter().map(|(_, failure)| failure.finding).collect();
+    (findings, audit.property(audit::NON_BLOCKING).unwrap().checked)
+}
+
+#[test]
+fn three_phase_commit_decides_while_nodes_stay_down() {
+    assert_eq!(with_nodes_kept_down::<ThreePhaseCommit>(Scope::default()), (Vec::new(), 20));
+}
+
+/// The non-blocking phase can fail: a prepared 2PC participant has to wait for its coordinator.
+#[test]
+fn two_phase_commit_blocks_while_its_coordinator_stays_down() {
+    let (findings, _) = with_nodes_kept_down::<TwoPhaseCommit>(Scope::default().require_non_blocking());
+    assert!(findings.len() >= 5, "{findings:?}");
+    for finding in findings {
+        assert!(
+            matches!(&finding, Finding::Unsettled(why) if why.starts_with("blocked with ")),
+            "{finding:?}"
+        );
+    }
 }
 
 /// Expects that some seed shows a violation of one of these invariants.

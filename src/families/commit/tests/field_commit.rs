@@ -2,7 +2,6 @@
 //! that makes the difference broken, so that it is seen that the input still gets there.
 
 use crate::commit_run::{FIRST, Run, at};
-use lamplight_check::range::check;
 use lamplight_check::run::{Plan, Subject};
 use lamplight_commit::protocol::three_phase::{ThreePhase, ThreePhaseCommit};
 use lamplight_commit::protocol::two_phase::TwoPhase;
@@ -12,6 +11,7 @@ use lamplight_commit::protocol::{
 };
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::scenario::{Presets, Scenario, json};
+use lamplight_testkit::rules::rerun;
 
 /// A file of `tests/field/commit`.
 fn scenario(name: &str) -> Scenario<TwoPhaseCommit> {
@@ -63,8 +63,8 @@ fn an_abort_is_told_once_it_is_durable() {
 #[test]
 fn presumed_commit_survives_the_seed_that_once_broke_it() {
     let setup = Box::new((*scenario("presumed-commit-check-seed-3").setup).clone());
-    let report = check(&Subject::Setup(setup), 3..4, Plan::of::<TwoPhaseCommit>(), 1);
-    assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+    let failure = rerun(&Subject::Setup(setup), 3, Plan::of::<TwoPhaseCommit>());
+    assert_eq!(failure.map(|failure| failure.finding), None);
 }
 
 /// The only participant had committed and forgotten it when the coordinator, which had not heard of it, asked again.
@@ -124,8 +124,8 @@ fn an_old_request_that_was_committed_is_not_called_aborted() {
 fn a_refusal_without_its_decision_says_that_the_decision_was_taken() {
     for (nodes, seed) in [(5, 95_500_416), (3, 95_303_517)] {
         let subject: Subject<ThreePhaseCommit> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
-        let report = check(&subject, seed..seed + 1, Plan::of::<ThreePhaseCommit>(), 1);
-        assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+        let failure = rerun(&subject, seed, Plan::of::<ThreePhaseCommit>());
+        assert_eq!(failure.map(|failure| failure.finding), None);
     }
 }
 

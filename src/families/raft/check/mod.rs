@@ -3,10 +3,12 @@
 mod judge;
 pub mod measure;
 
+use lamplight_check::audit::Audit;
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::history::OperationOf;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, key_value};
-use lamplight_protocol::NodeId;
+use lamplight_protocol::key_value::{Command, Outcome};
+use lamplight_protocol::{ClientId, NodeId};
 
 use crate::protocol::{Answer, Operation, Options, Raft};
 
@@ -28,6 +30,14 @@ fn draw_initial_logs(nodes: u16, one_of: &mut dyn FnMut(&[u32]) -> u32) -> Vec<V
         [vec![1; common], vec![term; length]].concat()
     };
     (0..nodes).map(log).collect()
+}
+
+/// The state machine's result, if the reply has one.
+fn outcome(answer: &Answer) -> Option<Outcome> {
+    match answer {
+        Answer::Done(outcome) => Some(outcome.clone()),
+        Answer::NotLeader { .. } | Answer::Unavailable(_) | Answer::OutcomeUnknown { .. } => None,
+    }
 }
 
 impl Checkable for Raft {
@@ -121,15 +131,25 @@ impl Checkable for Raft {
         self.is_leader().then_some(Operation::TransferLeadership { to })
     }
 
+    fn draw_command(
+        _: &Cluster<Self>,
+        client: ClientId,
+        history: &[OperationOf<Self>],
+        stream: &mut Stream,
+    ) -> Option<Command> {
+        Some(key_value::draw_command(client, history, stream))
+    }
+
+    fn audit(_: &Cluster<Self>, _: &RaftJudge, history: &[OperationOf<Self>], audit: &mut Audit) {
+        key_value::count_shapes(history, outcome, audit);
+    }
+
     fn remedy(&self) -> Option<Operation> {
         self.is_out().then_some(Operation::Readmit)
     }
 
     fn judge(_: &ClusterSetup<Raft>, history: &[OperationOf<Raft>]) -> Judgement {
-        key_value::judge(history, |answer| match answer {
-            Answer::Done(outcome) => Some(outcome.clone()),
-            Answer::NotLeader { .. } | Answer::Unavailable(_) | Answer::OutcomeUnknown { .. } => None,
-        })
+        key_value::judge(history, outcome)
     }
 
     fn unsettled(cluster: &Cluster<Raft>) -> Option<String> {
