@@ -62,8 +62,10 @@ pub struct BoundedLoads {
     load_factor_thousandths: u32,
     /// m: how many keys the capacities allow for.
     keys: u64,
-    /// Whether all nodes have the same weight.
-    is_even: bool,
+    /// The nodes of each weight, by rising number.
+    by_weight: SortedMap<u32, Vec<NodeId>>,
+    /// W: the sum of the weights.
+    total_weight: u64,
     placed: LongMap<Ball, NodeId>,
     bins: SortedMap<NodeId, Bin>,
 }
@@ -87,7 +89,8 @@ impl BoundedLoads {
             ring,
             load_factor_thousandths,
             keys: 0,
-            is_even: true,
+            by_weight: SortedMap::new(),
+            total_weight: 0,
             placed: LongMap::new(),
             bins: SortedMap::new(),
         })
@@ -137,7 +140,7 @@ impl BoundedLoads {
         }
         self.keys += 1;
         // One more key may raise capacities, and a place that was full then takes a key that had passed it.
-        self.fill(self.bins.keys().copied().collect());
+        self.fill(self.nodes_that_grow(self.keys - 1));
         self.offer(ball.clone(), None);
         Ok(self.placed.get(&ball).copied())
     }
@@ -160,25 +163,49 @@ impl BoundedLoads {
         self.fill(vec![home]);
         self.keys -= 1;
         // One key less may lower capacities. Who no longer fits moves on, worst rank first.
-        let nodes: Vec<NodeId> = self.bins.keys().copied().collect();
-        for node in nodes {
+        for node in self.nodes_that_grow(self.keys) {
             while let Some(worst) = self.pop_excess(node) {
                 self.offer(worst, Some(node));
             }
         }
     }
 
-    fn capacity_of(&self, bin: &Bin, keys: u64) -> u64 {
+    /// ⌈cm⌉: the sum of the capacities if all weights are equal.
+    fn places(&self, keys: u64) -> u64 {
+        (u64::from(self.load_factor_thousandths) * keys).div_ceil(1_000)
+    }
+
+    /// ⌈c · m · w / W⌉: the capacity of a node if weights differ.
+    fn weighted_capacity(&self, weight: u32, keys: u64) -> u64 {
         let all = u128::from(self.load_factor_thousandths) * u128::from(keys);
-        let total = u128::from(self.ring.roster().total_weight()).max(1);
-        let nodes = self.bins.len() as u64;
-        if self.is_even {
-            let places = all.div_ceil(1_000) as u64;
-            let share = (places + nodes.saturating_sub(1).saturating_sub(bin.turn)) / nodes.max(1);
-            // Where there are fewer places than nodes, every node has one all the same, or a few nodes would take all.
-            return share.max(u64::from(keys > 0));
+        (all * u128::from(weight)).div_ceil(u128::from(self.total_weight.max(1)) * 1_000) as u64
+    }
+
+    fn capacity_of(&self, bin: &Bin, keys: u64) -> u64 {
+        if self.by_weight.len() > 1 {
+            return self.weighted_capacity(bin.weight, keys);
         }
-        (all * u128::from(bin.weight)).div_ceil(total * 1_000) as u64
+        let nodes = self.bins.len() as u64;
+        let share = (self.places(keys) + nodes.saturating_sub(1).saturating_sub(bin.turn)) / nodes.max(1);
+        // Where there are fewer places than nodes, every node has one all the same, or a few nodes would take all.
+        share.max(u64::from(keys > 0))
+    }
+
+    /// The nodes that get a further place when one key is added to `keys`. Only they can take a key from another node,
+    /// or lose one when the key is released, so the cost of a key does not depend on the number of nodes.
+    fn nodes_that_grow(&self, keys: u64) -> Vec<NodeId> {
+        let mut growing = Vec::new();
+        for (weight, nodes) in &self.by_weight {
+            if self.by_weight.len() == 1 {
+                // The nodes get new places in turn.
+                let new_places = (self.places(keys)..self.places(keys + 1)).take(nodes.len());
+                growing
+                    .extend(new_places.filter_map(|place| nodes.get((place % nodes.len() as u64) as usize)));
+            } else if self.weighted_capacity(*weight, keys) < self.weighted_capacity(*weight, keys + 1) {
+                growing.extend(nodes);
+            }
+        }
+        growing
     }
 
     /// Takes the key of worst rank off a node that holds more than its capacity.
@@ -265,9 +292,11 @@ impl Placement for BoundedLoads {
         let bin = |turn, weight| Bin { weight, turn, ..Bin::default() };
         let nodes: SortedMap<NodeId, u32> =
             self.ring.roster().iter().map(|node| (node.id, node.weight)).collect();
-        let mut weights = nodes.values();
-        let first = weights.next();
-        self.is_even = weights.all(|weight| Some(weight) == first);
+        self.total_weight = self.ring.roster().total_weight();
+        self.by_weight.clear();
+        for (node, weight) in &nodes {
+            self.by_weight.entry(*weight).or_default().push(*node);
+        }
         self.bins = (0..).zip(nodes).map(|(turn, (id, weight))| (id, bin(turn, weight))).collect();
         let balls = std::mem::take(&mut self.placed).into_keys();
         if self.bins.is_empty() {

@@ -108,12 +108,13 @@ impl Circle {
 
     /// The nodes in the order in which a walk from a position first meets them.
     pub fn distinct_nodes(&self, position: u64) -> impl Iterator<Item = NodeId> {
-        let mut met: Vec<NodeId> = Vec::new();
+        // One bit for each node that the walk has met.
+        let mut met: Vec<u64> = Vec::new();
         self.walk(position).filter_map(move |point| {
-            if met.contains(&point.node) {
-                return None;
-            }
-            met.push(point.node);
+            let (word, bit) = (point.node.index() / 64, 1 << (point.node.index() % 64));
+            met.resize(met.len().max(word + 1), 0);
+            let word = met.get_mut(word).filter(|word| **word & bit == 0)?;
+            *word |= bit;
             Some(point.node)
         })
     }
