@@ -4,7 +4,11 @@
 //! copying a log has to cost next to nothing. The elements lie in chunks behind reference counts: a copy
 //! shares all chunks, and only the one that is written to next is copied.
 
+mod directory;
+
 use std::sync::Arc;
+
+use directory::Directory;
 
 const CHUNK: u64 = 64;
 
@@ -14,13 +18,13 @@ pub struct Chunked<T> {
     start: u64,
     end: u64,
     /// Every chunk but the last is full.
-    chunks: Vec<Arc<Vec<T>>>,
+    chunks: Directory<Arc<Vec<T>>>,
 }
 
 impl<T: Clone> Chunked<T> {
     /// An empty sequence whose first element will be at `start`.
     pub fn starting_at(start: u64) -> Self {
-        Chunked { start, end: start, chunks: Vec::new() }
+        Chunked { start, end: start, chunks: Directory::new() }
     }
 
     /// The position of the first element.
@@ -101,7 +105,7 @@ impl<T: Clone> Chunked<T> {
         let unneeded = (position.min(self.end).saturating_sub(self.start) / CHUNK) as usize;
         // The last chunk stays unless it is full, so that the end of the sequence is where it was.
         let unneeded = unneeded.min(self.chunks.len());
-        self.chunks.drain(..unneeded);
+        self.chunks.remove_first(unneeded);
         self.start += unneeded as u64 * CHUNK;
     }
 
@@ -109,8 +113,7 @@ impl<T: Clone> Chunked<T> {
     pub fn iter_from(&self, position: u64) -> impl Iterator<Item = &T> {
         let offset = position.saturating_sub(self.start);
         let (chunk, within) = ((offset / CHUNK) as usize, (offset % CHUNK) as usize);
-        let chunks = self.chunks.get(chunk..).unwrap_or_default();
-        chunks.iter().flat_map(|chunk| chunk.iter()).skip(within)
+        self.chunks.iter_from(chunk).flat_map(|chunk| chunk.iter()).skip(within)
     }
 
     /// The first position of `low..high` at which `before` no longer holds, if it holds for a first part of

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::random::Stream;
 use super::{OutOfBounds, Unsynced};
+use crate::protocol::chunked::Chunked;
 use crate::protocol::wal;
 
 /// The longest sync that can be configured, in µs.
@@ -53,15 +54,21 @@ const ZERO_FILLED_PPM: u32 = 250_000;
 const CHUNK_BYTES: usize = 1024;
 
 /// The bytes of a file, cheap to clone.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug)]
 struct File {
-    full: Vec<Arc<[u8]>>,
+    full: Chunked<Arc<[u8]>>,
     last: Vec<u8>,
+}
+
+impl Default for File {
+    fn default() -> File {
+        File { full: Chunked::starting_at(0), last: Vec::new() }
+    }
 }
 
 impl File {
     fn length(&self) -> usize {
-        self.full.len() * CHUNK_BYTES + self.last.len()
+        self.full.end() as usize * CHUNK_BYTES + self.last.len()
     }
 
     fn seal(&mut self) {
@@ -71,25 +78,20 @@ impl File {
         // The room of the last chunk stays: what follows would grow into it step by step again.
         let chunks = self.last.chunks_exact(CHUNK_BYTES);
         let rest = chunks.remainder().len();
-        self.full.extend(chunks.map(Arc::from));
+        chunks.for_each(|chunk| self.full.push(Arc::from(chunk)));
         self.last.drain(..self.last.len() - rest);
     }
 
     fn bytes(&self) -> Vec<u8> {
-        let mut bytes = Vec::with_capacity(self.length());
-        for chunk in &self.full {
-            bytes.extend_from_slice(chunk);
-        }
-        bytes.extend_from_slice(&self.last);
-        bytes
+        self.range(0, self.length())
     }
 
     fn range(&self, from: usize, to: usize) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(to.saturating_sub(from));
         // All full chunks are of one length.
-        let passed = (from / CHUNK_BYTES).min(self.full.len());
+        let passed = (from / CHUNK_BYTES).min(self.full.end() as usize);
         let mut at = passed * CHUNK_BYTES;
-        for chunk in self.full.iter().map(AsRef::as_ref).chain([self.last.as_slice()]).skip(passed) {
+        for chunk in self.full.iter_from(passed as u64).map(AsRef::as_ref).chain([self.last.as_slice()]) {
             let (start, end) = (from.saturating_sub(at), to.saturating_sub(at).min(chunk.len()));
             bytes.extend_from_slice(chunk.get(start..end).unwrap_or_default());
             at += chunk.len();
@@ -97,10 +99,16 @@ impl File {
         bytes
     }
 
-    fn from_bytes(bytes: Vec<u8>) -> File {
-        let mut file = File { full: Vec::new(), last: bytes };
-        file.seal();
-        file
+    /// Replaces everything after the first `kept` bytes with `tail`. The chunks before that stay shared.
+    fn replace_tail(&mut self, kept: usize, tail: &[u8]) {
+        let whole = (kept / CHUNK_BYTES) as u64;
+        if let Some(chunk) = self.full.get(whole) {
+            self.last = chunk.to_vec();
+            self.full.truncate(whole);
+        }
+        self.last.truncate(kept - self.full.end() as usize * CHUNK_BYTES);
+        self.last.extend_from_slice(tail);
+        self.seal();
     }
 }
 
@@ -253,18 +261,15 @@ impl Disk {
             Unsynced::Kept => return,
         };
         if kept < length {
-            let mut bytes = there.file.bytes();
-            bytes.truncate(kept);
+            there.file.replace_tail(kept, &[]);
             // Some file systems had made the file longer before they wrote what it holds.
             if unsynced == Unsynced::Torn && stream.chance(ZERO_FILLED_PPM) {
                 let sector = kept / wal::SECTOR_BYTES * wal::SECTOR_BYTES;
                 let written = sector.max(there.durable);
                 if length - written >= wal::ZEROS_MIN {
-                    bytes.truncate(written);
-                    bytes.resize(length, 0);
+                    there.file.replace_tail(written, &vec![0; length - written]);
                 }
             }
-            there.file = File::from_bytes(bytes);
         }
         // What a loss of power left is what the medium holds.
         there.durable = there.file.length();
@@ -273,9 +278,7 @@ impl Disk {
     /// Cuts off what follows this byte.
     pub(super) fn truncate(&mut self, length: usize) {
         let current = self.current_mut();
-        let mut bytes = current.file.bytes();
-        bytes.truncate(length);
-        current.file = File::from_bytes(bytes);
+        current.file.replace_tail(length, &[]);
         current.durable = current.durable.min(length);
     }
 
@@ -290,7 +293,7 @@ impl Disk {
             if let Some(byte) = bytes.get_mut(at as usize) {
                 *byte ^= 1 << bit;
             }
-            current.file = File::from_bytes(bytes);
+            current.file.replace_tail(start, bytes.get(start..).unwrap_or_default());
         }
         self.harms += 1;
     }
@@ -422,6 +425,18 @@ mod tests {
             let mut disk = disk_with(&["a", "b"], &["unsynced"]);
             disk.corrupt_tail(&mut Stream::new(seed, 0));
             assert!(matches!(records(&disk).1, Tail::Damaged { .. }), "seed {seed}");
+        }
+    }
+
+    #[test]
+    fn a_truncated_file_shares_the_chunks_before_the_cut() {
+        let before = disk_with(&[&"x".repeat(CHUNK_BYTES * 3)], &[]);
+        let first_chunk = |disk: &Disk| disk.versions[0].file.full.get(0).unwrap().clone();
+        for length in [CHUNK_BYTES, CHUNK_BYTES + 1, CHUNK_BYTES * 3, before.length(), CHUNK_BYTES * 9] {
+            let mut after = before.clone();
+            after.truncate(length);
+            assert_eq!(after.bytes(), before.bytes()[..length.min(before.length())]);
+            assert!(Arc::ptr_eq(&first_chunk(&before), &first_chunk(&after)));
         }
     }
 
