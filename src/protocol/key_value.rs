@@ -3,7 +3,6 @@
 //! A session remembers the last answer that a client was given, so that a command which reached the log twice
 //! because its client retried is applied once (Ongaro, "Consensus: Bridging Theory and Practice", §6.3).
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -11,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::participant::{ClientId, RequestId};
 use super::shared;
 use super::wal::PAYLOAD_BYTES_MAX;
-use crate::sorted::SortedMap;
+use crate::sorted::{SharedMap, SortedMap};
 
 /// The longest key or value, in bytes.
 pub const TEXT_BYTES_MAX: usize = 1024;
@@ -128,11 +127,11 @@ pub struct Session {
     pub outcome: Outcome,
 }
 
-/// The state machine. Clones share what they have in common until one of them is written to.
+/// The state machine. Clones share every entry that neither of them changes.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(from = "Saved")]
 pub struct Store {
-    entries: Arc<BTreeMap<Arc<str>, Arc<str>>>,
+    entries: SharedMap<Arc<str>, Arc<str>>,
     sessions: Arc<SortedMap<ClientId, Session>>,
     /// How many bytes its keys and values take.
     #[serde(skip)]
@@ -142,8 +141,8 @@ pub struct Store {
 /// A store as it is written.
 #[derive(Deserialize)]
 struct Saved {
-    #[serde(deserialize_with = "shared::texts")]
-    entries: Arc<BTreeMap<Arc<str>, Arc<str>>>,
+    #[serde(deserialize_with = "shared::text_map")]
+    entries: SharedMap<Arc<str>, Arc<str>>,
     #[serde(deserialize_with = "shared::value")]
     sessions: Arc<SortedMap<ClientId, Session>>,
 }
@@ -232,7 +231,7 @@ impl Store {
 
     fn set(&mut self, key: &Arc<str>, value: &Arc<str>) {
         self.bytes += key.len() + value.len();
-        if let Some(former) = Arc::make_mut(&mut self.entries).insert(key.clone(), value.clone()) {
+        if let Some(former) = self.entries.insert(key.clone(), value.clone()) {
             self.bytes -= key.len() + former.len();
         }
     }
@@ -245,15 +244,13 @@ impl Store {
                 Outcome::Applied
             }
             Command::Delete { key } => {
-                if self.entries.contains_key(key)
-                    && let Some(former) = Arc::make_mut(&mut self.entries).remove(key)
-                {
+                if let Some(former) = self.entries.remove(&**key) {
                     self.bytes -= key.len() + former.len();
                 }
                 Outcome::Applied
             }
             Command::CompareAndSet { key, expected, value } => {
-                let matches = self.entries.get(key) == expected.as_ref();
+                let matches = self.entries.get(&**key) == expected.as_ref();
                 if matches {
                     self.set(key, value);
                 }

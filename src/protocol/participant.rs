@@ -360,6 +360,25 @@ pub trait Participant: Clone + PartialEq + Debug + Sized + 'static {
         effects: &mut Effects<Self>,
     ) -> Self;
 
+    /// The results of [`Participant::format`] for all nodes, in order. A protocol overrides this to do common work once.
+    fn format_all(nodes: u16, options: &Self::Options) -> Vec<Vec<Self::Record>> {
+        (0..nodes).map(|node| Self::format(Setup { id: NodeId(node), nodes, options })).collect()
+    }
+
+    /// Starts the process like [`Participant::start`], in the same address space as `peer`, a running node of the same cluster.
+    ///
+    /// A protocol overrides this to share large immutable tables between nodes. The process and its effects must equal
+    /// those of `start`: it must not learn anything from `peer`.
+    fn start_beside(
+        _peer: &Self,
+        setup: Setup<'_, Self::Options>,
+        disk: crate::protocol::wal::Recovered<Self::Record>,
+        surroundings: &mut Surroundings<'_>,
+        effects: &mut Effects<Self>,
+    ) -> Self {
+        Self::start(setup, disk, surroundings, effects)
+    }
+
     /// Handles one input.
     fn handle(
         &mut self,

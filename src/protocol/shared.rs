@@ -10,6 +10,8 @@ use std::sync::Arc;
 
 use serde::de::{Deserialize, Deserializer, Error, MapAccess, Visitor};
 
+use crate::sorted::SharedMap;
+
 /// A shared text, as a value by itself.
 struct Text(Arc<str>);
 
@@ -52,18 +54,18 @@ pub fn optional_text<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Arc<st
 struct TextsVisitor;
 
 impl<'de> Visitor<'de> for TextsVisitor {
-    type Value = Arc<BTreeMap<Arc<str>, Arc<str>>>;
+    type Value = SharedMap<Arc<str>, Arc<str>>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a map")
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
-        let mut texts = BTreeMap::new();
+        let mut texts = SharedMap::new();
         while let Some((Text(key), Text(value))) = map.next_entry()? {
             texts.insert(key, value);
         }
-        Ok(Arc::new(texts))
+        Ok(texts)
     }
 }
 
@@ -75,6 +77,14 @@ pub type Texts = Arc<BTreeMap<Arc<str>, Arc<str>>>;
 /// # Errors
 /// What is there is no map of texts.
 pub fn texts<'de, D: Deserializer<'de>>(from: D) -> Result<Texts, D::Error> {
+    let texts = text_map(from)?;
+    Ok(Arc::new(texts.iter().map(|(key, value)| (key.clone(), value.clone())).collect()))
+}
+
+/// Reads a map from strings to strings.
+pub(crate) fn text_map<'de, D: Deserializer<'de>>(
+    from: D,
+) -> Result<SharedMap<Arc<str>, Arc<str>>, D::Error> {
     from.deserialize_map(TextsVisitor)
 }
 

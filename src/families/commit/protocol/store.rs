@@ -1,10 +1,8 @@
 //! The values of one site, changed in place, with what is needed to undo a change (Bernstein, Hadzilacos and
 //! Goodman §6.4, undo/redo).
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
-
 use lamplight_protocol::NodeId;
+use lamplight_protocol::sorted::SharedMap;
 use serde::{Deserialize, Serialize};
 
 use super::options::ResourceOptions;
@@ -23,17 +21,17 @@ pub struct Version {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct Store {
     opening_balance: i64,
-    versions: Arc<BTreeMap<Key, Version>>,
+    versions: SharedMap<Key, Version>,
 }
 
 impl Store {
     /// The values that a site begins with.
     pub fn opening(site: NodeId, options: &ResourceOptions) -> Store {
-        let mut versions = BTreeMap::new();
+        let mut versions = SharedMap::new();
         for balance in options.balances.iter().filter(|balance| balance.at.site == site) {
             versions.insert(balance.at.key.clone(), Version { value: balance.balance, written_by: None });
         }
-        Store { opening_balance: options.opening_balance, versions: Arc::new(versions) }
+        Store { opening_balance: options.opening_balance, versions }
     }
 
     /// The value of a key, committed or not. A key that was never mentioned holds the opening balance.
@@ -43,7 +41,7 @@ impl Store {
 
     /// Puts a version in place.
     pub fn set(&mut self, key: &Key, version: Version) {
-        Arc::make_mut(&mut self.versions).insert(key.clone(), version);
+        self.versions.insert(key.clone(), version);
     }
 
     /// Every key that was ever mentioned, in order, with its value.

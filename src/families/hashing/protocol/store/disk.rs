@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::sorted::SortedSet;
+use lamplight_protocol::sorted::{LongMap, SortedSet};
 use lamplight_protocol::{AfterSync, NodeId, SyncId};
 use serde::Serialize;
 
@@ -222,11 +222,15 @@ impl Dynamo {
 
     /// All that the disk has to hold.
     pub(super) fn persistent(&self) -> Persistent {
+        let mut data = LongMap::new();
+        for (place, held) in self.data.iter() {
+            data.insert(place.clone(), held.clone());
+        }
         Persistent {
             starts: self.starts,
             life: self.life,
             membership: self.membership.clone(),
-            data: (*self.data).clone(),
+            data,
             unfilled: self.unfilled.clone(),
         }
     }

@@ -21,13 +21,13 @@
 //! tombstones have no part in comparing and repairing. Otherwise the owners that still have one would bring it back to
 //! those that have dropped it, for ever.
 
-use std::collections::VecDeque;
 use std::ops::Bound;
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
-use lamplight_protocol::sorted::{LongMap, LongSet, SortedMap, SortedSet, sort_by};
+use lamplight_protocol::sorted::{SharedMap, SharedSet, SortedMap, SortedSet, sort_by};
 
+use super::deque::SharedDeque;
 use super::disk::Action;
 use super::member::Entry;
 use super::message::{Item, Message, Offered, Timer};
@@ -51,23 +51,23 @@ pub(super) struct Handoff {
     /// The chunk under way to each node: its number, the digests of what was sent, and when.
     under_way: SortedMap<NodeId, Outgoing>,
     /// The keys that are due, each with the nodes that have yet to confirm it.
-    due: Arc<LongMap<Place, Vec<NodeId>>>,
+    due: Arc<SharedMap<Place, Vec<NodeId>>>,
     /// The same by node.
-    owed: Arc<SortedMap<NodeId, LongSet<Place>>>,
+    owed: Arc<SortedMap<NodeId, SharedSet<Place>>>,
     /// Keys that are due, and everybody has confirmed.
-    done: LongSet<Place>,
+    done: SharedSet<Place>,
     /// Of the keys that a node which leaves was to hand over when the ring changed last, those that it has not handed over
     /// once, by node.
-    kept: Arc<SortedMap<NodeId, LongSet<Place>>>,
+    kept: Arc<SortedMap<NodeId, SharedSet<Place>>>,
     /// The last key that was offered to each node. A node that takes none of a chunk does not keep it from the rest.
     offered: SortedMap<NodeId, Place>,
     /// Tombstones by the time when they may go, each with the digest of what is on disk: a later tombstone of the same key
     /// has a grace of its own.
-    tombstones: VecDeque<(u64, Place, u64)>,
+    tombstones: SharedDeque<(u64, Place, u64)>,
     /// Tombstones that are older than the grace.
-    aged: LongSet<Place>,
+    aged: SharedSet<Place>,
     /// Those that all owners have confirmed, by the time when they go, each with its digest.
-    confirmed: VecDeque<(u64, Place, u64)>,
+    confirmed: SharedDeque<(u64, Place, u64)>,
     /// When each node last said, with the same members in view, that it keeps nothing for others, in µs.
     clear_us: SortedMap<NodeId, u64>,
     /// How long each node is given to answer, in µs: more than usual if it is far away.
@@ -131,7 +131,7 @@ impl Handoff {
 }
 
 /// A key is not owed to a node any more.
-fn strike_off(owed: &mut SortedMap<NodeId, LongSet<Place>>, node: NodeId, place: &Place) {
+fn strike_off(owed: &mut SortedMap<NodeId, SharedSet<Place>>, node: NodeId, place: &Place) {
     if let Some(keys) = owed.get_mut(&node) {
         keys.remove(place);
         if keys.is_empty() {
@@ -267,7 +267,7 @@ impl Dynamo {
             return;
         }
         let data = Arc::make_mut(&mut self.data);
-        for place in std::mem::take(&mut self.handoff.aged).into_values() {
+        for place in std::mem::take(&mut self.handoff.aged).iter().cloned() {
             if let Some(held) = data.get_mut(&place) {
                 held.delivered.clear();
                 let digest = held.durable.digest();
@@ -609,7 +609,7 @@ impl Dynamo {
         let (now_us, grace_us) = (cx.surroundings.now_us, cx.options.tombstone_grace_us);
         let mut dropped: SortedMap<Vec<NodeId>, Vec<Place>> = SortedMap::new();
         let mut collected: Vec<Place> = Vec::new();
-        for place in std::mem::take(&mut self.handoff.done).into_values() {
+        for place in std::mem::take(&mut self.handoff.done).iter().cloned() {
             let Some(held) = self.data.get(&place) else { continue };
             if !self.keeps(&place, cx.options) {
                 let mut due_to = self.due_to(&place, held, cx.options).unwrap_or_default();

@@ -33,7 +33,7 @@ use super::disk::Action;
 use super::member::{Entry, Membership, Status};
 use super::options::{Options, Rule};
 use super::reason::Reason;
-use super::ring::{Place, Ring};
+use super::ring::{Place, Ring, RingPool};
 use super::storage::{DiskLoss, Persistent, Record};
 use super::{Context, Dynamo};
 
@@ -58,14 +58,9 @@ impl Rings {
         membership: &Membership,
         unfilled: &SortedMap<NodeId, u64>,
         options: &Options,
-        former: Option<&Rings>,
+        pool: &RingPool,
     ) -> Rings {
-        // A ring takes long to build, and most changes leave most of them as they were.
-        let of = |members: &[NodeId]| {
-            let mut rings = former.into_iter().flat_map(Rings::all);
-            let same = rings.find(|ring| ring.members() == members).cloned();
-            same.unwrap_or_else(|| Ring::new(members, options))
-        };
+        let of = |members: &[NodeId]| pool.ring(members, options);
         let current = of(&membership.nodes_with(Entry::owns));
         let same_or = |is: fn(&Entry) -> bool| {
             let members = membership.nodes_with(is);
@@ -99,16 +94,16 @@ impl Rings {
 }
 
 impl Dynamo {
-    pub(super) fn with(id: NodeId, found: Persistent, cx: &mut Context) -> Dynamo {
+    pub(super) fn with(id: NodeId, found: Persistent, pool: &RingPool, cx: &mut Context) -> Dynamo {
         let begins_anew = found.starts > 0 && cx.breaks(Rule::StartsNotCounted);
         Dynamo {
             id,
             starts: if begins_anew { found.starts } else { found.starts.saturating_add(1) },
             life: found.life,
-            rings: Rings::of(&found.membership, &found.unfilled, cx.options, None),
+            rings: Rings::of(&found.membership, &found.unfilled, cx.options, pool),
             membership: found.membership,
             unfilled: found.unfilled,
-            data: Arc::new(found.data),
+            data: Arc::new(found.data.iter().map(|(place, held)| (place.clone(), held.clone())).collect()),
             disk: Default::default(),
             is_ready: false,
             versions_made: 0,
@@ -129,7 +124,7 @@ impl Dynamo {
     }
 
     /// Starts with a disk that cannot be trusted: it says so, and knows nothing.
-    pub(super) fn with_a_lost_disk(id: NodeId, loss: DiskLoss, cx: &mut Context) -> Dynamo {
+    pub(super) fn with_a_lost_disk(id: NodeId, loss: DiskLoss, pool: &RingPool, cx: &mut Context) -> Dynamo {
         // Numbers of earlier lives may still be under way. It is unlikely that it draws one of those.
         let starts = cx.surroundings.random_between(1 << 16, 1 << 20);
         let life = cx.surroundings.random_between(1, u64::from(u32::MAX)) as u32;
@@ -137,7 +132,7 @@ impl Dynamo {
         membership.set(id, Entry { status: Status::Outside, refilling: true, ..Entry::default() });
         let (data, unfilled) = (Default::default(), Default::default());
         let found = Persistent { starts, life, membership, data, unfilled };
-        let node = Dynamo::with(id, found, cx);
+        let node = Dynamo::with(id, found, pool, cx);
         let why = Reason::DiskLost { loss };
         cx.effects.note(why);
         cx.effects.rewrite(node.persistent().records(id), why);
@@ -175,8 +170,8 @@ impl Dynamo {
 
     /// The membership has changed, so others own what.
     pub(super) fn set_rings(&mut self, cx: &mut Context) {
-        let former = Some(&self.rings);
-        self.rings = Rings::of(&self.membership, &self.unfilled, cx.options, former);
+        let pool = self.rings.current.pool();
+        self.rings = Rings::of(&self.membership, &self.unfilled, cx.options, pool);
         self.trees.clear();
         self.confirm_tombstones_anew(cx);
         self.review_all(cx);

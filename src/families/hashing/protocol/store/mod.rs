@@ -26,6 +26,7 @@
 mod anti_entropy;
 mod commands;
 mod coordinator;
+mod deque;
 mod disk;
 mod gate;
 mod gossip;
@@ -59,11 +60,12 @@ pub use ring::{Place, Ring};
 pub use storage::{DiskLoss, Held, Record};
 pub use version::{Dot, Sessions, Siblings, Version, VersionVector, Writer};
 
-use lamplight_protocol::sorted::{LongMap, SortedMap, SortedSet};
+use lamplight_protocol::sorted::{SharedMap, SortedMap, SortedSet};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
     Disposition, Effects, Input, Invalid, NodeId, Participant, RuleName, Setup, Surroundings,
 };
+use ring::RingPool;
 
 /// One node of the store.
 #[derive(Clone, PartialEq, Debug)]
@@ -77,7 +79,7 @@ pub struct Dynamo {
     /// Nodes that went, of whose ranges this one may own a part that has not arrived yet; and itself, once it has taken back
     /// a leave that others may still count on.
     unfilled: SortedMap<NodeId, u64>,
-    data: Arc<LongMap<Place, Held>>,
+    data: Arc<SharedMap<Place, Held>>,
     disk: disk::Disk,
 
     // Volatile.
@@ -150,25 +152,27 @@ impl Participant for Dynamo {
         storage::format(setup)
     }
 
+    fn format_all(nodes: u16, options: &Options) -> Vec<Vec<Record>> {
+        storage::format_some(0..nodes, nodes, options)
+    }
+
     fn start(
         setup: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Dynamo>,
     ) -> Dynamo {
-        let mut cx = Context { nodes: setup.nodes, options: setup.options, surroundings, effects };
-        let tail = disk.tail;
-        let mut node = match storage::recover(&setup, disk) {
-            Ok(found) => Dynamo::with(setup.id, found, &mut cx),
-            Err(loss) => Dynamo::with_a_lost_disk(setup.id, loss, &mut cx),
-        };
-        if let Tail::Torn { at } = tail {
-            // Whoever opened the log for appending has cut it off there.
-            cx.effects.note(Reason::TornTailCut { at: at as u64 });
-        }
-        node.begin(&mut cx);
-        node.finish(&mut cx);
-        node
+        Dynamo::start_with(&RingPool::default(), setup, disk, surroundings, effects)
+    }
+
+    fn start_beside(
+        peer: &Dynamo,
+        setup: Setup<'_, Options>,
+        disk: Recovered<Record>,
+        surroundings: &mut Surroundings<'_>,
+        effects: &mut Effects<Dynamo>,
+    ) -> Dynamo {
+        Dynamo::start_with(peer.ring().pool(), setup, disk, surroundings, effects)
     }
 
     fn handle(
@@ -210,6 +214,29 @@ impl Participant for Dynamo {
 }
 
 impl Dynamo {
+    /// Starts a process that takes its rings from `pool`.
+    fn start_with(
+        pool: &RingPool,
+        setup: Setup<'_, Options>,
+        disk: Recovered<Record>,
+        surroundings: &mut Surroundings<'_>,
+        effects: &mut Effects<Dynamo>,
+    ) -> Dynamo {
+        let mut cx = Context { nodes: setup.nodes, options: setup.options, surroundings, effects };
+        let tail = disk.tail;
+        let mut node = match storage::recover(&setup, disk) {
+            Ok(found) => Dynamo::with(setup.id, found, pool, &mut cx),
+            Err(loss) => Dynamo::with_a_lost_disk(setup.id, loss, pool, &mut cx),
+        };
+        if let Tail::Torn { at } = tail {
+            // Whoever opened the log for appending has cut it off there.
+            cx.effects.note(Reason::TornTailCut { at: at as u64 });
+        }
+        node.begin(&mut cx);
+        node.finish(&mut cx);
+        node
+    }
+
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         if from == self.id || from.0 >= cx.nodes {
             return;

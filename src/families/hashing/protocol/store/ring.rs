@@ -1,10 +1,11 @@
 //! Who owns a key, as one node sees the members.
 
 use std::cell::RefCell;
-use std::rc::Rc;
+use std::fmt;
+use std::rc::{Rc, Weak};
 use std::sync::Arc;
 
-use lamplight_protocol::sorted::SortedMap;
+use lamplight_protocol::sorted::LongMap;
 use lamplight_protocol::{NodeId, shared};
 use serde::{Deserialize, Serialize};
 
@@ -33,22 +34,59 @@ impl Place {
 /// because the options are the same everywhere.
 #[derive(Clone, Debug)]
 pub struct Ring {
-    members: Rc<[NodeId]>,
+    tables: Rc<Tables>,
+    pool: RingPool,
+}
+
+/// What follows from the members and the options.
+#[derive(Debug)]
+struct Tables {
+    members: Vec<NodeId>,
     /// `None` without members, or if the options were not validated.
-    placement: Option<Rc<dyn Placement>>,
+    placement: Option<Box<dyn Placement>>,
     /// Walks that were taken before. A walk from a key is always the same, and is asked for at nearly every step.
-    walks: Rc<RefCell<Walks>>,
+    walks: RefCell<Walks>,
+}
+
+/// The rings that are in use in one cluster, so that its nodes build and store each ring once.
+///
+/// A ring depends only on its members and the options, so sharing it cannot change a run. All rings of a pool must have the
+/// same options. The pool does not keep a ring alive.
+#[derive(Clone, Default)]
+pub(super) struct RingPool(Rc<RefCell<Vec<Weak<Tables>>>>);
+
+impl RingPool {
+    /// The ring of these members, by rising number.
+    pub(super) fn ring(&self, members: &[NodeId], options: &Options) -> Ring {
+        let mut known = self.0.borrow_mut();
+        let same = known.iter().rev().filter_map(Weak::upgrade).find(|tables| tables.members == members);
+        let tables = same.unwrap_or_else(|| {
+            let placement = if members.is_empty() { None } else { build(members, options).ok() };
+            let tables = Rc::new(Tables { members: members.into(), placement, walks: RefCell::default() });
+            known.retain(|tables| tables.strong_count() > 0);
+            known.push(Rc::downgrade(&tables));
+            tables
+        });
+        Ring { tables, pool: self.clone() }
+    }
+}
+
+/// The contents of a pool are not part of a node's state.
+impl fmt::Debug for RingPool {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("RingPool")
+    }
 }
 
 /// Walks by the position of the key and how many nodes were asked for, each with its key: positions are hashes.
-type Walks = SortedMap<(u64, usize), (Arc<str>, Rc<[NodeId]>)>;
+type Walks = LongMap<(u64, usize), (Arc<str>, Rc<[NodeId]>)>;
 
 /// The most walks that a ring remembers.
 const WALKS_MAX: usize = 4_096;
 
 impl PartialEq for Ring {
     fn eq(&self, other: &Ring) -> bool {
-        self.members == other.members
+        self.members() == other.members()
     }
 }
 
@@ -66,18 +104,22 @@ pub fn build(members: &[NodeId], options: &Options) -> Result<Box<dyn Placement>
 impl Ring {
     /// The ring of these members, by rising number.
     pub fn new(members: &[NodeId], options: &Options) -> Ring {
-        let placement = if members.is_empty() { None } else { build(members, options).ok() };
-        Ring { members: members.into(), placement: placement.map(Rc::from), walks: Rc::default() }
+        RingPool::default().ring(members, options)
+    }
+
+    /// The pool that this ring belongs to.
+    pub(super) fn pool(&self) -> &RingPool {
+        &self.pool
     }
 
     /// The members, by rising number.
     pub fn members(&self) -> &[NodeId] {
-        &self.members
+        &self.tables.members
     }
 
     /// How the keys are assigned.
     pub fn placement(&self) -> Option<&dyn Placement> {
-        self.placement.as_deref()
+        self.tables.placement.as_deref()
     }
 
     /// The nodes in the order in which a walk from the key meets them, the preference list first (§4.3).
@@ -87,16 +129,21 @@ impl Ring {
 
     fn known_walk(&self, place: &Place, count: usize) -> Rc<[NodeId]> {
         let at = (place.position, count);
-        let known =
-            self.walks.borrow().get(&at).filter(|(key, _)| *key == place.key).map(|(_, nodes)| nodes.clone());
+        let known = self
+            .tables
+            .walks
+            .borrow()
+            .get(&at)
+            .filter(|(key, _)| *key == place.key)
+            .map(|(_, nodes)| nodes.clone());
         if let Some(nodes) = known {
             return nodes;
         }
-        let list = |placement: &Rc<dyn Placement>| placement.preference_list(place.key.as_bytes(), count);
-        let nodes: Rc<[NodeId]> = self.placement.as_ref().map(list).unwrap_or_default().into();
-        let mut walks = self.walks.borrow_mut();
+        let list = |placement: &dyn Placement| placement.preference_list(place.key.as_bytes(), count);
+        let nodes: Rc<[NodeId]> = self.placement().map(list).unwrap_or_default().into();
+        let mut walks = self.tables.walks.borrow_mut();
         if walks.len() >= WALKS_MAX {
-            walks.clear();
+            *walks = Walks::new();
         }
         walks.insert(at, (place.key.clone(), nodes.clone()));
         nodes
@@ -123,7 +170,7 @@ impl Ring {
 
     /// A number that rings of the same members share.
     pub fn fingerprint(&self) -> u64 {
-        let bytes: Vec<u8> = self.members.iter().flat_map(|node| node.0.to_le_bytes()).collect();
+        let bytes: Vec<u8> = self.members().iter().flat_map(|node| node.0.to_le_bytes()).collect();
         key_hash(&bytes)
     }
 }

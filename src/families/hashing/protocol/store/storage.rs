@@ -3,6 +3,8 @@
 //! The disk holds a log of records (see [`lamplight_protocol::wal`]), read in order; a later record replaces an
 //! earlier one about the same thing.
 
+use std::ops::Range;
+
 use lamplight_protocol::sorted::{LongMap, SortedMap};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{NodeId, Setup};
@@ -166,21 +168,32 @@ pub(super) fn stored(place: &Place, held: &Held) -> Record {
 /// What the operator writes before a node's first start: the members, and the keys that the cluster begins
 /// with.
 pub fn format(setup: Setup<'_, Options>) -> Vec<Record> {
-    let options = setup.options;
-    let membership = Membership::initial(setup.nodes, options);
+    let id = setup.id.0;
+    format_some(id..id.saturating_add(1), setup.nodes, setup.options).pop().unwrap_or_default()
+}
+
+/// The results of [`format`] for these nodes. The ring is built once, and each key is placed once.
+pub(super) fn format_some(ids: Range<u16>, nodes: u16, options: &Options) -> Vec<Vec<Record>> {
+    let membership = Membership::initial(nodes, options);
     let ring = Ring::new(&membership.nodes_with(Entry::owns), options);
-    let mut data = LongMap::new();
+    let (data, unfilled) = (LongMap::new(), SortedMap::new());
+    let mut disks = vec![Persistent { starts: 0, life: 0, membership, data, unfilled }; ids.len()];
     for number in 0..options.initial_keys {
         let place = Place::of(&key_name(number));
         let owners = ring.owners(&place, options);
-        let Some(first) = owners.first().filter(|_| owners.contains(&setup.id)) else { continue };
+        let Some(first) = owners.first() else { continue };
         let dot = Dot { writer: Writer { node: *first, life: 0 }, counter: u64::from(number) + 1 };
         let context = VersionVector::default();
         let sessions = Sessions::default();
         let version = Version { dot, context, value: "initial".into(), is_deleted: false, sessions };
-        data.insert(place, Held::read(Siblings::of(version), Vec::new(), true));
+        let held = Held::read(Siblings::of(version), Vec::new(), true);
+        for owner in &owners {
+            if let Some(disk) = owner.0.checked_sub(ids.start).and_then(|at| disks.get_mut(usize::from(at))) {
+                disk.data.insert(place.clone(), held.clone());
+            }
+        }
     }
-    Persistent { starts: 0, life: 0, membership, data, unfilled: SortedMap::new() }.records(setup.id)
+    ids.zip(disks).map(|(id, disk)| disk.records(NodeId(id))).collect()
 }
 
 impl Dot {

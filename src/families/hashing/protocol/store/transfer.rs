@@ -191,9 +191,9 @@ impl Dynamo {
             self.send_when_durable(from, message, why, cx);
             return;
         }
-        let ring_of = |members: &[NodeId]| {
+        let ring_of = |members: &[NodeId]| -> Ring {
             let known = self.rings.all().find(|ring| ring.members() == members);
-            known.cloned().unwrap_or_else(|| Ring::new(members, cx.options))
+            known.cloned().unwrap_or_else(|| self.rings.current.pool().ring(members, cx.options))
         };
         // It is going to own what it gains when those have left that are leaving, and they may not know that it joins.
         let staying =

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::sorted::SortedMap;
+use lamplight_protocol::sorted::SharedMap;
 use lamplight_protocol::{NodeId, Observation};
 
 use super::Violation;
@@ -75,11 +75,11 @@ struct Known {
 /// All versions that no acknowledged one has replaced.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Ledger {
-    keys: Arc<SortedMap<Place, Vec<Known>>>,
+    keys: Arc<SharedMap<Place, Vec<Known>>>,
     /// By key, what acknowledged versions have replaced. It need not be anywhere any more, and stays struck out even once
     /// the tombstone that replaced it is gone: a message that was under way for longer than the grace may bring it back,
     /// and a book that began anew then would not know the disks that it was on before.
-    retired: Arc<SortedMap<Place, VersionVector>>,
+    retired: Arc<SharedMap<Place, VersionVector>>,
     /// The nodes that have started at least once.
     has_started: Nodes,
 }
@@ -169,7 +169,7 @@ impl Ledger {
     /// A node writes versions of a key down. None of them is on disk yet; but what one of them replaces has to be known
     /// even if it never is, because the next write comes before the sync.
     pub(super) fn written(&mut self, place: &Place, siblings: &Siblings) {
-        let all = Arc::make_mut(&mut self.keys).entry(place.clone()).or_default();
+        let all = Arc::make_mut(&mut self.keys).get_or_insert_with(place.clone(), Default::default);
         let none = VersionVector::default();
         let retired = self.retired.get(place).unwrap_or(&none);
         for version in siblings.iter() {
@@ -196,7 +196,7 @@ impl Ledger {
 
     fn on_disk(&mut self, node: NodeId, place: &Place, durable: &Siblings, nodes: &[Option<Dynamo>]) {
         let keys = Arc::make_mut(&mut self.keys);
-        let all = keys.entry(place.clone()).or_default();
+        let all = keys.get_or_insert_with(place.clone(), Default::default);
         let there: Vec<bool> = all.iter().map(|known| include(durable, &known.dot, all)).collect();
         for (known, _) in all.iter_mut().zip(there).filter(|(_, is_there)| *is_there) {
             known.holders.insert(node);
@@ -287,7 +287,7 @@ impl Ledger {
         let (context, disks) = (known.context.clone(), known.arrived.len());
         let lost = known.check_lost(place, options);
         all.retain(|known| !context.covers(&known.dot));
-        Arc::make_mut(&mut self.retired).entry(place.clone()).or_default().join(&context);
+        Arc::make_mut(&mut self.retired).get_or_insert_with(place.clone(), Default::default).join(&context);
         let (position, needed) = (place.position, options.write_quorum);
         let too_few =
             (disks < needed).then_some(Violation::ReplicasOnDistinctNodes { position, disks, needed });
