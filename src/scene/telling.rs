@@ -405,7 +405,8 @@ fn hindrance_text(problem: &Problem, lang: Lang) -> String {
         Problem::Down { node } => say!(lang, "{node} does not run", "{node} 没有在运行"),
         Problem::Running { node } => say!(lang, "{node} runs already", "{node} 已在运行"),
         Problem::OutOfBounds { what, limit } => {
-            say!(lang, "{what} is out of bounds, at most {limit}", "{what} 超出范围，最大为 {limit}")
+            let [english, chinese] = crate::sim::OutOfBounds::explain(what, *limit);
+            say!(lang, "{english}", "{chinese}")
         }
         Problem::Full { what, limit } => {
             say!(lang, "there are {limit} {what} already, and no room for more", "已达上限：{limit} {what}")
@@ -432,13 +433,7 @@ pub fn problem_text(problem: &Problem, lang: Lang) -> String {
         Problem::Running { node } => {
             say!(lang, "{node} is running. Crash or pause it first.", "{node} 正在运行。请先让它崩溃或暂停。")
         }
-        Problem::OutOfBounds { what, limit } => {
-            say!(
-                lang,
-                "{what} is out of bounds; at most {limit} is possible.",
-                "{what} 超出范围；最大为 {limit}。"
-            )
-        }
+        Problem::OutOfBounds { .. } => say!(lang, "{}.", "{}。", hindrance_text(problem, lang)),
         Problem::Full { what, limit } => say!(
             lang,
             "The run has reached its limit of {limit} {what}. Start again or take a step back.",

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::bounds::require;
 use super::{OutOfBounds, network::PartsPerMillion};
 
 /// How often which fault happens. At each beat one fault is drawn by its weight; a weight of 0 rules it out.
@@ -181,17 +182,13 @@ impl Chaos {
     /// # Errors
     /// The first that is not.
     pub fn validate(&self) -> Result<(), OutOfBounds> {
-        if self.beat_us_mean < 1_000 || self.beat_us_mean > 60_000_000 {
-            return Err(OutOfBounds { what: "beat_us_mean", limit: 60_000_000 });
-        }
-        if self.delay_us_max < 2_000 || self.delay_us_max > super::network::LATENCY_US_MAX {
-            return Err(OutOfBounds { what: "delay_us_max", limit: super::network::LATENCY_US_MAX });
-        }
-        if self.loss_ppm.max(self.duplication_ppm).max(self.release_ppm) > 1_000_000 {
-            return Err(OutOfBounds { what: "ppm", limit: 1_000_000 });
-        }
-        if self.weights().iter().any(|(_, weight)| *weight > 1_000_000) {
-            return Err(OutOfBounds { what: "weight", limit: 1_000_000 });
+        require!(self.beat_us_mean, 1_000, 60_000_000);
+        require!(self.delay_us_max, 2_000, super::network::LATENCY_US_MAX);
+        require!(self.loss_ppm, 0, 1_000_000);
+        require!(self.duplication_ppm, 0, 1_000_000);
+        require!(self.release_ppm, 0, 1_000_000);
+        if let Some((what, _)) = self.weights().into_iter().find(|(_, weight)| *weight > 1_000_000) {
+            return Err(OutOfBounds { what, limit: 1_000_000 });
         }
         Ok(())
     }

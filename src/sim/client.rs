@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 
 use serde::{Deserialize, Serialize};
 
+use super::bounds::require;
 use super::random::Stream;
 use super::{EventId, OutOfBounds, Problem, Workload, limits};
 use crate::protocol::{ClientId, Commands, NodeId, Participant, RequestId};
@@ -36,11 +37,8 @@ impl ClientOptions {
     /// # Errors
     /// The first that is not.
     pub fn validate(&self) -> Result<(), OutOfBounds> {
-        for (what, us) in [("timeout_us", self.timeout_us), ("backoff_us", self.backoff_us)] {
-            if us == 0 || us > 60_000_000 {
-                return Err(OutOfBounds { what, limit: 60_000_000 });
-            }
-        }
+        require!(self.timeout_us, 1, 60_000_000);
+        require!(self.backoff_us, 1, 60_000_000);
         Ok(())
     }
 }

@@ -40,8 +40,10 @@ impl DiskOptions {
     /// # Errors
     /// The first that is not.
     pub fn validate(&self) -> Result<(), OutOfBounds> {
-        if self.sync_us_min > self.sync_us_max || self.sync_us_max > SYNC_US_MAX {
-            return Err(OutOfBounds { what: "sync_us", limit: SYNC_US_MAX });
+        super::bounds::require!(self.sync_us_min, 0, SYNC_US_MAX);
+        super::bounds::require!(self.sync_us_max, 0, SYNC_US_MAX);
+        if self.sync_us_min > self.sync_us_max {
+            return Err(OutOfBounds { what: super::bounds::SYNC_ORDER, limit: self.sync_us_max });
         }
         Ok(())
     }

@@ -23,6 +23,7 @@ use serde::{Deserialize, Serialize};
 use crate::protocol::{ClientId, NodeId};
 
 pub mod act;
+mod bounds;
 pub mod chaos;
 pub mod client;
 pub mod cluster;
@@ -91,7 +92,7 @@ impl fmt::Display for Address {
 pub struct OutOfBounds {
     /// Which one.
     pub what: &'static str,
-    /// The largest that is allowed.
+    /// The bound that was crossed: the maximum, unless `what` says otherwise. See [`OutOfBounds::explain`].
     pub limit: u64,
 }
 
@@ -130,7 +131,7 @@ pub enum Problem {
         node: NodeId,
     },
     /// A figure is out of bounds.
-    #[error("{what} is out of bounds (at most {limit})")]
+    #[error("{}", OutOfBounds::explain(what, *limit)[0])]
     OutOfBounds {
         /// Which one.
         what: Cow<'static, str>,

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::bounds::require;
 use super::random::Stream;
 use super::{Address, OutOfBounds};
 use crate::protocol::NodeId;
@@ -69,12 +70,10 @@ impl LinkOptions {
     /// # Errors
     /// The first that is not.
     pub fn validate(&self) -> Result<(), OutOfBounds> {
-        if self.latency_us_min > LATENCY_US_MAX || self.jitter_us_mean > LATENCY_US_MAX {
-            return Err(OutOfBounds { what: "latency_us", limit: LATENCY_US_MAX });
-        }
-        if self.loss_ppm > MILLION || self.duplication_ppm > MILLION {
-            return Err(OutOfBounds { what: "ppm", limit: u64::from(MILLION) });
-        }
+        require!(self.latency_us_min, 0, LATENCY_US_MAX);
+        require!(self.jitter_us_mean, 0, LATENCY_US_MAX);
+        require!(self.loss_ppm, 0, MILLION.into());
+        require!(self.duplication_ppm, 0, MILLION.into());
         Ok(())
     }
 

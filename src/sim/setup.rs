@@ -91,9 +91,7 @@ impl<P: Commands> ClusterSetup<P> {
             wrong.push(Invalid::new("script", problem));
         }
         let mut check = |field: &str, result: Result<(), OutOfBounds>| {
-            if let Err(OutOfBounds { what, limit }) = result {
-                wrong.push(Invalid::new(field, Problem::PartOutOfBounds { what, most: limit }));
-            }
+            wrong.extend(result.err().map(|crossed| Invalid::new(field, crossed.in_setup())));
         };
         check("network", self.network.validate());
         check("disk", self.disk.validate());
@@ -159,10 +157,7 @@ impl<P: Commands> ClusterSetup<P> {
             }
             _ => None,
         });
-        missing.or_else(|| {
-            let OutOfBounds { what, limit } = act.validate().err()?;
-            Some(Problem::PartOutOfBounds { what, most: limit })
-        })
+        missing.or_else(|| Some(act.validate().err()?.in_setup()))
     }
 }
 

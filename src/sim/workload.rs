@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::bounds::require;
 use super::{OutOfBounds, limits};
 
 /// A steady workload: each client issues a random command, waits for the answer, thinks, and goes on.
@@ -40,15 +41,9 @@ impl Workload {
     /// # Errors
     /// The first that is not.
     pub fn validate(&self) -> Result<(), OutOfBounds> {
-        if self.think_us_mean > 60_000_000 {
-            return Err(OutOfBounds { what: "think_us_mean", limit: 60_000_000 });
-        }
-        if self.keys == 0 || self.keys > 10_000 {
-            return Err(OutOfBounds { what: "keys", limit: 10_000 });
-        }
-        if self.begins_at_us > limits::TIME_US_MAX {
-            return Err(OutOfBounds { what: "begins_at_us", limit: limits::TIME_US_MAX });
-        }
+        require!(self.think_us_mean, 0, 60_000_000);
+        require!(self.keys, 1, 10_000);
+        require!(self.begins_at_us, 0, limits::TIME_US_MAX);
         Ok(())
     }
 }
