@@ -104,6 +104,7 @@ impl fmt::Display for FactValue {
             FactValue::Ballot(round, node) => write!(f, "{round}.{node}"),
             FactValue::Nodes(nodes) => list(f, nodes.iter().map(NodeId::to_string).collect()),
             FactValue::Names(names) => list(f, names.clone()),
+            FactValue::Text(text) if text.contains('"') => write!(f, "'{text}'"),
             FactValue::Text(text) => write!(f, "\"{text}\""),
         }
     }

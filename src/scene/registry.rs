@@ -7,8 +7,9 @@ use super::workbench::Workbench;
 use super::{Lang, problems, telling, trace};
 use crate::scenario::json::{self, JsonError};
 use crate::scenario::link::{self, LinkError, Unpacked};
+use crate::scenario::scanner::starts_with_object;
 use crate::scenario::text::{self, NotText};
-use crate::scenario::{Replay, Scenario, slips};
+use crate::scenario::{Replay, Scenario, form_error, spelling};
 use crate::sim::limits;
 use crate::word;
 
@@ -132,7 +133,7 @@ impl OpenCause {
                 "这不是场景文件：位置 {at} 处的字节 0x{byte:02X} 不是 UTF-8。请将文件保存为 UTF-8。"
             ),
             OpenCause::Json(JsonError::Form(what)) => {
-                let what = slips::explained(what);
+                let what = form_error::text(what, lang);
                 crate::say!(
                     lang,
                     "This scenario file cannot be read: {what}.",
@@ -328,7 +329,7 @@ pub const FILE_BYTES_READ: usize = json::JSON_BYTES_MAX + 1;
 pub fn begin_file_among(among: &[Protocol], bytes: &[u8], length: u64, seed: Option<u64>) -> Begun {
     let is_cut = length > bytes.len() as u64;
     let text = text::decode(bytes, is_cut).map_err(|error| refused(JsonError::from(error).into()))?;
-    let is_ours = text.trim_start().starts_with('{') || link::fragment_of(&text).is_some();
+    let is_ours = starts_with_object(&text) || link::fragment_of(&text).is_some();
     if !is_ours {
         return Err(refused(JsonError::NotAScenario.into()));
     }
@@ -352,10 +353,16 @@ pub fn protocol_of(source: &str) -> Option<String> {
     if let Some(link) = trace::link_of(source) {
         return protocol_of(&link);
     }
-    if source.starts_with('{') {
-        return json::protocol_of(source).ok();
+    if starts_with_object(source) {
+        return json::protocol_of(source).ok().map(|name| registered_spelling(&name));
     }
-    Some(source.split_once('/').map_or(source, |(protocol, _)| protocol).to_owned())
+    Some(registered_spelling(source.split_once('/').map_or(source, |(protocol, _)| protocol)))
+}
+
+/// `multi-paxos` for `MultiPaxos` or `Multi Paxos`.
+fn registered_spelling(name: &str) -> String {
+    let is_plain = !name.contains(|letter: char| letter.is_ascii_uppercase() || letter == ' ');
+    if is_plain { name.to_owned() } else { spelling::join_words(name, '-') }
 }
 
 /// Opens a scenario like `lamplight::scene::open_with_seed`, where only these protocols are at hand.
@@ -372,7 +379,7 @@ pub fn open_among(among: &[Protocol], source: &str, seed: Option<u64>) -> Opened
 /// What is wrong with it.
 pub fn begin_among(among: &[Protocol], source: &str, seed: Option<u64>) -> Begun {
     let source = source.trim_start_matches('\u{feff}').trim();
-    let find = |name: &str| among.iter().find(|protocol| protocol.name == name);
+    let find = |name: &str| among.iter().find(|protocol| spelling::same_name(protocol.name, name));
     if link::fragment_of(source).is_some() {
         let unpacked = link::unpack(source).map_err(|error| refused(error.into()))?;
         return match find(&unpacked.protocol) {
@@ -383,7 +390,7 @@ pub fn begin_among(among: &[Protocol], source: &str, seed: Option<u64>) -> Begun
     if let Some(link) = trace::link_of(source) {
         return begin_among(among, &link, seed);
     }
-    if source.starts_with('{') {
+    if starts_with_object(source) {
         let name = json::protocol_of(source).map_err(|error| refused(error.into()))?;
         return match find(&name) {
             Some(protocol) => (protocol.open_json)(source),

@@ -3,10 +3,12 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::registry::{OpenCause, Opened, Protocol, open_among};
+use super::registry::{OpenCause, Protocol, open_among};
 use super::workbench::Workbench;
 use crate::protocol::{Invalid, Problem};
+use crate::scenario::form_error;
 use crate::scenario::json::JsonError;
+use crate::scenario::spelling::join_words;
 use crate::{Lang, word};
 
 /// A setting, by its place in the setup: `nodes`, `options.election_timeout_us_min`.
@@ -79,7 +81,6 @@ pub fn open_with(
     file: &str,
     changes: &[Setting],
 ) -> Result<Box<dyn Workbench>, SettingsError> {
-    let open = |text: &str| open_among(among, text, None);
     let mut new: Value = serde_json::from_str(file).unwrap_or_default();
     for Setting { path, value } in changes {
         let value = match value {
@@ -87,58 +88,51 @@ pub fn open_with(
             SettingValue::Switch(on) => json!(on),
             SettingValue::Word(word) => json!(word),
         };
-        if let Some(place) = new.pointer_mut(&pointer(path)) {
-            *place = value;
-        }
+        set(&mut new, path, value);
     }
     if let Some(new) = new.as_object_mut() {
         new.remove("interventions");
         new.insert("cursor".to_owned(), json!(0));
     }
-    open(&new.to_string()).map_err(|error| match error.cause {
+    open_among(among, &new.to_string(), None).map_err(|error| match error.cause {
         OpenCause::Json(JsonError::Invalid(wrong)) => SettingsError::Invalid(wrong),
-        OpenCause::Json(JsonError::Form(why)) => match unknown_word(&open, &new, file, changes, &why) {
-            Some(invalid) => SettingsError::Invalid(vec![invalid]),
-            None => SettingsError::Other(OpenCause::Json(JsonError::Form(why))),
-        },
+        OpenCause::Json(JsonError::Form(why)) => form_problem(&why),
         other => SettingsError::Other(other),
     })
 }
 
-/// Where a setting stands in a scenario file.
-fn pointer(path: &str) -> String {
-    format!("/setup/{}", path.replace('.', "/"))
+/// Sets the field at `path` in the setup of a file. A missing field is added, so the reader refuses a misspelt name.
+fn set(file: &mut Value, path: &str, value: Value) {
+    let mut place = file;
+    for name in ["setup"].into_iter().chain(path.split('.')) {
+        if place.is_null() {
+            *place = json!({});
+        }
+        place = match place {
+            Value::Object(fields) => {
+                let name = if fields.contains_key(name) { name.to_owned() } else { join_words(name, '_') };
+                fields.entry(name).or_insert(Value::Null)
+            }
+            Value::Array(items) => match name.parse().ok().and_then(|index: usize| items.get_mut(index)) {
+                Some(item) => item,
+                None => return,
+            },
+            _ => return,
+        };
+    }
+    *place = value;
 }
 
-/// Finds the typed word because of which a file cannot be read: with the old one in its place it says something
-/// else, or nothing at all.
-fn unknown_word(
-    open: &dyn Fn(&str) -> Opened,
-    new: &Value,
-    old: &str,
-    changes: &[Setting],
-    why: &str,
-) -> Option<Invalid> {
-    // `why` ends like this: expected one of `a`, `b` at line 1 column 2
-    let (_, known) = why.split_once("expected ")?;
-    let known = known.split(" at line").next().unwrap_or(known).trim_start_matches("one of ");
-    // Words stand in backticks; anything else that is expected is no word.
-    let known = known.starts_with('`').then(|| known.to_owned())?;
-    let old: Value = serde_json::from_str(old).ok()?;
-    let is_culprit = |setting: &&Setting| {
-        let mut mended = new.clone();
-        let (Some(place), Some(word)) =
-            (mended.pointer_mut(&pointer(&setting.path)), old.pointer(&pointer(&setting.path)))
-        else {
-            return false;
-        };
-        *place = word.clone();
-        match open(&mended.to_string()) {
-            Err(error) => !matches!(error.cause, OpenCause::Json(JsonError::Form(other)) if other == why),
-            Ok(_) => true,
+/// The error for a `JsonError::Form` in the changed file. Its position is dropped, because the user never saw that file.
+fn form_problem(why: &str) -> SettingsError {
+    let (path, message, _) = form_error::parts(why);
+    let path = path.strip_prefix("setup.").unwrap_or(path);
+    // The message reads: unknown variant `c`, expected one of `a`, `b`
+    match message.strip_prefix("unknown variant").and_then(|rest| rest.rsplit_once(", expected ")) {
+        Some((_, known)) => {
+            let known = known.trim_start_matches("one of ").to_owned();
+            SettingsError::Invalid(vec![Invalid::new(path, Problem::UnknownWord { known })])
         }
-    };
-    let words = changes.iter().filter(|setting| matches!(setting.value, SettingValue::Word(_)));
-    let culprit = words.into_iter().find(is_culprit)?;
-    Some(Invalid::new(culprit.path.clone(), Problem::UnknownWord { known }))
+        None => SettingsError::Other(OpenCause::Json(JsonError::Form(format!("{path}: {message}")))),
+    }
 }

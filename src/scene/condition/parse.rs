@@ -4,6 +4,7 @@ use super::problem::{ConditionError, ConditionProblem, Wanted, comparisons, echo
 use super::tokens::{Token, TokenKind, tokens};
 use super::{CLAIMS_MAX, Condition, DEPTH_MAX, Letter, Operator, Test, Tree, Vocabulary, Who, Whom};
 use crate::protocol::NodeId;
+use crate::scenario::spelling::{duration_us, same_name, whole_number};
 use crate::scene::facts::{
     FactKind, FactName, FactValue, OF_EVERY_CLIENT, OF_EVERY_CLUSTER, OF_EVERY_NODE, VERBS_OF_EVERY_CLIENT,
     VERBS_OF_EVERY_NODE, Verb, VerbTest,
@@ -16,7 +17,12 @@ type Read<T> = Result<T, ConditionError>;
 /// # Errors
 /// What is wrong with it, and where.
 pub fn parse(text: &str, vocabulary: &Vocabulary) -> Result<Condition, ConditionError> {
-    let tokens = tokens(text)?;
+    let mut tokens = tokens(text)?;
+    // The Windows command prompt passes single quotes on as part of an argument.
+    if let [Token { kind: TokenKind::Quoted, text, at }] = *tokens.as_slice() {
+        tokens = super::tokens::tokens(text)?;
+        tokens.iter_mut().for_each(|token| token.at += at);
+    }
     if tokens.is_empty() {
         return Err(ConditionProblem::Empty.at(1));
     }
@@ -56,30 +62,6 @@ struct Subject<'t> {
     fact: Option<(&'t str, usize)>,
 }
 
-/// A number of µs, written `500ms`, `1.5s` or `250us`.
-fn time_us(text: &str) -> Option<u64> {
-    let digits = text.find(|letter: char| !letter.is_ascii_digit() && letter != '.')?;
-    let (number, unit) = text.split_at_checked(digits)?;
-    let per_unit: u64 = match unit {
-        "us" | "µs" | "μs" => 1,
-        "ms" => 1_000,
-        "s" => 1_000_000,
-        _ => return None,
-    };
-    let (whole, parts) = number.split_once('.').unwrap_or((number, "0"));
-    if whole.is_empty() || parts.is_empty() || parts.len() > 6 {
-        return None;
-    }
-    let whole = whole.parse::<u64>().ok()?.checked_mul(per_unit)?;
-    let scale = 10_u64.pow(u32::try_from(parts.len()).ok()?);
-    let part = parts.parse::<u64>().ok()?.checked_mul(per_unit)?;
-    // Less than a µs is no time that a run can have.
-    if part.checked_rem(scale)? != 0 {
-        return None;
-    }
-    whole.checked_add(part.checked_div(scale)?)
-}
-
 /// The position of a party, by its name: 0 for `n1`.
 fn number_of(name: &str, letter: char) -> Option<u16> {
     let rest = name.strip_prefix([letter, letter.to_ascii_uppercase()])?;
@@ -92,11 +74,6 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// The name of a message without what people write differently: `request_vote` is `RequestVote`.
-fn folded(name: &str) -> String {
-    name.chars().filter(|letter| !matches!(letter, '_' | '-')).collect::<String>().to_ascii_lowercase()
-}
-
 impl<'t> Parser<'t> {
     fn peek(&self) -> Option<Token<'t>> {
         self.tokens.get(self.next).copied()
@@ -106,6 +83,12 @@ impl<'t> Parser<'t> {
     fn peek_word(&self, ahead: usize) -> Option<&'t str> {
         let token = self.tokens.get(self.next.checked_add(ahead)?)?;
         (token.kind == TokenKind::Word).then_some(token.text)
+    }
+
+    /// The next word, quoted or not. Only a name can stand where this is asked, so quotes change nothing.
+    fn peek_name(&self) -> Option<&'t str> {
+        let token = self.peek()?;
+        matches!(token.kind, TokenKind::Word | TokenKind::Quoted).then_some(token.text)
     }
 
     /// Whether this word comes next, in whatever letters; takes it then.
@@ -191,9 +174,7 @@ impl<'t> Parser<'t> {
         }
         if self.takes("time") {
             let operator = self.order()?;
-            let us = self.peek_word(0).and_then(time_us).ok_or_else(|| self.unexpected(Wanted::Time))?;
-            self.next += 1;
-            return Ok(Tree::Time(operator, us));
+            return Ok(Tree::Time(operator, self.duration_us()?));
         }
         if self.takes("step") {
             return Ok(Tree::Step(self.order()?, self.count()?));
@@ -232,18 +213,27 @@ impl<'t> Parser<'t> {
         }
     }
 
+    /// A duration in one word (`500ms`) or in two (`500 ms`).
+    fn duration_us(&mut self) -> Read<u64> {
+        let first = self.peek_name().unwrap_or_default();
+        let in_two_words = || duration_us(&[first, " ", self.peek_word(1)?].concat());
+        let found = duration_us(first).map(|us| (us, 1)).or_else(|| Some((in_two_words()?, 2)));
+        let (us, words) = found.ok_or_else(|| self.unexpected(Wanted::Time))?;
+        self.next += words;
+        Ok(us)
+    }
+
     fn count(&mut self) -> Read<u64> {
-        let number = self.peek_word(0).filter(|word| is_number(word)).and_then(|word| word.parse().ok());
+        let number = self.peek_name().and_then(whole_number);
         let number = number.ok_or_else(|| self.unexpected(Wanted::Number))?;
         self.next += 1;
         Ok(number)
     }
 
     fn letter(&mut self, is_delivered: bool) -> Read<Tree> {
-        let Some(name) = self.peek_word(0) else { return Err(self.unexpected(Wanted::Kind)) };
+        let Some(name) = self.peek_name() else { return Err(self.unexpected(Wanted::Kind)) };
         let known = self.vocabulary.kinds;
-        let wanted = folded(name);
-        let found = (0_u8..).zip(known).find(|(_, kind)| folded(kind) == wanted);
+        let found = (0_u8..).zip(known).find(|(_, kind)| same_name(kind, name));
         let Some((kind, name)) = found else {
             let problem = ConditionProblem::UnknownKind { name: echo(name), known: known.to_vec() };
             return Err(problem.at(self.at()));
@@ -284,7 +274,7 @@ impl<'t> Parser<'t> {
     fn node(&mut self) -> Read<NodeId> {
         // An article is nothing but polite: `to the coordinator`.
         self.takes("the");
-        let Some(name) = self.peek_word(0) else { return Err(self.unexpected(Wanted::Node)) };
+        let Some(name) = self.peek_name() else { return Err(self.unexpected(Wanted::Node)) };
         let node = self.node_of(name, self.at())?.ok_or_else(|| self.unexpected(Wanted::Node))?;
         self.next += 1;
         Ok(node)
@@ -317,7 +307,7 @@ impl<'t> Parser<'t> {
         } else {
             None
         };
-        let Some(Token { kind: TokenKind::Word, text, at }) = self.peek() else {
+        let Some(Token { kind: TokenKind::Word | TokenKind::Quoted, text, at }) = self.peek() else {
             let wanted = if who.is_some() { Wanted::Noun } else { Wanted::Claim };
             return Err(self.unexpected(wanted));
         };
@@ -383,7 +373,7 @@ impl<'t> Parser<'t> {
     }
 
     fn comparison(&mut self, of: Whom, name: &str, at: usize) -> Read<Test> {
-        let Some(fact) = self.facts(of).find(|fact| fact.key == name) else {
+        let Some(fact) = self.facts(of).find(|fact| same_name(fact.key, name)) else {
             let known = self.facts(of).map(|fact| fact.key).collect();
             return Err(ConditionProblem::UnknownFact { name: echo(name), known }.at(at));
         };
@@ -428,15 +418,16 @@ impl<'t> Parser<'t> {
             return Err(self.unexpected(wanted));
         }
         let text = token.text;
-        let number = || text.parse().ok().map(FactValue::Number);
+        let word = text.to_ascii_lowercase();
+        let number =
+            || text.parse().ok().or_else(|| whole_number(text)?.try_into().ok()).map(FactValue::Number);
         let value = match fact.kind {
             FactKind::Text => match text {
                 "none" if !is_quoted => Some(FactValue::None),
                 text => Some(FactValue::Text(text.to_owned())),
             },
             FactKind::Names if operator == Operator::Has => Some(FactValue::Text(text.to_owned())),
-            _ if is_quoted => None,
-            FactKind::Flag => match text {
+            FactKind::Flag => match word.as_str() {
                 "yes" | "true" => Some(FactValue::Flag(true)),
                 "no" | "false" => Some(FactValue::Flag(false)),
                 _ => None,
@@ -445,7 +436,7 @@ impl<'t> Parser<'t> {
             FactKind::Nodes if operator == Operator::Has => {
                 self.node_of(text, token.at)?.map(FactValue::Node)
             }
-            _ if text == "none" => Some(FactValue::None),
+            _ if word == "none" => Some(FactValue::None),
             FactKind::Nodes | FactKind::Names => number(),
             FactKind::Node => self.node_of(text, token.at)?.map(FactValue::Node),
             FactKind::Ballot => match text.split_once('.') {
@@ -456,7 +447,7 @@ impl<'t> Parser<'t> {
                 None => None,
             },
             FactKind::Word(known) => {
-                let Some(word) = known.iter().find(|word| folded(word) == folded(text)) else {
+                let Some(word) = known.iter().find(|word| same_name(word, text)) else {
                     let (fact, name, known) = (fact.key, echo(text), known.to_vec());
                     return Err(ConditionProblem::UnknownWord { fact, name, known }.at(token.at));
                 };
@@ -491,11 +482,10 @@ impl<'t> Parser<'t> {
         if self.takes("is") || self.takes("are") {
             let article = ["a", "an", "the"].into_iter().any(|article| self.takes(article));
             // Of a word that several facts can be, the first one is meant.
-            let found = self.peek_word(0).and_then(|word| {
-                let wanted = folded(word);
+            let found = self.peek_name().and_then(|word| {
                 self.facts(of).find_map(|fact| match fact.kind {
                     FactKind::Word(known) => {
-                        let word = known.iter().find(|known| folded(known) == wanted)?;
+                        let word = known.iter().find(|known| same_name(known, word))?;
                         Some((fact.key, *word))
                     }
                     _ => None,
@@ -535,23 +525,5 @@ impl<'t> Parser<'t> {
             }
         };
         Ok(Test { of, fact: fact.key, operator, value })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::time_us;
-
-    #[test]
-    fn times_have_a_unit_and_no_more_than_a_microsecond() {
-        for (text, us) in
-            [("500ms", 500_000), ("1.5s", 1_500_000), ("250us", 250), ("0.001ms", 1), ("2µs", 2)]
-        {
-            assert_eq!(time_us(text), Some(us), "{text}");
-        }
-        for text in ["", "500", "ms", ".5s", "1.s", "1.5us", "1.0000001s", "99999999999999999999s", "1.2.3s"]
-        {
-            assert_eq!(time_us(text), None, "{text}");
-        }
     }
 }

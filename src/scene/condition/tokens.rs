@@ -2,6 +2,7 @@
 
 use super::problem::{ConditionError, ConditionProblem};
 use super::{BYTES_MAX, Operator};
+use crate::scenario::spelling::closing_quotes;
 
 /// A word of a condition, and where it stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -43,6 +44,18 @@ fn sign(text: &str) -> Option<(&'static str, TokenKind)> {
     SIGNS.iter().copied().find(|(sign, _)| text.starts_with(sign))
 }
 
+/// The inside of the quotation that `text` starts with, and the bytes that it takes with its marks.
+fn quotation(text: &str, opening: char) -> Option<(&str, usize)> {
+    let inside = text.get(opening.len_utf8()..)?;
+    let mut marks = inside.match_indices(closing_quotes(opening));
+    // An apostrophe inside a word, as in 'it's', does not end the quotation.
+    let (at, mark) = marks.find(|(at, mark)| {
+        let after = inside.get(at + mark.len()..).unwrap_or_default();
+        !matches!(*mark, "'" | "’") || !after.starts_with(char::is_alphanumeric)
+    })?;
+    Some((inside.get(..at)?, opening.len_utf8() + at + mark.len()))
+}
+
 /// All words of a text.
 ///
 /// # Errors
@@ -58,10 +71,11 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token<'_>>, ConditionError> {
             rest = rest.get(first.len_utf8()..).unwrap_or_default();
             at += 1;
             continue;
-        } else if first == '"' {
-            let quoted = rest.get(1..).and_then(|inside| inside.split_once('"'));
-            let Some((quoted, _)) = quoted else { return Err(ConditionProblem::OpenQuotation.at(at)) };
-            (TokenKind::Quoted, quoted, quoted.len() + 2)
+        } else if !closing_quotes(first).is_empty() {
+            let Some((quoted, bytes)) = quotation(rest, first) else {
+                return Err(ConditionProblem::OpenQuotation.at(at));
+            };
+            (TokenKind::Quoted, quoted, bytes)
         } else if let Some((sign, kind)) = sign(rest) {
             (kind, sign, sign.len())
         } else {

@@ -6,8 +6,9 @@ use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 
 use super::text::NotText;
-use super::{About, Preset, Presets, Scenario, numbers, slips};
-use crate::protocol::{Invalid, Participant};
+use super::{About, Preset, Presets, Scenario, form_error, normalize, numbers, slips, spelling};
+use crate::lang::Lang;
+use crate::protocol::{Invalid, Participant, Problem};
 use crate::sim::{ClusterSetup, InterventionOf, limits};
 use crate::sorted::SortedMap;
 
@@ -36,7 +37,7 @@ pub enum JsonError {
     #[error("this is not a scenario file")]
     NotAScenario,
     /// It is not JSON, or not of this form.
-    #[error("{}", slips::explained(.0))]
+    #[error("{}", form_error::text(.0, Lang::En))]
     Form(String),
     /// It was written by a later version.
     #[error("the file has format {0}; this version reads up to {FORMAT}")]
@@ -64,21 +65,43 @@ struct Head {
 /// # Errors
 /// The text is too long, not of this form, or of a later version.
 pub fn protocol_of(text: &str) -> Result<String, JsonError> {
+    leniently(text, protocol_of_plain)
+}
+
+/// Reads a text as it is or, if its form is wrong, after [`normalize`] has rewritten it.
+fn leniently<T>(text: &str, mut read: impl FnMut(&str) -> Result<T, JsonError>) -> Result<T, JsonError> {
     if text.len() > JSON_BYTES_MAX {
         return Err(JsonError::TooLong(text.len()));
     }
-    protocol_of_plain(&numbers::plain(text))
+    let error = match read(&numbers::plain(text)) {
+        Err(JsonError::Form(error)) => error,
+        other => return other,
+    };
+    let canonical = normalize::canonical(text).map_err(JsonError::Form)?;
+    if canonical == text.trim_end() {
+        return Err(JsonError::Form(error));
+    }
+    read(&numbers::plain(&canonical)).map_err(|error| match error {
+        // Rewriting keeps lines, but not columns.
+        JsonError::Form(error) => match error.rsplit_once(" column ") {
+            Some((start, _)) if form_error::parts(&error).2.is_some() => JsonError::Form(start.to_owned()),
+            _ => JsonError::Form(error),
+        },
+        other => other,
+    })
 }
 
-/// The same, of a text in which whole numbers are written as digits.
+/// The protocol of a canonical text in which whole numbers are written as digits.
 fn protocol_of_plain(text: &str) -> Result<String, JsonError> {
     let head: Head = serde_json::from_str(text).map_err(|error| {
-        let said = error.to_string();
-        JsonError::Form(misspelt(text, &said).unwrap_or(said))
+        JsonError::Form(match error.is_data() {
+            true => misspelt(text, &error.to_string()).unwrap_or_else(|| form_error::locate(text, &error)),
+            false => format!("{}{error}", form_error::SYNTAX),
+        })
     })?;
     match head.format {
         1..=FORMAT => Ok(head.protocol),
-        0 => Err(JsonError::Form("there is no format 0".to_owned())),
+        0 => Err(JsonError::Form(form_error::FORMAT_ZERO.to_owned())),
         newer => Err(JsonError::Newer(newer)),
     }
 }
@@ -151,22 +174,23 @@ struct Done<I> {
     act: I,
 }
 
-/// Reads a scenario of this protocol.
+/// Reads a scenario of this protocol, in canonical form or as people type it (`docs/CLI.md`).
 ///
 /// # Errors
 /// What is wrong with it, and where.
 pub fn read<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
-    if text.len() > JSON_BYTES_MAX {
-        return Err(JsonError::TooLong(text.len()));
-    }
-    let text = numbers::plain(text);
-    let protocol = protocol_of_plain(&text)?;
-    if protocol != P::NAME {
+    leniently(text, read_plain::<P>)
+}
+
+/// Reads a canonical text in which whole numbers are written as digits.
+fn read_plain<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
+    let protocol = protocol_of_plain(text)?;
+    if !spelling::same_name(&protocol, P::NAME) {
         return Err(JsonError::Protocol(protocol, P::NAME.to_owned()));
     }
-    let form = |error: serde_json::Error| JsonError::Form(error.to_string());
-    let file: File<P> = serde_json::from_str(&text).map_err(form)?;
-    if let Some(misread) = misread(&serde_json::from_str(&text).map_err(form)?, &value_of(&file), "") {
+    let form = |error: serde_json::Error| JsonError::Form(form_error::locate(text, &error));
+    let file: File<P> = serde_json::from_str(text).map_err(form)?;
+    if let Some(misread) = misread(&serde_json::from_str(text).map_err(form)?, &value_of(&file), "") {
         return Err(JsonError::Form(misread));
     }
     let (preset, setup, seed) = match (file.preset, file.setup) {
@@ -176,13 +200,19 @@ pub fn read<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
         }
         (None, setup) => (None, setup.unwrap_or_default(), file.seed.unwrap_or(1)),
         (Some(_), Some(_)) => {
-            return Err(JsonError::Form("give either `preset` or `setup`, not both".into()));
+            return Err(JsonError::Form(form_error::PRESET_AND_SETUP.into()));
         }
     };
     setup.validate().map_err(JsonError::Invalid)?;
-    let last = file.interventions.iter().map(|done| done.step).max().unwrap_or(0).max(file.cursor);
-    if last > limits::STEPS_MAX || file.interventions.len() > limits::INTERVENTIONS_MAX {
-        return Err(JsonError::Form("the run is longer than can be recorded".into()));
+    let last = file.interventions.iter().map(|done| done.step).max().unwrap_or(0);
+    for (field, step) in [("cursor", file.cursor), ("interventions[].step", last)] {
+        if let Some(problem) = Problem::of_range(step.into(), 0, limits::STEPS_MAX.into()) {
+            return Err(JsonError::Invalid(vec![Invalid::new(field, problem)]));
+        }
+    }
+    if file.interventions.len() > limits::INTERVENTIONS_MAX {
+        let problem = Problem::TooMany { count: file.interventions.len(), most: limits::INTERVENTIONS_MAX };
+        return Err(JsonError::Invalid(vec![Invalid::new("interventions", problem)]));
     }
     let acts = file.interventions.iter().enumerate();
     let wrong = acts.filter_map(|(at, done)| {
@@ -197,7 +227,7 @@ pub fn read<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
     let interventions: SortedMap<u32, _> =
         file.interventions.into_iter().map(|done| (done.step, done.act)).collect();
     if interventions.len() != count {
-        return Err(JsonError::Form("two interventions stand at the same step".into()));
+        return Err(JsonError::Form(form_error::SAME_STEP.into()));
     }
     let about = About { schema: file.schema, description: file.description };
     Ok(Scenario { preset, setup: Arc::new(setup), seed, interventions, cursor: file.cursor, about })
@@ -205,8 +235,8 @@ pub fn read<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
 
 /// The preset of this name, with or without the protocol's in front of it: `calm` and `raft/calm`.
 fn preset_of<P: Presets>(name: &str) -> Option<Preset<P>> {
-    let own = name.strip_prefix(P::NAME).and_then(|rest| rest.strip_prefix('/'));
-    P::preset(own.unwrap_or(name))
+    let full = name.split_once('/').filter(|(protocol, _)| spelling::same_name(protocol, P::NAME));
+    P::preset(full.map_or(name, |(_, own)| own))
 }
 
 /// The first place where a file says something else than what was read from it.
@@ -234,7 +264,7 @@ fn misread(given: &Value, read: &Value, at: &str) -> Option<String> {
         _ if given == read => None,
         _ => {
             let short = |value: &Value| value.to_string().chars().take(SHOWN_CHARS).collect::<String>();
-            Some(format!("at {at}: {} is written as {}", short(given), short(read)))
+            Some(format!("{at}: {} is written as {}", short(given), short(read)))
         }
     }
 }

@@ -12,14 +12,18 @@ use crate::protocol::{Commands, Participant, Watched};
 use crate::sim::{ClusterSetup, InterventionOf, Problem, Recording};
 use crate::sorted::SortedMap;
 
+pub(crate) mod form_error;
 pub mod json;
 pub mod link;
+mod normalize;
 pub mod numbers;
 pub mod preset;
 mod replay;
+pub(crate) mod scanner;
 #[cfg(feature = "schema")]
 pub mod schema;
 pub mod slips;
+pub mod spelling;
 pub mod text;
 
 pub use preset::{Preset, Presets};

@@ -1,5 +1,6 @@
 //! The built-in scenarios.
 
+use super::spelling::same_name;
 use crate::lang::{Caption, Lang};
 use crate::protocol::{Commands, Participant, Watched};
 use crate::sim::ClusterSetup;
@@ -29,6 +30,6 @@ pub trait Presets: Watched + Commands {
 
     /// The scenario of this name.
     fn preset(name: &str) -> Option<Preset<Self>> {
-        Self::presets().into_iter().find(|preset| preset.name == name)
+        Self::presets().into_iter().find(|preset| same_name(preset.name, name))
     }
 }
