@@ -19,7 +19,9 @@ fn text(bytes: &[u8]) -> String {
 fn output(arguments: &[&str]) -> String {
     let done = lamplight(arguments);
     assert_eq!(done.status.code(), Some(0), "{arguments:?}: {}", text(&done.stderr));
-    assert_eq!(text(&done.stderr), "");
+    // Only `run` has notices: why it stopped, and what it did not perform.
+    let notices = text(&done.stderr);
+    assert!(notices.is_empty() || arguments[0] == "run" && !notices.contains("warning"), "{notices}");
     text(&done.stdout)
 }
 
@@ -123,7 +125,8 @@ fn a_run_goes_on_until_a_condition_holds_or_says_that_it_never_does() {
 #[test]
 fn a_run_is_exported_in_every_form_and_a_scenario_and_a_trace_are_the_same_run_again() {
     let exported = |format: &str| {
-        output(&["export", "raft/leader-crash", "--format", format, "--from-step", "300", "--to-step", "420"])
+        let from = if matches!(format, "trace" | "prometheus") { "1" } else { "300" };
+        output(&["export", "raft/leader-crash", "--format", format, "--from-step", from, "--to-step", "420"])
     };
     let digest = output(&["run", "raft/leader-crash", "--steps", "420"]);
     for (format, name) in [("scenario", "exported.json"), ("trace", "exported.ndjson")] {

@@ -84,7 +84,7 @@ fn a_script_that_names_what_there_is_not_is_refused_with_place_and_reason() {
         ("raft", at(json!({ "link": { "from": node(7), "to": node(2), "options": null } })), "no node 7"),
         ("raft", at(json!({ "partition": { "groups": [[0, 1], [3]] } })), "no node 3"),
         ("raft", at(json!({ "disk": { "node": 3, "options": {} } })), "no node 3"),
-        ("raft", at(json!({ "network": { "options": slow } })), "latency_us is out of bounds"),
+        ("raft", at(json!({ "network": { "options": slow } })), "latency_us_min is out of bounds"),
         ("raft", at(json!({ "clock": { "node": 0, "skew_us": 0, "drift_ppm": -500_001 } })), "drift_ppm"),
         (
             "raft",
@@ -228,12 +228,15 @@ fn whole_numbers_are_read_however_they_are_written_and_what_a_file_says_of_itsel
         assert_eq!(shown["setup"]["network"]["latency_us_min"], 25_000);
     }
     for (wrong, why) in [
-        (r#""seed":1.5"#, "floating point"),
+        (r#""seed":1.5"#, "seed: found 1.5; expected a whole number"),
         (r#""preset":null"#, "null"),
         (r#""setup":null"#, "null"),
         (r#""preset":"calm","setup":{}"#, "not both"),
         (r#""setup":{"network":[1,2]}"#, "network"),
-        (r#""interventions":[{"step":1,"act":{"heal":null}}]"#, "at interventions[0].act"),
+        (
+            r#""interventions":[{"step":1,"act":{"heal":null}}]"#,
+            r#"interventions[0].act: write {"heal":null} as "heal""#,
+        ),
         (
             r#""interventions":[{"step":1,"act":{"command":{"client":0,"command":{"get":{"key":"a","kee":1}}}}}]"#,
             "kee",
@@ -257,7 +260,7 @@ fn a_link_of_an_earlier_version_is_opened_with_a_word_about_it() {
     let done = lamplight(&["run", &old]);
     assert_eq!(done.status.code(), Some(0));
     assert_eq!(
-        text(&done.stderr),
+        text(&done.stderr).split_inclusive('\n').next().unwrap(),
         "lamplight: the link was made by an earlier version, in which protocols behaved differently: the run may go \
          another way\n"
     );
@@ -315,7 +318,10 @@ fn a_closed_pipe_does_not_change_the_verdict() {
         drop(reader);
         let done =
             Command::new(env!("CARGO_BIN_EXE_lamplight")).args(arguments).stdout(writer).output().unwrap();
-        assert_eq!((done.status.code(), text(&done.stderr)), (Some(status), String::new()), "{arguments:?}");
+        assert_eq!(done.status.code(), Some(status), "{arguments:?}");
+        let notices = text(&done.stderr);
+        let is_of_run = |line: &str| line.contains("stopped at step 50") || line.contains("not reached");
+        assert!(notices.lines().all(is_of_run), "{notices}");
     }
 }
 

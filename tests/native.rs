@@ -16,6 +16,7 @@
 mod check_scenarios;
 mod cli_commands;
 mod cli_inputs;
+mod cli_notices;
 mod cli_schema;
 mod cli_sentences;
 mod compat;

@@ -5,8 +5,9 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use super::notices::warn;
 use super::run::write_trace;
-use super::{CliError, file_of, open_scenario, seek, write_file};
+use super::{CliError, file_of, open_scenario, seek, values, write_file};
 use crate::lang::Lang;
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::{Workbench, svg};
@@ -37,8 +38,10 @@ pub enum Format {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 pub enum Language {
     /// English
+    #[value(aliases = ["en-US", "en-GB", "english"])]
     En,
     /// Simplified Chinese
+    #[value(aliases = ["zh-CN", "zh-Hans", "chinese"])]
     Zh,
 }
 
@@ -48,19 +51,19 @@ pub struct ExportArgs {
     /// A built-in scenario, a JSON file (- is standard input), or a link
     pub scenario: String,
     /// What to write
-    #[arg(long, value_name = "FORMAT")]
+    #[arg(long, value_name = "FORMAT", ignore_case = true)]
     pub format: Format,
     /// Another seed than the scenario's own
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = values::number::<u64>, allow_negative_numbers = true)]
     pub seed: Option<u64>,
     /// The first step; 1 if none is given
-    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..))]
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = values::step, allow_negative_numbers = true)]
     pub from_step: u32,
     /// The last step; if none is given the scenario's own, or the 60th from the first step on
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = values::number::<u32>, allow_negative_numbers = true)]
     pub to_step: Option<u32>,
     /// The language of what is told
-    #[arg(long, value_name = "LANG", default_value = "en")]
+    #[arg(long, value_name = "LANG", default_value = "en", ignore_case = true)]
     pub lang: Language,
     /// The file to write; standard output if none is given
     #[arg(long, value_name = "FILE")]
@@ -98,6 +101,9 @@ pub fn run(args: &ExportArgs, output: &mut dyn Write) -> Result<(), CliError> {
             "{length} steps are too many for one Mermaid diagram: choose at most {most} with --from-step and --to-step"
         )));
     }
+    if args.from_step > 1 && matches!(args.format, Format::Prometheus | Format::Trace) {
+        warn("--from-step: this format always starts at step 1");
+    }
     let bench = bench.as_ref();
     match file_of(&args.output) {
         Some(path) => write_file(path, |file| write(args, bench, to, file)),
@@ -121,7 +127,7 @@ fn write(args: &ExportArgs, bench: &dyn Workbench, to: u32, output: &mut dyn Wri
             });
             return result;
         }
-        Format::Trace => return write_trace(bench, output),
+        Format::Trace => return write_trace(bench, output, file_of(&args.output).is_some()),
         Format::Prometheus => prometheus::write(bench),
         Format::Scenario => bench.json() + "\n",
         Format::Stage => svg::render(bench, lang),

@@ -1,10 +1,12 @@
 //! `lamplight hash`: reads keys, a line each, and prints which node owns each of them.
 
-use std::io::{self, BufRead, BufReader, Read, Write};
+use std::io::{self, BufRead, Write};
 
 use clap::Args;
-use encoding_rs_io::DecodeReaderBytesBuilder;
 
+use super::keys::Keys;
+use super::notices::warn;
+use super::values;
 use crate::protocol::NodeId;
 use crate::protocol::consistent_hashing::jump::jump_bucket;
 use crate::protocol::consistent_hashing::{
@@ -16,29 +18,29 @@ use crate::protocol::consistent_hashing::{
 #[derive(Args, Clone, Debug)]
 pub struct HashArgs {
     /// modulo, ring, ketama, ketama-libmemcached, bounded-loads, rendezvous, jump, maglev, multi-probe or anchor
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", value_parser = values::algorithm)]
     pub algorithm: Algorithm,
     /// A node, and its weight if that is not 1; give it once for every node
     #[arg(long = "node", value_name = "NAME[=WEIGHT]", required = true, allow_hyphen_values = true)]
     pub nodes: Vec<NodeArg>,
     /// Points on the circle per unit of weight (ring, bounded-loads, multi-probe)
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = values::number::<u32>, allow_negative_numbers = true)]
     pub virtual_nodes: Option<u32>,
     /// The bound on a load, in thousandths of the mean (bounded-loads)
-    #[arg(long, value_name = "N", default_value_t = BoundedLoads::LOAD_FACTOR_THOUSANDTHS_DEFAULT)]
+    #[arg(long, value_name = "N", default_value_t = BoundedLoads::LOAD_FACTOR_THOUSANDTHS_DEFAULT, value_parser = values::number::<u32>, allow_negative_numbers = true)]
     pub load_factor_thousandths: u32,
     /// The entries of the table, a prime (maglev)
-    #[arg(long, value_name = "N", default_value_t = Maglev::TABLE_SIZE_DEFAULT)]
+    #[arg(long, value_name = "N", default_value_t = Maglev::TABLE_SIZE_DEFAULT, value_parser = values::number::<u32>, allow_negative_numbers = true)]
     pub maglev_table_size: u32,
     /// The probes for each key (multi-probe)
-    #[arg(long, value_name = "N", default_value_t = MultiProbe::PROBES_DEFAULT)]
+    #[arg(long, value_name = "N", default_value_t = MultiProbe::PROBES_DEFAULT, value_parser = values::number::<u32>, allow_negative_numbers = true)]
     pub probes: u32,
     /// Keys are whole numbers up to 2⁶⁴ − 1 and taken as they are, as implementations of jump take them; else they are
     /// hashed first (jump)
     #[arg(long)]
     pub numeric_keys: bool,
     /// The buckets, working or not (anchor)
-    #[arg(long, value_name = "N", default_value_t = Anchor::CAPACITY_DEFAULT)]
+    #[arg(long, value_name = "N", default_value_t = Anchor::CAPACITY_DEFAULT, value_parser = values::number::<u32>, allow_negative_numbers = true)]
     pub anchor_capacity: u32,
 }
 
@@ -71,7 +73,7 @@ impl std::str::FromStr for NodeArg {
         match argument.rsplit_once('=') {
             None => Ok(Self { name: argument.to_owned(), weight: 1 }),
             Some((name, weight)) => {
-                let weight = weight.parse().map_err(|_| NodeArgError::Weight(weight.to_owned()))?;
+                let weight = values::number(weight).map_err(|_| NodeArgError::Weight(weight.to_owned()))?;
                 Ok(Self { name: name.to_owned(), weight })
             }
         }
@@ -80,9 +82,6 @@ impl std::str::FromStr for NodeArg {
 
 /// How much is shown of a key that is no number.
 const KEY_CHARS_SHOWN: usize = 40;
-
-/// The longest key, in bytes.
-const KEY_BYTES_MAX: u64 = 1 << 20;
 
 /// Why `lamplight hash` stopped.
 #[derive(Debug, thiserror::Error)]
@@ -110,7 +109,7 @@ pub enum HashError {
 }
 
 /// Runs `lamplight hash` from one stream to another. A key is the bytes of a line without its end.
-/// A byte order mark is dropped, and UTF-16 that starts with one is converted to UTF-8.
+/// Blank lines are skipped. A byte order mark is dropped, and UTF-16 that starts with one is converted to UTF-8.
 ///
 /// # Errors
 /// A limit of the algorithm, or a stream that fails.
@@ -133,20 +132,9 @@ pub fn run(args: &HashArgs, input: impl BufRead, mut output: impl Write) -> Resu
         return Err(HashError::NotNumeric(args.algorithm.name()));
     }
     let mut held: Vec<Vec<u8>> = Vec::new();
-    let mut line = Vec::new();
-    let mut number = 0;
-    let mut input =
-        BufReader::new(DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(input));
-    // Two more bytes leave room for CRLF.
-    while input.by_ref().take(KEY_BYTES_MAX + 2).read_until(b'\n', &mut line)? > 0 {
-        let key = line.strip_suffix(b"\n").unwrap_or(&line);
-        let key = key.strip_suffix(b"\r").unwrap_or(key);
-        number += 1;
-        if key.len() as u64 > KEY_BYTES_MAX {
-            let message =
-                format!("line {number}: a key has at most {KEY_BYTES_MAX} bytes; put one key on each line");
-            return Err(io::Error::new(io::ErrorKind::InvalidData, message).into());
-        }
+    warn_about_flags(args);
+    let mut keys = Keys::new(input);
+    while let Some((number, key)) = keys.next_key()? {
         let node = if args.numeric_keys {
             let numeric = std::str::from_utf8(key).ok().and_then(|key| key.trim().parse().ok());
             let Some(numeric) = numeric else {
@@ -163,12 +151,40 @@ pub fn run(args: &HashArgs, input: impl BufRead, mut output: impl Write) -> Resu
         } else {
             write_line(&mut output, placement.as_ref(), key, node)?;
         }
-        line.clear();
     }
     for key in held {
         write_line(&mut output, placement.as_ref(), &key, placement.node_for_key(&key))?;
     }
-    Ok(output.flush()?)
+    output.flush()?;
+    keys.warnings().for_each(warn);
+    Ok(())
+}
+
+/// Warns about flags that the algorithm ignores, and about a list of nodes given as one name.
+fn warn_about_flags(args: &HashArgs) {
+    for (flag, is_set, algorithm) in [
+        (
+            "--load-factor-thousandths",
+            args.load_factor_thousandths != BoundedLoads::LOAD_FACTOR_THOUSANDTHS_DEFAULT,
+            Algorithm::BoundedLoads,
+        ),
+        ("--maglev-table-size", args.maglev_table_size != Maglev::TABLE_SIZE_DEFAULT, Algorithm::Maglev),
+        ("--probes", args.probes != MultiProbe::PROBES_DEFAULT, Algorithm::MultiProbe),
+        ("--anchor-capacity", args.anchor_capacity != Anchor::CAPACITY_DEFAULT, Algorithm::Anchor),
+    ] {
+        if is_set && args.algorithm != algorithm {
+            warn(format_args!(
+                "{flag} is for {} and has no effect on {}",
+                algorithm.name(),
+                args.algorithm.name()
+            ));
+        }
+    }
+    if let [NodeArg { name, .. }] = args.nodes.as_slice()
+        && name.contains(',')
+    {
+        warn(format_args!("{name:?} is one node; repeat the flag for several, such as --node a --node b"));
+    }
 }
 
 fn write_line(

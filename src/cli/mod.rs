@@ -11,13 +11,19 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 
+use self::notices::{notice, warn};
+use self::simulate::Stop;
 use crate::families::each_protocol;
 use crate::lang::Lang;
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::schema::{document, part};
+use crate::scenario::slips;
+use crate::scenario::spelling::{join_words, same_name, unquote};
+use crate::scene::registry::PROTOCOLS;
 use crate::scene::{
     FILE_BYTES_READ, OpenCause, OpenError, Workbench, catalogue, open, open_file, open_with_seed, svg,
 };
+use crate::sim::limits;
 
 pub mod check;
 pub mod export;
@@ -25,13 +31,17 @@ pub mod facts;
 pub mod figure;
 pub mod grade;
 pub mod hash;
+mod keys;
 pub mod manifest;
 pub mod mdbook;
+mod notices;
 mod pipe;
 pub mod poster;
 mod progress;
 pub mod run;
 pub mod sentences;
+mod simulate;
+mod values;
 
 /// Real distributed protocols on a deterministic virtual cluster.
 #[derive(Parser, Debug)]
@@ -56,7 +66,7 @@ enum Command {
         /// A built-in scenario, a JSON file (- is standard input), or a link
         scenario: String,
         /// After how many steps
-        #[arg(long, value_name = "N", required_unless_present = "until")]
+        #[arg(long, value_name = "N", required_unless_present = "until", value_parser = values::number::<u32>, allow_negative_numbers = true)]
         step: Option<u32>,
         /// At the first step at which a condition holds, such as "n3 leads" (docs/CONDITIONS.md)
         #[arg(long, value_name = "CONDITION", conflicts_with = "step")]
@@ -76,7 +86,7 @@ enum Command {
         /// A built-in scenario, a JSON file (- is standard input), or a link
         scenario: String,
         /// The step to show; the scenario's own if none is given
-        #[arg(long, value_name = "N")]
+        #[arg(long, value_name = "N", value_parser = values::number::<u32>, allow_negative_numbers = true)]
         step: Option<u32>,
     },
     /// Print what a link holds, or a file or a built-in scenario is, as a scenario file
@@ -98,7 +108,7 @@ enum Command {
     Schema,
     /// Read keys, a line each, and print which node owns each of them
     ///
-    /// A key has at most 1 MiB. Input with a byte order mark may be UTF-8 or UTF-16; its keys are hashed as UTF-8.
+    /// Blank lines are skipped, and a key has at most 1 MiB. Input with a byte order mark may be UTF-8 or UTF-16; its keys are hashed as UTF-8.
     ///
     /// The nodes are numbered in the order in which they are given. With bounded-loads all keys are placed before the
     /// first line is printed, since a later key may move an earlier one.
@@ -179,8 +189,8 @@ pub fn main() -> ExitCode {
         // Whoever reads our output has seen enough.
         Err(CliError::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("lamplight: {}", error.to_string().replace('\n', " "));
-            ExitCode::from(2)
+            notice(error.to_string().replace('\n', " "));
+            ExitCode::from(if progress::interrupted() { progress::EXIT_INTERRUPTED } else { 2 })
         }
     }
 }
@@ -200,7 +210,14 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
             }
         }
         Command::Run(args) => return run::run(&args, output),
-        Command::Check(args) => return check::run(&args, output),
+        Command::Check(mut args) => {
+            let named = PROTOCOLS.iter().find(|protocol| same_name(protocol.name, unquote(&args.subject)));
+            if let Some(protocol) = named.filter(|_| !Path::new(&args.subject).is_file()) {
+                protocol.name.clone_into(&mut args.subject);
+            }
+            args.broken = args.broken.map(|rule| join_words(unquote(&rule), '_'));
+            return check::run(&args, output);
+        }
         Command::Export(args) => export::run(&args, output)?,
         Command::Render { scenario, step, until, poster, lang, output: path } => {
             let mut bench = open_scenario(&scenario, None)?;
@@ -208,7 +225,7 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
                 (Some(step), _) => seek(bench.as_mut(), step)?,
                 (None, condition) => seek_until(bench.as_mut(), &condition.unwrap_or_default())?,
             }
-            let lang = Lang::from_tag(&lang);
+            let lang = language_of(&lang);
             let drawn = svg::render(&*bench, lang);
             let picture = if poster { poster::in_both_themes(&drawn) } else { drawn };
             match file_of(&path) {
@@ -224,7 +241,10 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
             writeln!(output, "#{}", bench.link())?;
         }
         Command::Show { scenario } => match open_source(source_of(&scenario)?, None) {
-            Ok(bench) => writeln!(output, "{}", bench.json())?,
+            Ok(bench) => {
+                notices::warn_about(bench.as_ref());
+                writeln!(output, "{}", bench.json())?;
+            }
             Err(OpenError { cause, salvaged }) => {
                 if let Some(bench) = salvaged {
                     writeln!(output, "{}", bench.json())?;
@@ -252,6 +272,16 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
     Ok(Ending::Well)
 }
 
+/// The language of a tag such as `zh-CN`. Any unknown tag means English, with a warning.
+fn language_of(tag: &str) -> Lang {
+    let tag = unquote(tag);
+    let lang = Lang::from_tag(tag);
+    if lang == Lang::En && !tag.split(['-', '_']).next().is_some_and(|primary| same_name(primary, "en")) {
+        warn(format_args!("--lang: unknown language {tag:?}, so English is used; choose en or zh"));
+    }
+    lang
+}
+
 /// What an argument stands for.
 enum Source {
     /// A built-in scenario or a link.
@@ -273,17 +303,28 @@ fn source_of(argument: &str) -> Result<Source, CliError> {
     if argument == "-" {
         io::stdin().lock().take(most).read_to_end(&mut bytes).map_err(failed)?;
     } else if path.is_dir() || !path.exists() {
-        let names = "lamplight list prints the built-in scenarios";
-        let argument: String = argument.chars().take(80).collect();
-        return Err(CliError::Unknown(format!(
-            "{argument:?} is no built-in scenario, file or link; {names}"
-        )));
+        return built_in_named(unquote(argument)).map(Source::Text);
     } else {
         File::open(path).and_then(|file| file.take(most).read_to_end(&mut bytes)).map_err(failed)?;
     }
     // Whoever has given as much as is read may have more to give.
     let length = bytes.len() as u64 + u64::from(bytes.len() == FILE_BYTES_READ);
     Ok(Source::File(bytes, length))
+}
+
+/// The built-in scenario with this name, whatever its case and word separators.
+fn built_in_named(name: &str) -> Result<String, CliError> {
+    let cards = catalogue(Lang::En);
+    if let Some(card) = cards.iter().find(|card| same_name(&card.id, name)) {
+        return Ok(card.id.clone());
+    }
+    let name: String = name.chars().take(80).collect();
+    let of_protocol = cards.iter().find(|card| same_name(card.protocol, &name)).map(|card| card.id.as_str());
+    let meant = of_protocol.or_else(|| slips::nearest(&name, cards.iter().map(|card| card.id.as_str())));
+    let hint = meant.map(|id| format!(" (did you mean {id}?)")).unwrap_or_default();
+    Err(CliError::Unknown(format!(
+        "there is no built-in scenario, file or link {name:?}{hint}; lamplight list prints the built-in scenarios"
+    )))
 }
 
 /// Opens what was given. A link of an earlier version is opened, with a word about that.
@@ -310,8 +351,15 @@ fn open_scenario(argument: &str, seed: Option<u64>) -> Result<Box<dyn Workbench>
         _ => refused(error),
     };
     let bench = open_source(source_of(argument)?, seed).map_err(refused_here)?;
+    notices::warn_about(bench.as_ref());
     match seed {
         Some(seed) if bench.seed() != seed => {
+            if !bench.deeds(Lang::En).is_empty() {
+                let own = bench.seed();
+                warn(format_args!(
+                    "--seed: the interventions were made with seed {own} and may not fit seed {seed}"
+                ));
+            }
             // Only built-in scenarios take a seed as they are opened; in others it is replaced.
             let form = |error: serde_json::Error| CliError::Input(error.to_string());
             let mut file: serde_json::Value = serde_json::from_str(&bench.json()).map_err(form)?;
@@ -326,20 +374,32 @@ fn open_scenario(argument: &str, seed: Option<u64>) -> Result<Box<dyn Workbench>
 
 /// Moves to a step that must exist.
 fn seek(bench: &mut dyn Workbench, step: u32) -> Result<(), CliError> {
-    let reached = bench.seek(step);
-    if reached < step {
-        return Err(CliError::Input(format!(
-            "the run ends after {reached} steps; step {step} does not exist"
-        )));
+    if step > limits::STEPS_MAX {
+        let most = limits::STEPS_MAX;
+        return Err(CliError::Input(format!("a run has at most {most} steps; step {step} does not exist")));
     }
-    Ok(())
+    let cause = match simulate::to_step(bench, step) {
+        Stop::Interrupted => return Err(interrupted_at(bench)),
+        _ if bench.cursor() == step => return Ok(()),
+        Stop::Limit(problem) => problem.to_string(),
+        _ => "no event is pending".to_owned(),
+    };
+    let reached = bench.cursor();
+    Err(CliError::Input(format!("the run ends after {reached} steps; step {step} does not exist ({cause})")))
 }
 
 /// Moves to the first step at which a condition holds.
 fn seek_until(bench: &mut dyn Workbench, condition: &str) -> Result<(), CliError> {
     let parsed = bench.condition(condition).map_err(|error| CliError::Input(error.to_string()))?;
-    let found = bench.until(&parsed, 0, run::UNTIL_STEPS_DEFAULT);
-    seek(bench, found.ok_or_else(|| CliError::Input(format!("{condition:?} does not come true")))?)
+    match simulate::to_condition(bench, &parsed, run::UNTIL_STEPS_DEFAULT) {
+        Stop::Condition => Ok(()),
+        Stop::Interrupted => Err(interrupted_at(bench)),
+        _ => Err(CliError::Input(format!("{condition:?} does not come true in {} steps", bench.cursor()))),
+    }
+}
+
+fn interrupted_at(bench: &dyn Workbench) -> CliError {
+    CliError::Input(format!("interrupted at step {}; nothing was written", bench.cursor()))
 }
 
 /// The file that an output option names. `-` names standard output, not a file.

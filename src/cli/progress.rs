@@ -60,7 +60,11 @@ impl Progress {
         let template = "{wide_bar} {human_pos}/{human_len} {msg}, {eta} left";
         let style = ProgressStyle::with_template(template).unwrap_or_else(|_| ProgressStyle::default_bar());
         let bar = ProgressBar::with_draw_target(Some(total), ProgressDrawTarget::hidden());
-        Progress { bar: bar.with_style(style).with_message(unit), started: Instant::now(), revealed: Once::new() }
+        Progress {
+            bar: bar.with_style(style).with_message(unit),
+            started: Instant::now(),
+            revealed: Once::new(),
+        }
     }
 
     /// Counts `items` more as done.

@@ -5,8 +5,11 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use super::{CliError, Ending, file_of, open_scenario, write_file};
-use crate::lang::Lang;
+use super::notices::{notice, warn};
+use super::progress::{Progress, interrupted};
+use super::simulate::{self, Stop};
+use super::{CliError, Ending, file_of, open_scenario, values, write_file};
+use crate::lang::{Lang, time};
 use crate::scene::export::prometheus;
 use crate::scene::model::MarkKind;
 use crate::scene::trace;
@@ -25,14 +28,14 @@ pub struct RunArgs {
     /// A built-in scenario, a JSON file (- is standard input), or a link
     pub scenario: String,
     /// Another seed than the scenario's own
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = values::number::<u64>, allow_negative_numbers = true)]
     pub seed: Option<u64>,
     /// How many steps; those of the scenario, or 1000, if nothing is given. With --until the most, 100000 if nothing is
     /// given
-    #[arg(long, value_name = "N", conflicts_with = "until_us")]
+    #[arg(long, value_name = "N", conflicts_with = "until_us", value_parser = values::number::<u32>, allow_negative_numbers = true)]
     pub steps: Option<u32>,
-    /// Up to this virtual time in µs
-    #[arg(long, value_name = "T")]
+    /// Up to this virtual time: a number of µs, or a duration such as 500ms
+    #[arg(long, value_name = "T", value_parser = values::time_us, allow_negative_numbers = true)]
     pub until_us: Option<u64>,
     /// Up to the first step at which a condition holds, such as "n3 leads" (docs/CONDITIONS.md); where it never does
     /// the run goes on to the limit, and the exit status is 1
@@ -51,59 +54,77 @@ pub struct RunArgs {
 /// # Errors
 /// The scenario or the condition cannot be used, or a file cannot be written.
 pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+    if let Some(steps) = args.steps.filter(|steps| *steps > limits::STEPS_MAX && args.until.is_none()) {
+        let most = limits::STEPS_MAX;
+        return Err(CliError::Input(format!("--steps: a run has at most {most} steps, not {steps}")));
+    }
     let mut bench = open_scenario(&args.scenario, args.seed)?;
-    let mut ending = Ending::Well;
-    match (args.steps, args.until_us) {
-        (steps_max, _) if let Some(condition) = &args.until => {
+    let bench = bench.as_mut();
+    let stop = match (&args.until, args.steps, args.until_us) {
+        (Some(condition), steps_max, _) => {
             let refused = |error: ConditionError| CliError::Input(error.to_string());
             let condition = bench.condition(condition).map_err(refused)?;
-            let steps_max = steps_max.unwrap_or(UNTIL_STEPS_DEFAULT);
-            let found = bench.until(&condition, 0, steps_max);
-            if found.is_none() {
-                ending = Ending::Never;
-            }
-            bench.seek(found.unwrap_or(steps_max));
+            Some(simulate::to_condition(bench, &condition, steps_max.unwrap_or(UNTIL_STEPS_DEFAULT)))
         }
-        (Some(steps), _) if steps > limits::STEPS_MAX => {
-            return Err(CliError::Input(format!(
-                "--steps: a run has at most {} steps, not {steps}",
-                limits::STEPS_MAX
-            )));
-        }
-        (Some(steps), _) => {
-            bench.seek(steps);
-        }
-        (None, Some(until_us)) => {
-            // A limit that is reached ends the run; the digest says how far it came.
-            let _ = bench.record(until_us, limits::STEPS_MAX);
-            let end = bench.cursor_at(until_us);
-            bench.seek(end);
-        }
-        (None, None) if bench.cursor() == 0 => {
-            bench.seek(STEPS_DEFAULT);
-        }
-        (None, None) => {}
+        (None, Some(steps), _) => Some(simulate::to_step(bench, steps)),
+        (None, None, Some(until_us)) => Some(simulate::to_time(bench, until_us)),
+        (None, None, None) if bench.cursor() == 0 => Some(simulate::to_step(bench, STEPS_DEFAULT)),
+        // A saved run is shown at its own step.
+        (None, None, None) => None,
+    };
+    let holds = matches!(stop, Some(Stop::Condition));
+    write_results(args, bench, holds, output)?;
+    output.flush()?;
+    let unperformed = bench.unperformed(Lang::En);
+    if stop.is_some() || !unperformed.is_empty() {
+        let (step, now) = (bench.cursor(), time(bench.now_us(), Lang::En));
+        let cause = stop.map_or("the run was saved at this step".to_owned(), |stop| stop_text(&stop, args));
+        notice(format_args!("stopped at step {step} ({now}): {cause}"));
     }
-    if let Some(path) = file_of(&args.trace) {
-        write_file(path, |file| write_trace(bench.as_ref(), file))?;
-    }
-    if let Some(path) = file_of(&args.metrics) {
-        write_file(path, |file| file.write_all(prometheus::write(bench.as_ref()).as_bytes()))?;
-    }
+    unperformed.iter().for_each(notice);
+    Ok(if args.until.is_some() && !holds { Ending::Never } else { Ending::Well })
+}
+
+fn stop_text(stop: &Stop, args: &RunArgs) -> String {
+    let cause = match stop {
+        Stop::Condition => return "the condition holds".to_owned(),
+        Stop::Steps if args.steps.is_some() => "the step limit was reached (--steps)",
+        Stop::Steps if args.until.is_some() => "the default step limit was reached; raise it with --steps",
+        Stop::Steps => "the default step limit was reached; run further with --steps, --until-us or --until",
+        Stop::Time => "the time limit was reached (--until-us)",
+        Stop::AtRest => "the run is at rest, with no event pending",
+        Stop::Limit(problem) => &problem.to_string(),
+        Stop::Interrupted => "interrupted by Ctrl-C",
+    };
+    if args.until.is_some() { format!("the condition has not held, and {cause}") } else { cause.to_owned() }
+}
+
+/// Writes the trace, the metrics and the summary, as far as they were asked for.
+fn write_results(
+    args: &RunArgs,
+    bench: &mut dyn Workbench,
+    holds: bool,
+    output: &mut dyn Write,
+) -> Result<(), CliError> {
     let [prints_trace, prints_metrics] =
         [&args.trace, &args.metrics].map(|path| path.is_some() && file_of(path).is_none());
+    if let Some(path) = file_of(&args.trace) {
+        write_file(path, |file| write_trace(bench, file, true))?;
+    }
+    if let Some(path) = file_of(&args.metrics) {
+        if args.trace == args.metrics {
+            warn("--trace and --metrics name the same file, so the metrics replace the trace");
+        }
+        write_file(path, |file| file.write_all(prometheus::write(bench).as_bytes()))?;
+    }
     if prints_trace {
         if prints_metrics {
-            eprintln!(
-                "lamplight: the trace uses standard output, so no metrics are written; use --metrics FILE"
-            );
+            warn("the trace uses standard output, so no metrics are written; use --metrics FILE");
         }
-        write_trace(bench.as_ref(), output)?;
-        return Ok(ending);
+        return Ok(write_trace(bench, output, false)?);
     }
     if prints_metrics {
-        output.write_all(prometheus::write(bench.as_ref()).as_bytes())?;
-        return Ok(ending);
+        return Ok(output.write_all(prometheus::write(bench).as_bytes())?);
     }
     let cursor = bench.cursor();
     let marks = bench.tape(Lang::En).marks;
@@ -115,18 +136,32 @@ pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     writeln!(output, "steps: {cursor}")?;
     writeln!(output, "time_us: {}", bench.now_us())?;
     writeln!(output, "violations: {}", violations.count())?;
+    // The digest replays the whole run, so the lines above are shown first, and a partial report omits it.
+    output.flush()?;
+    if interrupted() {
+        return Ok(());
+    }
     writeln!(output, "digest: {}", trace::hex(bench.digest()))?;
     if args.until.is_some() {
-        writeln!(output, "condition: {}", if ending == Ending::Never { "never" } else { "holds" })?;
+        writeln!(output, "condition: {}", if holds { "holds" } else { "never" })?;
     }
-    Ok(ending)
+    Ok(())
 }
 
-pub(super) fn write_trace(bench: &dyn Workbench, output: &mut dyn Write) -> io::Result<()> {
+/// Writes the trace up to the cursor. Ctrl-C ends it after a whole line, unless Ctrl-C has already ended the run.
+pub(super) fn write_trace(bench: &dyn Workbench, output: &mut dyn Write, is_file: bool) -> io::Result<()> {
+    // A bar would garble a trace on the same terminal, or the pager that shows it.
+    let progress = is_file.then(|| Progress::start(bench.cursor().into(), "trace lines"));
+    let was_interrupted = interrupted();
     let mut result = Ok(());
-    bench.trace(&mut |line| {
+    let is_complete = bench.trace(&mut |line| {
         result = writeln!(output, "{line}");
-        result.is_ok()
+        progress.iter().for_each(|progress| progress.advance(1));
+        result.is_ok() && interrupted() == was_interrupted
     });
+    drop(progress);
+    if !is_complete && result.is_ok() {
+        notice("interrupted by Ctrl-C: the trace is incomplete");
+    }
     result
 }

@@ -55,7 +55,10 @@ pub mod svg;
 pub mod telling;
 pub mod trace;
 pub mod turn;
+#[cfg(not(target_arch = "wasm32"))]
+mod unperformed;
 pub mod viewport;
+pub mod warnings;
 pub mod workbench;
 
 pub use crate::lang::Lang;

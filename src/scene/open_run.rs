@@ -599,6 +599,17 @@ impl<P: Portray> Workbench for OpenRun<P> {
         recording.map(|recording| account::account(recording, from, to, lang)).unwrap_or_default()
     }
 
+    #[cfg(not(target_arch = "wasm32"))]
+    fn warnings(&self, lang: Lang) -> Vec<String> {
+        super::warnings::of_scenario(&self.to_scenario(), lang)
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn unperformed(&self, lang: Lang) -> Vec<String> {
+        let lines = |recording| super::unperformed::lines(recording, self.history.cluster(), lang);
+        self.history.recording().map(lines).unwrap_or_default()
+    }
+
     fn metrics(&self) -> Metrics {
         let cursor = self.history.cursor();
         self.history.recording().map(|recording| metrics::metrics(recording, cursor)).unwrap_or_default()

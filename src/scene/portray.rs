@@ -77,6 +77,11 @@ pub trait Portray: Presets {
         None
     }
 
+    /// What is contradictory in a valid setup: one line each, starting with the field's name. The run still opens.
+    fn setup_warnings(_setup: &crate::sim::ClusterSetup<Self>, _lang: Lang) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Where the nodes stand.
     fn layout(_options: &Self::Options) -> Layout {
         Layout::Ring

@@ -323,6 +323,19 @@ pub trait Workbench {
     /// [`super::export`] writes diagrams and logs from.
     fn account(&self, from: u32, to: u32, lang: Lang) -> Vec<Account>;
 
+    /// What is contradictory in the scenario; see [`super::warnings`]. Left out of the engines, to keep them small.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn warnings(&self, _lang: Lang) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// The scripted actions, interventions and queued commands that have not been performed by the cursor, as lines of
+    /// text. Left out of the engines, to keep them small.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn unperformed(&self, _lang: Lang) -> Vec<String> {
+        Vec::new()
+    }
+
     /// What an operator would chart.
     fn metrics(&self) -> Metrics;
 

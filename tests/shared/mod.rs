@@ -12,4 +12,5 @@ mod rendering;
 mod replay;
 mod settings;
 mod stage;
+mod typed_input;
 mod wire;

@@ -8,6 +8,7 @@ mod option_labels;
 mod reasons;
 mod tables;
 mod trace;
+mod warnings;
 
 use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::facts::{FactOf, Verb};
@@ -66,6 +67,10 @@ impl Portray for Raft {
 
     fn title(_: Lang) -> &'static str {
         "Raft"
+    }
+
+    fn setup_warnings(setup: &lamplight_sim::ClusterSetup<Self>, lang: Lang) -> Vec<String> {
+        warnings::of_setup(setup, lang)
     }
 
     fn elects_leaders() -> bool {
