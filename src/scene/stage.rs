@@ -9,7 +9,7 @@ use crate::lang::{Units, time};
 use crate::protocol::NodeId;
 use crate::sim::cluster::kind_code;
 use crate::sim::queue::Entry;
-use crate::sim::step::{Body, Envelope, Event};
+use crate::sim::step::{Body, Event};
 use crate::sim::{Address, Cluster, EventId, Intervention, InterventionOf};
 use crate::sorted::sort_by;
 use crate::{say, word};
@@ -279,15 +279,10 @@ pub(super) fn body_text<P: Portray>(body: &Body<P>, lang: Lang) -> String {
     }
 }
 
-fn will_be_lost<P: Portray>(cluster: &Cluster<P>, envelope: &Envelope<P>) -> bool {
-    let down = envelope.to.node().is_some_and(|node| cluster.node(node).is_none());
-    envelope.doomed || down || !cluster.network().is_open(envelope.from, envelope.to)
-}
-
 fn message<P: Portray>(cluster: &Cluster<P>, entry: &Entry<Event<P>>) -> Option<Message> {
     let Event::Message(envelope) = &entry.event else { return None };
     let (face, kind) = face(&envelope.body);
-    let fate = match (entry.held, will_be_lost(cluster, envelope)) {
+    let fate = match (entry.held, cluster.would_lose(entry.id, envelope)) {
         (true, _) => Fate::Held,
         (false, true) => Fate::Lost,
         (false, false) => Fate::Flying,

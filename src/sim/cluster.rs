@@ -246,6 +246,19 @@ impl<P: Participant> Cluster<P> {
         best.map(|(_, node)| node)
     }
 
+    /// Whether this pending message would be lost if it were due now.
+    pub fn would_lose(&self, id: EventId, envelope: &Envelope<P>) -> bool {
+        let down = envelope.to.node().is_some_and(|node| self.node(node).is_none());
+        let is_cut_off = !self.network.is_open(envelope.from, envelope.to) && !self.has_arrived(id, envelope);
+        envelope.doomed || down || is_cut_off
+    }
+
+    /// Whether this message reached its receiver during a pause, and only waits to be read.
+    fn has_arrived(&self, id: EventId, envelope: &Envelope<P>) -> bool {
+        let host = envelope.to.node().and_then(|node| self.host(node));
+        host.is_some_and(|host| host.resumed.iter().any(|ids| ids.contains(&id)))
+    }
+
     /// When the next event is due.
     pub fn next_due_us(&mut self) -> Option<u64> {
         self.queue.peek_due_us()
@@ -400,12 +413,27 @@ impl<P: Watched + Commands> Cluster<P> {
         watcher: &mut dyn Watcher<P>,
     ) -> Result<(), Problem> {
         let Err(problem) = self.intervene(&act, Doer::Script, scratch, watcher) else { return Ok(()) };
+        self.skip(act, problem, Doer::Script, scratch, watcher)
+    }
+
+    /// Takes a step that changes nothing, and only reports that an intervention was not applied.
+    pub(super) fn skip(
+        &mut self,
+        act: InterventionOf<P>,
+        problem: Problem,
+        by: Doer,
+        scratch: &mut Scratch<P>,
+        watcher: &mut dyn Watcher<P>,
+    ) -> Result<(), Problem> {
+        if self.steps >= limits::STEPS_MAX {
+            return Err(Problem::Full { what: "steps".into(), limit: u64::from(limits::STEPS_MAX) });
+        }
         scratch.effects.clear();
         let party = act.subject().filter(|party| match party {
             Address::Node(node) => node.index() < self.nodes.len(),
             Address::Client(client) => client.index() < self.clients.len(),
         });
-        let occasion = Occasion { party, cause: None, event: None, chosen: false };
+        let occasion = Occasion { party, cause: None, event: None, chosen: by == Doer::Person };
         self.conclude(occasion, Happening::NotPossible { act, problem }, scratch, watcher)
     }
 
@@ -418,8 +446,7 @@ impl<P: Watched + Commands> Cluster<P> {
         watcher: &mut dyn Watcher<P>,
     ) -> Result<bool, Problem> {
         let Envelope { from, to, .. } = envelope;
-        let down = to.node().is_some_and(|node| self.node(node).is_none());
-        if envelope.doomed || down || !self.network.is_open(from, to) {
+        if self.would_lose(id, &envelope) {
             self.report_loss(id, &envelope, watcher);
             return Ok(false);
         }
@@ -535,6 +562,7 @@ impl<P: Watched + Commands> Cluster<P> {
             host.last_fate = Some(self.steps);
             host.timers.clear();
             host.backlog.clear();
+            host.resumed.clear();
             host.disk.crash(unsynced, &mut host.machine_stream);
         }
         self.queue.remove_where(|entry| match entry.event {

@@ -168,11 +168,15 @@ impl<P: Watched + Commands> History<P> {
         // An event that was pending before is still the same one; a later one may be another in this future.
         let first_new = recording.head().queue().next_id();
         for (at, act) in old.interventions().range(step.saturating_add(1)..) {
-            let is_known = act.event().is_none_or(|event| event < first_new);
+            let skipped = old.skipped().get(at);
+            let is_known = skipped.is_some() || act.event().is_none_or(|event| event < first_new);
             let missing = limits::STEPS_MAX.saturating_sub(recording.steps());
             let repeated = is_known
                 && old.info(*at).is_some_and(|info| recording.record_until(info.time_us, missing).is_ok())
-                && recording.intervene(act.clone()).is_ok();
+                && match skipped {
+                    Some(why) => recording.skip(act.clone(), old.target(*at).cloned(), why.clone()).is_ok(),
+                    None => recording.intervene(act.clone()).is_ok(),
+                };
             removed.not_repeated += u32::from(!repeated);
         }
         self.open(place, step, recording);

@@ -106,6 +106,8 @@ pub struct Host<P: Participant> {
     pub timers: Vec<Timer<P>>,
     /// What came up while the process was paused, in order.
     pub(super) backlog: Vec<Event<P>>,
+    /// The event numbers under which backlogs re-entered the queue. These messages have already crossed the network.
+    pub(super) resumed: Vec<std::ops::Range<EventId>>,
     /// Its disk.
     pub disk: Disk,
     /// Whether its disk was lost or damaged and the node does not yet take part again.
@@ -127,6 +129,7 @@ impl<P: Participant> Host<P> {
             started_us: 0,
             timers: Vec::new(),
             backlog: Vec::new(),
+            resumed: Vec::new(),
             disk: Disk::formatted(disk_options, records),
             harmed: false,
             last_fate: None,

@@ -277,6 +277,22 @@ impl<C, O> Intervention<C, O> {
         }
     }
 
+    /// The same intervention, applied to another pending event. One that names no event is returned as it is.
+    pub fn with_event(mut self, other: EventId) -> Self {
+        use Intervention as I;
+        if let I::Drop { event }
+        | I::Hold { event }
+        | I::Release { event }
+        | I::Delay { event, .. }
+        | I::Duplicate { event, .. }
+        | I::DeliverNow { event }
+        | I::Choose { event } = &mut self
+        {
+            *event = other;
+        }
+        self
+    }
+
     /// All parties that it names; those inside a command or an operator's request are the protocol's.
     pub fn parties(&self) -> Vec<Address> {
         use Intervention as I;

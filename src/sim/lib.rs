@@ -39,6 +39,7 @@ pub mod random;
 pub mod recording;
 pub mod setup;
 pub mod step;
+mod target;
 pub mod workload;
 
 #[cfg(test)]
@@ -55,6 +56,7 @@ pub use network::{Jitter, LinkOptions};
 pub use recording::Recording;
 pub use setup::{ClusterSetup, InterventionOf, Scripted};
 pub use step::{Doer, Happening, InputKind, Step, Watcher};
+pub use target::Target;
 pub use workload::Workload;
 
 /// A party of the network: a node or a client.

@@ -11,7 +11,7 @@ use super::cluster::kind_code;
 use super::milestones::Milestones;
 use super::setup::{ClusterSetup, InterventionOf};
 use super::step::{Doer, Happening, InputKind, Loss, Step, Watcher};
-use super::{Address, Cluster, Intervention, Problem, Scratch, limits};
+use super::{Address, Cluster, Intervention, Problem, Scratch, Target, limits};
 use crate::protocol::{ClientId, Commands, Disposition, Lane, Monitor, NodeId, Participant, Watched};
 use crate::sorted::SortedMap;
 
@@ -313,6 +313,10 @@ impl<P: Watched> Watcher<P> for Recorder<'_, P> {
 pub struct Recording<P: Participant> {
     segments: Vec<Arc<Segment<P>>>,
     interventions: SortedMap<u32, InterventionOf<P>>,
+    /// The target of each intervention that names an event, by step.
+    targets: SortedMap<u32, Target>,
+    /// Why an intervention was not applied, by step.
+    skipped: SortedMap<u32, Problem>,
     head: Cluster<P>,
     lanes: Vec<Option<Lane>>,
     is_whole: bool,
@@ -334,6 +338,8 @@ impl<P: Watched + Commands> Recording<P> {
         Recording {
             segments: vec![Arc::new(Segment::begin(head.clone(), Milestones::default()))],
             interventions: SortedMap::new(),
+            targets: SortedMap::new(),
+            skipped: SortedMap::new(),
             lanes: lanes_of(&head),
             is_whole: head.network().is_whole(),
             told: Milestones::default(),
@@ -411,6 +417,30 @@ impl<P: Watched + Commands> Recording<P> {
     /// # Errors
     /// Why it cannot be done. Nothing has changed then.
     pub fn intervene(&mut self, act: InterventionOf<P>) -> Result<(), Problem> {
+        let target = act.event().and_then(|event| Target::of(&self.head, event));
+        self.record_intervention(act, target, None)
+    }
+
+    /// Records a saved intervention that no longer applies. It takes a step that changes nothing, so later steps keep
+    /// their numbers, and it stays among the [interventions](Recording::interventions) with its saved target.
+    ///
+    /// # Errors
+    /// [`Problem::Full`] at a limit.
+    pub fn skip(
+        &mut self,
+        act: InterventionOf<P>,
+        target: Option<Target>,
+        why: Problem,
+    ) -> Result<(), Problem> {
+        self.record_intervention(act, target, Some(why))
+    }
+
+    fn record_intervention(
+        &mut self,
+        act: InterventionOf<P>,
+        target: Option<Target>,
+        skipped: Option<Problem>,
+    ) -> Result<(), Problem> {
         if self.interventions.len() >= limits::INTERVENTIONS_MAX {
             return Err(Problem::Full {
                 what: "interventions".into(),
@@ -426,7 +456,16 @@ impl<P: Watched + Commands> Recording<P> {
             is_whole: &mut self.is_whole,
             told: &mut self.told,
         };
-        self.head.intervene(&act, Doer::Person, &mut self.scratch, &mut recorder)?;
+        match skipped {
+            Some(why) => {
+                self.head.skip(act.clone(), why.clone(), Doer::Person, &mut self.scratch, &mut recorder)?;
+                self.skipped.insert(step, why);
+            }
+            None => self.head.intervene(&act, Doer::Person, &mut self.scratch, &mut recorder)?,
+        }
+        if let Some(target) = target {
+            self.targets.insert(step, target);
+        }
         self.interventions.insert(step, act);
         Ok(())
     }
@@ -474,7 +513,10 @@ impl<P: Watched + Commands> Recording<P> {
             let before = cluster.steps();
             // What was possible when it was recorded is possible again, so there is nothing to report.
             let _ = match self.interventions.get(&before) {
-                Some(act) => cluster.intervene(act, Doer::Person, &mut scratch, watcher),
+                Some(act) => match self.skipped.get(&before) {
+                    Some(why) => cluster.skip(act.clone(), why.clone(), Doer::Person, &mut scratch, watcher),
+                    None => cluster.intervene(act, Doer::Person, &mut scratch, watcher),
+                },
                 None => cluster.step(&mut scratch, watcher),
             };
             if cluster.steps() == before {
@@ -496,8 +538,12 @@ impl<P: Watched + Commands> Recording<P> {
         }
         let mut interventions = self.interventions.clone();
         interventions.retain(|step, _| *step < steps);
+        let (mut targets, mut skipped) = (self.targets.clone(), self.skipped.clone());
+        targets.retain(|step, _| *step < steps);
+        skipped.retain(|step, _| *step < steps);
         let (lanes, is_whole) = (lanes_of(&head), head.network().is_whole());
-        Recording { segments, interventions, lanes, is_whole, told, head, scratch: Scratch::default() }
+        let scratch = Scratch::default();
+        Recording { segments, interventions, targets, skipped, lanes, is_whole, told, head, scratch }
     }
 }
 
@@ -521,6 +567,16 @@ impl<P: Participant> Recording<P> {
     /// What a person did, by step.
     pub fn interventions(&self) -> &SortedMap<u32, InterventionOf<P>> {
         &self.interventions
+    }
+
+    /// The message or other event that the intervention at this step named.
+    pub fn target(&self, step: u32) -> Option<&Target> {
+        self.targets.get(&step)
+    }
+
+    /// The interventions that were [skipped](Recording::skip), by step, each with the reason.
+    pub fn skipped(&self) -> &SortedMap<u32, Problem> {
+        &self.skipped
     }
 
     fn segment_of(&self, step: u32) -> Option<&Arc<Segment<P>>> {

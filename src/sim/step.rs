@@ -52,7 +52,7 @@ pub enum Happening<P: Participant> {
         /// Who did it.
         by: Doer,
     },
-    /// A script asked for this, and it could not be done. Nothing has changed.
+    /// A script, or a saved run (then [`Step::chosen`] is set), asked for this, and it could not be done. Nothing has changed.
     NotPossible {
         /// What was to be done.
         act: Intervention<P::Command, P::Operation>,

@@ -440,6 +440,35 @@ fn a_paused_node_does_nothing_and_then_takes_in_all_that_waited() {
 }
 
 #[test]
+fn a_partition_does_not_destroy_what_reached_a_paused_node() {
+    let delivered = |acts: &[InterventionOf<Counter>]| {
+        let mut recording = recording(ClusterSetup { clients: 0, ..setup() }, 1, 200);
+        recording.intervene(Intervention::Pause { node: node(0) }).unwrap();
+        recording.record_until(u64::MAX, 300).unwrap();
+        for act in acts {
+            recording.intervene(act.clone()).unwrap();
+        }
+        let (from, now_us) = (recording.steps(), recording.head().now_us());
+        recording.record_until(now_us, 1_000).unwrap();
+        let is_delivery = |info: &recording::StepInfo| {
+            info.party == Some(Address::Node(node(0))) && info.kind == cluster::kind_code::MESSAGE
+        };
+        recording.infos(from).filter(is_delivery).count()
+    };
+    let (pause, resume) = (Intervention::Pause { node: node(0) }, Intervention::Resume { node: node(0) });
+    let partition = Intervention::Partition { groups: vec![vec![node(0)]] };
+    let cut =
+        Intervention::Cut { from: Address::Node(node(1)), to: Address::Node(node(0)), both_ways: false };
+    let crash = Intervention::Crash { node: node(1), unsynced: Unsynced::Lost, unsent: 9 };
+    let waiting = delivered(std::slice::from_ref(&resume));
+    assert!(waiting > 10);
+    assert_eq!(delivered(&[partition.clone(), resume.clone()]), waiting);
+    assert_eq!(delivered(&[resume.clone(), cut]), waiting);
+    assert_eq!(delivered(&[resume.clone(), crash]), waiting);
+    assert_eq!(delivered(&[resume.clone(), partition, pause, resume]), waiting);
+}
+
+#[test]
 fn a_fast_clock_counts_faster() {
     let mut recording = recording(ClusterSetup { clients: 0, ..setup() }, 1, 3);
     recording.intervene(Intervention::Clock { node: node(0), skew_us: 0, drift_ppm: 500_000 }).unwrap();

@@ -25,3 +25,11 @@ fn the_last_step_of_a_seek_is_told_as_if_it_were_found_from_a_keyframe() {
         assert_eq!(seen, again.inspect(Selection::Party(party), Lang::En), "step {cursor}");
     }
 }
+
+#[test]
+fn promises_that_reached_a_paused_proposer_survive_a_partition() {
+    let file = include_str!("../field/paused-inbox-partition.json");
+    let mut run = lamplight::scene::open(file).map_err(|error| error.cause).unwrap();
+    let step = run.until(&run.condition("n1 proposes").unwrap(), 0, 200).unwrap();
+    assert_eq!(run.time_at(step), 70_000, "at the moment it resumes");
+}

@@ -32,7 +32,9 @@ impl<P: Participant> Cluster<P> {
     /// They are at most `count`, and all of one step: the latest one of which messages are still under way.
     pub(crate) fn take_last_sent(&mut self, node: NodeId, count: usize) -> Vec<(EventId, Envelope<P>)> {
         let under_way = self.queue.iter().filter_map(|entry| match &entry.event {
-            Event::Message(envelope) if envelope.from == Address::Node(node) => {
+            Event::Message(envelope)
+                if envelope.from == Address::Node(node) && !self.has_arrived(entry.id, envelope) =>
+            {
                 Some((envelope.cause, entry.id))
             }
             _ => None,
@@ -84,6 +86,8 @@ impl<P: Participant> Cluster<P> {
         if paused {
             return Ok(());
         }
+        host.resumed.retain(|ids| self.queue.iter().any(|entry| ids.contains(&entry.id)));
+        let first = self.queue.next_id();
         for event in std::mem::take(&mut host.backlog) {
             let timer = match &event {
                 Event::Timer { timer, .. } => Some(*timer),
@@ -94,6 +98,7 @@ impl<P: Participant> Cluster<P> {
                 running.event = id;
             }
         }
+        host.resumed.push(first..self.queue.next_id());
         Ok(())
     }
 
