@@ -15,25 +15,35 @@ const DEED = /^(read|challenge-[1-9]\d?)$/;
 /** Where the browser keeps nothing, this page remembers until it is closed. */
 let here = {};
 
-/** What of this is progress: `{ "raft/1-an-election": { read: true, "challenge-1": true } }`; undefined if it is none at all. */
+const isObject = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+
+/** What of this is progress: `{ "raft/1-an-election": { read: true, "challenge-1": true } }`. The rest is ignored. */
 function sift(lessons) {
-  if (typeof lessons !== "object" || lessons === null || Array.isArray(lessons)) return undefined;
-  const entries = Object.entries(lessons);
-  if (entries.length > LESSONS_MAX) return undefined;
-  for (const [id, deeds] of entries) {
-    if (!LESSON.test(id) || typeof deeds !== "object" || deeds === null) return undefined;
-    if (!Object.entries(deeds).every(([name, is]) => DEED.test(name) && is === true)) return undefined;
+  const done = (deeds) => Object.entries(isObject(deeds) ? deeds : {}).filter(([name, is]) => DEED.test(name) && is === true);
+  const known = Object.entries(lessons).filter(([id, deeds]) => LESSON.test(id) && done(deeds).length);
+  return Object.fromEntries(known.slice(0, LESSONS_MAX).map(([id, deeds]) => [id, Object.fromEntries(done(deeds))]));
+}
+
+/** Everything that is stored, including keys that another version wrote. Updates start from this, so they keep those keys. */
+function stored() {
+  try {
+    const all = JSON.parse(localStorage.getItem(KEY) ?? "null");
+    return isObject(all) ? all : here;
+  } catch {
+    return here;
   }
-  return lessons;
+}
+
+/** The stored progress with this added. */
+function merged(lessons) {
+  const all = { ...stored() };
+  for (const [id, deeds] of Object.entries(lessons)) all[id] = { ...(isObject(all[id]) && all[id]), ...deeds };
+  return all;
 }
 
 export const progress = {
   read() {
-    try {
-      return sift(JSON.parse(localStorage.getItem(KEY) ?? "null")) ?? here;
-    } catch {
-      return here;
-    }
+    return sift(stored());
   },
 
   /** Remembers; false where only this page does. */
@@ -48,8 +58,7 @@ export const progress = {
   },
 
   add(id, what) {
-    const all = this.read();
-    return this.write({ ...all, [id]: { ...all[id], ...what } });
+    return this.write(merged({ [id]: what }));
   },
 
   clear() {
@@ -79,10 +88,9 @@ export const progress = {
     }
     if (read?.lamplight !== "progress") return "foreign";
     if (Number.isInteger(read.format) && read.format > FORMAT) return "later";
-    const lessons = read.format === FORMAT ? sift(read.lessons) : undefined;
-    if (!lessons) return "foreign";
-    const all = { ...this.read() };
-    for (const [id, deeds] of Object.entries(lessons)) all[id] = { ...all[id], ...deeds };
-    return this.write(all) ? "taken" : "passing";
+    if (read.format !== FORMAT || !isObject(read.lessons)) return "foreign";
+    const lessons = sift(read.lessons);
+    if (Object.keys(read.lessons).length && !Object.keys(lessons).length) return "foreign";
+    return this.write(merged(lessons)) ? "taken" : "passing";
   },
 };
