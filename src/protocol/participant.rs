@@ -11,6 +11,9 @@ use std::panic::Location;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use super::{Invalid, RuleName, RuleSet};
+// Release 5588e95 defined these here.
+#[doc(hidden)]
+pub use super::{Lane, Standing};
 
 /// A node of the cluster, counted from 0. People read it as `n1`, `n2`, …
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -9,3 +9,7 @@ pub mod diagram;
 pub mod mermaid;
 pub mod prometheus;
 pub mod shiviz;
+
+// Release 5588e95 defined these here.
+#[doc(hidden)]
+pub use super::account::{self, Account, Told};

@@ -52,3 +52,11 @@ impl<V: Variant> Watched for Node<V> {
         }
     }
 }
+
+impl Reason {
+    /// Whether a step with this reason is a milestone.
+    #[deprecated(note = "use `Watched::is_milestone`")]
+    pub fn is_milestone(&self) -> bool {
+        <super::TwoPhaseCommit as Watched>::is_milestone(self)
+    }
+}

@@ -25,7 +25,7 @@ const TIMED_KEYS: usize = 256;
 
 /// What the change does to the keys under every algorithm.
 #[derive(Debug)]
-struct Comparison {
+pub struct Comparison {
     rows: Vec<Compared>,
     keys: usize,
     /// How many members there are before the change and after it.

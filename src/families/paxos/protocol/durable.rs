@@ -4,7 +4,7 @@
 //! ballot before it uses it ("Paxos Made Simple" §2.5). Whatever depends on a write is held back here until its
 //! sync has finished.
 
-use lamplight_protocol::{AfterSync, SyncId};
+use lamplight_protocol::SyncId;
 use serde::Serialize;
 
 /// How many things may wait for the disk. A disk that hangs must not cost memory without end; whoever asked for an
@@ -19,12 +19,12 @@ pub struct Syncs<T> {
     finished: u64,
     /// The sync after the log was replaced last.
     replaced: u64,
-    held: AfterSync<T>,
+    held: lamplight_protocol::AfterSync<T>,
 }
 
 impl<T> Default for Syncs<T> {
     fn default() -> Self {
-        Syncs { issued: 0, finished: 0, replaced: 0, held: AfterSync::default() }
+        Syncs { issued: 0, finished: 0, replaced: 0, held: Default::default() }
     }
 }
 
@@ -79,6 +79,10 @@ impl<T> Syncs<T> {
         self.held.iter()
     }
 }
+
+/// The name of [`Syncs`] in release 5588e95.
+#[deprecated(note = "use `Syncs`")]
+pub type AfterSync<T> = Syncs<T>;
 
 #[cfg(test)]
 mod tests {

@@ -46,6 +46,8 @@ pub use message::{Answer, Message, Operation, Timer, Unavailable};
 pub use monitor::{RaftMonitor, Violation};
 pub use options::{BreakRules, Options, ReadPolicy, Rule};
 pub use progress::{Progress, ProgressState};
+#[allow(deprecated, reason = "a path of release 5588e95")]
+pub use quorum::NodeSet;
 pub use quorum::majority;
 pub use readmission::Membership;
 pub use reason::{DiskLoss, Reason};

@@ -33,3 +33,11 @@ impl Watched for Raft {
         )
     }
 }
+
+impl Reason {
+    /// Whether a step with this reason is a milestone.
+    #[deprecated(note = "use `Watched::is_milestone`")]
+    pub fn is_milestone(&self) -> bool {
+        <Raft as Watched>::is_milestone(self)
+    }
+}

@@ -1,6 +1,8 @@
 //! What an operator configures.
 
-use lamplight_protocol::{Invalid, NODES_MAX, NodeId, Problem, rules};
+// Public because release 5588e95 defined it here.
+pub use lamplight_protocol::NODES_MAX;
+use lamplight_protocol::{Invalid, NodeId, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use crate::protocol::{Algorithm, POINTS_MAX, PlacementError, Settings, WEIGHT_MAX};

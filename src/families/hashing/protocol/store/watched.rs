@@ -48,3 +48,11 @@ impl Watched for Dynamo {
         )
     }
 }
+
+impl Reason {
+    /// Whether a step with this reason is a milestone.
+    #[deprecated(note = "use `Watched::is_milestone`")]
+    pub fn is_milestone(&self) -> bool {
+        <Dynamo as Watched>::is_milestone(self)
+    }
+}
