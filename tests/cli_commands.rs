@@ -305,10 +305,6 @@ fn what_cannot_be_used_is_refused_in_one_line() {
             "twice.json",
             r#"{"format":1,"protocol":"raft","interventions":[{"step":1,"act":"heal"},{"step":1,"act":"heal"}]}"#,
         ),
-        (
-            "impossible.json",
-            r#"{"format":1,"protocol":"raft","interventions":[{"step":9,"act":{"restart":{"node":0}}}]}"#,
-        ),
     ];
     for (name, content) in files {
         refusal(&["run", file(name, content).to_str().unwrap()]);

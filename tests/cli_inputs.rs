@@ -255,17 +255,11 @@ fn whole_numbers_are_read_however_they_are_written_and_what_a_file_says_of_itsel
 
 #[test]
 fn a_link_of_an_earlier_version_is_opened_with_a_word_about_it() {
-    let new = output(&["link", "raft/calm", "--step", "50"]);
-    let old = new.trim().replacen("#run=2.", "#run=1.", 1);
-    let done = lamplight(&["run", &old]);
+    let done = lamplight(&["run", OLD]);
     assert_eq!(done.status.code(), Some(0));
-    assert_eq!(
-        text(&done.stderr).split_inclusive('\n').next().unwrap(),
-        "lamplight: the link was made by an earlier version, in which protocols behaved differently: the run may go \
-         another way\n"
-    );
-    let steps = text(&done.stdout);
-    assert_eq!(field(&steps, "steps"), "50");
+    let said = text(&done.stderr);
+    assert!(said.starts_with("lamplight: warning: This run was saved by an earlier version"), "{said}");
+    assert_eq!(field(&text(&done.stdout), "steps"), "300");
     let done = lamplight(&["show", OLD]);
     assert_eq!(done.status.code(), Some(0), "{}", text(&done.stderr));
     let shown: Value = serde_json::from_str(&text(&done.stdout)).unwrap();

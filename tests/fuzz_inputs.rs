@@ -118,26 +118,28 @@ fn links_with_changed_characters() {
 fn links_with_changed_content() {
     use base64::Engine;
     use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-    let contents: Vec<Vec<u8>> = links()
+    let contents: Vec<(String, Vec<u8>)> = links()
         .iter()
-        .map(|link| {
-            let body = link.split_once('.').unwrap().1;
-            miniz_oxide::inflate::decompress_to_vec(&URL_SAFE_NO_PAD.decode(body).unwrap()).unwrap()
-        })
+        .map(|link| link::unpack(link).unwrap())
+        .map(|link| (format!("{:?}\n", link.protocol), [&[0; 4], link.lines().as_bytes()].concat()))
         .collect();
     let all: Vec<u8> = (0..=255).collect();
     for number in 0..200_000 {
         let mut stream = Stream::new(number, 2);
-        let bytes = if stream.chance(50_000) {
-            let mut bytes = vec![0, 0, 0, 0, 4];
-            bytes.extend(b"raft");
-            bytes.extend(random_bytes(80, &mut stream));
-            bytes
+        let (name, content) = pick(&contents, &mut stream);
+        let mut bytes = if stream.chance(50_000) {
+            random_bytes(80, &mut stream)
         } else {
-            mutated(pick::<Vec<u8>>(&contents, &mut stream), &all, &mut stream)
+            mutated(content, &all, &mut stream)
         };
-        let body = URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(&bytes, 0));
-        read_link(&format!("#run=2.{body}"), &mut stream);
+        // The protocol's name moved out of the deflated stream in version 3.
+        let (version, mut packed) = (stream.between(1, 4).min(3), Vec::new());
+        match version {
+            3 => packed.extend(name.bytes()),
+            _ => drop(bytes.splice(bytes.len().min(4)..bytes.len().min(4), name.bytes())),
+        }
+        packed.extend(miniz_oxide::deflate::compress_to_vec(&bytes, 0));
+        read_link(&format!("#run={version}.{}", URL_SAFE_NO_PAD.encode(packed)), &mut stream);
     }
     assert_memory_is_bounded();
 }
@@ -243,7 +245,7 @@ fn bytes_and_texts_of_no_kind() {
         let bytes = random_bytes(200, &mut stream);
         let text = String::from_utf8_lossy(&bytes);
         let looks_like =
-            ["", "run=1.", "run=2.", "#run=", "{\"format\":1,\"protocol\":\"raft\",", "raft/", "{"];
+            ["", "run=1.", "run=2.", "run=3.", "#run=", "{\"format\":1,\"protocol\":\"raft\",", "raft/", "{"];
         let text = format!("{}{text}", pick(&looks_like, &mut stream));
         assert!(!read_link(&text, &mut stream) || text.contains("run="));
         let _ = json::read::<Raft>(&text);

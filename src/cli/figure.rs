@@ -164,6 +164,11 @@ impl Figure {
     /// # Errors
     /// What is wrong, and what there is instead.
     pub fn try_out(&self, lang: Lang) -> Result<Poster, String> {
+        self.try_with_notices(lang).map(|(poster, _)| poster)
+    }
+
+    /// Like [`Figure::try_out`], and says where a saved run replays differently.
+    pub(super) fn try_with_notices(&self, lang: Lang) -> Result<(Poster, Vec<String>), String> {
         self.check_words()?;
         let lang = self.get("lang").map_or(lang, Lang::from_tag);
         let mut host = Host::new(PROTOCOLS, || 0.0);
@@ -195,7 +200,7 @@ impl Figure {
         let text = texts.into_iter().flatten().collect::<Vec<_>>().join(" ");
         let protocol =
             begun.pointer("/place/protocol").and_then(Value::as_str).unwrap_or_default().to_owned();
-        Ok(Poster { svg: host.stage_svg(lang)?, text, protocol })
+        Ok((Poster { svg: host.stage_svg(lang)?, text, protocol }, host.notices(Lang::En)?))
     }
 
     /// Names of attributes and words that there are not.

@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::{CliError, Ending, open_scenario};
-use crate::scene::Workbench;
+use crate::scene::{Lang, Workbench};
 
 /// The challenges of all lessons, as the lessons' build writes them (`scripts/lessons.mjs`).
 const CHALLENGES: &str = include_str!("../../static/challenges.json");
@@ -22,7 +22,7 @@ const CHALLENGES: &str = include_str!("../../static/challenges.json");
 const STEPS_AFTER: u32 = 20_000;
 
 /// What of a scenario file belongs to the run and not to the task.
-const OF_THE_RUN: [&str; 5] = ["$schema", "cursor", "description", "interventions", "preset"];
+const OF_THE_RUN: [&str; 6] = ["$schema", "cursor", "description", "fingerprint", "interventions", "preset"];
 
 /// Says whether runs solve a challenge of a lesson; without a challenge, lists the challenges.
 #[derive(Args, Clone, Debug)]
@@ -79,7 +79,7 @@ enum Grade {
 /// Grades the runs, a line each, or lists the challenges.
 ///
 /// # Errors
-/// There is no such challenge, or a run cannot be read.
+/// There is no such challenge; or, after all other runs were graded, that some could not be read.
 pub fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     let all: Vec<Challenge> =
         serde_json::from_str(CHALLENGES).map_err(|error| CliError::Input(error.to_string()))?;
@@ -99,28 +99,44 @@ pub fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError>
     if args.runs.is_empty() {
         return Err(CliError::Input("there is no run to grade: a link or a file is wanted".to_owned()));
     }
-    let mut ending = Ending::Well;
-    for run in &args.runs {
-        let grade = grade(challenge, open_scenario(run, None)?.as_mut())?;
-        match grade {
+    let (mut ending, mut unreadable) = (Ending::Well, Vec::new());
+    for argument in &args.runs {
+        let mut run = match open_scenario(argument, None) {
+            Ok(run) => run,
+            Err(error) => {
+                writeln!(output, "unreadable\t{}", one_line(&error.to_string()))?;
+                unreadable.push(error);
+                continue;
+            }
+        };
+        let why = match grade(challenge, run.as_mut())? {
             Grade::Solved { step, time_us, acts } => {
                 let (whole, part) = (time_us / 1_000_000, time_us % 1_000_000 / 1_000);
                 let s = if acts == 1 { "" } else { "s" };
                 writeln!(output, "solved\tat step {step}, {whole}.{part:03} s, with {acts} intervention{s}")?;
+                continue;
             }
-            Grade::NotSolved { steps } => {
-                writeln!(output, "not solved\tin {steps} steps it is never so that {}", challenge.goal)?;
-            }
-            Grade::NothingDone => writeln!(output, "not solved\tnothing was done in this run")?,
-            Grade::Another { what } => {
-                writeln!(output, "not solved\tthis is not a run of {}: {what}", challenge.scenario)?;
-            }
-        }
-        if !matches!(grade, Grade::Solved { .. }) {
-            ending = Ending::Never;
+            Grade::NotSolved { steps } => format!("in {steps} steps it is never so that {}", challenge.goal),
+            Grade::NothingDone => "nothing was done in this run".to_owned(),
+            Grade::Another { what } => format!("this is not a run of {}: {what}", challenge.scenario),
+        };
+        ending = Ending::Never;
+        // The student may have seen another run than this one, so the verdict would not be about their work.
+        match run.notices(Lang::En).as_slice() {
+            [] => writeln!(output, "not solved\t{why}")?,
+            notices => writeln!(output, "replays differently\t{}", one_line(&notices.join(" ")))?,
         }
     }
-    Ok(ending)
+    output.flush()?;
+    match unreadable.len() {
+        0 | 1 => unreadable.pop().map_or(Ok(ending), Err),
+        count => Err(CliError::Input(format!("{count} of {} runs could not be read", args.runs.len()))),
+    }
+}
+
+/// Keeps text from a submission inside its own column and line.
+fn one_line(text: &str) -> String {
+    text.replace(char::is_control, " ")
 }
 
 /// Looks for the goal in one run.
@@ -157,10 +173,11 @@ fn grade(challenge: &Challenge, run: &mut dyn Workbench) -> Result<Grade, CliErr
     Ok(Grade::Solved { step, time_us: run.now_us(), acts })
 }
 
-/// What a scenario file sets, without what was done in its run; and how much was done.
+/// What a scenario file sets, without what was done in its run; and how many interventions were applied.
 fn task_of(json: &str) -> Result<(Value, usize), CliError> {
     let mut file: Value = serde_json::from_str(json).map_err(|error| CliError::Input(error.to_string()))?;
-    let acts = file.get("interventions").and_then(Value::as_array).map_or(0, Vec::len);
+    let interventions = file.get("interventions").and_then(Value::as_array).into_iter().flatten();
+    let acts = interventions.filter(|intervention| intervention.get("skipped").is_none()).count();
     if let Some(fields) = file.as_object_mut() {
         fields.retain(|name, _| !OF_THE_RUN.contains(&name.as_str()));
     }

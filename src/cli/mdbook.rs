@@ -119,19 +119,22 @@ impl Book {
         let (mut changed, mut wrong, mut protocols) = (content.clone(), Vec::new(), BTreeSet::new());
         // From the last one on, so that what is put in moves none that is yet to come.
         for figure in figures.iter().rev() {
-            match figure.try_out(self.lang) {
-                Ok(poster) => {
+            let place = || {
+                let tag = content.get(figure.tag.clone()).unwrap_or_default();
+                let line = self.line_of(path, tag, content, figure.tag.start);
+                format!("{}:{line}", self.sources.join(path).display())
+            };
+            match figure.try_with_notices(self.lang) {
+                Ok((poster, notices)) => {
+                    if !notices.is_empty() {
+                        eprintln!("{}: warning: {}", place(), notices.join(" "));
+                    }
                     protocols.insert(poster.protocol.clone());
                     if let Some(room) = figure.room {
                         changed.insert_str(room, &poster::as_image(&poster.svg, &poster.text));
                     }
                 }
-                Err(why) => {
-                    let tag = content.get(figure.tag.clone()).unwrap_or_default();
-                    let line = self.line_of(path, tag, content, figure.tag.start);
-                    let file = self.sources.join(path);
-                    wrong.push(format!("{}:{line}: {}", file.display(), why.replace('\n', " ")));
-                }
+                Err(why) => wrong.push(format!("{}: {}", place(), why.replace('\n', " "))),
             }
         }
         self.wrong.extend(wrong.into_iter().rev());

@@ -15,7 +15,7 @@ use self::notices::{notice, warn};
 use self::simulate::Stop;
 use crate::families::each_protocol;
 use crate::lang::Lang;
-use crate::scenario::link::{self, LinkError};
+use crate::scenario::link;
 use crate::scenario::schema::{document, part};
 use crate::scenario::slips;
 use crate::scenario::spelling::{join_words, same_name, unquote};
@@ -327,18 +327,11 @@ fn built_in_named(name: &str) -> Result<String, CliError> {
     )))
 }
 
-/// Opens what was given. A link of an earlier version is opened, with a word about that.
+/// Opens what was given.
 fn open_source(source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, OpenError> {
-    let opened = match source {
+    match source {
         Source::Text(text) => open_with_seed(&text, seed),
         Source::File(bytes, length) => open_file(&bytes, length, seed),
-    };
-    match opened {
-        Err(OpenError { cause: cause @ OpenCause::Link(LinkError::Earlier), salvaged: Some(bench) }) => {
-            eprintln!("lamplight: {cause}");
-            Ok(bench)
-        }
-        other => other,
     }
 }
 
@@ -365,8 +358,11 @@ fn open_scenario(argument: &str, seed: Option<u64>) -> Result<Box<dyn Workbench>
             let mut file: serde_json::Value = serde_json::from_str(&bench.json()).map_err(form)?;
             if let Some(fields) = file.as_object_mut() {
                 fields.insert("seed".to_owned(), seed.into());
+                fields.remove("fingerprint");
             }
-            open(&file.to_string()).map_err(refused)
+            let reseeded = open(&file.to_string()).map_err(refused)?;
+            reseeded.notices(Lang::En).iter().for_each(warn);
+            Ok(reseeded)
         }
         _ => Ok(bench),
     }

@@ -21,7 +21,7 @@ pub(super) fn warn(text: impl Display) {
 
 /// Prints the warnings about a scenario that was just opened.
 pub(super) fn warn_about(bench: &dyn Workbench) {
-    let warnings = bench.warnings(Lang::En);
+    let warnings = [bench.notices(Lang::En), bench.warnings(Lang::En)].concat();
     warnings.iter().take(WARNINGS_MAX).for_each(warn);
     if warnings.len() > WARNINGS_MAX {
         warn(format_args!("further warnings: {}", warnings.len() - WARNINGS_MAX));

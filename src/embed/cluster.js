@@ -64,6 +64,7 @@ export class Cluster {
     this.#run = run;
     this.#source = { ...options };
     await this.#changed();
+    for (const notice of await this.notices()) console.warn(`Lamplight: ${notice}`);
   }
 
   /** Opens the same run again, from its start. */
@@ -142,6 +143,11 @@ export class Cluster {
   /** Whether a condition holds here. */
   holds(condition) {
     return this.#ask("holds", condition, this.#lang);
+  }
+
+  /** Sentences that say where the run differs from the link or file that it was opened from. Empty for an exact replay. */
+  notices() {
+    return this.#ask("notices", this.#lang);
   }
 
   /** The named facts of each node: `{ n1: { role: "leader", term: 2, … }, … }`. */

@@ -43,6 +43,7 @@ export class Figure {
   #stage;
   #diagram;
   #diagramBox = html("div", { className: "diagram" });
+  #notices = html("p", { className: "notices", role: "status", part: "notices" });
   #isRedrawQueued = false;
   #shown;
   #chosen;
@@ -70,6 +71,7 @@ export class Figure {
     try {
       await figure.#place();
       figure.#build();
+      await figure.#writeNotices();
       await figure.#show();
     } catch (error) {
       figure.close();
@@ -106,8 +108,17 @@ export class Figure {
       if (isAnotherChallenge) await this.#challenge();
     }
     this.#build();
+    await this.#writeNotices();
     await this.#show();
     if (beginsToPlay) this.begin();
+  }
+
+  /** Tells the reader if the run is not the one that its author saved. */
+  async #writeNotices() {
+    const notices = await this.cluster.notices();
+    Object.assign(this.#notices, { textContent: notices.join(" "), lang: this.#lang });
+    if (notices.length) this.#parts.challenge.before(this.#notices);
+    else this.#notices.remove();
   }
 
   /** Goes to where the figure starts, and finds where it ends. */
@@ -623,6 +634,7 @@ export class Figure {
     document.removeEventListener("visibilitychange", this.#onVisibility);
     this.#stage?.close();
     this.#diagram?.close();
+    this.#notices.remove();
     for (const part of ["sentence", "challenge", "bar", "faults", "more"]) this.#parts[part].replaceChildren();
     this.#parts.challenge.classList.remove("reached");
     delete this.#parts.challenge.dataset.key;

@@ -55,6 +55,8 @@ export class Cluster {
   until(condition: string, stepsMax?: number): Promise<number | undefined>;
   holds(condition: string): Promise<boolean>;
   facts(): Promise<Record<string, Record<string, Fact>>>;
+  /** Sentences that say where the run differs from the link or file that it was opened from. Empty for an exact replay. */
+  notices(): Promise<string[]>;
   /** In the past this opens a branch. */
   intervene(intervention: Intervention): Promise<number>;
   node(node: number): Promise<Inspection | null>;

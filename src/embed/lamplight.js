@@ -146,7 +146,7 @@ export class LamplightCluster extends Base {
     if (typeof scenario === "object") this.scenarioFile = scenario;
     else {
       this.#file = undefined;
-      const isLink = /run=\d/.test(scenario);
+      const isLink = /run(=|%(25)*3d)\d/i.test(scenario);
       this.toggleAttribute("link", false);
       this.toggleAttribute("scenario", false);
       this.setAttribute(isLink ? "link" : "scenario", scenario);

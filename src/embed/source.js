@@ -15,16 +15,34 @@ const CHECKSUM_BYTES = 4;
 /** The names of the protocols that there are. */
 export const protocols = () => Object.keys(ENGINES);
 
-const known = (name) => (protocols().includes(name) ? name : undefined);
+const known = (name) => protocols().find((protocol) => protocol === String(name).toLowerCase());
+
+/** How many times a link may have been percent-encoded, as in `src/scene/scenario/link.rs`. */
+const ENCODINGS_MAX = 4;
+
+/** The first link version whose protocol name is not compressed. */
+const PLAIN_NAME_VERSION = 3;
+
+/** A link without what mail programs add: percent-encoding and line breaks. */
+function plainLink(text) {
+  for (let round = 0; round < ENCODINGS_MAX; round += 1) {
+    text = text.replace(/%([2-7][\da-f])/gi, (_, code) => String.fromCharCode(parseInt(code, 16)));
+  }
+  return text.replace(/\s/g, "");
+}
 
 /** The beginning of what a link holds, as text. */
 async function startOfLink(text) {
-  const [, version, packed] = /(?:^|#)run=(\d+)\.([\w-]+)/.exec(text) ?? [];
+  const [, version, packed] = /(?:^|#)run=(\d+)\.([\w-]+)/.exec(plainLink(text)) ?? [];
   if (!version) return "";
+  let start = "";
   try {
-    const bytes = Uint8Array.from(atob(packed.replaceAll("-", "+").replaceAll("_", "/")), (one) => one.charCodeAt(0));
+    // A single character after the last group of four is not base64.
+    const whole = packed.length % 4 === 1 ? packed.slice(0, -1) : packed;
+    const binary = atob(whole.replaceAll("-", "+").replaceAll("_", "/"));
+    if (Number(version) >= PLAIN_NAME_VERSION) return binary;
+    const bytes = Uint8Array.from(binary, (one) => one.charCodeAt(0));
     const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
-    let start = "";
     let offset = 0;
     const decoder = new TextDecoder();
     while (start.length < START_BYTES_MAX) {
@@ -37,20 +55,21 @@ async function startOfLink(text) {
     return start;
   } catch {
     // What is damaged further on still began with its protocol; the engine says what is wrong with it.
-    return "";
+    return start;
   }
 }
 
 /** The protocol of a source, or undefined where it names none that there is. */
 export async function protocolOf(source) {
   if (source.length > SOURCE_LENGTH_MAX) return undefined;
-  const [, scenario] = /^\s*#?([a-z0-9-]+)\//.exec(source) ?? [];
-  if (scenario) return known(scenario);
-  if (/^\s*\{/.test(source)) {
+  const [, scenario] = /^\s*#?([a-z0-9-]+)\//i.exec(source) ?? [];
+  if (known(scenario)) return known(scenario);
+  if (/^\s*(\{|\/[/*])/.test(source)) {
     try {
       return known(JSON.parse(source).protocol);
     } catch {
-      return undefined;
+      // The engine also reads traces, and files with comments or other quotes.
+      return known(/\bprotocol\W+([\w-]+)/i.exec(source)?.[1]);
     }
   }
   const [, named] = /"([a-z0-9-]+)"/.exec(await startOfLink(source)) ?? [];

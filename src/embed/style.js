@@ -24,6 +24,7 @@ figure { position: relative; margin: 0; border: 1px solid var(--lamplight-edge);
 .load { position: absolute; inset-block-end: 1rem; inset-inline-start: 50%; transform: translateX(-50%); }
 .sentence { margin: 0; padding: 0.6rem 0.9rem; block-size: 4.2em; overflow: auto; border-block-start: 1px solid var(--lamplight-edge); box-sizing: content-box; }
 .source { color: var(--lamplight-muted); }
+.notices { margin: 0; padding: 0.35rem 0.9rem; border-block-start: 1px solid var(--lamplight-edge); background: var(--lamplight-raised); font-size: 0.875em; }
 .challenge { margin: 0; padding: 0.35rem 0.9rem; min-block-size: 1.5em; border-block-start: 1px solid var(--lamplight-edge); }
 .challenge code { font: 0.95em ui-monospace, monospace; }
 .challenge.reached { background: ${GOOD_SOFT}; color: ${GOOD}; }

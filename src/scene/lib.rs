@@ -41,6 +41,7 @@ pub mod key_value;
 pub mod lang;
 pub mod metrics;
 pub mod model;
+mod notices;
 pub mod open_run;
 pub mod pacing;
 pub mod player;

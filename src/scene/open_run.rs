@@ -18,7 +18,8 @@ use super::model::{
 };
 use super::portray::{Layout, Portray};
 use super::workbench::{Action, Ahead, Refusal, Selection, Workbench};
-use super::{Lang, compare, cone, diagram, find, inspect, stage, telling, trace};
+use super::{Lang, compare, cone, diagram, find, inspect, notices, stage, telling, trace};
+use crate::scenario::saved::{Differences, Evidence};
 use crate::scenario::{About, Scenario, json, link};
 use crate::sim::recording::{Flags, StepInfo};
 use crate::sim::{Address, Digest, History, Problem, Recording};
@@ -47,6 +48,7 @@ pub struct OpenRun<P: Portray> {
     preset: Option<&'static str>,
     seed: u64,
     about: About,
+    pub(super) differences: Differences,
     pub(super) history: History<P>,
     /// The step at the cursor in full, for the branch and cursor that it was made for.
     pub(super) detail: Option<(usize, u32, Detail<P>)>,
@@ -83,6 +85,7 @@ impl<P: Portray> OpenRun<P> {
             preset,
             seed,
             about: scenario.about.clone(),
+            differences: Differences::default(),
             history,
             detail: None,
             trial: None,
@@ -111,6 +114,11 @@ impl<P: Portray> OpenRun<P> {
             cursor,
             about: self.about.clone(),
         }
+    }
+
+    fn evidence(&self) -> Evidence {
+        let recording = self.history.recording();
+        recording.map(|recording| Evidence::of(recording, self.history.cursor())).unwrap_or_default()
     }
 
     fn options(&self) -> &P::Options {
@@ -235,6 +243,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
     fn look_for(&self, lang: Lang) -> Option<&'static str> {
         let (_, name) = self.name.split_once('/')?;
         P::preset(name).map(|preset| (preset.look_for)(lang))
+    }
+
+    fn notices(&self, lang: Lang) -> Vec<String> {
+        let recording = self.history.recording();
+        recording.map(|recording| notices::notices(recording, self.differences, lang)).unwrap_or_default()
     }
 
     fn seed(&self) -> u64 {
@@ -554,10 +567,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let Some(recording) = self.history.recording() else { return Vec::new() };
         let deeds = recording.interventions().iter();
         deeds
-            .map(|(index, act)| Deed {
+            .map(|(index, _)| Deed {
                 step: index + 1,
                 time_us: recording.time_at(index + 1),
-                text: telling::act_text::<P>(act, self.options(), lang),
+                text: notices::intervention_text(recording, *index, lang),
             })
             .collect()
     }
@@ -581,11 +594,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn link(&self) -> String {
-        link::write(&self.to_scenario())
+        link::write_saved(&self.to_scenario(), &self.evidence())
     }
 
     fn json(&self) -> String {
-        json::write(&self.to_scenario())
+        json::write_saved(&self.to_scenario(), &self.evidence())
     }
 
     fn trace(&self, line: &mut dyn FnMut(&str) -> bool) -> bool {

@@ -7,9 +7,10 @@ use super::workbench::Workbench;
 use super::{Lang, problems, telling, trace};
 use crate::scenario::json::{self, JsonError};
 use crate::scenario::link::{self, LinkError, Unpacked};
+use crate::scenario::saved::Evidence;
 use crate::scenario::scanner::starts_with_object;
 use crate::scenario::text::{self, NotText};
-use crate::scenario::{Replay, Scenario, form_error, spelling};
+use crate::scenario::{SavedReplay, Scenario, form_error, spelling};
 use crate::sim::limits;
 use crate::word;
 
@@ -263,21 +264,23 @@ fn open_preset<P: Portray>(name: &str, seed: Option<u64>) -> Begun {
     };
     let step = figure("step").unwrap_or(0).min(limits::STEPS_MAX.into());
     scenario.cursor = u32::try_from(step).unwrap_or(0);
-    open_scenario::<P>(scenario, None)
+    open_scenario::<P>(scenario, Evidence::default(), None)
 }
 
 fn open_json<P: Portray>(text: &str) -> Begun {
-    match json::read::<P>(text) {
-        Ok(scenario) => open_scenario(scenario, None),
+    match json::read_saved::<P>(text) {
+        Ok((scenario, evidence)) => open_scenario(scenario, evidence, None),
         Err(error) => Err(refused(error.into())),
     }
 }
 
 fn open_link<P: Portray>(unpacked: &Unpacked) -> Begun {
-    let read = link::read::<P>(unpacked);
-    let cause = read.error.map(OpenCause::Link);
+    let mut evidence = Evidence::default();
+    let read = link::read_saved::<P>(unpacked, &mut evidence);
+    // An earlier version is a notice of the open run, not an error.
+    let cause = read.error.filter(|error| *error != LinkError::Earlier).map(OpenCause::Link);
     match (read.scenario, cause) {
-        (Some(scenario), cause) => open_scenario(scenario, cause),
+        (Some(scenario), cause) => open_scenario(scenario, evidence, cause),
         (None, cause) => Err(refused(cause.unwrap_or(OpenCause::Link(LinkError::Damaged)))),
     }
 }
@@ -287,18 +290,18 @@ fn refused(cause: OpenCause) -> OpenError {
 }
 
 /// Begins to record a scenario up to its cursor.
-fn open_scenario<P: Portray>(scenario: Scenario<P>, wrong: Option<OpenCause>) -> Begun {
+fn open_scenario<P: Portray>(scenario: Scenario<P>, evidence: Evidence, wrong: Option<OpenCause>) -> Begun {
     if let Err(invalid) = scenario.setup.validate() {
         return Err(refused(OpenCause::Json(JsonError::Invalid(invalid))));
     }
-    let replay = Replay::new(&scenario);
+    let replay = SavedReplay::new(&scenario, evidence);
     Ok(Box::new(OpeningOf { scenario, replay, wrong }))
 }
 
 /// The opening of a run of one protocol.
 struct OpeningOf<P: Portray> {
     scenario: Scenario<P>,
-    replay: Replay<P>,
+    replay: SavedReplay<P>,
     /// What is known to be wrong with it already. It is reported together with the run that could be saved.
     wrong: Option<OpenCause>,
 }
@@ -310,7 +313,10 @@ impl<P: Portray> Opening for OpeningOf<P> {
             Ok(true) => None,
             Err((step, problem)) => Some(OpenCause::Run { step, problem }),
         };
-        let run: Box<dyn Workbench> = Box::new(OpenRun::new(&self.scenario, self.replay.into_recording()));
+        let (recording, differences) = self.replay.finish();
+        let mut run = OpenRun::new(&self.scenario, recording);
+        run.differences = differences;
+        let run: Box<dyn Workbench> = Box::new(run);
         Progress::There(match self.wrong.or(stopped) {
             None => Ok(run),
             Some(cause) => Err(OpenError { cause, salvaged: Some(run) }),

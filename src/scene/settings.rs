@@ -92,6 +92,7 @@ pub fn open_with(
     }
     if let Some(new) = new.as_object_mut() {
         new.remove("interventions");
+        new.remove("fingerprint");
         new.insert("cursor".to_owned(), json!(0));
     }
     open_among(among, &new.to_string(), None).map_err(|error| match error.cause {

@@ -33,6 +33,9 @@ pub fn sentence<P: Portray>(detail: &Detail<P>, options: &P::Options, lang: Lang
         (Happening::Input { .. } | Happening::Boot, Some(effect), Some(node)) => {
             P::reason_text(&effect.why, node, lang)
         }
+        (Happening::NotPossible { act, problem }, ..) if detail.chosen => {
+            skipped_text::<P>(act, problem, options, lang)
+        }
         (happening, leading, node) => {
             let mut text = happening_text::<P>(happening, detail.party, options, lang);
             if let (Some(effect), Some(node)) = (leading, node) {
@@ -132,13 +135,7 @@ pub fn happening_text<P: Portray>(
             }
         }
         Happening::NotPossible { act, problem } => {
-            let act = match act {
-                Intervention::DeliverNow { event } | Intervention::Choose { event } => {
-                    say!(lang, "Event {} happens now", "事件 {} 立即发生", event.0)
-                }
-                other => act_text::<P>(other, options, lang),
-            };
-            let act = act.trim_end_matches(['.', '。']);
+            let act = request_text::<P>(act, options, lang);
             let why = hindrance_text(problem, lang);
             say!(
                 lang,
@@ -413,6 +410,35 @@ fn hindrance_text(problem: &Problem, lang: Lang) -> String {
         }
         Problem::AtRest => word!(lang, "nothing is pending", "没有待处理的事件").to_owned(),
     }
+}
+
+/// An intervention that was not applied, as a clause to quote.
+fn request_text<P: Portray>(act: &InterventionOf<P>, options: &P::Options, lang: Lang) -> String {
+    match act {
+        Intervention::DeliverNow { event } | Intervention::Choose { event } => {
+            say!(lang, "Event {} happens now", "事件 {} 立即发生", event.0)
+        }
+        other => act_text::<P>(other, options, lang).trim_end_matches(['.', '。']).to_owned(),
+    }
+}
+
+/// Says that an intervention of a saved run was skipped, and why.
+pub(crate) fn skipped_text<P: Portray>(
+    act: &InterventionOf<P>,
+    problem: &Problem,
+    options: &P::Options,
+    lang: Lang,
+) -> String {
+    let act = request_text::<P>(act, options, lang);
+    let why = match problem {
+        // Some other event may be pending under that number.
+        Problem::NoSuchEvent { .. } => {
+            word!(lang, "its original target cannot be found in this run", "在这次运行中找不到它原来的目标")
+                .to_owned()
+        }
+        other => hindrance_text(other, lang),
+    };
+    say!(lang, "Skipped “{act}”: {why}.", "已跳过“{act}”：{why}。")
 }
 
 /// Why the cluster refuses something, and what to do.

@@ -17,9 +17,12 @@ use super::facts::Fact;
 use super::frame::{Annotations, Frame};
 use super::metrics::Metrics;
 use super::model::{
-    BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Prompt, Sentence, SourceSpot,
-    SpaceTime, Stage, Table, Tape,
+    BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Sentence, SourceSpot, SpaceTime,
+    Stage, Table, Tape,
 };
+// Public because release 5588e95 defined it here.
+#[doc(hidden)]
+pub use super::model::Prompt;
 use crate::protocol::NodeId;
 use crate::sim::{Address, EventId, Intervention, Problem};
 
@@ -98,6 +101,12 @@ pub trait Workbench {
     /// See [`Portray::option_label`](super::Portray::option_label).
     fn option_label(&self, _field: &str, _lang: Lang) -> Option<&'static str> {
         None
+    }
+
+    /// Where this run differs from the link or file that it was opened from, in sentences for the user: an earlier
+    /// version, other steps, skipped interventions. Empty for an exact replay.
+    fn notices(&self, _lang: Lang) -> Vec<String> {
+        Vec::new()
     }
 
     /// The seed.

@@ -124,6 +124,11 @@ macro_rules! engine_module {
                     self.0.figure_json(Lang::from_tag(lang)).map_err(refused)
                 }
 
+                /// Sentences that say where the run differs from the link or file that it was opened from.
+                pub fn notices(&mut self, lang: &str) -> Result<Vec<String>, JsError> {
+                    self.0.notices(Lang::from_tag(lang)).map_err(refused)
+                }
+
                 /// Terms, leaders and marks of what is recorded, as JSON.
                 pub fn tape(&mut self, lang: &str) -> Result<String, JsError> {
                     self.0.tape_json(Lang::from_tag(lang)).map_err(refused)

@@ -154,7 +154,7 @@ impl Host {
             Request::SpaceTime { from_us, to_us, arrows_max } => {
                 self.reply(&bench.space_time(from_us, to_us, arrows_max as usize))
             }
-            Request::LookFor { lang } => self.reply(&bench.look_for(lang)),
+            Request::LookFor { lang } => self.reply(&(bench.look_for(lang), bench.notices(lang))),
             Request::Conditions => self.reply(&bench.conditions()),
             Request::Prompts { of: Address::Client(_), lang } => self.reply(&bench.commands(lang)),
             Request::Prompts { of: Address::Node(node), lang } => self.reply(&bench.operations(node, lang)),

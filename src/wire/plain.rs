@@ -158,6 +158,14 @@ impl Host {
         })
     }
 
+    /// Where the run differs from the link or file that it was opened from: see [`crate::scene::Workbench::notices`].
+    ///
+    /// # Errors
+    /// If no run is open.
+    pub fn notices(&mut self, lang: Lang) -> Result<Vec<String>, Why> {
+        Ok(self.player().map_err(|wrong| wrong.to_string())?.bench().notices(lang))
+    }
+
     /// Terms, leaders and marks of what is recorded, as JSON.
     ///
     /// # Errors

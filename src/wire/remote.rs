@@ -343,6 +343,11 @@ impl Remote {
 
     /// What to look for, if it is a built-in scenario.
     pub async fn look_for(&self, lang: Lang) -> Option<String> {
+        self.introduction(lang).await.0
+    }
+
+    /// What to look for, and where the run differs from the link or file that it was opened from.
+    pub async fn introduction(&self, lang: Lang) -> (Option<String>, Vec<String>) {
         self.get(Request::LookFor { lang }).await
     }
 

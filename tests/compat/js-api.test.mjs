@@ -2,7 +2,7 @@
 // The element's events, parts and CSS properties need a browser: tests/e2e/specs/compat.spec.js.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { test } from "node:test";
@@ -40,10 +40,13 @@ test("TypeScript written against the release still compiles", () => {
 
 const runs = new Map(lines(`${STORED}/links.tsv`).map((line) => line.split("\t")).map(([name, link, step, digest]) => [name, { link, step, digest }]));
 
+const corrected = lines(`${STORED}/corrected.tsv`).map((line) => line.split("\t")[0]);
+
 async function assertOpens(name, source) {
   const { step, digest } = runs.get(name);
   const cluster = await Cluster.open(source);
-  assert.deepEqual([name, cluster.state().place.step, await cluster.digest()], [name, Number(step), digest]);
+  if (corrected.includes(name)) assert.notEqual(await cluster.digest(), digest, name);
+  else assert.deepEqual([name, cluster.state().place.step, await cluster.digest()], [name, Number(step), digest]);
   cluster.close();
 }
 
@@ -62,4 +65,36 @@ test("a link opens when its checksum looks like a quoted name", async () => {
   const { scenario, seed, step } = cluster.state().place;
   assert.deepEqual([scenario, seed, step], ["raft/calm", "17", 148]);
   cluster.close();
+});
+
+test("links and files of 5588e95 open with a notice and every intervention", async () => {
+  const stored = "tests/compat/stored/5588e95";
+  const count = (file) => JSON.parse(file).interventions?.length ?? 0;
+  for (const [name, link] of lines(`${stored}/links.tsv`).map((line) => line.split("\t"))) {
+    const file = existsSync(`${stored}/${name}.json`) ? readFileSync(`${stored}/${name}.json`, "utf8") : undefined;
+    for (const source of file ? [{ link }, { file }] : [{ link }]) {
+      const cluster = await Cluster.open(source);
+      assert.match((await cluster.notices())[0], /earlier version/, name);
+      if (file) assert.equal(count(await cluster.file()), count(file), name);
+      cluster.close();
+    }
+  }
+});
+
+test("links of every version open after a mail filter has encoded them twice", async () => {
+  for (const release of ["5588e95", "d06d5f3", "link-3"]) {
+    const [, link] = lines(`tests/compat/stored/${release}/links.tsv`).find((line) => line.startsWith("paxos_")).split("\t");
+    const cluster = await Cluster.open({ link: encodeURIComponent(encodeURIComponent(`https://example.org/${link}`)) });
+    assert.equal(cluster.state().place.protocol, "paxos");
+    cluster.close();
+  }
+});
+
+test("a trace opens as a file", async () => {
+  const cluster = await Cluster.open({ scenario: "paxos/calm" });
+  await cluster.seek(20);
+  const again = await Cluster.open({ file: await cluster.exportText("trace") });
+  assert.deepEqual([await again.digest(), await again.notices()], [await cluster.digest(), []]);
+  cluster.close();
+  again.close();
 });

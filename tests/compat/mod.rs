@@ -4,5 +4,8 @@
 #[path = "adding_a_protocol/main.rs"]
 mod adding_a_protocol;
 mod cli;
+#[macro_use]
 mod rust_api;
+mod rust_api_5588e95;
 mod stored;
+mod stored_cli;

@@ -2,10 +2,18 @@
 
 use std::fs;
 
-use lamplight::scenario::link::LinkError;
-use lamplight::scene::{OpenCause, open};
+use lamplight::lang::Lang;
+use lamplight::scenario::link;
+use lamplight::scene::{Workbench, open};
+use serde_json::Value;
 
-fn rows(release: &str) -> Vec<[String; 4]> {
+/// The folders of `stored/`. The last has the first links of version 3, which freeze its dictionary and fingerprint.
+pub(super) const RELEASES: [&str; 3] = ["5588e95", "d06d5f3", "link-3"];
+
+/// The runs of d06d5f3 that contained a wrong result, and so take other steps today: a name and the reason.
+const CORRECTED: &str = include_str!("stored/d06d5f3/corrected.tsv");
+
+pub(super) fn rows(release: &str) -> Vec<[String; 4]> {
     let table = fs::read_to_string(format!("tests/compat/stored/{release}/links.tsv")).unwrap();
     table
         .lines()
@@ -20,44 +28,86 @@ fn links_and_files_of_d06d5f3_replay_to_their_digests() {
         let file = fs::read_to_string(format!("tests/compat/stored/d06d5f3/{name}.json")).ok();
         for source in file.into_iter().chain([link]) {
             let mut run = open(&source).unwrap_or_else(|error| panic!("{name}: {}", error.cause));
+            assert_eq!(run.notices(Lang::En), [""; 0], "{name}");
             run.seek(steps.parse().unwrap());
-            assert_eq!(format!("{:016x}", run.digest()), digest, "{name}");
+            let is_corrected = CORRECTED.lines().any(|line| line.starts_with(&format!("{name}\t")));
+            assert_eq!(format!("{:016x}", run.digest()) != digest, is_corrected, "{name}");
             replayed += 1;
         }
     }
     assert_eq!(replayed, 85 + 22);
 }
 
+fn opened(name: &str, source: &str) -> Box<dyn Workbench> {
+    open(source).unwrap_or_else(|error| panic!("{name}: {}", error.cause))
+}
+
+fn interventions(file: &str) -> Vec<Value> {
+    let file: Value = serde_json::from_str(file).unwrap();
+    file["interventions"].as_array().cloned().unwrap_or_default()
+}
+
+/// Each run of 5588e95 from its link and, where there is one, from its file.
+fn runs_of_5588e95() -> Vec<(String, Box<dyn Workbench>)> {
+    let mut runs = Vec::new();
+    for [name, link, ..] in rows("5588e95") {
+        let file = fs::read_to_string(format!("tests/compat/stored/5588e95/{name}.json")).ok();
+        runs.extend(file.into_iter().chain([link]).map(|source| (name.clone(), opened(&name, &source))));
+    }
+    assert_eq!(runs.len(), 74 + 26);
+    runs
+}
+
 /// The protocols changed between the two releases, so the digests are not compared.
 #[test]
-fn links_of_5588e95_open_with_a_warning() {
-    for [name, link, ..] in rows("5588e95") {
-        let error = open(&link).err().unwrap();
-        assert_eq!(error.cause, OpenCause::Link(LinkError::Earlier), "{name}");
-        assert!(error.salvaged.unwrap().recorded() > 0, "{name}");
+fn runs_of_5588e95_open_with_a_notice_and_keep_every_intervention() {
+    let links = rows("5588e95");
+    for (name, mut run) in runs_of_5588e95() {
+        assert!(run.notices(Lang::En)[0].contains("earlier version"), "{name}");
+        let link = &links.iter().find(|row| row[0] == name).unwrap()[1];
+        let unpacked = link::unpack(link).unwrap();
+        // The preset, the seed and the cursor come first.
+        let saved = unpacked
+            .lines()
+            .lines()
+            .skip(3)
+            .map(|line| serde_json::from_str::<Value>(line).unwrap()[1].clone());
+        let kept = interventions(&run.json());
+        assert!(saved.eq(kept.iter().map(|intervention| intervention["act"].clone())), "{name}: {kept:?}");
+        for source in [run.link(), run.json()] {
+            let mut again = opened(&name, &source);
+            assert_eq!(
+                (interventions(&again.json()), again.digest()),
+                (kept.clone(), run.digest()),
+                "{name}"
+            );
+        }
     }
 }
 
-/// Seven of the 26 files were already refused by d06d5f3.
+/// `targets.tsv` has the sender, receiver and send time of each message that release 5588e95 acted on, from its traces.
 #[test]
-fn files_of_5588e95_that_d06d5f3_opened_still_open() {
-    const REFUSED: [&str; 7] = [
-        "multi-paxos_calm_hold-release",
-        "multi-paxos_duel",
-        "paxos_duel_delay-duplicate",
-        "paxos_duel_hold-release",
-        "raft_calm_drop",
-        "raft_leader-crash_crash-drop-command",
-        "raft_leader-crash_delay-duplicate",
-    ];
-    let mut opened = 0;
-    for entry in fs::read_dir("tests/compat/stored/5588e95").unwrap().map(Result::unwrap) {
-        let name = entry.file_name().into_string().unwrap();
-        if name.strip_suffix(".json").is_some_and(|name| !REFUSED.contains(&name)) {
-            let error = open(&fs::read_to_string(entry.path()).unwrap()).err();
-            assert_eq!(error.map(|error| error.cause), None, "{name}");
-            opened += 1;
+fn interventions_of_5588e95_act_on_the_same_message_or_on_none() {
+    let table = fs::read_to_string("tests/compat/stored/5588e95/targets.tsv").unwrap();
+    let mut applied = 0;
+    for (name, run) in runs_of_5588e95() {
+        let targets =
+            table.lines().filter_map(|line| line.strip_prefix(&format!("{name}\t"))?.split_once('\t'));
+        let on_messages = interventions(&run.json()).into_iter().filter(|done| done["target"].is_string());
+        assert_eq!(on_messages.clone().count(), targets.clone().count(), "{name}");
+        for (done, (_, target)) in on_messages.zip(targets).filter(|(done, _)| done["skipped"] != true) {
+            assert!(done["target"].as_str().unwrap().ends_with(target), "{name}: {done} instead of {target}");
+            applied += 1;
         }
     }
-    assert_eq!(opened, 19);
+    assert!(applied >= 6, "only {applied} were applied");
+}
+
+#[test]
+fn links_of_version_3_match_their_fingerprints() {
+    for [name, link, steps, _] in rows("link-3") {
+        let run = opened(&name, &link);
+        assert_eq!((run.cursor().to_string(), run.notices(Lang::En)), (steps, vec![]), "{name}");
+        assert!(run.json().contains("fingerprint"), "{name}");
+    }
 }

@@ -15,7 +15,7 @@ fn link() -> String {
 fn a_link_is_read_in_whatever_stood_around_it() {
     let link = link();
     let right = unpack(&link).unwrap();
-    assert!(right.whole && right.version == VERSION && link.starts_with("run=2."));
+    assert!(right.whole && right.version == VERSION && link.starts_with("run=3."));
     let (first, second) = link.split_at(40);
     for text in [
         format!("#{link}"),
@@ -26,6 +26,11 @@ fn a_link_is_read_in_whatever_stood_around_it() {
         format!("https://example.org/#{link}?utm_source=chat&utm_medium=run"),
         format!("https://example.org/#{}", link.replacen('=', "%3D", 1)),
         format!("https://example.org/%23{}", link.replacen('=', "%3d", 1).replacen('.', "%2E", 1)),
+        format!(
+            "https://filter.example/?url=https%253A%252F%252Fexample.org%252F%2523{}&id=1",
+            link.replacen('=', "%253D", 1)
+        ),
+        format!("https://example.org/#{}", link.replacen('.', "%252E", 1).replace('-', "%252D")),
         format!("https://example.org/#{first}\r\n{second}"),
         format!("https://example.org/#{first}\n {second}\nBest regards"),
         format!("https://example.org/#{link}_"),
@@ -55,10 +60,10 @@ fn what_is_missing_is_missing_whatever_stands_behind_it() {
 
 #[test]
 fn a_link_of_version_1_is_opened_and_says_that_protocols_behave_differently_since() {
-    let old = link().replacen("run=2.", "run=1.", 1);
-    let read = read::<Raft>(&unpack(&old).unwrap());
+    let old = "run=1.ASYA2f8EVIoiInJhZnQiClsibG9zc3kiLDMwNTMxNDk5OThdCjcKMzAwCg";
+    let read = read::<Raft>(&unpack(old).unwrap());
     assert_eq!(read.error, Some(LinkError::Earlier));
-    assert_eq!(read.scenario.map(|scenario| (scenario.seed, scenario.cursor)), Some((7, 420)));
+    assert_eq!(read.scenario.map(|scenario| (scenario.seed, scenario.cursor)), Some((7, 300)));
     let torn = unpack(&old[..old.len() - 2])
         .map(|unpacked| lamplight::scenario::link::read::<Raft>(&unpacked).error);
     assert!(matches!(torn, Err(LinkError::Damaged) | Ok(Some(LinkError::Damaged))), "{torn:?}");

@@ -10,6 +10,7 @@ mod open_run;
 mod player;
 mod rendering;
 mod replay;
+mod saved;
 mod settings;
 mod stage;
 mod typed_input;

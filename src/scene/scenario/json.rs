@@ -5,11 +5,14 @@ use std::sync::Arc;
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 
+use super::saved::{Evidence, Fingerprint};
 use super::text::NotText;
-use super::{About, Preset, Presets, Scenario, form_error, normalize, numbers, slips, spelling};
+use super::{
+    About, Preset, Presets, Scenario, first_release, form_error, normalize, numbers, slips, spelling,
+};
 use crate::lang::Lang;
 use crate::protocol::{Invalid, Participant, Problem};
-use crate::sim::{ClusterSetup, InterventionOf, limits};
+use crate::sim::{ClusterSetup, InterventionOf, Target, limits};
 use crate::sorted::SortedMap;
 
 /// The longest file that is read, in bytes.
@@ -157,6 +160,10 @@ pub(super) struct File<P: Participant> {
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(range(max = limits::STEPS_MAX)))]
     cursor: u32,
+    /// Identifies the steps of the saved run, so that a different replay is reported. Remove it when you edit the file.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Fingerprint"))]
+    fingerprint: Option<Fingerprint>,
 }
 
 /// A field that may be left out, and is not `null` where it stands.
@@ -172,6 +179,13 @@ struct Done<I> {
     #[cfg_attr(feature = "schema", schemars(range(max = limits::STEPS_MAX)))]
     step: u32,
     act: I,
+    /// The message or other event that it acted on. If this is given, it acts on no other.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    target: Option<String>,
+    /// Whether it did not apply when the run was saved. Each replay decides that again.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    skipped: bool,
 }
 
 /// Reads a scenario of this protocol, in canonical form or as people type it (`docs/CLI.md`).
@@ -179,21 +193,28 @@ struct Done<I> {
 /// # Errors
 /// What is wrong with it, and where.
 pub fn read<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
+    read_saved(text).map(|(scenario, _)| scenario)
+}
+
+/// Like [`read`], with what the file says about the run that was saved.
+pub(crate) fn read_saved<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), JsonError> {
     leniently(text, read_plain::<P>)
 }
 
 /// Reads a canonical text in which whole numbers are written as digits.
-fn read_plain<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
+fn read_plain<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), JsonError> {
     let protocol = protocol_of_plain(text)?;
     if !spelling::same_name(&protocol, P::NAME) {
         return Err(JsonError::Protocol(protocol, P::NAME.to_owned()));
     }
     let form = |error: serde_json::Error| JsonError::Form(form_error::locate(text, &error));
     let file: File<P> = serde_json::from_str(text).map_err(form)?;
-    if let Some(misread) = misread(&serde_json::from_str(text).map_err(form)?, &value_of(&file), "") {
+    let given = serde_json::from_str(text).map_err(form)?;
+    if let Some(misread) = misread(&given, &value_of(&file), "") {
         return Err(JsonError::Form(misread));
     }
-    let (preset, setup, seed) = match (file.preset, file.setup) {
+    let evidence = evidence_of(&file, &given);
+    let (preset, mut setup, seed) = match (file.preset, file.setup) {
         (Some(name), None) => {
             let preset = preset_of::<P>(&name).ok_or(JsonError::Preset(name))?;
             (Some(preset.name), (preset.setup)(), file.seed.unwrap_or(preset.seed))
@@ -203,6 +224,9 @@ fn read_plain<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
             return Err(JsonError::Form(form_error::PRESET_AND_SETUP.into()));
         }
     };
+    if evidence.is_first_release {
+        first_release::migrate(&mut setup);
+    }
     setup.validate().map_err(JsonError::Invalid)?;
     let last = file.interventions.iter().map(|done| done.step).max().unwrap_or(0);
     for (field, step) in [("cursor", file.cursor), ("interventions[].step", last)] {
@@ -230,7 +254,20 @@ fn read_plain<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
         return Err(JsonError::Form(form_error::SAME_STEP.into()));
     }
     let about = About { schema: file.schema, description: file.description };
-    Ok(Scenario { preset, setup: Arc::new(setup), seed, interventions, cursor: file.cursor, about })
+    Ok((
+        Scenario { preset, setup: Arc::new(setup), seed, interventions, cursor: file.cursor, about },
+        evidence,
+    ))
+}
+
+fn evidence_of<P: Participant>(file: &File<P>, given: &Value) -> Evidence {
+    let target = |done: &Done<_>| Some((done.step, Target::from(done.target.as_deref()?)));
+    Evidence {
+        is_first_release: first_release::wrote(given),
+        fingerprint: file.fingerprint.clone(),
+        targets: file.interventions.iter().filter_map(target).collect(),
+        skipped: Vec::new(),
+    }
 }
 
 /// The preset of this name, with or without the protocol's in front of it: `calm` and `raft/calm`.
@@ -276,6 +313,11 @@ fn is_same_set(given: &[Value], read: &[Value]) -> bool {
 
 /// Writes a scenario. The setup is written out even where it is a preset's, so that the file stands alone.
 pub fn write<P: Participant>(scenario: &Scenario<P>) -> String {
+    write_saved(scenario, &Evidence::default())
+}
+
+/// Like [`write`], with what lets a later version verify the run.
+pub(crate) fn write_saved<P: Participant>(scenario: &Scenario<P>, evidence: &Evidence) -> String {
     let file = File::<P> {
         schema: scenario.about.schema.clone(),
         description: scenario.about.description.clone(),
@@ -287,9 +329,15 @@ pub fn write<P: Participant>(scenario: &Scenario<P>) -> String {
         interventions: scenario
             .interventions
             .iter()
-            .map(|(step, act)| Done { step: *step, act: act.clone() })
+            .map(|(step, act)| Done {
+                step: *step,
+                act: act.clone(),
+                target: evidence.targets.get(step).map(Target::to_string),
+                skipped: evidence.skipped.binary_search(step).is_ok(),
+            })
             .collect(),
         cursor: scenario.cursor,
+        fingerprint: evidence.fingerprint.clone(),
     };
     serde_json::to_string_pretty(&value_of(&file)).unwrap_or_default()
 }

@@ -1,13 +1,12 @@
 //! An exact run in the fragment of a link.
 //!
-//! `run=2.` and then, in URL-safe base64 without padding, the deflated lines of: the protocol's name; the
-//! preset's name (or `null`) and the checksum of the setup; where there is no preset, the setup as far as it is
-//! not the default; the seed; the cursor; the interventions, each with the steps since the one before. Each line
-//! is JSON, as in a scenario file, and a CRC-32C of the lines stands in front of them. The most telling things
-//! come first, so that what is left of a damaged link can be saved.
+//! `run=3.` and then, in URL-safe base64 without padding, the compressed lines of: the protocol's name; the preset's
+//! name (or `null`) and the checksum of the setup; where there is no preset, the setup as far as it is not the default;
+//! the seed; the cursor; the fingerprint of the steps; the interventions, each with the steps since the one before and
+//! the event that it acts on. Each line is JSON, as in a scenario file. The most telling things come first, so that
+//! what is left of a damaged link can be saved.
 //!
-//! Version 1 had the same form; since then the protocols have come to behave differently, so a run of version 1 may go
-//! another way, and whoever opens one is told.
+//! Versions 1 and 2 have no fingerprint and do not describe events. `docs/SAVED_RUNS.md` says how they are replayed.
 //!
 //! People pass links on in sentences, mails and chats. What these add is read over: a full stop or a bracket behind
 //! the link, `?utm_source=…`, `%3D` for `=`, a line break in the middle. The checksum says whether the run is whole.
@@ -16,28 +15,30 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use crc::{CRC_32_ISCSI, Crc, NoTable};
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use super::envelope::{self, CHECKSUM};
 use super::json::{text_of, value_of};
-use super::{About, Presets, Scenario};
+use super::saved::{Evidence, Fingerprint};
+use super::{About, Presets, Scenario, first_release};
 use crate::protocol::Invalid;
-use crate::sim::{ClusterSetup, InterventionOf, limits};
+use crate::sim::{ClusterSetup, InterventionOf, Target, limits};
 use crate::sorted::SortedMap;
 
-/// Links are short, so they need no table, which would be a part of every first visit.
-static CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISCSI);
+const BASE64: GeneralPurpose =
+    GeneralPurpose::new(&base64::alphabet::URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
 /// The version that is written, the one before the dot.
-pub const VERSION: u32 = 2;
+pub const VERSION: u32 = 3;
 /// What a run's fragment begins with.
 pub const PREFIX: &str = "run=";
 /// The longest fragment that is read, in characters.
 pub const LINK_CHARS_MAX: usize = 200_000;
-/// The most bytes that a fragment may inflate to.
-const INFLATED_BYTES_MAX: usize = 2 * 1024 * 1024;
+/// How many times a link may have been percent-encoded, as by one mail filter after another.
+const ENCODINGS_MAX: usize = 4;
 
 /// What is said of a link of an earlier version.
 const EARLIER: &str = "the link was made by an earlier version, in which protocols behaved differently";
@@ -90,6 +91,13 @@ pub struct Unpacked {
     pub version: u32,
 }
 
+impl Unpacked {
+    /// The lines of JSON after the protocol's name.
+    pub fn lines(&self) -> &str {
+        &self.rest
+    }
+}
+
 /// A scenario that was read, in full or in part.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Read<P: Presets> {
@@ -108,14 +116,12 @@ pub fn fragment_of(text: &str) -> Option<Cow<'_, str>> {
         behind.rfind(|at| begins(text, *at)).or(begins(text, 0).then_some(0))
     };
     let text = text.trim();
-    if let Some(fragment) = begin(text).and_then(|at| text.get(at..)) {
-        return Some(Cow::Borrowed(fragment));
-    }
+    let fragment = begin(text).and_then(|at| text.get(at..));
     // Some programs write `#` and `=` as `%23` and `%3D`.
-    if text.len() > LINK_CHARS_MAX || !text.contains('%') {
-        return None;
+    if text.len() > LINK_CHARS_MAX || !fragment.unwrap_or(text).contains('%') {
+        return fragment.map(Cow::Borrowed);
     }
-    let text = without_escapes(text);
+    let text = (0..ENCODINGS_MAX).fold(fragment.unwrap_or(text).to_owned(), |text, _| without_escapes(&text));
     begin(&text).and_then(|at| text.get(at..)).map(|fragment| Cow::Owned(fragment.to_owned()))
 }
 
@@ -171,16 +177,9 @@ pub fn unpack(text: &str) -> Result<Unpacked, LinkError> {
 
 /// Reads what stands behind the version.
 fn open_body(body: &str, version: u32) -> Result<Unpacked, LinkError> {
-    let deflated = decode(body);
-    let (bytes, inflated_whole) =
-        match miniz_oxide::inflate::decompress_to_vec_with_limit(&deflated, INFLATED_BYTES_MAX) {
-            Ok(bytes) => (bytes, true),
-            Err(error) => (error.output, false),
-        };
-    let (checksum, content) = bytes.split_first_chunk::<4>().ok_or(LinkError::Damaged)?;
-    let whole = inflated_whole && CHECKSUM.checksum(content) == u32::from_le_bytes(*checksum);
+    let (content, whole) = envelope::open(&decode(body), version).ok_or(LinkError::Damaged)?;
     // What was cut off in the middle of a character belongs to a line that is lost anyway.
-    let content = String::from_utf8_lossy(content);
+    let content = String::from_utf8_lossy(&content);
     let mut rest: &str = &content;
     let protocol = take::<String>(&mut rest).ok_or(LinkError::Damaged)?;
     Ok(Unpacked { protocol, rest: rest.to_owned(), whole, version })
@@ -191,13 +190,9 @@ fn open_body(body: &str, version: u32) -> Result<Unpacked, LinkError> {
 fn decode(text: &str) -> Vec<u8> {
     let is_coded = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let good: String = text.chars().take_while(is_coded).collect();
-    URL_SAFE_NO_PAD.decode(&good).unwrap_or_else(|_| {
-        // The last group is not whole, or has bits that no encoder sets.
-        let groups = good.len() / 4 * 4;
-        let most = URL_SAFE_NO_PAD.decode(good.get(..groups).unwrap_or_default());
-        most.or_else(|_| URL_SAFE_NO_PAD.decode(good.get(..groups.saturating_sub(4)).unwrap_or_default()))
-            .unwrap_or_default()
-    })
+    // One character after the last group of four is no byte, and an added character may set bits that no encoder sets.
+    let bytes = good.get(..good.len() - usize::from(good.len() % 4 == 1)).unwrap_or_default();
+    BASE64.decode(bytes).unwrap_or_default()
 }
 
 fn setup_checksum<P: Presets>(setup: &ClusterSetup<P>) -> u32 {
@@ -206,10 +201,20 @@ fn setup_checksum<P: Presets>(setup: &ClusterSetup<P>) -> u32 {
 
 /// Reads what an unpacked link says about a run of this protocol. What cannot be read is left out, and said.
 pub fn read<P: Presets>(unpacked: &Unpacked) -> Read<P> {
+    read_saved(unpacked, &mut Evidence::default())
+}
+
+/// An intervention in a link: the steps since the one before, the intervention, and its target.
+#[derive(Deserialize)]
+struct Line<I>(u32, I, #[serde(default)] Option<String>);
+
+/// Like [`read`], and fills in what the link says about the run that was saved.
+pub(crate) fn read_saved<P: Presets>(unpacked: &Unpacked, evidence: &mut Evidence) -> Read<P> {
+    evidence.is_first_release = unpacked.version < 2;
     let mut error = if unpacked.whole { None } else { Some(LinkError::Damaged) };
     let mut rest: &str = &unpacked.rest;
     let nothing = |error| Read { scenario: None, error: Some(error) };
-    let is_earlier = unpacked.whole && unpacked.version < VERSION;
+    let is_earlier = unpacked.whole && evidence.is_first_release;
     if is_earlier {
         error = Some(LinkError::Earlier);
     }
@@ -217,7 +222,7 @@ pub fn read<P: Presets>(unpacked: &Unpacked) -> Read<P> {
     let Some((name, checksum)) = take::<(Option<String>, u32)>(&mut rest) else {
         return nothing(LinkError::Damaged);
     };
-    let (preset, setup) = match &name {
+    let (preset, mut setup) = match &name {
         Some(name) => match P::preset(name) {
             Some(preset) => (Some(preset.name), (preset.setup)()),
             None => return nothing(LinkError::Preset(name.clone())),
@@ -231,11 +236,18 @@ pub fn read<P: Presets>(unpacked: &Unpacked) -> Read<P> {
     if setup_checksum(&setup) != checksum {
         error.get_or_insert(LinkError::PresetChanged(name.unwrap_or_else(|| "custom".to_owned())));
     }
+    if evidence.is_first_release {
+        first_release::migrate(&mut setup);
+    }
     if let Err(invalid) = setup.validate() {
         return nothing(LinkError::Invalid(invalid));
     }
     let seed = take::<u64>(&mut rest);
     let cursor = take::<u32>(&mut rest);
+    if unpacked.version >= 3 {
+        let fingerprint = take::<Option<(u32, u32)>>(&mut rest).flatten();
+        evidence.fingerprint = fingerprint.map(|(steps, hash)| Fingerprint { steps, hash });
+    }
     let mut scenario = Scenario {
         preset,
         setup: Arc::new(setup),
@@ -246,12 +258,15 @@ pub fn read<P: Presets>(unpacked: &Unpacked) -> Read<P> {
     };
     let mut step = 0_u32;
     while !rest.is_empty() && scenario.interventions.len() < limits::INTERVENTIONS_MAX {
-        let Some((steps_since, act)) = take::<(u32, InterventionOf<P>)>(&mut rest) else {
+        let Some(Line(steps_since, act, target)) = take::<Line<InterventionOf<P>>>(&mut rest) else {
             error.get_or_insert(LinkError::Damaged);
             break;
         };
         step = step.saturating_add(steps_since);
         scenario.interventions.insert(step, act);
+        if let Some(target) = target {
+            evidence.targets.insert(step, Target::from(target.as_str()));
+        }
         // Each intervention is a step, so the next one stands at least one later.
         step = step.saturating_add(1);
     }
@@ -279,8 +294,14 @@ fn leave_out_defaults(setup: &mut Value, default: &Value) {
     }
 }
 
-/// Writes a run as a fragment, without the `#`.
+/// Writes a run as a fragment, without the `#`. It has no fingerprint and no targets, because those need a recording:
+/// prefer [`Workbench::link`](crate::Workbench::link).
 pub fn write<P: Presets>(scenario: &Scenario<P>) -> String {
+    write_saved(scenario, &Evidence::default())
+}
+
+/// Like [`write`], with what lets a later version verify the run.
+pub(crate) fn write_saved<P: Presets>(scenario: &Scenario<P>, evidence: &Evidence) -> String {
     let preset = scenario
         .preset
         .filter(|name| P::preset(name).is_some_and(|preset| (preset.setup)() == *scenario.setup));
@@ -292,14 +313,16 @@ pub fn write<P: Presets>(scenario: &Scenario<P>) -> String {
         lines.push(setup.to_string());
     }
     lines.extend([text_of(&scenario.seed), text_of(&scenario.cursor)]);
+    lines.push(text_of(
+        &evidence.fingerprint.as_ref().map(|fingerprint| (fingerprint.steps, fingerprint.hash)),
+    ));
     let mut next = 0;
     for (step, act) in &scenario.interventions {
-        lines.push(text_of(&(step - next, act)));
+        let mut line = vec![Value::from(step - next), value_of(act)];
+        line.extend(evidence.targets.get(step).map(|target| Value::from(target.to_string())));
+        lines.push(Value::Array(line).to_string());
         next = step + 1;
     }
-    let content = lines.join("\n") + "\n";
-    let mut bytes = CHECKSUM.checksum(content.as_bytes()).to_le_bytes().to_vec();
-    bytes.extend(content.as_bytes());
-    let deflated = miniz_oxide::deflate::compress_to_vec(&bytes, 9);
-    format!("{PREFIX}{VERSION}.{}", URL_SAFE_NO_PAD.encode(deflated))
+    let packed = envelope::seal(&(lines.join("\n") + "\n"));
+    format!("{PREFIX}{VERSION}.{}", BASE64.encode(packed))
 }

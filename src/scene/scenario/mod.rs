@@ -12,6 +12,8 @@ use crate::protocol::{Commands, Participant, Watched};
 use crate::sim::{ClusterSetup, InterventionOf, Problem, Recording};
 use crate::sorted::SortedMap;
 
+mod envelope;
+mod first_release;
 pub(crate) mod form_error;
 pub mod json;
 pub mod link;
@@ -19,6 +21,7 @@ mod normalize;
 pub mod numbers;
 pub mod preset;
 mod replay;
+pub(crate) mod saved;
 pub(crate) mod scanner;
 #[cfg(feature = "schema")]
 pub mod schema;
@@ -28,6 +31,7 @@ pub mod text;
 
 pub use preset::{Preset, Presets};
 pub use replay::Replay;
+pub(crate) use replay::SavedReplay;
 
 /// An exact run: what it starts from, what a person did, and where to look.
 #[derive(Clone, PartialEq, Debug)]

@@ -28,6 +28,13 @@ pub trait Presets: Watched + Commands {
     /// The scenarios, the calmest first. There is at least one.
     fn presets() -> Vec<Preset<Self>>;
 
+    /// Whether release 5588e95 had the same effects for this reason, so that its event numbers still hold afterwards.
+    /// A newer protocol has no use for this.
+    #[doc(hidden)]
+    fn is_as_in_first_release(_reason: &Self::Reason) -> bool {
+        false
+    }
+
     /// The scenario of this name.
     fn preset(name: &str) -> Option<Preset<Self>> {
         Self::presets().into_iter().find(|preset| same_name(preset.name, name))

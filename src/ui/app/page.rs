@@ -111,6 +111,8 @@ pub struct Page {
     pub(super) toasts_shown: u32,
     pub(super) announcement: AttrValue,
     pub(super) failure: Option<Failure>,
+    /// Where the run differs from its link or file. `None` if it does not, or the reader has dismissed them.
+    pub(super) notices: Option<Vec<String>>,
     pub(super) story_steps: u32,
     /// Decides when each part of the page is drawn.
     pub(super) pacing: Pacing,
@@ -171,6 +173,7 @@ impl Page {
             toasts_shown: 0,
             announcement: AttrValue::default(),
             failure,
+            notices: None,
             story_steps: STORY_STEPS,
             pacing: Pacing::default(),
             frame: None,
@@ -347,6 +350,7 @@ impl Page {
     /// Shows another run, paused.
     pub(super) async fn show(&mut self, run: Rc<Remote>) {
         self.is_fault_said = false;
+        self.notices = Some(Vec::new());
         self.keep_link(&run).await;
         self.story_steps = STORY_STEPS;
         self.pacing.rest();
@@ -369,7 +373,9 @@ impl Page {
         self.shot.forget_story();
         self.shot.refresh_stage(run, lang).await;
         self.shot.refresh_branches(run).await;
-        self.shot.look_for = run.look_for(lang).await.map(AttrValue::from);
+        let (look_for, notices) = run.introduction(lang).await;
+        self.shot.look_for = look_for.map(AttrValue::from);
+        self.notices = self.notices.take().filter(|_| !notices.is_empty()).map(|_| notices);
         if self.in_view().table.is_none() {
             // The tabs show the names of all tables, so these are needed even where no table is in view.
             self.shot.refresh_panels(run, lang, InView::default().with(Panel::Table(self.table)), 0).await;

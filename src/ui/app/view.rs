@@ -133,8 +133,23 @@ impl Page {
         }
     }
 
+    fn notices(&self) -> Html {
+        let Some(notices) = &self.notices else { return Html::default() };
+        let (ui, lang) = (&self.ui, self.ui.lang);
+        html! {
+            <div class="notices" role="status">
+                <ul tabindex="0">
+                    for notice in notices {
+                        <li>{ notice.clone() }</li>
+                    }
+                </ul>
+                <button type="button" class="quiet" aria-label={word!(lang, "Close", "关闭")} onclick={ui.on(Ask::Close)}>{ icon(Icon::Close) }</button>
+            </div>
+        }
+    }
+
     fn failure(&self) -> Html {
-        let Some(failure) = &self.failure else { return Html::default() };
+        let Some(failure) = &self.failure else { return self.notices() };
         let (ui, lang) = (&self.ui, self.ui.lang);
         html! {
             <div class="failure" role="alert">

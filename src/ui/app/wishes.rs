@@ -86,7 +86,10 @@ impl Page {
                 true
             }
             Ask::Close => {
-                if self.dialog.take().is_none() && self.failure.take().is_none() {
+                if self.dialog.take().is_none()
+                    && self.failure.take().is_none()
+                    && self.notices.take().is_none()
+                {
                     if self.presents {
                         self.present(false).await;
                     } else {

@@ -57,7 +57,7 @@ test("a figure fetches its engine once, whatever its reader does", async ({ page
   await figure.evaluate((one) => one.step(20));
   const seen = () => figure.evaluate((one) => JSON.stringify(one.state()));
   const before = await seen();
-  expect(await figure.evaluate((one) => one.link())).toMatch(/^run=2\./);
+  expect(await figure.evaluate((one) => one.link())).toMatch(/^run=3\./);
   expect(await seen()).toBe(before);
   await figure.evaluate((one) => one.step(1).then(() => one.intervene({ crash: { node: 0 } })));
   await expect(figure.locator(".sentence")).toContainText("n1 crashes");

@@ -15,6 +15,7 @@
 //! | 42 ms | the decision is durable and is told |
 //! | 46 ms | the participants learn it |
 
+mod first_release;
 mod three_phase;
 #[cfg(test)]
 mod three_phase_tests;
@@ -42,6 +43,10 @@ pub trait Staged: Variant {
 
 impl<V: Staged> Presets for Node<V> {
     const POINTS: &'static [(&'static str, &'static str)] = V::POINTS;
+
+    fn is_as_in_first_release(reason: &Self::Reason) -> bool {
+        first_release::is_unchanged(reason)
+    }
 
     fn presets() -> Vec<Preset<Node<V>>> {
         V::presets()

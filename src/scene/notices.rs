@@ -1,0 +1,69 @@
+//! Tells the user where an opened run is not the run that was saved.
+
+use super::Lang;
+use super::portray::Portray;
+use super::telling;
+use crate::scenario::saved::Differences;
+use crate::sim::Recording;
+use crate::{say, word};
+
+/// How many skipped interventions are listed one by one.
+const LISTED_MAX: usize = 3;
+
+/// One or two sentences for each difference. There are none for an exact replay.
+pub(super) fn notices<P: Portray>(
+    recording: &Recording<P>,
+    differences: Differences,
+    lang: Lang,
+) -> Vec<String> {
+    let Differences { is_first_release, has_other_steps, renumbered, early } = differences;
+    let mut notices = Vec::new();
+    if is_first_release {
+        let text = word!(
+            lang,
+            "This run was saved by an earlier version of Lamplight. The protocols and built-in scenarios have changed since, so it may replay differently.",
+            "这次运行由较早版本的 Lamplight 保存。此后协议和内置场景有所改动，因此重放结果可能不同。"
+        );
+        notices.push(text.to_owned());
+    }
+    if has_other_steps {
+        let text = word!(
+            lang,
+            "This run replays differently from when it was saved. Either it was edited, or the protocol has been corrected since.",
+            "这次运行的重放结果与保存时不同：它被编辑过，或者协议此后得到了修正。"
+        );
+        notices.push(text.to_owned());
+    }
+    if renumbered > 0 {
+        notices.push(say!(
+            lang,
+            "Interventions whose target now has another event number: {renumbered}. They follow the target, not the number.",
+            "有 {renumbered} 项干预的目标事件编号已改变。这些干预作用于原目标，而不是原编号。"
+        ));
+    }
+    if early > 0 {
+        notices.push(say!(
+            lang,
+            "Interventions moved to an earlier step because no event was pending: {early}.",
+            "由于已没有待处理的事件，有 {early} 项干预被移到了更早的步骤。"
+        ));
+    }
+    for (index, _) in recording.skipped().iter().take(LISTED_MAX) {
+        let (step, text) = (index + 1, intervention_text(recording, *index, lang));
+        notices.push(say!(lang, "Step {step}: {text}", "步骤 {step}：{text}"));
+    }
+    if let more @ 1.. = recording.skipped().len().saturating_sub(LISTED_MAX) {
+        notices.push(say!(lang, "Further interventions skipped: {more}.", "另有 {more} 项干预被跳过。"));
+    }
+    notices
+}
+
+/// Describes the intervention with this step index, and says so if it was skipped.
+pub(super) fn intervention_text<P: Portray>(recording: &Recording<P>, index: u32, lang: Lang) -> String {
+    let Some(act) = recording.interventions().get(&index) else { return String::new() };
+    let options = &recording.head().setup().options;
+    match recording.skipped().get(&index) {
+        Some(problem) => telling::skipped_text::<P>(act, problem, options, lang),
+        None => telling::act_text::<P>(act, options, lang),
+    }
+}
