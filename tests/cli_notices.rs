@@ -141,6 +141,7 @@ fn errors_name_the_field_the_cause_and_an_example() {
     assert_says("run raft/calm --steps -5", 2, &["--steps", "negative"]);
     assert_says("run raft/calm --steps 99999999999", 2, &["--steps", "too large"]);
     assert_says("run raft/calm --until-us soon", 2, &["--until-us", "500ms"]);
+    assert_says("check raft --seeds 0..1 --nodes 70000", 2, &["--nodes", "too large"]);
     assert_says("run raft/clam", 2, &["did you mean raft/calm?"]);
     assert_says("run raft", 2, &["did you mean raft/calm?"]);
     assert_says("run bound-keys-0.json", 2, &["workload: keys is too small (at least 1)"]);

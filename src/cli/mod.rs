@@ -9,7 +9,7 @@ use std::io::{self, BufWriter, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use self::notices::{notice, warn};
 use self::simulate::Stop;
@@ -155,7 +155,7 @@ pub enum Ending {
 
 /// Runs the command line and returns the exit status.
 pub fn main() -> ExitCode {
-    let arguments = match Arguments::try_parse() {
+    let arguments = match parse_arguments() {
         Ok(arguments) => arguments,
         Err(error)
             if error.use_stderr()
@@ -193,6 +193,16 @@ pub fn main() -> ExitCode {
             ExitCode::from(if progress::interrupted() { progress::EXIT_INTERRUPTED } else { 2 })
         }
     }
+}
+
+/// Parses the command line. The numbers of `check` are read like those of the other commands.
+fn parse_arguments() -> Result<Arguments, clap::Error> {
+    let command = Arguments::command().mut_subcommand("check", |check| {
+        check
+            .mut_arg("nodes", |flag| flag.value_parser(values::number::<u16>).allow_negative_numbers(true))
+            .mut_arg("steps", |flag| flag.value_parser(values::number::<u32>).allow_negative_numbers(true))
+    });
+    Arguments::from_arg_matches(&command.try_get_matches()?)
 }
 
 /// What is wrong, in one line: the first paragraph of what the argument parser says.

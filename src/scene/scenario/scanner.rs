@@ -4,8 +4,10 @@
 
 use super::spelling::{closing_quotes, join_words};
 
-/// Scanning ends at this depth of nesting, which `serde_json` refuses anyway.
-const DEPTH_MAX: usize = 128;
+/// Scanning ends at this depth of nesting, which no scenario reaches.
+const DEPTH_MAX: usize = 24;
+/// Longer keys, which name no field, are cut. With [`DEPTH_MAX`], this bounds the work for each token.
+const KEY_CHARS_MAX: usize = 64;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -64,8 +66,8 @@ pub(super) fn skip_blanks(mut text: &str) -> &str {
         });
         if text.starts_with("//") || text.starts_with("```") {
             text = text.trim_start_matches(|letter| !matches!(letter, '\n' | '\r'));
-        } else if let Some((_, rest)) = text.strip_prefix("/*").and_then(|comment| comment.split_once("*/")) {
-            text = rest;
+        } else if let Some(comment) = text.strip_prefix("/*") {
+            text = comment.split_once("*/").map_or("", |(_, rest)| rest);
         } else {
             return text;
         }
@@ -119,7 +121,7 @@ impl<'t> Scanner<'t> {
             (Kind::Comma, Some(Level::Index(index))) => *index += 1,
             (Kind::Value, Some(Level::Field(key))) if starts_entry => {
                 kind = Kind::Key;
-                *key = join_words(super::spelling::unquote(text), '_');
+                *key = join_words(super::spelling::unquote(text), '_').chars().take(KEY_CHARS_MAX).collect();
             }
             _ => {}
         }
