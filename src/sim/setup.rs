@@ -108,6 +108,12 @@ impl<P: Commands> ClusterSetup<P> {
             }));
         }
         wrong.extend(self.validate_script());
+        // An empty range, such as that of a quorum of 0 replicas, only follows from another problem.
+        let has_range =
+            |one: &Invalid| !matches!(one.problem, Problem::OutOfRange { low, high, .. } if low > high);
+        if wrong.iter().any(has_range) {
+            wrong.retain(has_range);
+        }
         if wrong.is_empty() { Ok(()) } else { Err(wrong) }
     }
 

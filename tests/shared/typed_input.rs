@@ -179,6 +179,24 @@ fn an_error_names_the_field_and_the_cause_in_both_languages() {
 }
 
 #[test]
+fn a_range_that_another_problem_left_empty_is_not_reported() {
+    let file = r#"{"format": 1, "protocol": "consistent-hashing", "setup": {"options": {"replicas": 0}}}"#;
+    let error = open(file).err().unwrap().cause.to_string();
+    assert!(
+        error.starts_with("options.replicas: 0 is not between 1 and") && !error.contains("quorum"),
+        "{error}"
+    );
+}
+
+#[test]
+fn unclosed_comments_and_long_keys_are_refused() {
+    let long_key = format!(r#"{{"{}": [{}]}}"#, "k".repeat(100_000), "n1,".repeat(20_000));
+    for setup in ["/* ".repeat(300_000), long_key] {
+        assert!(open(&raft_file(&setup)).err().unwrap().cause.to_string().len() < 300);
+    }
+}
+
+#[test]
 fn a_refused_intervention_names_the_bound_that_it_crossed() {
     let workload = Some(Workload { keys: 0, ..Workload::default() });
     let refusal = opened("raft/calm").act(Action::Workload { workload }, Lang::En).unwrap_err();
