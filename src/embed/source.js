@@ -15,7 +15,8 @@ const CHECKSUM_BYTES = 4;
 /** The names of the protocols that there are. */
 export const protocols = () => Object.keys(ENGINES);
 
-const known = (name) => protocols().find((protocol) => protocol === String(name).toLowerCase());
+const letters = (name) => String(name).toLowerCase().replace(/[-_ ]/g, "");
+const known = (name) => protocols().find((protocol) => letters(protocol) === letters(name));
 
 /** How many times a link may have been percent-encoded, as in `src/scene/scenario/link.rs`. */
 const ENCODINGS_MAX = 4;
@@ -62,13 +63,13 @@ async function startOfLink(text) {
 /** The protocol of a source, or undefined where it names none that there is. */
 export async function protocolOf(source) {
   if (source.length > SOURCE_LENGTH_MAX) return undefined;
-  const [, scenario] = /^\s*#?([a-z0-9-]+)\//i.exec(source) ?? [];
+  const [, scenario] = /^\s*#?([\w-]+)\//.exec(source) ?? [];
   if (known(scenario)) return known(scenario);
-  if (/^\s*(\{|\/[/*])/.test(source)) {
+  if (/^\s*(\{|\/[/*]|```)/.test(source)) {
     try {
       return known(JSON.parse(source).protocol);
     } catch {
-      // The engine also reads traces, and files with comments or other quotes.
+      // The engine also reads traces, and files with comments, other quotes or a Markdown fence.
       return known(/\bprotocol\W+([\w-]+)/i.exec(source)?.[1]);
     }
   }
