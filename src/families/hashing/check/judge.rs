@@ -7,13 +7,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use lamplight_check::judge::{Judge, Replacement};
-use lamplight_protocol::{Effect, EffectBody, NodeId};
+use lamplight_protocol::{ClientId, Effect, EffectBody, NodeId, RequestId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
-use crate::protocol::Disruption;
+use super::freshness::Freshness;
+use crate::protocol::disruption::has_stable_order;
 use crate::protocol::store::{
     Answer, Command, Dot, Dynamo, Entry, Message, Options, Place, Reason, Record, Ring, Sessions, Siblings,
-    Status, Version, VersionVector,
+    Version, VersionVector,
 };
 
 /// The book of all disks.
@@ -27,6 +28,9 @@ pub struct StoreJudge {
     dots: BTreeMap<Dot, (Place, Arc<str>)>,
     /// What the clients had read that wrote a value without reading it first, by key and value.
     put: BTreeMap<(Arc<str>, Arc<str>), VersionVector>,
+    /// By key and client, the latest request that a put has replaced without inheriting its session. A context names no
+    /// sessions, so the put inherits only from versions that its coordinator holds. A retry of that request may apply again.
+    forgotten: BTreeMap<(Place, ClientId), RequestId>,
     /// Values that were written in the place of what was there.
     updated: BTreeSet<(Arc<str>, Arc<str>)>,
     /// What clients were told is written, and when.
@@ -36,14 +40,12 @@ pub struct StoreJudge {
     gone: BTreeMap<Place, VersionVector>,
     /// Tombstones that went with the latest step.
     collected: Vec<(NodeId, Place, Dot, u64)>,
-    /// Whether a read must see every write that was acknowledged before it began.
-    is_strict: bool,
+    pub(super) freshness: Freshness,
     /// Whether a write that is acknowledged has to be on the disks of W owners: nobody stands in for one, keys move no more
     /// than they must, and no disk was lost or belongs to a node that was removed.
     is_on_owners: bool,
     /// Whether versions name all the requests that have led to them, because there are no more clients than they may name.
     names_all_sessions: bool,
-    disks_lost: u16,
     /// Counts what became durable.
     count: u64,
     found: Option<String>,
@@ -113,22 +115,21 @@ fn include(siblings: &Siblings, dot: &Dot, made: &[Made]) -> bool {
 impl Judge<Dynamo> for StoreJudge {
     fn new(setup: &ClusterSetup<Dynamo>) -> Self {
         let options = setup.options.clone();
-        let is_strict =
-            !options.sloppy_quorum && options.read_quorum + options.write_quorum > options.replicas;
         StoreJudge {
             disks: vec![Disk::default(); usize::from(setup.nodes)],
             made: BTreeMap::new(),
             dots: BTreeMap::new(),
             put: BTreeMap::new(),
+            forgotten: BTreeMap::new(),
             updated: BTreeSet::new(),
             told: BTreeMap::new(),
             gone: BTreeMap::new(),
             collected: Vec::new(),
-            is_strict,
-            is_on_owners: !options.sloppy_quorum && options.algorithm.disruption() == Disruption::Minimal,
+            freshness: Freshness::new(&options),
+            is_on_owners: !options.sloppy_quorum
+                && has_stable_order(options.algorithm, &options.weights, setup.nodes),
             names_all_sessions: options.vector_entries_max == 0
                 || options.vector_entries_max >= u32::from(setup.clients),
-            disks_lost: 0,
             count: 0,
             found: None,
             options,
@@ -176,6 +177,7 @@ impl Judge<Dynamo> for StoreJudge {
 
     fn step(&mut self, cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) -> Option<String> {
         self.note(step);
+        self.freshness.observe(cluster, step);
         if let Some(node) = step.party.and_then(|party| party.node()) {
             self.dropped_with_the_log(node);
         }
@@ -242,8 +244,19 @@ impl StoreJudge {
                     replaces.join(&known.replaces);
                 }
                 let gone = self.gone.get(place);
+                if !version.is_deleted && self.put.contains_key(&(place.key.clone(), version.value.clone())) {
+                    let replaced = made.iter().filter(|known| replaces.covers(&known.dot));
+                    for (client, request) in replaced.filter_map(|known| known.sessions.own()) {
+                        if !version.sessions.include(client, request) {
+                            let latest = self.forgotten.entry((place.clone(), client)).or_insert(request);
+                            *latest = request.max(*latest);
+                        }
+                    }
+                }
+                let own = version.sessions.own().filter(|(client, request)| {
+                    self.forgotten.get(&(place.clone(), *client)).is_none_or(|latest| latest < request)
+                });
                 let is_repeated = |known: &&Made| {
-                    let own = version.sessions.own();
                     own.is_some_and(|(client, request)| known.sessions.include(client, request))
                         && version.context.covers(&known.dot)
                         && !gone.is_some_and(|gone| gone.covers(&known.dot))
@@ -308,7 +321,7 @@ impl StoreJudge {
         }
     }
 
-    /// Remembers what clients ask for, and what makes reads less strict.
+    /// Remembers what clients ask for, and which nodes and disks are gone.
     fn note(&mut self, step: &Step<'_, Dynamo>) {
         if let Happening::Ask { command, .. } = step.happening {
             match command {
@@ -323,14 +336,7 @@ impl StoreJudge {
         }
         for effect in step.effects {
             match (&effect.body, effect.why) {
-                // While members change, nodes go by different rings for a while. Dynamo promises nothing then.
-                (EffectBody::Append { record: Record::Heard { node, entry } }, _) => {
-                    let was_member = self.options.is_initial_member(*node);
-                    self.is_strict &= match entry.status {
-                        Status::Member => was_member,
-                        Status::Outside => !was_member || entry.number == 0,
-                        Status::Joining | Status::Leaving => false,
-                    };
+                (EffectBody::Append { record: Record::Heard { entry, .. } }, _) => {
                     self.is_on_owners &= !entry.is_removed;
                 }
                 (EffectBody::Append { record: Record::Collected { places, .. } }, _) => {
@@ -338,7 +344,6 @@ impl StoreJudge {
                         places.iter().for_each(|place| self.drops(node, place));
                     }
                 }
-                // A write is on W disks. If as many were lost, it may be gone.
                 (EffectBody::Note, Reason::DiskLost { .. }) => {
                     if let Some(disk) = step
                         .party
@@ -347,8 +352,6 @@ impl StoreJudge {
                     {
                         *disk = Disk::default();
                     }
-                    self.disks_lost = self.disks_lost.saturating_add(1);
-                    self.is_strict &= self.disks_lost < self.options.write_quorum;
                 }
                 _ => {}
             }
@@ -448,10 +451,10 @@ impl StoreJudge {
             |(place, dot)| {
                 let is_gone = self.gone.get(place).is_some_and(|gone| gone.covers(dot));
                 let owners = ring.owners(place, &self.options);
-                // An owner that knows that it lacks something answers no reads.
+                // An owner that knows that it lacks something answers no reads. The new member has just fetched its ranges.
                 let counts = |owner: &&NodeId| {
                     let node = cluster.node(**owner);
-                    node.is_none_or(|node| node.counts_in_reads(place, &self.options))
+                    **owner == by || node.is_none_or(|node| node.counts_in_reads(place, &self.options))
                 };
                 let holders: BTreeSet<NodeId> = self.holders(place, dot).collect();
                 let lacking = owners.iter().filter(|owner| !holders.contains(*owner)).filter(counts).count();
@@ -463,7 +466,7 @@ impl StoreJudge {
         )
     }
 
-    /// With R + W > N a read sees every write that was acknowledged before it began.
+    /// With R + W > N a read sees the initial value and every write that was acknowledged before it began.
     fn read(&mut self, step: &Step<'_, Dynamo>) -> Option<String> {
         let Happening::Answered { command, answer, since_us, .. } = step.happening else { return None };
         match (command, answer) {
@@ -471,16 +474,19 @@ impl StoreJudge {
                 self.told.entry(place.clone()).or_default().push((*dot, step.time_us));
                 None
             }
-            (Command::Get { key }, Answer::Versions { siblings }) if self.is_strict => {
+            (Command::Get { key }, Answer::Versions { siblings }) if self.freshness.count_read() => {
                 let place = Place::of(key);
                 let made = self.made.get(&place).map(Vec::as_slice).unwrap_or_default();
                 let told = self.told.get(&place).map(Vec::as_slice).unwrap_or_default();
                 let gone = self.gone.get(&place);
                 let read = Coverage::of(siblings, made);
-                let missed = |(dot, at_us): &&(Dot, u64)| {
-                    *at_us < *since_us && !gone.is_some_and(|gone| gone.covers(dot)) && !read.includes(dot)
-                };
-                let (dot, _) = told.iter().find(missed)?;
+                let initial = made.iter().map(|known| &known.dot).filter(|dot| dot.is_initial());
+                let earlier = told.iter().filter(|(_, at_us)| at_us < since_us).map(|(dot, _)| dot);
+                let dot = initial.chain(earlier).find(|dot| {
+                    self.freshness.protects(dot)
+                        && !gone.is_some_and(|gone| gone.covers(dot))
+                        && !read.includes(dot)
+                })?;
                 let value = &self.dots.get(dot)?.1;
                 Some(format!("a read of {key} missed {value}, acknowledged before it began"))
             }

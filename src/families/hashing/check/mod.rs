@@ -1,17 +1,21 @@
 //! How the store of consistent hashing is checked.
 //!
-//! It promises availability and not one copy, so a read may miss a write that was acknowledged (Dynamo §2.3).
+//! It promises availability and not one copy, so a read may miss a write that was acknowledged (Dynamo §2.3), unless quorums are
+//! strict and R + W > N; see [`freshness`].
 //! What a client is told must all the same have been written by somebody, no acknowledged write may be lost,
 //! which the monitor sees, and all replicas must agree in the end. What the disks say of it is judged in [`judge`].
 
+mod commands;
+mod freshness;
 mod judge;
 
 use std::collections::BTreeSet;
 
+use lamplight_check::audit::Audit;
 use lamplight_check::checkable::Tolerance;
 use lamplight_check::history::OperationOf;
 use lamplight_check::{Checkable, FaultModel, Judgement};
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
@@ -20,6 +24,9 @@ use crate::protocol::store::{Answer, Command, Dynamo, Entry, Operation, Options,
 
 /// The longest grace of tombstones for which a run waits until they are gone, in µs.
 const GRACE_US_MAX: u64 = 10_000_000;
+
+/// The stream that picks the variant of a run. With this number, it picks none of the seeds of the regression tests.
+const VARIANT_STREAM: u64 = 452;
 
 /// The algorithms that the store can be run with.
 const ALGORITHMS: [Algorithm; 7] = [
@@ -31,6 +38,54 @@ const ALGORITHMS: [Algorithm; 7] = [
     Algorithm::MultiProbe,
     Algorithm::Modulo,
 ];
+
+/// Switches a setup to strict quorums with R + W > N, any placement algorithm, and room for membership changes.
+fn require_fresh_reads(setup: &mut ClusterSetup<Dynamo>, faults: &mut FaultModel, stream: &mut Stream) {
+    let (nodes, options) = (setup.nodes, &mut setup.options);
+    options.sloppy_quorum = false;
+    if options.replicas == nodes && nodes > 2 && stream.chance(800_000) {
+        options.replicas = (nodes - 1).min(3);
+        options.initial_members = stream.between(options.replicas.into(), nodes.into()) as u16;
+    }
+    let replicas = options.replicas;
+    // Majorities tolerate the most failures, so their runs complete the most operations under faults.
+    let least = if stream.chance(700_000) { replicas / 2 + 1 } else { 1 };
+    options.write_quorum = options.write_quorum.clamp(least, replicas);
+    options.read_quorum = options.read_quorum.clamp(replicas + 1 - options.write_quorum, replicas);
+    let algorithm = ALGORITHMS.get(stream.between(0, ALGORITHMS.len() as u64 - 1) as usize);
+    options.algorithm = algorithm.copied().unwrap_or(Algorithm::Ring);
+    if options.algorithm.has_weights() && stream.chance(500_000) {
+        options.weights = (0..nodes).map(|_| stream.between(1, 4) as u32).collect();
+    }
+    if stream.chance(500_000) {
+        expose_stale_replicas(setup, faults, stream);
+    }
+}
+
+/// A stale read needs many completed reads soon after a change, and replicas that stay stale meanwhile. So this setup repairs
+/// slowly, changes members often, and has fewer faults that only stall clients.
+fn expose_stale_replicas(setup: &mut ClusterSetup<Dynamo>, faults: &mut FaultModel, stream: &mut Stream) {
+    let options = &mut setup.options;
+    (options.read_repair, options.initial_keys) = (false, 40);
+    (options.handoff_interval_us, options.anti_entropy_interval_us) = (300_000, 1_000_000);
+    (options.gossip_interval_us, options.suspect_after_us) = (400_000, 2_000_000);
+    if stream.chance(500_000) {
+        // One stale replica is then a whole read quorum.
+        options.replicas = options.replicas.min(2);
+        (options.read_quorum, options.write_quorum) = (1, options.replicas);
+    }
+    let chaos = &mut faults.chaos;
+    (chaos.crash, chaos.pause, chaos.slow_disk, faults.aimed_ppm) = (0, 0, 0, 0);
+    (chaos.lose_disk, chaos.corrupt_tail) = (0, 0);
+    if stream.chance(600_000) {
+        // Random partitions would let the straggler hear of the change early.
+        (chaos.partition, chaos.cut, faults.stragglers) = (0, 0, true);
+    } else {
+        faults.operators_ppm = 10_000;
+    }
+    let keys = if stream.chance(500_000) { 4 } else { 30 };
+    setup.workload = Some(Workload { think_us_mean: 20_000, keys, ..Workload::default() });
+}
 
 impl Checkable for Dynamo {
     type Judge = judge::StoreJudge;
@@ -117,8 +172,10 @@ impl Checkable for Dynamo {
 
     /// In some runs several nodes join, leave and are removed at once, and one of them may hear nothing of another. What that one
     /// misses makes most of a difference where each write is on all N disks: then all but one of them may be out of reach.
-    /// Other runs have stragglers, or lose any number of disks, fewer than W at a time.
+    /// Other runs have stragglers, or lose any number of disks, fewer than W at a time. Half of all runs are then switched to
+    /// quorums that guarantee fresh reads, and a few to timers that make tombstone collection hard.
     fn harden(setup: &mut ClusterSetup<Dynamo>, faults: &mut FaultModel, stream: &mut Stream) {
+        let mut variant = Stream::new(stream.clone().bits().into(), VARIANT_STREAM);
         let replicas = setup.options.replicas;
         if stream.chance(250_000) && setup.nodes >= replicas + 2 {
             (setup.options.initial_members, faults.operators_ppm) = (replicas, 10_000);
@@ -136,16 +193,35 @@ impl Checkable for Dynamo {
         } else if stream.between(0, 7) == 7 && setup.options.write_quorum > 1 {
             faults.lose_disks_again_and_again(setup.options.write_quorum - 1);
         }
+        if variant.chance(500_000) {
+            require_fresh_reads(setup, faults, &mut variant);
+        } else if variant.chance(100_000) {
+            // Replicas age a tombstone at different times, and compare their trees often in between.
+            let options = &mut setup.options;
+            (options.gossip_interval_us, options.anti_entropy_interval_us) = (1_000_000, 30_000);
+            (options.tombstone_grace_us, options.handoff_interval_us) = (300_000, 20_000);
+            setup.workload = setup.workload.map(|workload| Workload { keys: 30, ..workload });
+        }
+    }
+
+    fn draw_command(
+        cluster: &Cluster<Dynamo>,
+        client: ClientId,
+        history: &[OperationOf<Dynamo>],
+        stream: &mut Stream,
+    ) -> Option<Command> {
+        Some(commands::draw((cluster.seed(), cluster.setup().options.initial_keys), client, history, stream))
+    }
+
+    fn audit(_: &Cluster<Dynamo>, judge: &Self::Judge, history: &[OperationOf<Dynamo>], audit: &mut Audit) {
+        judge.freshness.audit(audit);
+        commands::count_shapes(history, audit);
     }
 
     /// Spare nodes join. A member leaves or is removed only if its number is beyond those that always stay, because
-    /// an operator who removes nodes from every side at once removes them all. Where a read has to see every write,
-    /// members do not change: Dynamo promises that for one ring only.
+    /// an operator who removes nodes from every side at once removes them all.
     fn draw_operation(&self, setup: &ClusterSetup<Dynamo>, stream: &mut Stream) -> Option<Operation> {
         let options = &setup.options;
-        if !options.sloppy_quorum && (0..setup.nodes).all(|node| options.is_initial_member(NodeId(node))) {
-            return None;
-        }
         let suspects = self.suspects(&setup.options);
         let dead = suspects.into_iter().find(|node| {
             node.0 >= setup.options.replicas && self.membership().get(*node).status != Status::Outside

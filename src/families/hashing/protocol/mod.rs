@@ -26,6 +26,7 @@ mod algorithm;
 pub mod anchor;
 pub mod bounded_loads;
 pub mod circle;
+pub(crate) mod disruption;
 mod error;
 mod fixed_log;
 mod hash;

@@ -9,6 +9,7 @@ use lamplight_check::run::{Finding, Plan, Subject};
 use lamplight_hashing::protocol::store::{Dynamo, Violation};
 use lamplight_sim::ClusterSetup;
 use lamplight_sim::random::Stream;
+use lamplight_testkit::rules::rerun;
 
 fn protocol(nodes: u16, adjust: fn(&mut ClusterSetup<Dynamo>)) -> Subject<Dynamo> {
     Subject::Protocol { nodes, adjust, broken: None }
@@ -48,8 +49,11 @@ fn seven_nodes_survive_every_kind_of_fault_with_joins_and_leaves() {
 fn members_that_refill_at_the_same_time_need_not_have_what_another_one_saved() {
     let plan = Plan { steps: 2_000, ..Plan::of::<Dynamo>() };
     for seed in [4_922_344, 4_925_931] {
-        let report = check(&protocol(7, |_| {}), seed..seed + 1, plan, 1);
-        assert!(report.failures.is_empty(), "seed {seed}: {:?}", report.failures);
+        assert_eq!(
+            rerun(&protocol(7, |_| {}), seed, plan).map(|failure| failure.finding),
+            None,
+            "seed {seed}"
+        );
     }
 }
 
@@ -57,8 +61,8 @@ fn members_that_refill_at_the_same_time_need_not_have_what_another_one_saved() {
 /// n3; n3 loses it and tells n1 the same. Every key was on some disk all along, so n1 must not go on without them (§4.9).
 #[test]
 fn sources_that_lost_their_disks_one_after_the_other_are_asked_again() {
-    let report = check(&protocol(4, |_| {}), 4_984_182..4_984_183, Plan::of::<Dynamo>(), 1);
-    assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+    let failure = rerun(&protocol(4, |_| {}), 4_984_182, Plan::of::<Dynamo>());
+    assert_eq!(failure.map(|failure| failure.finding), None);
 }
 
 /// Breaks a rule and expects that some seed shows it by the violation of an invariant, or by what a disk does not hold.

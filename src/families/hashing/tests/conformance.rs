@@ -13,13 +13,6 @@ conformance!(
         ("joining_owner_missed", 5, 117),
         ("refilling_answers_reads", 3, 232),
     ],
-    excused: [
-        (
-            "former_owner_counts",
-            "made good by another rule: whoever knows that it does not own the key knows who does and tells it, and for each \
-             of those that were not written to a write needs one disk more (joining_owner_missed)"
-        ),
-    ],
 );
 
 #[test]

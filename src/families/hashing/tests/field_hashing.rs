@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 
 use lamplight_check::Checkable;
 use lamplight_check::judge::DiskReader;
-use lamplight_check::range::check;
 use lamplight_check::run::{Plan, Subject};
 use lamplight_hashing::protocol::store::{
     Answer, Command, Dynamo, Message, Operation, Options, Place, Reason, Record, Request, Ring, Status,
@@ -20,6 +19,7 @@ use lamplight_sim::{
     Address, Cluster, ClusterSetup, Doer, EventId, Intervention, InterventionOf, Scratch, Step, Unsynced,
     Watcher, Workload,
 };
+use lamplight_testkit::rules::rerun;
 
 #[derive(Default)]
 struct Violations {
@@ -289,8 +289,7 @@ fn a_node_that_was_removed_is_still_removed_when_it_says_so_itself() {
 fn a_member_that_fetches_what_it_gained_takes_the_place_of_one_that_may_fail() {
     for (nodes, seed) in [(5, 4_900_499), (7, 4_900_497)] {
         let subject: Subject<Dynamo> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
-        let report = check(&subject, seed..seed + 1, Plan::of::<Dynamo>(), 1);
-        assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+        assert_eq!(rerun(&subject, seed, Plan::of::<Dynamo>()).map(|failure| failure.finding), None);
     }
 }
 
@@ -315,8 +314,7 @@ fn a_disk_that_is_refilled_lacks_what_only_removed_nodes_hold_until_they_come_ba
     assert_eq!(lacking(&run), []);
     // The same where another one had its lost disk back already, and who asked had not been told.
     let subject: Subject<Dynamo> = Subject::Protocol { nodes: 7, adjust: |_| {}, broken: None };
-    let report = check(&subject, 4_960_029..4_960_030, Plan::of::<Dynamo>(), 1);
-    assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+    assert_eq!(rerun(&subject, 4_960_029, Plan::of::<Dynamo>()).map(|failure| failure.finding), None);
 }
 
 /// What a node owns and does not have on its disk.
@@ -355,8 +353,7 @@ fn whoever_joins_is_told_of_another_member_before_it_takes_what_the_others_have_
     );
     // The same where an operator had a node removed that held a key, and another one had its lost disk back.
     let subject: Subject<Dynamo> = Subject::Protocol { nodes: 7, adjust: |_| {}, broken: None };
-    let report = check(&subject, 9_102_534..9_102_535, Plan::of::<Dynamo>(), 1);
-    assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+    assert_eq!(rerun(&subject, 9_102_534, Plan::of::<Dynamo>()).map(|failure| failure.finding), None);
 }
 
 /// n4 leaves while n5, which is told to join, is cut off. Of what n4 had n5 gains a part, and does not know that. When it asks
@@ -411,8 +408,7 @@ fn whoever_joins_counts_those_as_gone_whose_ranges_the_members_have_not_got_back
 #[test]
 fn a_write_that_a_client_hears_of_after_its_delete_was_forgotten_is_not_lost() {
     let subject: Subject<Dynamo> = Subject::Protocol { nodes: 3, adjust: |_| {}, broken: None };
-    let report = check(&subject, 9_300_597..9_300_598, Plan::of::<Dynamo>(), 1);
-    assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+    assert_eq!(rerun(&subject, 9_300_597, Plan::of::<Dynamo>()).map(|failure| failure.finding), None);
 }
 
 /// How long this thread has run on a processor, where the system says so: other tests run at the same time.
@@ -552,7 +548,12 @@ fn what_is_written_while_a_node_joins_is_with_w_owners_afterwards() {
 fn a_write_under_way_when_the_ring_changes_is_with_w_owners_when_it_is_acknowledged() {
     for is_broken in [false, true] {
         let text = include_str!("field/write-across-a-join.json");
-        let mut run = Run::of(text, |setup| setup.options.break_rules.joining_owner_missed = is_broken);
+        let mut run = Run::of(text, |setup| {
+            // With R + W > N, n1 would be fenced off before it could begin the write.
+            setup.options.read_quorum = 1;
+            setup.workload = None;
+            setup.options.break_rules.joining_owner_missed = is_broken;
+        });
         let mut judged = Judged { reader: DiskReader::new(&run.cluster), found: Vec::new(), compacted: 0 };
         let until_us = |run: &mut Run, judged: &mut Judged, until_us| {
             while run.cluster.next_due_us().is_some_and(|due| due <= until_us) {
@@ -569,8 +570,19 @@ fn a_write_under_way_when_the_ring_changes_is_with_w_owners_when_it_is_acknowled
         };
         until_us(&mut run, &mut judged, 500_000);
         let mut news = Vec::new();
+        let mut has_asked = false;
         loop {
             run.cluster.step(&mut run.scratch, &mut judged).unwrap();
+            if !has_asked && (1..4).all(|node| run.node(node).ring().members().len() == 4) {
+                let is_taken = |key: &Arc<str>| {
+                    !run.node(3).ring().is_owner(NodeId(0), &Place::of(key), &Options::default())
+                };
+                let key = (0..200).map(key_name).find(is_taken).unwrap();
+                let command = Command::Update { key, value: "new".into() };
+                let ask = Intervention::Command { client: ClientId(0), command };
+                run.cluster.intervene(&ask, Doer::Person, &mut run.scratch, &mut judged).unwrap();
+                has_asked = true;
+            }
             assert!(run.cluster.now_us() < 5_000_000, "n1 writes nothing that n4 owns in its place");
             let (n1, n4) = (run.node(0), run.node(3));
             let has_begun = |(request, is_write): &(&Request, bool)| {

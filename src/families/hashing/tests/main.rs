@@ -11,6 +11,7 @@
 mod check_hashing;
 mod conformance;
 mod field_hashing;
+mod fresh_reads;
 mod hashing_balance;
 mod hashing_digest;
 mod hashing_ketama;

@@ -155,7 +155,7 @@ impl Dynamo {
             return;
         }
         let place = Place::of(command.key());
-        let number = self.next_number();
+        let number = self.next_versioned_number(cx.options);
         self.coordinated += 1;
         cx.effects.note(Reason::Coordinates { position: place.position, client: asked.client });
         cx.effects.set_timer(Timer::Request(number), cx.options.replica_timeout_us, Reason::WaitsForReplicas);
@@ -188,6 +188,17 @@ impl Dynamo {
         }
     }
 
+    /// The number under which an update goes on to write: a new one if the ring has changed since it began to read.
+    pub(super) fn number_for_write(&mut self, number: RequestNumber, cx: &mut Context) -> RequestNumber {
+        if self.is_same_ring(number, cx.options) {
+            return number;
+        }
+        let (next, why) = (self.next_versioned_number(cx.options), Reason::WaitsForReplicas);
+        cx.effects.cancel_timer(Timer::Request(number), why);
+        cx.effects.set_timer(Timer::Request(next), cx.options.replica_timeout_us, why);
+        next
+    }
+
     /// The request is over; whatever answer comes now is late.
     pub(super) fn end_request(&mut self, number: RequestNumber, why: Reason, cx: &mut Context) {
         if self.requests.remove(&number).is_some() {
@@ -195,7 +206,7 @@ impl Dynamo {
         }
     }
 
-    pub(super) fn on_request_timeout(&mut self, number: RequestNumber, cx: &mut Context) {
+    pub(super) fn on_request_timeout(&mut self, mut number: RequestNumber, cx: &mut Context) {
         if self.passed_on.contains_key(&number) {
             self.on_pass_on_timeout(number, cx);
             return;
@@ -230,17 +241,24 @@ impl Dynamo {
         // Who has answered and does not count may have heard of the ring meanwhile, and is asked again.
         let is_idle = |slot: &&mut Slot| slot.answer.is_some() && !slot.counts(is_read);
         request.slots.iter_mut().filter(is_idle).for_each(|slot| slot.answer = None);
-        if !is_read {
-            self.follow_ring(&mut request, cx.options);
+        let sends = match &request.work {
+            Work::Write { is_sent, .. } => *is_sent,
+            Work::Read { .. } => true,
+        };
+        if self.is_same_ring(number, cx.options) {
+            if !is_read {
+                self.follow_ring(&mut request, cx.options);
+            }
+        } else if sends {
+            // Responses under the old ring must not count under the new one, so the request restarts with a new number.
+            number = self.next_versioned_number(cx.options);
+            request.slots = self.slots(&request.place, is_read, cx.options);
+            request.missed.clear();
         }
         let why = Reason::AsksOthers { timeouts: request.timeouts.into() };
         cx.effects.set_timer(Timer::Request(number), cx.options.replica_timeout_us, why);
         self.fill_slots(&mut request, is_read, cx.options);
         let slots: Vec<Slot> = request.slots.iter().filter(|slot| slot.answer.is_none()).cloned().collect();
-        let sends = match &request.work {
-            Work::Write { is_sent, .. } => *is_sent,
-            Work::Read { .. } => true,
-        };
         self.requests.insert(number, request);
         if sends {
             slots.iter().for_each(|slot| self.ask(number, slot, cx));
@@ -312,7 +330,7 @@ impl Dynamo {
             Work::Read { .. } if slot.asked == self.id => {
                 if self.may_answer_reads(&place, cx) {
                     let (siblings, is_owner) =
-                        (self.read_here(&place, cx), self.has_its_share(&place, cx.options));
+                        (self.read_here(&place, cx), self.is_read_from(number, &place, cx.options));
                     self.count_answer(number, self.id, siblings, is_owner, cx);
                 }
             }
@@ -349,7 +367,8 @@ impl Dynamo {
         let Some(request) = self.requests.get(&number) else { return };
         let Work::Write { dot, siblings, .. } = &request.work else { return };
         if self.has_on_disk(&request.place, dot) {
-            let (siblings, is_owner) = (siblings.clone(), self.is_written_to(&request.place, cx.options));
+            let (siblings, is_owner) =
+                (siblings.clone(), self.is_written_to(number, &request.place, cx.options));
             self.count_answer(number, self.id, siblings, is_owner, cx);
             self.conclude_write(number, cx);
         }

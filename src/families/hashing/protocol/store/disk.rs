@@ -248,7 +248,10 @@ impl Dynamo {
                 whole.data.retain(|_, held| held.own);
             }
             let why = Reason::LogCompacted { keys: whole.data.len() as u32 };
-            cx.effects.rewrite(whole.records(self.id), why);
+            let mut records = whole.records(self.id);
+            // Before the records of removals that have been heard of since.
+            records.splice(1..1, self.fence.record());
+            cx.effects.rewrite(records, why);
         }
         self.disk.dirty = false;
         let sync = SyncId(self.disk.next_sync);

@@ -31,6 +31,7 @@ use lamplight_protocol::sorted::{SortedMap, SortedSet};
 
 use super::disk::Action;
 use super::member::{Entry, Membership, Status};
+use super::message::RequestNumber;
 use super::options::{Options, Rule};
 use super::reason::Reason;
 use super::ring::{Place, Ring, RingPool};
@@ -105,6 +106,7 @@ impl Dynamo {
             unfilled: found.unfilled,
             data: Arc::new(found.data.iter().map(|(place, held)| (place.clone(), held.clone())).collect()),
             disk: Default::default(),
+            fence: Default::default(),
             is_ready: false,
             versions_made: 0,
             requests_begun: 0,
@@ -172,6 +174,7 @@ impl Dynamo {
     pub(super) fn set_rings(&mut self, cx: &mut Context) {
         let pool = self.rings.current.pool();
         self.rings = Rings::of(&self.membership, &self.unfilled, cx.options, pool);
+        self.update_fence(cx);
         self.trees.clear();
         self.confirm_tombstones_anew(cx);
         self.review_all(cx);
@@ -223,9 +226,16 @@ impl Dynamo {
         nodes
     }
 
-    /// Whether a write may count on this node: it owns the key, or is about to.
-    pub(super) fn is_written_to(&self, place: &Place, options: &Options) -> bool {
-        self.owns(place, options) || self.joining_owners(place, options).contains(&self.id)
+    /// Whether the write with this number may count on this node: it owns the key, or is about to.
+    pub(super) fn is_written_to(&self, number: RequestNumber, place: &Place, options: &Options) -> bool {
+        let is_owner = self.owns(place, options) && self.is_caught_up(place, options);
+        self.is_same_ring(number, options)
+            && (is_owner || self.joining_owners(place, options).contains(&self.id))
+    }
+
+    /// Whether the read with this number may count on this node.
+    pub(super) fn is_read_from(&self, number: RequestNumber, place: &Place, options: &Options) -> bool {
+        self.is_same_ring(number, options) && self.has_its_share(place, options)
     }
 
     /// Whether a read may count on this node: it owns the key, and has all that an owner must have.
@@ -238,16 +248,19 @@ impl Dynamo {
             && (is_needed || !self.is_about_to_go(options))
             && is_owner(&self.rings.current)
             && self.rings.before.as_ref().is_none_or(is_owner)
+            && self.is_caught_up(place, options)
     }
 
     /// Decides about its own entry. Others hear of it once it is on disk.
     #[track_caller]
     pub(super) fn decide(&mut self, status: Status, refilling: bool, why: Reason, cx: &mut Context) {
-        let number = self.membership.get(self.id).number.saturating_add(1);
+        let own = self.membership.get(self.id);
+        let changes_ring = own.owns() != Entry { status, ..own }.owns();
+        let number = own.next_number(changes_ring.into(), cx.options);
         // Who was removed and says so under a number of its own is removed still, also while it joins again: who has not
         // heard of it before must not take it for a node that handed over what it had before it left.
         let is_outside = matches!(status, Status::Outside | Status::Joining);
-        let is_removed = self.membership.get(self.id).is_removed && is_outside;
+        let is_removed = own.is_removed && is_outside;
         let entry = Entry { status, refilling, number, is_removed };
         self.membership.set(self.id, entry);
         self.append(Record::Heard { node: self.id, entry }, why, cx);
@@ -280,7 +293,8 @@ impl Dynamo {
             cx.effects.note(Reason::RemovalRefused { node, remaining, needed });
             return;
         }
-        let number = known.number.saturating_add(1);
+        // A joining node may have entered the ring by now, so its removal counts as an entry and an exit.
+        let number = known.next_number(if owns { 1 } else { 2 }, cx.options);
         let entry = Entry { status: Status::Outside, refilling: false, number, is_removed: true };
         let why = Reason::Removes { node };
         self.hear(node, entry, why, cx);
@@ -307,7 +321,7 @@ impl Dynamo {
             self.unfilled.insert(node, number);
             self.append(Record::Unfilled { removed: vec![(node, number)] }, why, cx);
         }
-        if entry.refilling || entry.number > known.number.saturating_add(1) {
+        if entry.refilling || entry.decisions() > known.decisions() + 1 {
             // What it knew was on the disk that it lost, or may have been on one that it has lost and refilled since.
             self.know_of_leave.remove(&node);
         }
@@ -389,6 +403,7 @@ impl Dynamo {
             return;
         }
         let why = Reason::Left { keys: self.data.len() as u32 };
+        self.transfer = None;
         self.decide(Status::Outside, false, why, cx);
         self.plan_handoff(cx);
     }

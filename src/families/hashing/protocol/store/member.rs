@@ -9,6 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use super::options::Options;
 
+/// Where quorums are fenced, an entry's number is its epoch times this, plus the count of its decisions.
+const EPOCH: u64 = 1_000_000;
+
 /// How a node stands to the ring.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -32,7 +35,8 @@ pub struct Entry {
     /// Whether it lost its disk and has not yet fetched again what it owns, or may have owned: it stores, and answers no
     /// reads.
     pub refilling: bool,
-    /// The number of the decision; 0 if nothing was heard.
+    /// The number of the decision; 0 if nothing was heard. With strict quorums and R + W > N, it also rises by a million
+    /// whenever the node enters or leaves the ring.
     pub number: u64,
     /// Whether an operator had it removed by another node, and it has not become a member again since. What it holds did
     /// not go to those who own it since.
@@ -58,6 +62,22 @@ impl Entry {
     /// Whether the node is in the ring by which keys are assigned.
     pub fn owns(&self) -> bool {
         matches!(self.status, Status::Member | Status::Leaving)
+    }
+
+    /// How often the node has entered or left the ring. Counted only where quorums are fenced.
+    pub(super) fn epoch(&self) -> u64 {
+        self.number / EPOCH
+    }
+
+    /// How many decisions have been made about the node.
+    pub(super) fn decisions(&self) -> u64 {
+        self.number % EPOCH
+    }
+
+    /// The number of the next decision, with which the node enters or leaves the ring `changes` times.
+    pub(super) fn next_number(&self, changes: u64, options: &Options) -> u64 {
+        let epochs = if options.fences_quorums() { changes } else { 0 };
+        self.number.saturating_add(1 + epochs * EPOCH)
     }
 
     /// Whether it holds all that it is supposed to.
@@ -113,8 +133,8 @@ impl Membership {
         select(self, &is)
     }
 
-    /// The sum of all numbers, which rises with every change.
+    /// The count of all decisions, which rises with every change.
     pub fn era(&self) -> u64 {
-        self.entries.iter().fold(0, |era, entry| era.saturating_add(entry.number))
+        self.entries.iter().fold(0, |era, entry| era.saturating_add(entry.decisions()))
     }
 }

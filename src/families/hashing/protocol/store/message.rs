@@ -9,7 +9,8 @@ use super::member::Entry;
 use super::ring::Place;
 use super::version::{Dot, Siblings, VersionVector};
 
-/// The number that a coordinator gives to a request under way.
+/// The number that a coordinator gives to a request under way. With strict quorums and R + W > N, its upper 19 bits are the
+/// version of the coordinator's ring.
 pub type RequestNumber = u64;
 
 /// A key with all its versions, as it travels from node to node.

@@ -16,6 +16,7 @@
 //! | [`merkle`], `anti_entropy` | replicas that differ find out where | §4.7 |
 //! | [`member`], `gossip` | who is a member and who has failed | §4.8 |
 //! | `lifecycle`, `transfer` | joining, leaving, removing the dead, refilling a lost disk, in chunks | §4.9 |
+//! | `fence` | strict quorums intersect across membership changes | |
 //! | [`storage`], `disk` | what is on disk, and what must wait for it | §5 |
 //! | [`monitor`] | what must hold after every step | |
 //!
@@ -28,6 +29,7 @@ mod commands;
 mod coordinator;
 mod deque;
 mod disk;
+mod fence;
 mod gate;
 mod gossip;
 mod handoff;
@@ -81,6 +83,7 @@ pub struct Dynamo {
     unfilled: SortedMap<NodeId, u64>,
     data: Arc<SharedMap<Place, Held>>,
     disk: disk::Disk,
+    fence: fence::Fence,
 
     // Volatile.
     rings: lifecycle::Rings,
@@ -224,14 +227,16 @@ impl Dynamo {
     ) -> Dynamo {
         let mut cx = Context { nodes: setup.nodes, options: setup.options, surroundings, effects };
         let tail = disk.tail;
+        let fence = fence::Fence::recover(&disk.records, setup.nodes);
         let mut node = match storage::recover(&setup, disk) {
-            Ok(found) => Dynamo::with(setup.id, found, pool, &mut cx),
+            Ok(found) => Dynamo { fence, ..Dynamo::with(setup.id, found, pool, &mut cx) },
             Err(loss) => Dynamo::with_a_lost_disk(setup.id, loss, pool, &mut cx),
         };
         if let Tail::Torn { at } = tail {
             // Whoever opened the log for appending has cut it off there.
             cx.effects.note(Reason::TornTailCut { at: at as u64 });
         }
+        node.update_fence(&cx);
         node.begin(&mut cx);
         node.finish(&mut cx);
         node

@@ -161,7 +161,7 @@ rules! {
     /// A write does not wait for nodes that are about to own the key, so that one that takes an owner's place may lack what
     /// was acknowledged (against §4.9).
     joining_owner_missed => JoiningOwnerMissed,
-    /// What a node acknowledges counts in a write although it does not own the key, as it knows itself (against §4.5).
+    /// A node counts in a quorum although it no longer owns the key, uses another ring, or has not caught up (against §4.5).
     former_owner_counts => FormerOwnerCounts,
     /// An update that comes once more is carried out once more, and replaces what was written since (against §4.4).
     update_repeated => UpdateRepeated,
@@ -225,6 +225,16 @@ impl Options {
     /// How long a coordinator tries before it tells the client that too few replicas answer, in µs.
     pub fn gives_up_after_us(&self) -> u64 {
         self.replica_timeout_us.saturating_mul(PATIENCE.into())
+    }
+
+    /// Whether every read quorum intersects every write quorum: both are strict, and R + W > N.
+    pub(crate) fn quorums_intersect(&self) -> bool {
+        !self.sloppy_quorum && self.read_quorum.saturating_add(self.write_quorum) > self.replicas
+    }
+
+    /// Whether nodes keep quorums intersecting across membership changes; see [`super::fence`].
+    pub(super) fn fences_quorums(&self) -> bool {
+        self.quorums_intersect() && !self.break_rules.former_owner_counts
     }
 
     /// Whether a node is a member at the start.

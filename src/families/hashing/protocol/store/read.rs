@@ -58,6 +58,7 @@ impl Dynamo {
                 let Some(request) = self.requests.remove(&number) else { return };
                 cx.effects.note(Reason::ReadBeforeWrite { versions: siblings.len() as u16, have, needed });
                 let context = siblings.context();
+                let number = self.number_for_write(number, cx);
                 self.begin_write(number, request, siblings, context, change, cx);
                 return;
             }

@@ -19,9 +19,10 @@ impl Dynamo {
         if !self.may_answer_reads(place, cx) {
             return;
         }
-        let (siblings, is_owner) = (self.read_here(place, cx), self.has_its_share(place, cx.options));
+        let (siblings, is_owner) = (self.read_here(place, cx), self.is_read_from(number, place, cx.options));
         let why = Reason::AnswersRead { position, versions: siblings.len() as u16 };
         cx.effects.send(from, Message::ReadAnswer { number, siblings, is_owner }, why);
+        self.reconcile_rings(from, number, cx);
     }
 
     /// A node that holds less than it is supposed to hold must not count in a read.
@@ -123,6 +124,7 @@ impl Dynamo {
             let why = Reason::StoredDurably { position: item.0.position };
             let answer = self.write_answer(number, &item.0, owners, cx.options);
             cx.effects.send(to, answer, why);
+            self.reconcile_rings(to, number, cx);
         }
     }
 
@@ -135,7 +137,7 @@ impl Dynamo {
         owners: &[NodeId],
         options: &Options,
     ) -> Message {
-        let is_owner = self.is_written_to(place, options);
+        let is_owner = self.is_written_to(number, place, options);
         let mut missed = self.who_must_have(place, options);
         missed.retain(|node| *node != self.id && !owners.contains(node));
         Message::WriteAnswer { number, is_owner, missed }

@@ -15,6 +15,9 @@
 //! know from then on who else joins. Two nodes that join at the same time hear of each other from a member that has answered
 //! both.
 //!
+//! With strict quorums and R + W > N, a member also fetches after any change that may have given it keys, and may miss fewer
+//! sources; see [`super::fence`].
+//!
 //! Chunks are asked for again until they come, and a source only reads, so it does not matter who dies
 //! half-way. If the membership changes meanwhile, the ranges are others, and it begins anew; what has arrived
 //! is not sent for nothing, because it is on disk and merging it again changes nothing.
@@ -78,7 +81,7 @@ impl Dynamo {
     /// Begins a transfer if one is needed and none is under way for this very ring.
     pub(super) fn begin_transfer(&mut self, cx: &mut Context) {
         let own = self.membership.get(self.id);
-        let is_filling = own.owns() && !self.unfilled.is_empty();
+        let is_filling = own.owns() && (!self.unfilled.is_empty() || self.fence.is_behind());
         let is_needed =
             self.knows_the_ring() && (own.status == Status::Joining || own.refilling || is_filling);
         if !is_needed {
@@ -102,6 +105,7 @@ impl Dynamo {
         };
         let is_same = |transfer: &Transfer| {
             !transfer.sources.iter().any(has_all_by_now)
+                && self.is_same_ring(transfer.number, cx.options)
                 && *transfer.ring.members == *members
                 && *transfer.ring.leaving == *leaving
                 && transfer.sources.iter().map(|source| source.node).eq(asked.iter().copied())
@@ -109,7 +113,7 @@ impl Dynamo {
         if self.transfer.as_ref().is_some_and(is_same) {
             return;
         }
-        let number = self.next_number();
+        let number = self.next_versioned_number(cx.options);
         let source =
             |node: &NodeId| Source { node: *node, after: None, is_done: false, unfilled: Vec::new() };
         let sources = asked.iter().map(source).collect();
@@ -181,6 +185,10 @@ impl Dynamo {
             // It may be this node that knows less: so both tell each other.
             let message = self.gossip(true);
             self.send_when_durable(from, message, Reason::TellsOfMembers { to: from }, cx);
+            return;
+        }
+        if !self.is_same_ring(transfer, cx.options) {
+            self.reconcile_rings(from, transfer, cx);
             return;
         }
         let refills = own.refilling.then_some((self.id, own.number));
@@ -297,7 +305,7 @@ impl Dynamo {
         };
         let missing = transfer.sources.iter().filter(is_missing).count();
         let gone = usize::from(has_lost) + removed.len();
-        let may_miss = usize::from(cx.options.write_quorum.saturating_sub(1)).saturating_sub(gone);
+        let may_miss = self.sources_spared(cx.options).saturating_sub(gone);
         // Others that lost their disks get back what is anywhere and hold again what was written since, so there is
         // something to wait for. Those that refill do not wait for each other: nobody would ever begin.
         let refills = |source: &Source| source.unfilled.iter().any(|(node, _)| *node == source.node);
@@ -348,6 +356,7 @@ impl Dynamo {
         if !removed.is_empty() {
             self.append(Record::Filled { removed }, why, cx);
         }
+        self.note_caught_up(why, cx);
         if own.refilling || status != own.status {
             self.decide(status, false, why, cx);
         } else {

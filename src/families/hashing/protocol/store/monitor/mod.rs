@@ -19,7 +19,7 @@ use super::reason::Reason;
 use super::ring::{Place, Ring};
 use super::storage::Record;
 use super::version::Dot;
-use crate::protocol::Disruption;
+use crate::protocol::disruption::is_minimal_change;
 
 /// A property that does not hold, and the facts that contradict each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -359,7 +359,8 @@ impl DynamoMonitor {
 
     /// What the algorithm promises of a join and a leave.
     fn check_disruption(&self, changed: NodeId, ring: &Ring, options: &Options) -> Option<Violation> {
-        if options.algorithm.disruption() != Disruption::Minimal {
+        if !is_minimal_change(options.algorithm, self.ring.placement()?.roster(), ring.placement()?.roster())
+        {
             return None;
         }
         let first = |ring: &Ring, place: &Place| ring.walk(place, 1).first().copied();
