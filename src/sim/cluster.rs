@@ -116,10 +116,8 @@ impl<P: Participant> Cluster<P> {
         const { kind_code::assert_fit(P::MESSAGE_KINDS.len(), P::TIMERS.len(), P::RULES.len()) };
         let nodes = setup.nodes;
         let hosts = (0..nodes)
-            .map(|node| {
-                let records = P::format(Setup { id: NodeId(node), nodes, options: &setup.options });
-                Host::new(seed, node, setup.disk, &records)
-            })
+            .zip(P::format_all(nodes, &setup.options))
+            .map(|(node, records)| Host::new(seed, node, setup.disk, &records))
             .collect();
         let clients = (0..setup.clients).map(|id| Client::new(seed, ClientId(id), nodes)).collect();
         let mut cluster = Cluster {
@@ -146,10 +144,8 @@ impl<P: Participant> Cluster<P> {
         for node in 0..self.setup.nodes {
             let _ = self.queue.push(0, Event::Boot(NodeId(node)));
         }
-        let script = self.setup.clone();
-        for (at, scripted) in script.script.iter().enumerate() {
-            let _ = self.queue.push(scripted.at_us, Event::Script(at as u32));
-        }
+        let script = self.setup.script.iter().zip(0..);
+        self.queue.push_script(script.map(|(scripted, at)| (scripted.at_us, Event::Script(at))));
         if let Some(chaos) = self.setup.chaos {
             let _ = self.set_chaos(Some(chaos));
         }
@@ -293,7 +289,7 @@ impl<P: Watched + Commands> Cluster<P> {
     /// they come up; until then, a busy cluster has more of them than of all else, in every keyframe.
     fn forget_lapsed(&mut self) {
         let (hosts, clients) = (&self.hosts, &self.clients);
-        self.queue.remove_where(|entry| match entry.event {
+        self.queue.remove_unscripted_where(|entry| match entry.event {
             Event::Timer { node, timer } => {
                 hosts.get(node.index()).is_none_or(|host| host.timer_of(timer, entry.id).is_none())
             }
@@ -523,10 +519,7 @@ impl<P: Watched + Commands> Cluster<P> {
 
     /// Starts a process from its disk.
     pub(super) fn start_process(&mut self, node: NodeId, scratch: &mut Scratch<P>) {
-        let (Some(place), Some(host)) = (self.nodes.get_mut(node.index()), self.hosts.get_mut(node.index()))
-        else {
-            return;
-        };
+        let Some(host) = self.hosts.get_mut(node.index()) else { return };
         host.life += 1;
         host.paused = false;
         host.last_fate = Some(self.steps);
@@ -539,7 +532,10 @@ impl<P: Watched + Commands> Cluster<P> {
         if let wal::Tail::Torn { at } = recovered.tail {
             host.disk.truncate(at);
         }
-        *place = Some(P::start(setup, recovered, &mut surroundings, &mut scratch.effects));
+        let process = start(&self.nodes, setup, recovered, &mut surroundings, &mut scratch.effects);
+        if let Some(place) = self.nodes.get_mut(node.index()) {
+            *place = Some(process);
+        }
     }
 
     /// A process as it would start now from the disk of its node, without starting it.
@@ -548,7 +544,8 @@ impl<P: Watched + Commands> Cluster<P> {
         let mut random = host.protocol_stream.clone();
         let setup = Setup { id: node, nodes: self.setup.nodes, options: &self.setup.options };
         let mut surroundings = Surroundings { now_us: 0, random: random.source() };
-        Some(P::start(setup, wal::recover(&host.disk.bytes()), &mut surroundings, &mut Effects::new()))
+        let recovered = wal::recover(&host.disk.bytes());
+        Some(start(&self.nodes, setup, recovered, &mut surroundings, &mut Effects::new()))
     }
 
     /// Ends a process: what it had in memory is gone.
@@ -565,10 +562,24 @@ impl<P: Watched + Commands> Cluster<P> {
             host.resumed.clear();
             host.disk.crash(unsynced, &mut host.machine_stream);
         }
-        self.queue.remove_where(|entry| match entry.event {
+        self.queue.remove_unscripted_where(|entry| match entry.event {
             Event::Timer { node: of, .. } | Event::Sync { node: of, .. } => of == node,
             _ => false,
         });
+    }
+}
+
+/// Starts a process beside a running node, if there is one, so that the two can share immutable tables.
+fn start<P: Participant>(
+    nodes: &[Option<P>],
+    setup: Setup<'_, P::Options>,
+    disk: wal::Recovered<P::Record>,
+    surroundings: &mut Surroundings<'_>,
+    effects: &mut Effects<P>,
+) -> P {
+    match nodes.iter().flatten().next() {
+        Some(peer) => P::start_beside(peer, setup, disk, surroundings, effects),
+        None => P::start(setup, disk, surroundings, effects),
     }
 }
 

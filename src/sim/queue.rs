@@ -4,6 +4,7 @@
 //! being, so ties are decided the same way in every run.
 
 use std::collections::BinaryHeap;
+use std::sync::Arc;
 
 use super::{EventId, Problem, limits};
 use crate::sorted::sort_by;
@@ -36,6 +37,17 @@ fn parts(key: Key) -> (u64, EventId, u32) {
     ((!key >> 64) as u64, EventId((!key >> 32) as u32), !key as u32)
 }
 
+/// Events that were scheduled together at the start of a run. Clones share them, so a long script costs a keyframe nothing.
+#[derive(Clone, Debug)]
+struct Script<T> {
+    /// In the order in which they are due.
+    entries: Arc<Vec<Entry<T>>>,
+    /// How many of them have left the queue.
+    taken: usize,
+    /// `Entry::clone`, kept here because the methods of a queue do not require `T: Clone`.
+    copy: fn(&Entry<T>) -> Entry<T>,
+}
+
 /// The pending events.
 ///
 /// A clone takes no more room than what is pending: a keyframe is kept for long, and the slots are as many as were
@@ -46,27 +58,50 @@ pub struct Queue<T> {
     slots: Vec<Option<Entry<T>>>,
     free: Vec<u32>,
     next: u32,
+    script: Option<Script<T>>,
 }
 
 impl<T> Default for Queue<T> {
     fn default() -> Self {
-        Queue { heap: BinaryHeap::new(), slots: Vec::new(), free: Vec::new(), next: 0 }
+        Queue { heap: BinaryHeap::new(), slots: Vec::new(), free: Vec::new(), next: 0, script: None }
     }
 }
 
 impl<T: Clone> Clone for Queue<T> {
     fn clone(&self) -> Self {
-        let slots: Vec<Option<Entry<T>>> = self.iter().map(|entry| Some(entry.clone())).collect();
-        let free_to_come = self.iter().zip(0..).filter(|(entry, _)| !entry.held);
+        let entries = self.slots.iter().flatten();
+        let slots: Vec<Option<Entry<T>>> = entries.clone().map(|entry| Some(entry.clone())).collect();
+        let free_to_come = entries.zip(0..).filter(|(entry, _)| !entry.held);
         let keys: Vec<Key> = free_to_come.map(|(entry, slot)| key(entry.due_us, entry.id, slot)).collect();
-        Queue { heap: BinaryHeap::from(keys), slots, free: Vec::new(), next: self.next }
+        Queue {
+            heap: BinaryHeap::from(keys),
+            slots,
+            free: Vec::new(),
+            next: self.next,
+            script: self.script.clone(),
+        }
+    }
+}
+
+impl<T: Clone> Queue<T> {
+    /// Adds events with their due times, like one [`Queue::push`] for each, but shares them between clones.
+    /// Events beyond the limit of pending events are left out.
+    pub(crate) fn push_script(&mut self, events: impl Iterator<Item = (u64, T)>) {
+        self.unshare_script();
+        let room = (limits::PENDING_MAX as usize).saturating_sub(self.len());
+        let numbered = (self.next..u32::MAX).map(EventId).zip(events).take(room);
+        let mut entries: Vec<Entry<T>> =
+            numbered.map(|(id, (due_us, event))| Entry { id, due_us, held: false, event }).collect();
+        self.next += entries.len() as u32;
+        sort_by(&mut entries, |a, b| a.due_us.cmp(&b.due_us));
+        self.script = Some(Script { entries: Arc::new(entries), taken: 0, copy: Entry::clone });
     }
 }
 
 impl<T> Queue<T> {
     /// How many events are pending, held ones included.
     pub fn len(&self) -> usize {
-        self.slots.len() - self.free.len()
+        self.slots.len() - self.free.len() + self.scripted().len()
     }
 
     /// Whether nothing is pending.
@@ -88,28 +123,37 @@ impl<T> Queue<T> {
         let Some(next) = self.next.checked_add(1) else {
             return Err(Problem::Full { what: "events".into(), limit: u64::from(u32::MAX) });
         };
-        let entry = Entry { id, due_us, held: false, event };
-        let slot = match self.free.pop() {
-            Some(slot) => {
-                if let Some(place) = self.slots.get_mut(slot as usize) {
-                    *place = Some(entry);
-                }
-                slot
-            }
-            None => {
-                if self.slots.len() >= limits::PENDING_MAX as usize {
-                    return Err(Problem::Full {
-                        what: "pending events".into(),
-                        limit: u64::from(limits::PENDING_MAX),
-                    });
-                }
-                self.slots.push(Some(entry));
-                (self.slots.len() - 1) as u32
-            }
-        };
+        if self.len() >= limits::PENDING_MAX as usize {
+            return Err(Problem::Full {
+                what: "pending events".into(),
+                limit: u64::from(limits::PENDING_MAX),
+            });
+        }
         self.next = next;
-        self.heap.push(key(due_us, id, slot));
+        self.put(Entry { id, due_us, held: false, event });
         Ok(id)
+    }
+
+    fn put(&mut self, entry: Entry<T>) {
+        let slot = self.free.pop().unwrap_or(self.slots.len() as u32);
+        self.heap.push(key(entry.due_us, entry.id, slot));
+        match self.slots.get_mut(slot as usize) {
+            Some(place) => *place = Some(entry),
+            None => self.slots.push(Some(entry)),
+        }
+    }
+
+    /// The events of the script that are still pending, the earliest first.
+    fn scripted(&self) -> &[Entry<T>] {
+        self.script.as_ref().and_then(|script| script.entries.get(script.taken..)).unwrap_or_default()
+    }
+
+    /// Moves the rest of the script into slots, where events can be changed one by one.
+    fn unshare_script(&mut self) {
+        let Some(script) = self.script.take() else { return };
+        for entry in script.entries.iter().skip(script.taken) {
+            self.put((script.copy)(entry));
+        }
     }
 
     /// Whether the key at the top of the heap still stands for an event.
@@ -121,25 +165,38 @@ impl<T> Queue<T> {
         }
     }
 
-    /// When the earliest event that is not held is due.
-    pub fn peek_due_us(&mut self) -> Option<u64> {
+    /// The key of the earliest event in a slot that is not held.
+    fn peek_key(&mut self) -> Option<Key> {
         while let Some(key) = self.heap.peek() {
             if self.is_live(*key) {
-                return Some(parts(*key).0);
+                return Some(*key);
             }
             self.heap.pop();
         }
         None
     }
 
+    /// The key that the next event of the script would have in the heap.
+    fn script_key(&self) -> Option<Key> {
+        self.scripted().first().map(|entry| key(entry.due_us, entry.id, 0))
+    }
+
+    /// When the earliest event that is not held is due.
+    pub fn peek_due_us(&mut self) -> Option<u64> {
+        self.peek_key().max(self.script_key()).map(|key| parts(key).0)
+    }
+
     /// Takes the earliest event that is not held.
     pub fn pop(&mut self) -> Option<Entry<T>> {
-        while let Some(key) = self.heap.pop() {
-            if self.is_live(key) {
-                return self.take_slot(parts(key).2);
-            }
+        // The greater key is the earlier event, and any key is greater than none.
+        if self.script_key() > self.peek_key() {
+            let script = self.script.as_mut()?;
+            let entry = (script.copy)(script.entries.get(script.taken)?);
+            script.taken += 1;
+            return Some(entry);
         }
-        None
+        let key = self.heap.pop()?;
+        self.take_slot(parts(key).2)
     }
 
     fn take_slot(&mut self, slot: u32) -> Option<Entry<T>> {
@@ -148,7 +205,10 @@ impl<T> Queue<T> {
         Some(entry)
     }
 
-    fn slot_of(&self, id: EventId) -> Option<u32> {
+    fn slot_of(&mut self, id: EventId) -> Option<u32> {
+        if self.scripted().iter().any(|entry| entry.id == id) {
+            self.unshare_script();
+        }
         let at = self.slots.iter().position(|slot| slot.as_ref().is_some_and(|entry| entry.id == id))?;
         Some(at as u32)
     }
@@ -161,7 +221,8 @@ impl<T> Queue<T> {
 
     /// Takes the event of this number, held or not.
     pub fn take(&mut self, id: EventId) -> Option<Entry<T>> {
-        self.take_slot(self.slot_of(id)?)
+        let slot = self.slot_of(id)?;
+        self.take_slot(slot)
     }
 
     /// Holds or releases an event. Returns whether there is one of this number.
@@ -188,7 +249,13 @@ impl<T> Queue<T> {
     }
 
     /// Forgets all events that this names.
-    pub fn remove_where(&mut self, mut unwanted: impl FnMut(&Entry<T>) -> bool) {
+    pub fn remove_where(&mut self, unwanted: impl FnMut(&Entry<T>) -> bool) {
+        self.unshare_script();
+        self.remove_unscripted_where(unwanted);
+    }
+
+    /// Like [`Queue::remove_where`], but neither looks at nor removes the events of [`Queue::push_script`].
+    pub(crate) fn remove_unscripted_where(&mut self, mut unwanted: impl FnMut(&Entry<T>) -> bool) {
         for (at, slot) in self.slots.iter_mut().enumerate() {
             if slot.as_ref().is_some_and(&mut unwanted) {
                 *slot = None;
@@ -199,7 +266,7 @@ impl<T> Queue<T> {
 
     /// All pending events, in no particular order.
     pub fn iter(&self) -> impl Iterator<Item = &Entry<T>> {
-        self.slots.iter().flatten()
+        self.slots.iter().flatten().chain(self.scripted())
     }
 
     /// All pending events, the earliest first.
@@ -274,6 +341,46 @@ mod tests {
             (std::iter::from_fn(|| queue.pop()).collect(), std::iter::from_fn(|| copy.pop()).collect());
         assert_eq!(one, other);
         assert_eq!(one.len(), 8);
+    }
+
+    #[test]
+    fn a_shared_script_behaves_like_events_that_were_pushed_one_by_one() {
+        let script = [(5, "c"), (3, "a"), (3, "b"), (9, "d")];
+        let changes: [fn(&mut Queue<&'static str>); 5] = [
+            |_| {},
+            |queue| assert!(queue.take(EventId(1)).is_some()),
+            |queue| assert!(queue.set_held(EventId(1), true, 0)),
+            |queue| assert!(queue.set_due_us(EventId(4), 0)),
+            |queue| queue.remove_where(|entry| entry.event == "b"),
+        ];
+        for change in changes {
+            let (mut shared, mut plain) = (Queue::default(), Queue::default());
+            assert_eq!(shared.push(3, "before"), plain.push(3, "before"));
+            shared.push_script(script.into_iter());
+            for (due_us, event) in script {
+                plain.push(due_us, event).unwrap();
+            }
+            assert_eq!(shared.push(3, "after"), plain.push(3, "after"));
+            assert_eq!([shared.pop(), shared.pop()], [plain.pop(), plain.pop()]);
+            let mut copy = shared.clone();
+            assert!(std::ptr::eq(copy.scripted(), shared.scripted()));
+            change(&mut copy);
+            change(&mut plain);
+            assert_eq!((copy.len(), copy.in_order()), (plain.len(), plain.in_order()));
+            while let Some(due_us) = plain.peek_due_us() {
+                assert_eq!((copy.peek_due_us(), copy.pop()), (Some(due_us), plain.pop()));
+            }
+            assert_eq!(copy.pop(), None);
+            assert_eq!(popped(&mut shared), ["b", "after", "c", "d"]);
+        }
+    }
+
+    #[test]
+    fn a_script_counts_towards_the_limit_of_pending_events() {
+        let mut queue = Queue::default();
+        queue.push_script((1..limits::PENDING_MAX).map(|_| (0, ())));
+        assert!(queue.push(0, ()).is_ok());
+        assert!(matches!(queue.push(0, ()), Err(Problem::Full { .. })));
     }
 
     #[test]
