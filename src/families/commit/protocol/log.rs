@@ -7,7 +7,6 @@
 //! looked up, and which goes on when that very write is reported, not with a later one.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
 
 use lamplight_protocol::{ClientId, Effects, NodeId, RequestId, SyncId};
 use serde::Serialize;
@@ -15,6 +14,7 @@ use serde::Serialize;
 use super::message::Record;
 use super::node::{Node, Variant};
 use super::reason::Reason;
+use super::shared_list::SharedList;
 use super::transaction::{NoVote, TransactionId};
 
 /// How many forced writes can be under way before answers to repeated questions are no longer queued behind them.
@@ -84,7 +84,7 @@ struct Pending {
 /// A node's log, as far as the node knows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct Log {
-    entries: Arc<Vec<Entry>>,
+    entries: SharedList<Entry>,
     /// How many records were dropped by compaction.
     dropped: u64,
     /// How many records, dropped ones included, are durable.
@@ -101,12 +101,22 @@ impl Log {
     /// finished.
     pub fn recovered(records: Vec<Record>) -> Log {
         let entries = records.into_iter().map(|record| Entry { record, write: Write::Recovered }).collect();
-        Log { entries: Arc::new(entries), ..Log::default() }
+        Log { entries, ..Log::default() }
     }
 
-    /// All records, the oldest first.
+    /// All records, the oldest first. The first call after a write copies them.
     pub fn entries(&self) -> &[Entry] {
-        &self.entries
+        self.entries.as_slice()
+    }
+
+    /// The records from this index of [`Log::entries`] on, without a copy.
+    pub(crate) fn entries_from(&self, first: usize) -> impl Iterator<Item = &Entry> {
+        self.entries.iter_from(first)
+    }
+
+    /// The length of [`Log::entries`].
+    pub(crate) fn len(&self) -> usize {
+        self.entries.len()
     }
 
     /// How many of [`Log::entries`] are durable.
@@ -139,7 +149,7 @@ impl Log {
     /// Writes a record that does not have to be durable yet.
     #[track_caller]
     pub(super) fn write<V: Variant>(&mut self, record: Record, why: Reason, effects: &mut Effects<Node<V>>) {
-        Arc::make_mut(&mut self.entries).push(Entry { record: record.clone(), write: Write::Lazy });
+        self.entries.push(Entry { record: record.clone(), write: Write::Lazy });
         effects.append(record, why);
     }
 
@@ -152,7 +162,7 @@ impl Log {
         why: Reason,
         effects: &mut Effects<Node<V>>,
     ) {
-        Arc::make_mut(&mut self.entries).push(Entry { record: record.clone(), write: Write::Forced });
+        self.entries.push(Entry { record: record.clone(), write: Write::Forced });
         effects.append(record, why);
         self.flush(then, why, effects);
     }
@@ -190,7 +200,7 @@ impl Log {
     ) {
         self.dropped = self.written();
         let records = entries.iter().map(|entry| entry.record.clone()).collect();
-        self.entries = Arc::new(entries);
+        self.entries = entries.into_iter().collect();
         effects.rewrite(records, why);
         self.flush(Then::Nothing, why, effects);
         self.replaced = self.last_sync;

@@ -31,6 +31,7 @@ pub mod reason;
 mod recovery;
 mod requests;
 pub mod session;
+mod shared_list;
 pub mod site;
 pub mod store;
 pub mod three_phase;

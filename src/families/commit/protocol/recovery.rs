@@ -253,7 +253,7 @@ impl Site {
 impl<V: Variant> Node<V> {
     pub(super) fn checkpoint_if_long(&mut self, cx: &mut Context<'_, V>) {
         let limit = cx.settings.resources.checkpoint_records as usize;
-        if limit > 0 && self.log.entries().len().saturating_sub(self.compacted_to) >= limit {
+        if limit > 0 && self.log.len().saturating_sub(self.compacted_to) >= limit {
             self.checkpoint(cx);
         }
         // A site that is only read from writes nothing, and remembers each transaction all the same.
@@ -270,7 +270,7 @@ impl<V: Variant> Node<V> {
         let forgets = self.site.ended.len().saturating_sub(kept);
         let is_any_awaited = self.log.held().next().is_some();
         let is_on_its_way = |entry: &&Entry| entry.write != Write::Lazy || is_any_awaited;
-        let on_their_way = self.log.entries().iter().skip(self.log.durable()).filter(is_on_its_way);
+        let on_their_way = self.log.entries_from(self.log.durable()).filter(is_on_its_way);
         let first = on_their_way.filter_map(|entry| entry.record.transaction()).min();
         let is_done = |transaction: &&TransactionId| first.is_none_or(|first| **transaction < first);
         let oldest = || self.site.ended.keys().take(forgets).take_while(is_done);
@@ -302,7 +302,7 @@ impl<V: Variant> Node<V> {
         // A checkpoint says what the log said. That a site has let go of work by which nothing was changed is only
         // remembered: for a late copy of work that was read for long ago it would be no outcome of the transaction.
         let mut on_record = SortedSet::new();
-        for entry in self.log.entries() {
+        for entry in self.log.entries_from(0) {
             match &entry.record {
                 Record::Checkpoint(earlier) => on_record.extend(earlier.outcomes.iter().map(|(t, _)| *t)),
                 other => on_record.extend(other.transaction()),
@@ -345,11 +345,11 @@ impl<V: Variant> Node<V> {
             Record::Refused(session) => presumes_nothing && is_open(session.transaction),
             record => record.transaction().is_some_and(is_open),
         };
-        let open: Vec<Entry> = self.log.entries().iter().filter(stays).cloned().collect();
+        let open: Vec<Entry> = self.log.entries_from(0).filter(stays).cloned().collect();
         if open.is_empty() || !cx.breaks(Rule::DropOpenTransactionsAtCheckpoint) {
             entries.extend(open);
         }
-        let dropped = (self.log.entries().len() + parts).saturating_sub(entries.len());
+        let dropped = (self.log.len() + parts).saturating_sub(entries.len());
         self.compacted_to = entries.len();
         self.log.replace(entries, Reason::Checkpoints { dropped: u32::from(count(dropped)) }, cx.effects);
     }

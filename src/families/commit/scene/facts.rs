@@ -194,7 +194,7 @@ impl<V: Staged> FactsOf<V> {
             "log_length",
             FactKind::Number,
             |lang| word!(lang, "how many records its log has", "日志的记录数"),
-            |node, _| FactValue::number(node.log().entries().len()),
+            |node, _| FactValue::number(node.log().len()),
         ),
         FactOf::new(
             "log_durable",

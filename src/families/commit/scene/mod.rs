@@ -255,7 +255,7 @@ fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
 }
 
 fn log_field(node: View<'_>, lang: Lang) -> Field {
-    let (all, durable) = (node.log.entries().len(), node.log.durable());
+    let (all, durable) = (node.log.len(), node.log.durable());
     let s = plural(all);
     Field::new(
         "log",

@@ -92,10 +92,10 @@ pub(super) fn state(node: View<'_>, before: Option<View<'_>>) -> Value {
         .collect();
     let known = before.map_or(0, |before| before.log.written());
     let added = usize::try_from(node.log.written().saturating_sub(known)).unwrap_or(usize::MAX);
-    let skipped = node.log.entries().len().saturating_sub(added);
+    let skipped = node.log.len().saturating_sub(added);
     // Only a process that has just started has anything new that it did not write: what it has read.
     let (mut written, mut recovered) = (Vec::new(), Vec::new());
-    for entry in node.log.entries().iter().skip(skipped) {
+    for entry in node.log.entries_from(skipped) {
         let record = super::records::text(&entry.record, lamplight_scene::lang::Lang::En);
         match entry.write {
             Write::Recovered => recovered.push(Value::from(record)),
@@ -109,7 +109,7 @@ pub(super) fn state(node: View<'_>, before: Option<View<'_>>) -> Value {
         "branches": branches,
         "locks": locks,
         "values": values,
-        "log_length": node.log.entries().len(),
+        "log_length": node.log.len(),
         "log_durable": node.log.durable(),
         "records_written": written,
         "records_recovered": recovered,

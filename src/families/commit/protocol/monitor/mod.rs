@@ -255,7 +255,7 @@ impl CommitMonitor {
         let Some(on_their_way) = self.on_their_way.get_mut(&node.id()) else { return };
         on_their_way.retain_mut(|OnItsWay { number, transaction, outcome }| {
             let mut recovered =
-                node.log().entries().iter().take_while(|entry| entry.write == Write::Recovered);
+                node.log().entries_from(0).take_while(|entry| entry.write == Write::Recovered);
             let found = recovered.position(|entry| match entry.record {
                 Record::Commit { transaction: t, .. } => t == *transaction && *outcome == Outcome::Commit,
                 Record::Abort { transaction: t, .. } => t == *transaction && *outcome == Outcome::Abort,
@@ -364,7 +364,7 @@ impl<V: Variant> Monitor<Node<V>> for CommitMonitor {
         let is_rewritten =
             step.effects.iter().any(|effect| matches!(effect.body, EffectBody::Rewrite { .. }));
         // A log is replaced last, and what takes its place is counted after all that was written before.
-        let replaced = if is_rewritten { node.log().entries().len() } else { 0 };
+        let replaced = if is_rewritten { node.log().len() } else { 0 };
         let mut number = node.log().written().saturating_sub((appended + replaced) as u64);
         for effect in step.effects {
             violation = violation.or(self.effect(id, &effect.body, &mut number));
