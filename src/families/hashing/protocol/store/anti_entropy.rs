@@ -59,22 +59,37 @@ impl Dynamo {
         !held.durable.is_empty() && !may_go
     }
 
-    /// The tree over the keys that both own. It is built once for each ring and then kept up to date.
+    /// The tree over the keys that both own and that are compared.
     fn tree_shared_with(&mut self, other: NodeId, options: &Options) -> Arc<MerkleTree> {
+        let mut tree = self.stored_tree(other, options);
+        // Whether an aged tombstone is compared depends on more than its versions, so that is decided at each use.
+        for place in self.handoff.aged() {
+            if let Some(held) = self.data.get(place)
+                && self.is_compared(place, held)
+                && self.shares(place, other, options)
+            {
+                Arc::make_mut(&mut tree).change(place.position, None, Some(held.durable.digest()));
+            }
+        }
+        tree
+    }
+
+    /// The tree over the durable keys that both own, without aged tombstones. It is built once for each ring and then kept
+    /// up to date.
+    fn stored_tree(&mut self, other: NodeId, options: &Options) -> Arc<MerkleTree> {
         if let Some(tree) = self.trees.get(&other) {
             return tree.clone();
         }
-        let shared = self
-            .data
-            .iter()
-            .filter(|(place, held)| self.is_compared(place, held) && self.shares(place, other, options));
+        let shared = self.data.iter().filter(|(place, held)| {
+            !held.durable.is_empty() && !self.handoff.is_aged(place) && self.shares(place, other, options)
+        });
         let tree = MerkleTree::of(shared.map(|(place, held)| (place.position, held.durable.digest())));
         let tree = Arc::new(tree);
         self.trees.insert(other, tree.clone());
         tree
     }
 
-    /// What is on disk of a key has changed: the trees follow.
+    /// What is on disk of a key has changed: the stored trees follow, unless the key is an aged tombstone.
     pub(super) fn change_trees(
         &mut self,
         place: &Place,
@@ -84,7 +99,7 @@ impl Dynamo {
     ) {
         let digest = |siblings: &Siblings| (!siblings.is_empty()).then(|| siblings.digest());
         let (before, after) = (digest(before), digest(after));
-        if self.trees.is_empty() || before == after {
+        if self.trees.is_empty() || before == after || self.handoff.is_aged(place) {
             return;
         }
         let owners = self.rings.current.owners(place, options);

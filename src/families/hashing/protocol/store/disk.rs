@@ -154,7 +154,9 @@ impl Dynamo {
             self.disk.written.push((place.clone(), merged));
             self.append(record, why, cx);
         }
-        self.note_change_of_tombstone(place, has_changed);
+        if has_changed {
+            self.reset_age(place, cx.options);
+        }
         self.review(place, cx);
     }
 
@@ -164,7 +166,9 @@ impl Dynamo {
         let are_deleted = siblings.are_deleted();
         let before = std::mem::replace(&mut held.durable, siblings.clone());
         self.change_trees(place, &before, &siblings, cx.options);
-        self.note_change_of_tombstone(place, before != siblings);
+        if before != siblings {
+            self.reset_age(place, cx.options);
+        }
         self.fresh.push(place.clone());
         if are_deleted && before != siblings {
             self.note_tombstone(place, cx);

@@ -110,6 +110,11 @@ impl Handoff {
         self.aged.contains(place)
     }
 
+    /// The tombstones that are older than the grace.
+    pub(super) fn aged(&self) -> impl Iterator<Item = &Place> {
+        self.aged.iter()
+    }
+
     /// The next keys that a node has yet to confirm, after those that it was offered last.
     fn next_keys(&self, node: NodeId, count: usize) -> Vec<Place> {
         let Some(keys) = self.owed.get(&node) else { return Vec::new() };
@@ -302,18 +307,15 @@ impl Dynamo {
     fn age(&mut self, place: &Place, cx: &mut Context) {
         let Some(held) = Arc::make_mut(&mut self.data).get_mut(place) else { return };
         held.delivered.clear();
+        self.change_trees(place, &self.on_disk(place), &Siblings::default(), cx.options);
         self.handoff.aged.insert(place.clone());
-        self.trees.clear();
         self.review(place, cx);
     }
 
-    /// A key that is written anew is no old tombstone any more. Trees are built again: which tombstones have a part in them
-    /// depends on what has changed here, be it only a hint.
-    pub(super) fn note_change_of_tombstone(&mut self, place: &Place, has_changed: bool) {
-        let was_aged =
-            if has_changed { self.handoff.aged.remove(place) } else { self.handoff.aged.contains(place) };
-        if was_aged {
-            self.trees.clear();
+    /// The versions of a key have changed. If it was an aged tombstone, it returns to the stored Merkle trees.
+    pub(super) fn reset_age(&mut self, place: &Place, options: &Options) {
+        if self.handoff.aged.remove(place) {
+            self.change_trees(place, &Siblings::default(), &self.on_disk(place), options);
         }
     }
 
@@ -633,7 +635,6 @@ impl Dynamo {
             held.delivered.clear();
             let record = stored(&place, held);
             self.append(record, Reason::HintDelivered { position: place.position }, cx);
-            self.note_change_of_tombstone(&place, false);
             self.handoff.set(&place, None);
             self.review(&place, cx);
         }
@@ -667,12 +668,9 @@ impl Dynamo {
         let me = Writer { node: self.id, life: self.life };
         let mut has_written = false;
         for place in places {
-            let is_compared = self.data.get(place).is_some_and(|held| self.is_compared(place, held));
             if let Some(held) = Arc::make_mut(&mut self.data).remove(place) {
                 has_written |= held.siblings.context().counter_of(me) > 0;
-                if is_compared {
-                    self.change_trees(place, &held.durable, &Siblings::default(), cx.options);
-                }
+                self.change_trees(place, &held.durable, &Siblings::default(), cx.options);
             }
             self.handoff.aged.remove(place);
             self.handoff.set(place, None);

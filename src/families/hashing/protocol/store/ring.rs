@@ -81,8 +81,8 @@ impl fmt::Debug for RingPool {
 /// Walks by the position of the key and how many nodes were asked for, each with its key: positions are hashes.
 type Walks = LongMap<(u64, usize), (Arc<str>, Rc<[NodeId]>)>;
 
-/// The most walks that a ring remembers.
-const WALKS_MAX: usize = 4_096;
+/// The most walks that a ring remembers: more than the keys of the largest workload.
+const WALKS_MAX: usize = 16_384;
 
 impl PartialEq for Ring {
     fn eq(&self, other: &Ring) -> bool {
