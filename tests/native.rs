@@ -1,7 +1,7 @@
 //! The native tests of the root crate, as one program: it is linked once, and its tests share the processors to the end.
 //!
 //! `cargo test --test native sharing` runs those of one file. `structure.rs` sees to it that none is left out below. Only
-//! `fuzz_inputs.rs` is a program of its own, because it watches how much memory the process takes.
+//! `fuzz_inputs.rs` and `scaling.rs` are programs of their own, because they measure memory.
 
 #![cfg(not(target_arch = "wasm32"))]
 // A test stops at whatever it did not expect.

@@ -240,7 +240,13 @@ fn way<'a>(imports: &BTreeMap<&'a str, BTreeSet<&'a str>>, from: &'a str, to: &s
 /// `tests/native.rs` and `tests/browser.rs` name their files; one that neither does would never run.
 #[test]
 fn every_file_of_tests_is_run() {
-    let programs = ["tests/native.rs", "tests/fuzz_inputs.rs", "tests/browser.rs", "tests/bench_wasm.rs"];
+    let programs = [
+        "tests/native.rs",
+        "tests/fuzz_inputs.rs",
+        "tests/scaling.rs",
+        "tests/browser.rs",
+        "tests/bench_wasm.rs",
+    ];
     let all = sources("tests");
     let named = |file: &str| {
         let name = file.trim_start_matches("tests/").trim_end_matches(".rs");
