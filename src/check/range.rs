@@ -81,7 +81,7 @@ where
 }
 
 /// Like [`check`], and also returns which properties were checked. Worker threads call `proceed` before each run. Once it
-/// returns `false` they stop, and the report covers the runs that had begun.
+/// returns `false` they stop, and the report covers the first seeds of the range, without a gap.
 pub fn check_audited<P>(
     subject: &Subject<P>,
     seeds: Range<u64>,
@@ -103,9 +103,12 @@ where
         for _ in 0..workers {
             threads.spawn(|| {
                 let (mut report, mut audit) = (Report::default(), Audit::default());
-                while failures.load(Ordering::Relaxed) < failures_max {
+                while failures.load(Ordering::Relaxed) < failures_max
+                    && next.load(Ordering::Relaxed) < seeds.end
+                    && proceed()
+                {
                     let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if seed >= seeds.end || !proceed() {
+                    if seed >= seeds.end {
                         break;
                     }
                     let (run, audited) = run_audited(subject, seed, plan, scope);

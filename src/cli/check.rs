@@ -6,9 +6,11 @@ use std::str::FromStr;
 
 use clap::Args;
 
+use super::progress::{Progress, interrupted};
 use super::{CliError, Ending, open_scenario};
-use crate::check::range::{Report, check};
-use crate::check::run::{Failure, Finding, Plan, Subject};
+use crate::check::audit::Audit;
+use crate::check::range::{Report, check_audited};
+use crate::check::run::{Failure, Finding, Plan, Scope, Subject};
 use crate::check::{Checkable, FaultModel};
 use crate::lang::Lang;
 use crate::scenario::{About, Presets, Scenario, json, link};
@@ -146,9 +148,30 @@ where
     let example = valid_setup(&subject)?;
     let model = P::fault_model(&example);
     let plan = Plan { steps: args.steps.unwrap_or(P::STEPS), ..Plan::of::<P>() };
-    let report = check(&subject, args.seeds.0.clone(), plan, FAILURES_MAX);
-    print(&report, &model, args, example.nodes, output)?;
+    let Seeds(seeds) = &args.seeds;
+    let progress = Progress::start(seeds.end.saturating_sub(seeds.start), "seeds");
+    let (report, audit) = check_with_progress(&subject, seeds, plan, FAILURES_MAX, &progress);
+    drop(progress);
+    print(&report, &audit, &model, args, example.nodes, output)?;
     Ok(if report.failures.is_empty() { Ending::Well } else { Ending::Violation })
+}
+
+/// Checks the seeds until they are done or the user presses Ctrl-C.
+fn check_with_progress<P: Checkable>(
+    subject: &Subject<P>,
+    seeds: &Range<u64>,
+    plan: Plan,
+    failures_max: u64,
+    progress: &Progress,
+) -> (Report<P>, Audit)
+where
+    Subject<P>: Sync,
+    Report<P>: Send,
+{
+    check_audited(subject, seeds.clone(), plan, Scope::default(), failures_max, &|| {
+        progress.advance(1);
+        !interrupted()
+    })
 }
 
 fn rule_named<P: Checkable>(name: &str) -> Result<u8, CliError> {
@@ -179,15 +202,27 @@ where
     let mut all_found = true;
     writeln!(output, "{} with {nodes} nodes, seeds {}..{}", P::NAME, seeds.start, seeds.end)?;
     writeln!(output, "found by seeds | first seed |     ms | rule")?;
+    output.flush()?;
+    let runs = seeds.end.saturating_sub(seeds.start);
+    let progress = Progress::start(runs.saturating_mul(P::RULES.len() as u64), "runs");
     for rule in P::RULES {
         let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: Some(rule.index) };
         let started = std::time::Instant::now();
-        let report = check(&subject, seeds.clone(), plan, u64::MAX);
+        let (report, _) = check_with_progress(&subject, seeds, plan, u64::MAX, &progress);
         let ms = started.elapsed().as_millis();
         let first = report.failures.first().map_or("-".to_owned(), |(seed, _)| seed.to_string());
         let found = report.failures.len();
         all_found &= found > 0;
-        writeln!(output, "{found:14} | {first:>10} | {ms:6} | {}", rule.name)?;
+        progress.suspend(|| {
+            writeln!(output, "{found:14} | {first:>10} | {ms:6} | {}", rule.name)?;
+            if interrupted() {
+                writeln!(output, "interrupted: the last row covers {} of {runs} seeds", report.runs)?;
+            }
+            output.flush()
+        })?;
+        if interrupted() {
+            break;
+        }
     }
     Ok(if all_found { Ending::Well } else { Ending::Violation })
 }
@@ -204,6 +239,7 @@ fn valid_setup<P: Checkable>(subject: &Subject<P>) -> Result<ClusterSetup<P>, Cl
 
 fn print<P: Portray + Checkable>(
     report: &Report<P>,
+    audit: &Audit,
     model: &FaultModel,
     args: &CheckArgs,
     nodes: u16,
@@ -228,14 +264,44 @@ fn print<P: Portray + Checkable>(
     for rule in P::RULES {
         writeln!(output, "  {}: {}", rule.name, report.rules.of(rule.index))?;
     }
+    print_audit(audit, report.runs, output)?;
     writeln!(output, "histories undecided: {}", report.undecided())?;
     writeln!(output, "violations: {}", report.failures.len())?;
     for (seed, failure) in &report.failures {
         writeln!(output, "  seed {seed}, step {}: {}", failure.steps, text(&failure.finding))?;
         writeln!(output, "    #{}", link_of(*seed, failure))?;
     }
-    if report.runs < seeds.end - seeds.start {
+    if interrupted() {
+        let end = seeds.start + report.runs;
+        writeln!(output, "interrupted: this report covers seeds {}..{end}", seeds.start)?;
+    } else if report.runs < seeds.end - seeds.start {
         writeln!(output, "stopped after {} violations", report.failures.len())?;
+    }
+    Ok(())
+}
+
+fn print_audit(audit: &Audit, runs: u64, output: &mut dyn Write) -> Result<(), CliError> {
+    if audit.counters().next().is_some() {
+        writeln!(output, "cases exercised:")?;
+    }
+    for (counter, amount) in audit.counters() {
+        writeln!(output, "  {counter}: {amount}")?;
+    }
+    writeln!(output, "properties, in runs:")?;
+    for (property, tally) in audit.properties() {
+        let skipped: u64 = tally.skipped.values().sum();
+        writeln!(output, "  {property}: {} checked, {skipped} skipped", tally.checked)?;
+        for (reason, runs) in &tally.skipped {
+            writeln!(output, "    {runs} skipped because {reason}")?;
+        }
+    }
+    for (property, tally) in audit.properties().filter(|(_, tally)| tally.checked == 0) {
+        let reasons: Vec<&str> = tally.skipped.keys().copied().collect();
+        writeln!(output, "not checked: {property}, because {}", reasons.join(", or "))?;
+    }
+    let silent = audit.runs_without_acknowledgement();
+    if silent > 0 {
+        writeln!(output, "warning: no command was acknowledged in {silent} of {runs} runs")?;
     }
     Ok(())
 }

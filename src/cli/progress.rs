@@ -77,7 +77,6 @@ impl Progress {
     }
 
     /// Erases the bar while `print` writes to the terminal. `print` must flush its output.
-    #[allow(dead_code, reason = "for commands that print while they work")]
     pub(super) fn suspend<T>(&self, print: impl FnOnce() -> T) -> T {
         self.bar.suspend(print)
     }

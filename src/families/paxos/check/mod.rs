@@ -6,11 +6,13 @@ mod synod_judge;
 pub use multi_judge::MultiJudge;
 pub use synod_judge::SynodJudge;
 
+use lamplight_check::audit::Audit;
 use lamplight_check::checkable::Tolerance;
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::history::OperationOf;
 use lamplight_check::{Checkable, FaultModel, Judgement, key_value};
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::key_value::{Outcome, TEXT_BYTES_MAX};
+use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, LinkOptions, Workload};
 
@@ -148,6 +150,31 @@ impl Checkable for Synod {
         Some(Operation::BeginBallot)
     }
 
+    /// An unusual value. Several clients may propose the same one, which the workload almost never does.
+    fn draw_command(
+        _: &Cluster<Self>,
+        _: ClientId,
+        _: &[OperationOf<Self>],
+        stream: &mut Stream,
+    ) -> Option<Command> {
+        Some(Command::Propose { value: key_value::draw_unusual_text("v", stream) })
+    }
+
+    fn audit(_: &Cluster<Self>, _: &SynodJudge, history: &[OperationOf<Self>], audit: &mut Audit) {
+        let chosen = history.iter().find_map(|operation| match &operation.answered {
+            Some((step, Answer::Chosen { value })) => Some((*step, value)),
+            _ => None,
+        });
+        let proposers = history.iter().filter(|operation| {
+            let Command::Propose { value: proposed } = &operation.command;
+            chosen.is_some_and(|(step, value)| operation.asked < step && proposed == value)
+        });
+        let bytes = chosen.map(|(_, value)| value.len());
+        audit.count("chosen value, empty", u64::from(bytes == Some(0)));
+        audit.count("chosen value, of maximum length", u64::from(bytes == Some(TEXT_BYTES_MAX)));
+        audit.count("chosen value, proposed by several clients", u64::from(proposers.count() > 1));
+    }
+
     /// Agreement and Validity ("Paxos Made Simple" §2.1), as clients see them.
     fn judge(_: &ClusterSetup<Synod>, history: &[OperationOf<Synod>]) -> Judgement {
         let mut chosen = None;
@@ -187,6 +214,14 @@ impl Checkable for Synod {
             }
         }
         None
+    }
+}
+
+/// The state machine's result, if the reply has one.
+fn outcome(answer: &multi::Answer) -> Option<Outcome> {
+    match answer {
+        multi::Answer::Done(outcome) => Some(outcome.clone()),
+        multi::Answer::NotLeader { .. } | multi::Answer::Overloaded => None,
     }
 }
 
@@ -256,12 +291,22 @@ impl Checkable for MultiPaxos {
         Some(multi::Operation::TryToLead)
     }
 
+    fn draw_command(
+        _: &Cluster<Self>,
+        client: ClientId,
+        history: &[OperationOf<Self>],
+        stream: &mut Stream,
+    ) -> Option<Self::Command> {
+        Some(key_value::draw_command(client, history, stream))
+    }
+
+    fn audit(_: &Cluster<Self>, _: &MultiJudge, history: &[OperationOf<Self>], audit: &mut Audit) {
+        key_value::count_shapes(history, outcome, audit);
+    }
+
     /// Commands of clients take effect once and in an order that explains all answers.
     fn judge(_: &ClusterSetup<MultiPaxos>, history: &[OperationOf<MultiPaxos>]) -> Judgement {
-        key_value::judge(history, |answer| match answer {
-            multi::Answer::Done(outcome) => Some(outcome.clone()),
-            multi::Answer::NotLeader { .. } | multi::Answer::Overloaded => None,
-        })
+        key_value::judge(history, outcome)
     }
 
     /// Every node learns, even one that keeps out because of its disk; so all end with the same state.

@@ -17,7 +17,9 @@ conformance!(
     MultiPaxos,
     headlines: crate::headlines::MultiHeard,
     rarely_found: [
-        ("count_acceptance_of_older_ballot", 3, 164),
+        ("count_acceptance_of_older_ballot", 3, 64),
+        ("confirm_by_older_round", 3, 67),
+        ("ignore_sessions", 3, 64),
         ("leave_gaps", 3, 106),
     ],
 );

@@ -6,6 +6,7 @@ use lamplight_check::{Checkable, FaultModel};
 use lamplight_raft::protocol::{Raft, Violation};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Chaos, ClusterSetup};
+use lamplight_testkit::rules::rerun;
 
 fn protocol(nodes: u16, adjust: fn(&mut ClusterSetup<Raft>)) -> Subject<Raft> {
     Subject::Protocol { nodes, adjust, broken: None }
@@ -49,8 +50,8 @@ fn three_nodes_survive_every_kind_of_fault() {
 fn seeds_that_once_showed_a_fault_are_well() {
     for (nodes, seed) in [(3, 4_914_986), (5, 4_907_614), (5, 4_933_534), (3, 5_077_921), (5, 4_922_598)] {
         let plan = Plan { steps: 2_000, ..Plan::of::<Raft>() };
-        let report = check(&protocol(nodes, |_| {}), seed..seed + 1, plan, 1);
-        assert!(report.failures.is_empty(), "{nodes} nodes, seed {seed}: {:?}", report.failures[0].1.finding);
+        let failure = rerun(&protocol(nodes, |_| {}), seed, plan);
+        assert_eq!(failure.map(|failure| failure.finding), None, "{nodes} nodes, seed {seed}");
     }
 }
 

@@ -309,8 +309,8 @@ fn what_an_earlier_life_left_in_the_page_cache_is_not_durable() {
 fn a_read_whose_copy_was_refused_is_as_old_as_its_first_request() {
     for (nodes, seed) in [(3, 95_305_524), (5, 95_501_986)] {
         let subject: Subject<Raft> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
-        let report = check(&subject, seed..seed + 1, Plan::of::<Raft>(), 1);
-        assert!(report.failures.is_empty(), "{:?}", report.failures[0].1.finding);
+        let failure = lamplight_testkit::rules::rerun(&subject, seed, Plan::of::<Raft>());
+        assert_eq!(failure.map(|failure| failure.finding), None);
     }
 }
 
