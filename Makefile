@@ -1,7 +1,7 @@
 # `make` alone lists what there is. A line with two hashes describes its target.
 
 .DEFAULT_GOAL := help
-.PHONY: help serve dev build test lint generate soak check-deep check-rules bench figure package docs-sites screenshots fmt setup clean
+.PHONY: help serve dev build test lint generate soak check-deep check-rules coverage mutants bench figure package docs-sites screenshots fmt setup clean
 
 # The port of `make serve` and `make dev`; if it is taken, the next free one is used.
 PORT ?= 8080
@@ -49,6 +49,12 @@ check-deep: ## Put every protocol through 200,000 seeds at each of four sizes, t
 
 check-rules: ## Break each rule of each protocol in turn, and say which seeds find it
 	@scripts/check-rules $(PROTOCOLS)
+
+coverage: ## Measure which lines of protocol code the checker reaches (FAMILY=raft measures one family)
+	@scripts/coverage
+
+mutants: ## Plant random bugs in protocol code and count those that the checker finds (MINUTES=60 limits the time)
+	@scripts/mutants
 
 bench: setup ## Measure speed, memory, frame rate and sizes
 	@scripts/bench
