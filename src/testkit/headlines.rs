@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use lamplight_check::faults::FaultModel;
-use lamplight_protocol::{EffectBody, NodeId, Participant};
+use lamplight_protocol::{EffectBody, Monitor, NodeId, Participant};
 use lamplight_scene::Portray;
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Address, Cluster, ClusterSetup, Recording, Step, Watcher};
@@ -16,6 +16,21 @@ const FAULTY_RUNS: u64 = 24;
 
 /// What was heard of a run, and whether a headline agrees with it.
 pub trait Reading<P: Portray>: Default {
+    /// The keys of the facts that the inspector shows under the same key, with the same text.
+    const SHOWN_FACTS: &'static [&'static str] = &[];
+
+    /// Looks at the nodes after each step.
+    fn see(_heard: &mut Self, _cluster: &Cluster<P>) {}
+
+    /// What is false in a violation.
+    fn violation_fault(
+        _violation: &<P::Monitor as Monitor<P>>::Violation,
+        _cluster: &Cluster<P>,
+        _heard: &Self,
+    ) -> Option<&'static str> {
+        None
+    }
+
     /// A node says something.
     fn hear(heard: &mut Self, from: NodeId, to: NodeId, message: &P::Message);
 
@@ -39,6 +54,12 @@ impl<P: Portray, H: Reading<P>> Watcher<P> for Reader<H> {
                     H::hear(&mut self.heard, node, *to, message);
                 }
             }
+        }
+        H::see(&mut self.heard, cluster);
+        if let Some(violation) = step.violation
+            && let Some(fault) = H::violation_fault(violation, cluster, &self.heard)
+        {
+            self.false_ones.push(format!("step {}: {violation:?}: {fault}", step.index + 1));
         }
         let headline = P::headline(cluster);
         if let Some(fault) = H::fault(&headline, cluster, &self.heard) {

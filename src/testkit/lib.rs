@@ -16,6 +16,7 @@ pub mod fuzz;
 pub mod generated;
 pub mod headlines;
 pub mod layout;
+pub mod narration;
 pub mod points;
 pub mod rules;
 pub mod schema;

@@ -20,8 +20,18 @@ const SEEDS: u64 = 2_000;
 /// `make check-rules` counts how many find each.
 pub type RarelyFound = [(&'static str, u16, u64)];
 
-/// The nodes and the first seed that find a broken rule.
-fn first_found<P: Checkable>(rule: &RuleName, rarely_found: &RarelyFound) -> Option<(u16, u64)>
+/// A run that shows a broken rule.
+pub struct Counterexample<P: Checkable> {
+    /// The name of the rule.
+    pub rule: &'static str,
+    /// The seed of the run.
+    pub seed: u64,
+    /// The run up to the finding.
+    pub failure: Failure<P>,
+}
+
+/// The first run that finds a broken rule.
+fn first_found<P: Checkable>(rule: &RuleName, rarely_found: &RarelyFound) -> Option<Counterexample<P>>
 where
     Subject<P>: Sync,
     Report<P>: Send,
@@ -29,7 +39,11 @@ where
     let found_among = |nodes: u16, seeds: Range<u64>| {
         let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: Some(rule.index) };
         let report = check(&subject, seeds, Plan::of::<P>(), 1);
-        report.failures.first().map(|(seed, _)| (nodes, *seed))
+        report.failures.into_iter().next().map(|(seed, failure)| Counterexample {
+            rule: rule.name,
+            seed,
+            failure,
+        })
     };
     let known = rarely_found.iter().find(|(name, ..)| *name == rule.name);
     assert!(
@@ -46,12 +60,15 @@ where
 }
 
 /// Breaks each rule, prints what finds it, and wants all to be found but those in the list, which have a reason.
-pub fn every_broken_rule_is_found<P: Checkable>(rarely_found: &RarelyFound, excused: &[(&str, &str)])
+pub fn every_broken_rule_is_found<P: Checkable>(
+    rarely_found: &RarelyFound,
+    excused: &[(&str, &str)],
+) -> Vec<Counterexample<P>>
 where
     Subject<P>: Sync,
     Report<P>: Send,
 {
-    let mut survivors = Vec::new();
+    let (mut runs, mut survivors) = (Vec::new(), Vec::new());
     for rule in P::RULES {
         if let Some((_, why)) = excused.iter().find(|(name, _)| *name == rule.name) {
             println!("{:20} {:45} not looked for: {why}", P::NAME, rule.name);
@@ -61,8 +78,10 @@ where
         let found = first_found::<P>(rule, rarely_found);
         let ms = started.elapsed().as_millis();
         match found {
-            Some((nodes, seed)) => {
-                println!("{:20} {:45} {nodes} nodes, seed {seed}, {ms} ms", P::NAME, rule.name)
+            Some(run) => {
+                let (nodes, seed) = (run.failure.setup.nodes, run.seed);
+                println!("{:20} {:45} {nodes} nodes, seed {seed}, {ms} ms", P::NAME, rule.name);
+                runs.push(run);
             }
             None => survivors.push(rule.name),
         }
@@ -71,6 +90,7 @@ where
     for (name, _) in excused {
         assert!(P::RULES.iter().any(|rule| rule.name == *name), "{}: there is no rule {name}", P::NAME);
     }
+    runs
 }
 
 /// The guard of each rule decides something in some run: otherwise the faults do not reach what the rule is for.

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use lamplight_protocol::NodeId;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 /// The number of a proposal: ordered by round, then by the proposer that owns it, so that no two proposers
 /// ever use the same one ("Paxos Made Simple" §2.5: different proposers choose from disjoint sets of numbers).
@@ -27,6 +27,25 @@ impl Ballot {
         };
         Some(Ballot { round, node })
     }
+
+    /// A bound that makes [`Ballot::above`] return this round again. Broken rules use it to forget a ballot. No proposer
+    /// owns it, so it must never be shown.
+    pub(crate) fn before_round(round: u32) -> Ballot {
+        Ballot { round: round.saturating_sub(1), node: NodeId(u16::MAX) }
+    }
+
+    /// Whether a proposer can own this ballot; see [`Ballot::before_round`].
+    pub(crate) fn is_real(&self) -> bool {
+        self.node != NodeId(u16::MAX)
+    }
+}
+
+/// Serializes the bound of [`Ballot::before_round`] as no ballot.
+pub(super) fn serialize_real<S: Serializer>(
+    ballot: &Option<Ballot>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    ballot.filter(Ballot::is_real).serialize(serializer)
 }
 
 impl fmt::Display for Ballot {

@@ -27,9 +27,9 @@ pub enum Headline {
         leader: NodeId,
         /// Its term.
         term: u64,
-        /// Up to where it knows the log to be committed.
+        /// Its commitIndex.
         commit: u64,
-        /// Who believes that it leads in an earlier term.
+        /// The other nodes that act as leader: of an earlier term, or with a rule broken, of the same term.
         former: Vec<NodeId>,
     },
     /// Nobody leads, and this node wants to.
@@ -93,21 +93,17 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
         ),
         Headline::Leads { leader, term, commit, former } if former.is_empty() => say!(
             lang,
-            "{leader} leads in term {term}; it knows the log to be committed up to index {commit}.",
-            "{leader} 在任期 {term} 领导；据它所知，日志已提交至索引 {commit}。"
+            "{leader} leads in term {term}; its commitIndex is {commit}.",
+            "{leader} 在任期 {term} 领导；它的 commitIndex 为 {commit}。"
         ),
         Headline::Leads { leader, term, former, .. } => {
             let names: Vec<String> = former.iter().map(NodeId::to_string).collect();
             let names = telling::listed(&names, lang);
-            let (verb, terms) = if former.len() == 1 {
-                ("believes that it leads", "an earlier term")
-            } else {
-                ("believe that they lead", "earlier terms")
-            };
+            let verb = if former.len() == 1 { "believes that it leads" } else { "believe that they lead" };
             say!(
                 lang,
-                "{leader} leads in term {term}. {names} still {verb}, in {terms}.",
-                "{leader} 在任期 {term} 领导。{names} 仍以为自己在更早的任期中领导。"
+                "{leader} leads in term {term}. {names} also {verb}.",
+                "{leader} 在任期 {term} 领导。{names} 也以为自己在领导。"
             )
         }
         // A vote for itself counts once it is durable.
@@ -118,8 +114,8 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
         ),
         Headline::Stands { candidate, in_advance: false, votes, majority } => say!(
             lang,
-            "No leader. {candidate} has {votes} of the {majority} votes it needs.",
-            "没有领导者。{candidate} 需要 {majority} 票，已得 {votes} 票。"
+            "No leader. {candidate} counts {votes} of the {majority} votes it needs.",
+            "没有领导者。{candidate} 需要 {majority} 票，已计 {votes} 票。"
         ),
         Headline::Stands { candidate, in_advance: true, votes, majority } => say!(
             lang,

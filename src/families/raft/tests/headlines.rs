@@ -22,6 +22,8 @@ pub(crate) struct RaftHeard {
 }
 
 impl Reading<Raft> for RaftHeard {
+    const SHOWN_FACTS: &'static [&'static str] = &["term", "voted_for", "commit_index", "last_applied"];
+
     fn hear(heard: &mut RaftHeard, from: NodeId, to: NodeId, message: &raft::Message) {
         use raft::Message as M;
         match message {
@@ -45,6 +47,8 @@ impl Reading<Raft> for RaftHeard {
     ) -> Option<&'static str> {
         use lamplight_raft::scene::headline::Headline as H;
         let nodes = cluster.nodes().len();
+        // A headline reports a node's own commitIndex and vote count. Only the rules make those agree with the other nodes.
+        let is_broken = cluster.setup().options.break_rules != Default::default();
         let able = running(cluster).filter(|(_, node)| !node.is_out()).count();
         let leads = |node: &Raft| node.role() == Role::Leader;
         let leaders = || running(cluster).filter(|(_, node)| leads(node) && !node.is_out());
@@ -63,24 +67,27 @@ impl Reading<Raft> for RaftHeard {
                 });
                 unless(leads(node) && node.term() == *term, "it does not lead in that term")
                     .or(unless(
-                        heard.leaders.get(term).is_none_or(|other| other == leader),
+                        is_broken || heard.leaders.get(term).is_none_or(|other| other == leader),
                         "another one spoke as leader",
                     ))
+                    .or(unless(node.commit_index() == *commit, "its commitIndex is another"))
                     .or(unless(others == *former, "others believe that they lead"))
                     .or(unless(
                         leaders().all(|(_, other)| other.term() <= *term),
                         "another one leads in a later term",
                     ))
                     .or(unless(
-                        *commit == 0 || holders.count() >= majority(nodes as u16),
+                        is_broken || *commit == 0 || holders.count() >= majority(nodes as u16),
                         "no majority holds that much",
                     ))
             }
             H::Stands { candidate, in_advance, votes, .. } => {
                 let term = cluster.node(*candidate)?.term();
                 let given = heard.votes.get(&(term, *candidate)).map_or(0, BTreeSet::len);
-                unless(leaders().next().is_none(), "somebody leads")
-                    .or(unless(*in_advance || *votes <= given + 1, "fewer have given their vote"))
+                unless(leaders().next().is_none(), "somebody leads").or(unless(
+                    *in_advance || is_broken || *votes <= given + 1,
+                    "fewer have given their vote",
+                ))
             }
             H::NoLeader => unless(leaders().next().is_none(), "somebody leads"),
         }

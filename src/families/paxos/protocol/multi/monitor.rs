@@ -189,22 +189,17 @@ impl MultiMonitor {
     /// Phase 2a. `is_new` says that the leader brings the value up; else it takes it over from somebody.
     fn on_proposed(&mut self, node: NodeId, slot: Slot, now: Proposal, is_new: bool) -> Option<Violation> {
         // Most messages repeat to the next acceptor what the last one was told; that needs no copy.
-        let known = self
-            .slots
-            .get(slot)
-            .and_then(|said| said.proposed.iter().find(|proposed| proposed.proposal.ballot == now.ballot));
-        if let Some(known) = known {
-            let first = &known.proposal.value;
-            return (*first != now.value).then(|| Violation::TwoValues {
-                slot,
-                ballot: now.ballot,
-                first: first.clone(),
-                second: now.value,
-            });
+        if self.votes(slot).any(|(known, _)| *known == now) {
+            return None;
         }
         let said = self.said(slot)?;
+        let same_ballot = said.proposed.iter().find(|proposed| proposed.proposal.ballot == now.ballot);
+        let first = same_ballot.map(|proposed| proposed.proposal.value.clone());
         let is_known = said.proposed.iter().any(|proposed| proposed.proposal.value == now.value);
         said.proposed.push(Proposed { proposal: now.clone(), votes: NodeSet::EMPTY });
+        if let Some(first) = first {
+            return Some(Violation::TwoValues { slot, ballot: now.ballot, first, second: now.value });
+        }
         if let Some(chosen) = &said.chosen
             && chosen.ballot < now.ballot
             && chosen.value != now.value
@@ -222,7 +217,13 @@ impl MultiMonitor {
     }
 
     /// Phase 2b: somebody is told that `node` has accepted.
-    fn on_accepted(&mut self, node: NodeId, slot: Slot, ballot: Ballot) -> Option<Violation> {
+    fn on_accepted(
+        &mut self,
+        node: NodeId,
+        subject: &MultiPaxos,
+        slot: Slot,
+        ballot: Ballot,
+    ) -> Option<Violation> {
         let promised = self.known.get(node.index())?.promised;
         // Whoever has accepted a ballot has promised it: nothing below it may follow.
         if promised < Some(ballot)
@@ -231,14 +232,26 @@ impl MultiMonitor {
             known.promised = Some(ballot);
         }
         let broken = promised.filter(|promised| *promised > ballot);
-        let voted = self.on_vote(node, slot, ballot)?;
+        let voted = self.on_vote(node, subject, slot, ballot)?;
         voted.or_else(|| broken.map(|promised| Violation::PromisesKept { node, promised, now: Some(ballot) }))
     }
 
     /// Counts a vote. `None` if it was counted before or cannot be.
-    fn on_vote(&mut self, node: NodeId, slot: Slot, ballot: Ballot) -> Option<Option<Violation>> {
+    fn on_vote(
+        &mut self,
+        node: NodeId,
+        subject: &MultiPaxos,
+        slot: Slot,
+        ballot: Ballot,
+    ) -> Option<Option<Violation>> {
         let quorum = self.quorum;
-        let at = self.slots.get(slot)?.proposed.iter().position(|p| p.proposal.ballot == ballot)?;
+        // A reused ballot can have two values. The vote is for the one that the acceptor holds, or else the latest.
+        let held =
+            subject.slots().accepted(slot).filter(|held| held.ballot == ballot).map(|held| &held.value);
+        let proposals = &self.slots.get(slot)?.proposed;
+        let at =
+            proposals.iter().position(|p| p.proposal.ballot == ballot && Some(&p.proposal.value) == held);
+        let at = at.or_else(|| proposals.iter().rposition(|p| p.proposal.ballot == ballot))?;
         if self.slots.get(slot)?.proposed.get(at)?.votes.contains(node) {
             return None;
         }
@@ -264,12 +277,14 @@ impl MultiMonitor {
         if slot < self.slots.start() {
             return None;
         }
+        let has_quorum =
+            |(other, votes): (&Proposal, NodeSet)| other.value == *value && votes.len() >= self.quorum;
         match self.chosen(slot) {
-            None => Some(Violation::LearnedOnlyIfChosen { slot, node, value: value.clone() }),
-            Some(first) if first.value != *value => {
+            Some(first) if first.value == *value => None,
+            Some(first) if self.votes(slot).any(has_quorum) => {
                 Some(Violation::Agreement { slot, first: first.clone(), second: value.clone(), node })
             }
-            Some(_) => None,
+            _ => Some(Violation::LearnedOnlyIfChosen { slot, node, value: value.clone() }),
         }
     }
 
@@ -319,13 +334,19 @@ impl MultiMonitor {
         Some(Arc::make_mut(&mut self.reads).remove(at).1)
     }
 
-    fn on_message(&mut self, node: NodeId, message: &Message, why: Reason) -> Option<Violation> {
+    fn on_message(
+        &mut self,
+        node: NodeId,
+        subject: &MultiPaxos,
+        message: &Message,
+        why: Reason,
+    ) -> Option<Violation> {
         match message {
             Message::Promise { ballot, reports, .. } => {
                 // A report is an acceptance too, perhaps the first that anybody hears of it.
                 let mut found = None;
                 for Report { slot, accepted, .. } in reports.iter() {
-                    let vote = accepted.and_then(|accepted| self.on_vote(node, *slot, accepted));
+                    let vote = accepted.and_then(|accepted| self.on_vote(node, subject, *slot, accepted));
                     found = found.or(vote.flatten());
                 }
                 found.or_else(|| self.on_promised(node, *ballot))
@@ -334,7 +355,7 @@ impl MultiMonitor {
                 let now = Proposal { ballot: *ballot, value: value.clone() };
                 self.on_proposed(node, *slot, now, !matches!(why, Reason::TakenOver { .. }))
             }
-            Message::Accepted { ballot, slot } => self.on_accepted(node, *slot, *ballot),
+            Message::Accepted { ballot, slot } => self.on_accepted(node, subject, *slot, *ballot),
             Message::Decision { slot, value } => self.on_learned(node, *slot, value),
             _ => None,
         }
@@ -347,12 +368,13 @@ impl MultiMonitor {
                 let mut found = None;
                 for (slot, state) in subject.slots().iter_from(subject.applied() + 1) {
                     let accepted = state.accepted.as_ref().filter(|accepted| accepted.ballot < ballot);
-                    let vote = accepted.and_then(|accepted| self.on_vote(node, slot, accepted.ballot));
+                    let vote =
+                        accepted.and_then(|accepted| self.on_vote(node, subject, slot, accepted.ballot));
                     found = found.or(vote.flatten());
                 }
                 found.or_else(|| self.on_promised(node, ballot))
             }
-            Reason::Accepted { slot, ballot } => self.on_accepted(node, slot, ballot),
+            Reason::Accepted { slot, ballot } => self.on_accepted(node, subject, slot, ballot),
             Reason::Proposed { slot, ballot }
             | Reason::GapFilled { slot, ballot }
             | Reason::TakenOver { slot, ballot, .. }
@@ -404,7 +426,7 @@ impl Monitor<MultiPaxos> for MultiMonitor {
         let mut has_arrived = false;
         for effect in step.effects {
             let violation = match (&effect.body, effect.why) {
-                (EffectBody::Send { message, .. }, why) => self.on_message(node, message, why),
+                (EffectBody::Send { message, .. }, why) => self.on_message(node, subject, message, why),
                 (EffectBody::Note, why) => {
                     has_arrived |= matches!(why, Reason::ReadWaits { .. });
                     self.on_note(node, subject, why)

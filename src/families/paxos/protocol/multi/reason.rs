@@ -47,6 +47,7 @@ pub enum Reason {
         /// The new ballot.
         ballot: Ballot,
         /// What it had to be higher than.
+        #[serde(serialize_with = "crate::protocol::ballot::serialize_real")]
         above: Option<Ballot>,
     },
     /// No leader was heard for too long: before it begins a ballot the node asks whether a quorum would promise it.

@@ -128,7 +128,7 @@ impl MultiPaxos {
             && turn.breaks(Rule::ReuseBallotAfterRestart)
         {
             // The highest ballot below the one that it had issued.
-            let below = Ballot { round: round.saturating_sub(1), node: NodeId(u16::MAX) };
+            let below = Ballot::before_round(round);
             (self.highest, self.issued) = (Some(below), None);
         }
         if let Some(promised) = self.promised

@@ -376,7 +376,7 @@ impl Synod {
             && turn.breaks(Rule::ForgetTriedAtRestart)
         {
             // The highest ballot below the one that it had issued.
-            let below = Ballot { round: round.saturating_sub(1), node: NodeId(u16::MAX) };
+            let below = Ballot::before_round(round);
             self.proposer.highest = Some(below);
             self.proposer.forgot_tried = true;
         }

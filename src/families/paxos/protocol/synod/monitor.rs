@@ -3,6 +3,7 @@
 //! The monitor counts what acceptors *say*: an acceptance that was never told to anybody cannot have made a
 //! quorum that anybody knows of, and a promise binds from the moment in which it is given.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use lamplight_protocol::sorted::SortedSet;
@@ -23,7 +24,7 @@ pub enum Violation {
     Agreement {
         /// The proposal that was chosen first.
         first: Proposal,
-        /// One with another value that was chosen, or is held to be chosen, now.
+        /// One with another value that was chosen too.
         second: Proposal,
     },
     /// A value is proposed that no client handed in.
@@ -124,23 +125,42 @@ impl SynodMonitor {
         self.proposed.iter().map(|proposed| (&proposed.proposal, proposed.votes))
     }
 
-    fn position(&self, ballot: Ballot) -> Result<usize, usize> {
-        self.proposed.binary_search_by_key(&ballot, |proposed| proposed.proposal.ballot)
+    /// The proposals that a quorum has accepted, by ascending ballot.
+    pub(crate) fn accepted_by_quorum(&self) -> impl Iterator<Item = &Proposal> {
+        self.votes().filter(|(_, votes)| votes.len() >= self.quorum).map(|(proposal, _)| proposal)
+    }
+
+    /// The positions of the proposals with this ballot, oldest first. There are several only if a proposer reused it.
+    fn positions(&self, ballot: Ballot) -> Range<usize> {
+        let start = self.proposed.partition_point(|proposed| proposed.proposal.ballot < ballot);
+        start..self.proposed.partition_point(|proposed| proposed.proposal.ballot <= ballot)
+    }
+
+    /// The position of the proposal that a vote for `ballot` is for. `accepted` is what the acceptor reports or holds; if
+    /// it has moved on to another ballot, the latest proposal is assumed.
+    fn position(&self, ballot: Ballot, accepted: Option<&Proposal>) -> Option<usize> {
+        let accepted = accepted.filter(|accepted| accepted.ballot == ballot);
+        self.positions(ballot).rfind(|at| {
+            accepted.is_none_or(|accepted| {
+                self.proposed.get(*at).is_some_and(|known| known.proposal == *accepted)
+            })
+        })
     }
 
     fn on_proposed(&mut self, node: NodeId, proposal: &Proposal) -> Option<Violation> {
-        let at = match self.position(proposal.ballot) {
-            Ok(at) => {
-                let first = &self.proposed.get(at)?.proposal;
-                return (first.value != proposal.value)
-                    .then(|| Violation::TwoValues { first: first.clone(), second: proposal.clone() });
-            }
-            Err(at) => at,
-        };
+        if self.position(proposal.ballot, Some(proposal)).is_some() {
+            return None;
+        }
+        let same_ballot = self.positions(proposal.ballot);
+        let at = same_ballot.end;
+        let first = self.proposed.get(same_ballot)?.first().map(|first| first.proposal.clone());
         let list = Arc::make_mut(&mut self.proposed);
         list.insert(at, Proposed { proposal: proposal.clone(), votes: NodeSet::EMPTY });
         if list.len() > BALLOTS_MAX {
             list.remove(0);
+        }
+        if let Some(first) = first {
+            return Some(Violation::TwoValues { first, second: proposal.clone() });
         }
         if !self.wishes.contains(&proposal.value) {
             return Some(Violation::Unasked { node, proposal: proposal.clone() });
@@ -150,9 +170,9 @@ impl SynodMonitor {
             .then(|| Violation::P2c { chosen: chosen.clone(), proposed: proposal.clone() })
     }
 
-    fn on_promised(&mut self, node: NodeId, ballot: Ballot, accepted: Option<Ballot>) -> Option<Violation> {
+    fn on_promised(&mut self, node: NodeId, ballot: Ballot, reported: Option<usize>) -> Option<Violation> {
         // The report is an acceptance too, perhaps the first that anybody hears of it.
-        let voted = accepted.and_then(|accepted| self.on_vote(node, accepted));
+        let voted = reported.and_then(|at| self.on_vote(node, at));
         let told = Arc::make_mut(&mut self.told).get_mut(node.index())?;
         let before = told.promised;
         told.promised = Some(ballot);
@@ -162,13 +182,14 @@ impl SynodMonitor {
         })
     }
 
-    fn on_accepted(&mut self, node: NodeId, ballot: Ballot) -> Option<Violation> {
-        let known = self
-            .position(ballot)
-            .ok()
-            .and_then(|at| self.proposed.get(at))
-            .is_none_or(|proposed| proposed.votes.contains(node));
-        if known {
+    fn on_accepted(
+        &mut self,
+        node: NodeId,
+        ballot: Ballot,
+        accepted: Option<&Proposal>,
+    ) -> Option<Violation> {
+        let at = self.position(ballot, accepted)?;
+        if self.proposed.get(at)?.votes.contains(node) {
             return None;
         }
         let told = Arc::make_mut(&mut self.told).get_mut(node.index())?;
@@ -176,12 +197,11 @@ impl SynodMonitor {
         let broken = told.promised.filter(|promised| *promised > ballot);
         // Whoever has accepted a ballot has promised it: nothing below it may follow.
         told.promised = told.promised.max(Some(ballot));
-        let voted = self.on_vote(node, ballot);
+        let voted = self.on_vote(node, at);
         voted.or_else(|| broken.map(|promised| Violation::PromisesKept { node, promised, now: Some(ballot) }))
     }
 
-    fn on_vote(&mut self, node: NodeId, ballot: Ballot) -> Option<Violation> {
-        let at = self.position(ballot).ok()?;
+    fn on_vote(&mut self, node: NodeId, at: usize) -> Option<Violation> {
         if self.proposed.get(at)?.votes.contains(node) {
             return None;
         }
@@ -197,18 +217,18 @@ impl SynodMonitor {
         if self.chosen.as_ref().is_none_or(|chosen| now.ballot < chosen.ballot) {
             self.chosen = Some(now.clone());
         }
-        let above = self.proposed.get(at + 1..)?;
+        let above = self.proposed.get(self.positions(now.ballot).end..)?;
         let other = above.iter().find(|higher| higher.proposal.value != now.value)?;
         Some(Violation::P2c { chosen: now, proposed: other.proposal.clone() })
     }
 
     fn on_learned(&self, node: NodeId, proposal: &Proposal) -> Option<Violation> {
         match &self.chosen {
-            None => Some(Violation::LearnedOnlyIfChosen { node, proposal: proposal.clone() }),
-            Some(chosen) if chosen.value != proposal.value => {
+            Some(chosen) if chosen.value == proposal.value => None,
+            Some(chosen) if self.accepted_by_quorum().any(|other| other.value == proposal.value) => {
                 Some(Violation::Agreement { first: chosen.clone(), second: proposal.clone() })
             }
-            Some(_) => None,
+            _ => Some(Violation::LearnedOnlyIfChosen { node, proposal: proposal.clone() }),
         }
     }
 
@@ -256,14 +276,16 @@ impl Monitor<Synod> for SynodMonitor {
     fn observe(&mut self, step: &Observation<'_, Synod>) -> Option<Violation> {
         let node = step.node;
         let subject = step.subject()?;
+        let held = subject.acceptor().accepted.as_ref();
         let mut found = None;
         for effect in step.effects {
             let violation = match (&effect.body, effect.why) {
                 (EffectBody::Send { message: Message::Promise { ballot, accepted }, .. }, _) => {
-                    self.on_promised(node, *ballot, accepted.as_ref().map(|proposal| proposal.ballot))
+                    let reported = accepted.as_ref().and_then(|it| self.position(it.ballot, Some(it)));
+                    self.on_promised(node, *ballot, reported)
                 }
                 (EffectBody::Note, Reason::Promised { ballot, accepted }) => {
-                    self.on_promised(node, ballot, accepted)
+                    self.on_promised(node, ballot, accepted.and_then(|ballot| self.position(ballot, held)))
                 }
                 (EffectBody::Send { message: Message::Accept(proposal), .. }, _) => {
                     self.on_proposed(node, proposal)
@@ -278,11 +300,11 @@ impl Monitor<Synod> for SynodMonitor {
                     _ => None,
                 },
                 (EffectBody::Send { message: Message::Accepted(proposal), .. }, _) => {
-                    self.on_accepted(node, proposal.ballot)
+                    self.on_accepted(node, proposal.ballot, Some(proposal))
                 }
                 // What an acceptor tells the learner in its own process is not sent, the first time or again.
                 (EffectBody::Note, Reason::Accepted { ballot } | Reason::AcceptedToldAgain { ballot }) => {
-                    self.on_accepted(node, ballot)
+                    self.on_accepted(node, ballot, held)
                 }
                 (EffectBody::Note, Reason::ValueTaken) => {
                     if let Some(wish) = &subject.proposer().wish {

@@ -49,6 +49,7 @@ pub enum Reason {
         /// The new ballot.
         ballot: Ballot,
         /// What it had to be higher than.
+        #[serde(serialize_with = "crate::protocol::ballot::serialize_real")]
         above: Option<Ballot>,
     },
     /// There is no higher ballot left to try.

@@ -111,13 +111,13 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
         }
         Headline::Leads { leader, ballot, applied: 0, under_way, .. } => say!(
             lang,
-            "{leader} leads with ballot {ballot}; it knows of no chosen slot yet, {under_way} under way.",
+            "{leader} leads with ballot {ballot}; it knows of no chosen slot yet, {under_way} in flight.",
             "{leader} 以编号 {ballot} 领导；它还不知道有已选定的槽位，{under_way} 个进行中。"
         ),
         Headline::Leads { leader, ballot, applied, under_way, .. } => say!(
             lang,
-            "{leader} leads with ballot {ballot}: slots up to {applied} are chosen, {under_way} under way.",
-            "{leader} 以编号 {ballot} 领导：槽位至 {applied} 已选定，{under_way} 个进行中。"
+            "{leader} leads with ballot {ballot}: it has applied slots up to {applied}, {under_way} in flight.",
+            "{leader} 以编号 {ballot} 领导：已应用至槽位 {applied}，{under_way} 个进行中。"
         ),
         Headline::Prepares { proposer, ballot, promises, needed } => say!(
             lang,

@@ -100,6 +100,11 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} has heard no leader and begins ballot {ballot}; the disk holds it before it is used.",
             "{node} 没有听到领导者，发起编号 {ballot}；先写盘再使用。"
         ),
+        R::BallotBegun { ballot, above: Some(above) } if !above.is_real() => say!(
+            lang,
+            "{node} forgot its last ballot when it restarted, and uses {ballot} again.",
+            "{node} 重启时忘记了上一个编号，再次使用 {ballot}。"
+        ),
         R::BallotBegun { ballot, above: Some(above) } => say!(
             lang,
             "{node} begins ballot {ballot}, higher than {above}; the disk holds it before it is used.",
@@ -264,8 +269,8 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         ),
         R::Chosen { slot, ballot, count } => say!(
             lang,
-            "{count} acceptors have accepted slot {slot} under {ballot}: a quorum. {node} tells everybody that it is chosen.",
-            "{count} 个接受者在 {ballot} 下接受了槽位 {slot}：达到法定数。{node} 告诉所有节点它已选定。"
+            "{node} counts a quorum of acceptances for slot {slot} under {ballot} ({count}), and announces the slot as chosen.",
+            "{node} 为 {ballot} 下的槽位 {slot} 计到 {count} 次接受，视为达到法定数，于是宣布它已选定。"
         ),
         R::ChosenHeard { slot } => {
             say!(lang, "{node} learns what is chosen for slot {slot}.", "{node} 得知槽位 {slot} 选定的值。")

@@ -4,6 +4,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactKind, FactName, FactOf, FactValu
 use lamplight_scene::lang::Caption;
 use lamplight_scene::word;
 
+use crate::protocol::Ballot;
 use crate::protocol::synod::{Phase, Proposal, Synod};
 use crate::scene::{ballot_fact, nodes_fact};
 
@@ -38,7 +39,7 @@ pub(super) const FACTS: &[FactOf<Synod>] = &[
         "highest_ballot",
         FactKind::Ballot,
         |lang| word!(lang, "the highest ballot that it issued or heard of", "发出过或听说过的最高编号"),
-        |node, _| ballot_fact(node.proposer().highest),
+        |node, _| ballot_fact(node.proposer().highest.filter(Ballot::is_real)),
     ),
     FactOf::new(
         "wish",

@@ -5,14 +5,14 @@ use lamplight_scene::{Lang, telling};
 use lamplight_scene::{say, word};
 use lamplight_sim::Cluster;
 
-use super::{held_by_quorum, known_to_be_chosen, proposal_text};
+use super::{held_by_quorum, proposal_text};
 use crate::protocol::Ballot;
 use crate::protocol::synod::{Phase, Proposal, Synod};
 
 /// How things stand.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Headline {
-    /// Nodes hold two values to be chosen.
+    /// Quorums have accepted two different values.
     TwoChosen(String, String),
     /// A value is chosen, and some know it.
     Chosen {
@@ -69,13 +69,17 @@ pub enum Headline {
 pub(super) fn of(cluster: &Cluster<Synod>) -> Headline {
     let (nodes, options) = (cluster.nodes(), &cluster.setup().options);
     let text = |proposal: &Proposal| proposal.value.to_string();
-    match known_to_be_chosen(nodes).as_slice() {
-        [first, second, ..] => return Headline::TwoChosen(text(first), text(second)),
-        [chosen] => {
-            let learned = nodes.iter().flatten().filter(|node| node.chosen().is_some()).count();
+    // With a rule broken, a node can learn a value that is not chosen, so only the acceptors' votes decide.
+    let monitor = cluster.monitor();
+    if let Some(chosen) = monitor.chosen() {
+        if let Some(second) = monitor.accepted_by_quorum().find(|other| other.value != chosen.value) {
+            return Headline::TwoChosen(text(chosen), text(second));
+        }
+        let known = nodes.iter().flatten().filter_map(Synod::chosen);
+        let learned = known.filter(|known| known.value == chosen.value).count();
+        if learned > 0 {
             return Headline::Chosen { value: text(chosen), learned, nodes: nodes.len() };
         }
-        [] => {}
     }
     if let Some(held) = held_by_quorum(cluster) {
         return Headline::ChosenUnknown(text(held));
@@ -96,10 +100,13 @@ pub(super) fn of(cluster: &Cluster<Synod>) -> Headline {
             };
         }
         [(proposer, Phase::Proposing { proposal, accepted_by })] => {
+            // With a rule broken, the proposer can count acceptors that have not accepted.
+            let votes =
+                monitor.votes().find(|(other, _)| *other == proposal).map_or(0, |(_, votes)| votes.len());
             return Headline::Proposing {
                 proposer: *proposer,
                 proposal: proposal.clone(),
-                acceptances: accepted_by.len(),
+                acceptances: accepted_by.len().min(votes),
                 needed: needed.phase_2,
             };
         }

@@ -244,7 +244,7 @@ impl Portray for Synod {
             Field::new(
                 "highest_ballot",
                 word!(lang, "highest ballot", "最高编号"),
-                ballot_text(proposer.highest),
+                ballot_text(proposer.highest.filter(|ballot| ballot.is_real())),
             )
             .hint(word!(
                 lang,
@@ -295,6 +295,9 @@ impl Portray for Synod {
     fn record_text(record: &Record, lang: Lang) -> String {
         match record {
             Record::Formatted { node } => say!(lang, "{node}'s disk", "{node} 的磁盘"),
+            Record::Tried { ballot } if !ballot.is_real() => {
+                word!(lang, "last ballot forgotten", "已忘记上一个编号").to_owned()
+            }
             Record::Tried { ballot } => say!(lang, "issued {ballot}", "发出 {ballot}"),
             Record::Promised { ballot } => say!(lang, "promised {ballot}", "承诺 {ballot}"),
             Record::Accepted(proposal) => {

@@ -105,6 +105,11 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} picks ballot {ballot}, and writes it down so that it never uses it twice.",
             "{node} 选定编号 {ballot}，先写盘，以免重复使用。"
         ),
+        R::BallotBegun { ballot, above: Some(above) } if !above.is_real() => say!(
+            lang,
+            "{node} forgot its last ballot when it restarted, and uses {ballot} again.",
+            "{node} 重启时忘记了上一个编号，再次使用 {ballot}。"
+        ),
         R::BallotBegun { ballot, above: Some(above) } => say!(
             lang,
             "{node} picks ballot {ballot}, higher than {above}, and writes it down so that it never uses it twice.",
@@ -216,8 +221,8 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         ),
         R::Chosen { ballot, count } => say!(
             lang,
-            "{node} knows of {count} acceptors that have accepted {ballot}: a quorum. Its value is chosen, for good.",
-            "{node} 得知已有 {count} 个接受者接受了 {ballot}：达到法定数。它的值已选定，不会再变。"
+            "{node} counts a quorum of acceptances for {ballot} ({count}), and learns its value as chosen.",
+            "{node} 为 {ballot} 计到 {count} 次接受，视为达到法定数，于是认定它的值已选定。"
         ),
         R::ChosenHeard { ballot } => say!(
             lang,
