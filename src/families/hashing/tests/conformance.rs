@@ -8,10 +8,9 @@ conformance!(
     Dynamo,
     headlines: crate::headlines::StoreHeard,
     rarely_found: [
-        ("read_of_too_few", 3, 18),
         ("range_of_an_older_ring", 5, 58),
-        ("joining_owner_missed", 5, 117),
-        ("refilling_answers_reads", 3, 232),
+        ("joining_owner_missed", 5, 7),
+        ("refilling_answers_reads", 3, 133),
     ],
 );
 
