@@ -67,8 +67,10 @@ macro_rules! conformance {
             }
 
             #[test]
-            fn every_broken_rule_is_found() {
-                $crate::rules::every_broken_rule_is_found::<$protocol>(&[$($($hint),*)?], &[$($($excuse),*)?]);
+            fn every_broken_rule_is_found_and_narrated_truly() {
+                let (hints, excuses) = (&[$($($hint),*)?], &[$($($excuse),*)?]);
+                let runs = $crate::rules::every_broken_rule_is_found::<$protocol>(hints, excuses);
+                $crate::narration::is_true_in::<$protocol, $reading>(&runs);
             }
 
             #[test]

@@ -19,6 +19,8 @@ pub(crate) struct CommitHeard {
 }
 
 impl<V: Staged> Reading<Node<V>> for CommitHeard {
+    const SHOWN_FACTS: &'static [&'static str] = &["starts"];
+
     fn hear(heard: &mut CommitHeard, from: NodeId, _: NodeId, message: &commit::Message) {
         match message {
             commit::Message::Vote { transaction, .. } => {
@@ -49,7 +51,13 @@ impl<V: Staged> Reading<Node<V>> for CommitHeard {
             _ if !coordinates => Some("the coordinator is absent"),
             H::Open { transaction, phase, votes, .. } => {
                 let said = heard.votes.get(transaction).map_or(0, BTreeSet::len);
-                let decided = heard.decided.get(transaction);
+                // With a rule broken, a coordinator can reverse a decision or reuse a transaction's name.
+                let is_broken = V::settings(&cluster.setup().options).break_rules != Default::default();
+                let decided = heard.decided.get(transaction).filter(|_| !is_broken);
+                let mut open = coordinator?.coordinator()?.transactions();
+                if !open.any(|(other, book)| other == *transaction && book.phase == *phase) {
+                    return Some("the coordinator is in another phase");
+                }
                 let is_told = |outcome: &Outcome| decided.is_none_or(|told| told == outcome);
                 unless(*votes <= said, "fewer have voted").or(match phase {
                     Phase::Completing(outcome) => unless(is_told(outcome), "something else was told"),

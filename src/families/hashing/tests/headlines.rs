@@ -11,6 +11,8 @@ use lamplight_testkit::headlines::{Reading, unless};
 pub(crate) struct StoreHeard;
 
 impl Reading<Dynamo> for StoreHeard {
+    const SHOWN_FACTS: &'static [&'static str] = &["keys", "hints", "conflicts", "members"];
+
     fn hear(_: &mut Self, _: NodeId, _: NodeId, _: &<Dynamo as Participant>::Message) {}
 
     fn fault(

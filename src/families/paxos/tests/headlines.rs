@@ -8,8 +8,9 @@ use lamplight_paxos::protocol::multi::{self, MultiPaxos};
 use lamplight_paxos::protocol::synod::{self, Synod};
 use lamplight_paxos::scene as paxos;
 use lamplight_protocol::NodeId;
+use lamplight_scene::scenario::json;
 use lamplight_scene::{Lang, Portray};
-use lamplight_sim::Cluster;
+use lamplight_sim::{Cluster, Recording};
 use lamplight_testkit::headlines::{Reading, running, unless};
 use lamplight_testkit::narration::unknown_node;
 
@@ -168,4 +169,10 @@ fn a_reused_ballot_chooses_only_the_value_that_a_quorum_accepted() {
     assert_eq!(unknown_node(&text, 4), None);
     assert_eq!(unknown_node("n1 picks ballot 1.n1, higher than 0.n65536.", 4), Some("n65536"));
     assert!(!text.contains("Agreement is violated"), "{text}");
+
+    let scenario = json::read::<Synod>(file).unwrap();
+    let mut recording = Recording::new(scenario.setup.clone(), scenario.seed);
+    recording.record_until(u64::MAX, 57).unwrap();
+    let headline = Synod::headline_text(&Synod::headline(recording.head()), Lang::En);
+    assert!(headline.starts_with("“v2” is chosen"), "{headline}");
 }

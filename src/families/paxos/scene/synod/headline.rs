@@ -71,18 +71,16 @@ pub(super) fn of(cluster: &Cluster<Synod>) -> Headline {
     let text = |proposal: &Proposal| proposal.value.to_string();
     // With a rule broken, a node can learn a value that is not chosen, so only the acceptors' votes decide.
     let monitor = cluster.monitor();
-    if let Some(chosen) = monitor.chosen() {
+    if let Some(chosen) = held_by_quorum(cluster) {
         if let Some(second) = monitor.accepted_by_quorum().find(|other| other.value != chosen.value) {
             return Headline::TwoChosen(text(chosen), text(second));
         }
         let known = nodes.iter().flatten().filter_map(Synod::chosen);
         let learned = known.filter(|known| known.value == chosen.value).count();
-        if learned > 0 {
-            return Headline::Chosen { value: text(chosen), learned, nodes: nodes.len() };
-        }
-    }
-    if let Some(held) = held_by_quorum(cluster) {
-        return Headline::ChosenUnknown(text(held));
+        return match learned {
+            0 => Headline::ChosenUnknown(text(chosen)),
+            _ => Headline::Chosen { value: text(chosen), learned, nodes: nodes.len() },
+        };
     }
     let needed = options.quorums(nodes.len() as u16);
     let up = || (0..).map(NodeId).zip(nodes).filter_map(|(id, node)| Some((id, node.as_ref()?)));
