@@ -13,6 +13,7 @@
     clippy::unreachable
 )]
 
+mod check_report;
 mod check_scenarios;
 mod cli_commands;
 mod cli_inputs;
