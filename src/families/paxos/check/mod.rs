@@ -66,6 +66,9 @@ fn fault_model(nodes: u16, proposers: u16, acceptors: u16, quorums: Quorums) -> 
     model
 }
 
+/// The share of runs in which a preempted proposer retries at once, in parts per million.
+const NO_BACK_OFF_PPM: u32 = 50_000;
+
 /// A back-off doubles four times at most.
 const BACK_OFF_GROWTH: u64 = 16;
 
@@ -118,6 +121,11 @@ impl Checkable for Synod {
         let mut model = fault_model(nodes, proposers, acceptors, options.quorums(nodes));
         model.chaos.beat_us_mean = 8_000;
         model
+    }
+
+    /// Without back-off, progress is not guaranteed, but safety is.
+    fn harden(setup: &mut ClusterSetup<Synod>, _: &mut FaultModel, stream: &mut Stream) {
+        setup.options.back_off = !stream.chance(NO_BACK_OFF_PPM);
     }
 
     fn tolerance(setup: &ClusterSetup<Synod>) -> Tolerance {
@@ -266,6 +274,11 @@ impl Checkable for MultiPaxos {
             model.chaos.disks_lost_max = 0;
         }
         model
+    }
+
+    /// Without back-off, progress is not guaranteed, but safety is.
+    fn harden(setup: &mut ClusterSetup<MultiPaxos>, _: &mut FaultModel, stream: &mut Stream) {
+        setup.options.back_off = !stream.chance(NO_BACK_OFF_PPM);
     }
 
     /// A node that does not hear the leader must not be able to stop it, which takes pre-election.
