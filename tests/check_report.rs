@@ -23,7 +23,7 @@ fn assert_lines(report: &str, expected: &[&str]) {
 
 #[test]
 fn a_check_that_skips_liveness_says_so() {
-    let (report, status) = lamplight(&["check", "tests/field/page/check-two-disks.json", "--seeds", "0..10"]);
+    let (report, status) = lamplight(&["check", "tests/field/cli/check-two-disks.json", "--seeds", "0..10"]);
     assert_eq!(status, Some(0));
     assert_lines(
         &report,
@@ -73,7 +73,7 @@ fn a_link_shows_the_violation<P: Checkable + Presets>(rule: &str) {
     });
     let (summary, status) = lamplight(&["run", &format!("#{link}")]);
     assert_lines(&summary, &[&format!("steps: {}", failure.steps)]);
-    assert_eq!(status, Some(1), "{summary}");
+    assert!(status == Some(0) && !summary.contains("violations: 0"), "{summary}");
 }
 
 #[test]

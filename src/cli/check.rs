@@ -13,8 +13,9 @@ use crate::check::range::{Report, check_audited};
 use crate::check::run::{Failure, Finding, Plan, Scope, Subject};
 use crate::check::{Checkable, FaultModel};
 use crate::lang::Lang;
-use crate::scenario::{About, Presets, Scenario, json, link};
+use crate::scenario::{About, Scenario, json, link};
 use crate::scene::model::MarkKind;
+use crate::scene::open_run::OpenRun;
 use crate::scene::problems::invalid_texts;
 use crate::scene::{Portray, Workbench};
 use crate::sim::ClusterSetup;
@@ -326,13 +327,18 @@ fn text<P: Portray + Checkable>(finding: &Finding<P>) -> String {
 }
 
 /// The run up to what was found.
-fn link_of<P: Presets + Checkable>(seed: u64, failure: &Failure<P>) -> String {
-    link::write(&Scenario {
+fn link_of<P: Portray + Checkable>(seed: u64, failure: &Failure<P>) -> String {
+    let scenario = Scenario {
         preset: None,
         setup: failure.setup.clone(),
         seed,
         interventions: failure.interventions.clone(),
         cursor: failure.steps,
         about: About::default(),
-    })
+    };
+    // The fingerprint and the targets come from a replay, which stops early if the finding is a limit.
+    match scenario.record() {
+        Ok(recording) => OpenRun::new(&scenario, recording).link(),
+        Err(_) => link::write(&scenario),
+    }
 }

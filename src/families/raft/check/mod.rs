@@ -171,6 +171,10 @@ impl Checkable for Raft {
             if (node.log().last_index(), node.applied_index()) != (last, last) {
                 return Some(format!("{id} has not applied all that is committed"));
             }
+            let every = u64::from(cluster.setup().options.snapshot_every_entries);
+            if every > 0 && last.saturating_sub(node.snapshot().last_included_index) >= every {
+                return Some(format!("{id} has not taken a snapshot that is due"));
+            }
             if node.store() != known.store() {
                 return Some(format!("{id} and {leader} have applied the same log and differ"));
             }

@@ -187,7 +187,7 @@ impl Dynamo {
             self.send_when_durable(from, message, Reason::TellsOfMembers { to: from }, cx);
             return;
         }
-        if !self.is_same_ring(transfer, cx.options) {
+        if !self.is_same_ring(transfer, cx.options) && !cx.breaks(Rule::RangeOfAnOlderRing) {
             self.reconcile_rings(from, transfer, cx);
             return;
         }
