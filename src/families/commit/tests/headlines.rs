@@ -23,7 +23,8 @@ impl<V: Staged> Reading<Node<V>> for CommitHeard {
 
     fn hear(heard: &mut CommitHeard, from: NodeId, _: NodeId, message: &commit::Message) {
         match message {
-            commit::Message::Vote { transaction, .. } => {
+            // The coordinator counts a site that gives up during the vote as voting no.
+            commit::Message::Vote { transaction, .. } | commit::Message::GaveUp { transaction, .. } => {
                 heard.votes.entry(*transaction).or_default().insert(from);
             }
             commit::Message::Decision { transaction, outcome, .. } if from == commit::COORDINATOR => {
