@@ -11,6 +11,7 @@ use super::random::Stream;
 use super::setup::{ClusterSetup, InterventionOf, counted_from};
 use super::step::{Body, Doer, Envelope, Event, Happening, InputKind, Loss, Watcher};
 use super::{Address, Chaos, EventId, Problem, Workload, limits};
+use crate::protocol::chunked::Chunked;
 use crate::protocol::wal;
 use crate::protocol::{
     ClientId, Commands, Effects, Input, Monitor, NodeId, Participant, Setup, Standing, Surroundings, Watched,
@@ -558,7 +559,7 @@ impl<P: Watched + Commands> Cluster<P> {
             host.paused = false;
             host.last_fate = Some(self.steps);
             host.timers.clear();
-            host.backlog.clear();
+            host.backlog = Chunked::starting_at(0);
             host.resumed.clear();
             host.disk.crash(unsynced, &mut host.machine_stream);
         }

@@ -5,6 +5,7 @@ use super::random::Stream;
 use super::step::Event;
 use super::{EventId, Problem};
 use crate::protocol::Participant;
+use crate::protocol::chunked::Chunked;
 
 /// The largest difference between a clock and true time that can be configured, in µs.
 pub const SKEW_US_MAX: i64 = 3_600_000_000;
@@ -104,8 +105,8 @@ pub struct Host<P: Participant> {
     pub(super) started_us: i64,
     /// Its timers that run.
     pub timers: Vec<Timer<P>>,
-    /// What came up while the process was paused, in order.
-    pub(super) backlog: Vec<Event<P>>,
+    /// What came up while the process was paused, in order. It grows throughout a pause, so keyframes share it.
+    pub(super) backlog: Chunked<Event<P>>,
     /// The event numbers under which backlogs re-entered the queue. These messages have already crossed the network.
     pub(super) resumed: Vec<std::ops::Range<EventId>>,
     /// Its disk.
@@ -128,7 +129,7 @@ impl<P: Participant> Host<P> {
             clock: Clock::default(),
             started_us: 0,
             timers: Vec::new(),
-            backlog: Vec::new(),
+            backlog: Chunked::starting_at(0),
             resumed: Vec::new(),
             disk: Disk::formatted(disk_options, records),
             harmed: false,

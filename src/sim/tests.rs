@@ -440,6 +440,17 @@ fn a_paused_node_does_nothing_and_then_takes_in_all_that_waited() {
 }
 
 #[test]
+fn keyframes_share_the_backlog_of_a_paused_node() {
+    let mut recording = recording(setup(), 1, 200);
+    recording.intervene(Intervention::Pause { node: node(0) }).unwrap();
+    recording.record_until(u64::MAX, 5_000).unwrap();
+    let [earlier, later] = [2_500, 5_000].map(|step| recording.at(step));
+    let [first, second] =
+        [&earlier, &later].map(|cluster| cluster.host(node(0)).unwrap().backlog.get(0).unwrap());
+    assert!(std::ptr::eq(first, second));
+}
+
+#[test]
 fn a_partition_does_not_destroy_what_reached_a_paused_node() {
     let delivered = |acts: &[InterventionOf<Counter>]| {
         let mut recording = recording(ClusterSetup { clients: 0, ..setup() }, 1, 200);

@@ -8,6 +8,7 @@ use super::super::random::Stream;
 use super::super::step::{Envelope, Event};
 use super::super::{Address, Chaos, DiskOptions, EventId, Problem, Workload};
 use super::{ChaosState, Cluster};
+use crate::protocol::chunked::Chunked;
 use crate::protocol::{ClientId, NodeId, Participant};
 
 impl<P: Participant> Cluster<P> {
@@ -88,7 +89,8 @@ impl<P: Participant> Cluster<P> {
         }
         host.resumed.retain(|ids| self.queue.iter().any(|entry| ids.contains(&entry.id)));
         let first = self.queue.next_id();
-        for event in std::mem::take(&mut host.backlog) {
+        let backlog = std::mem::replace(&mut host.backlog, Chunked::starting_at(0));
+        for event in backlog.iter_from(0).cloned() {
             let timer = match &event {
                 Event::Timer { timer, .. } => Some(*timer),
                 _ => None,
