@@ -24,11 +24,11 @@ help: ## List the targets
 
 serve: setup ## Install what is missing, build a preview of the page into dist/, serve it on loopback
 	@scripts/build --preview
-	@exec node scripts/serve.mjs dist --port $(PORT) --base $(BASE)
+	@exec node src/site/serve.mjs dist --port $(PORT) --base $(BASE)
 
 dev: setup ## The same with a quick, unoptimised build (FAMILY=raft builds one family)
 	@scripts/build --dev
-	@exec node scripts/serve.mjs target/dev-page --port $(PORT) --base $(BASE)
+	@exec node src/site/serve.mjs target/dev-page --port $(PORT) --base $(BASE)
 
 build: setup ## Build the release page into dist/, for any static host and any sub-path
 	@scripts/build

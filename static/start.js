@@ -1,7 +1,7 @@
 // Starts the page. It is a file of its own because the content security policy allows no inline script, and
 // it reads both addresses from the document because their names change with their content.
 
-// `scripts/minify.mjs` bundles these imports.
+// `src/site/build-site.mjs` bundles these imports.
 import "../src/analysis/loader.ts";
 import { workOffline } from "../src/offline/page.ts";
 

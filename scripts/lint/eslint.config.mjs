@@ -29,10 +29,10 @@ export default defineConfig(
   js.configs.recommended,
   { files: ["**/*.{ts,mts}"], extends: [typescript.configs.strict] },
   { rules: { eqeqeq: "error", "no-var": "error", "prefer-const": "error" } },
-  { files: ["src/**", "static/**", "tests/**"], languageOptions: { globals: globals.browser } },
-  { files: ["scripts/**", "tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: ["src/**", "static/**", "tests/**"], ignores: ["src/site/**"], languageOptions: { globals: globals.browser } },
+  { files: ["benches/**", "scripts/**", "src/site/**", "tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
   {
-    files: ["{src,static,scripts}/**/*.{js,mjs}"],
+    files: ["{benches,src,static,scripts}/**/*.{js,mjs}"],
     plugins: { lamplight: { rules: { "require-ts-check": requireTsCheck } } },
     rules: { "lamplight/require-ts-check": "error" },
   },

@@ -9,7 +9,7 @@ import { openControls } from "./opening.ts";
 import { type Run, count, lang, say } from "./page.ts";
 import type { Tool } from "./tools.ts";
 
-/** The files of `docs/scripts/`. Defined by `scripts/analysis.mjs`. */
+/** The files of `docs/scripts/`. Defined by `src/site/analysis.mjs`. */
 declare const EXAMPLE_SCRIPTS: { name: string; text: string }[];
 
 const starter = (protocol: string) => `protocol ${protocol}\nwait 500ms\ncrash n1\nwait 1s\nexpect n1 is down\n`;

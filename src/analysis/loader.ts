@@ -3,7 +3,7 @@
 import { html } from "../embed/dom.ts";
 import type { View } from "./page.ts";
 
-/** Defined by `scripts/analysis.mjs`. */
+/** Defined by `src/site/analysis.mjs`. */
 declare const ANALYSIS_FILES: { script: string; style: string };
 
 type Tools = typeof import("./main.ts");

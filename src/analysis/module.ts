@@ -3,7 +3,7 @@
 import { type Call, type ModuleFiles, type Reply, instantiate } from "./instance.ts";
 import { say } from "./page.ts";
 
-/** Defined by `scripts/analysis.mjs`. */
+/** Defined by `src/site/analysis.mjs`. */
 declare const MODULE_FILES: { worker: string; checkers: Record<string, string> };
 
 /** How long one slice of a long job should take, in ms. Without a worker, it has to fit in a frame. */

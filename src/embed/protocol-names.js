@@ -1,5 +1,5 @@
 // @ts-check
-// `scripts/embed.mjs` replaces this module with a literal list, which keeps the engines' addresses out of the loader.
+// `src/site/embed.mjs` replaces this module with a literal list, which keeps the engines' addresses out of the loader.
 
 import { ENGINES } from "./engines.js";
 

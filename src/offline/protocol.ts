@@ -1,6 +1,6 @@
 // What the site build, the pages and the service worker tell each other.
 
-/** The files of one build of the site. `scripts/offline.mjs` writes it into the service worker. */
+/** The files of one build of the site. `src/site/offline.mjs` writes it into the service worker. */
 export interface Manifest {
   id: string;
   /** By path from the site's folder: the first 16 hex digits of the SHA-256 digest, and the size in bytes. */

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { trivialStrategies } from "../../scripts/lesson-challenges.mjs";
-import { guessable, untaught } from "../../scripts/lesson-course.mjs";
-import { readGlossary, readLesson, readScenario } from "../../scripts/lesson-text.mjs";
-import { play } from "../../scripts/lessons.mjs";
+import { trivialStrategies } from "../../src/site/lessons/lesson-challenges.mjs";
+import { guessable, untaught } from "../../src/site/lessons/lesson-course.mjs";
+import { readGlossary, readLesson, readScenario } from "../../src/site/lessons/lesson-text.mjs";
+import { play } from "../../src/site/lessons/lessons.mjs";
 
 const prediction = (right, longest) => [0, 1, 2].map((at) => ({ isRight: at === right, answer: at === longest ? "a long answer" : "short" }));
 

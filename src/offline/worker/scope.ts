@@ -4,7 +4,7 @@
 
 import type { Manifest } from "../protocol.ts";
 
-/** Defined by `scripts/offline.mjs`. */
+/** Defined by `src/site/offline.mjs`. */
 declare const LAMPLIGHT_MANIFEST: Manifest;
 
 /** The build that this worker was deployed with. */

@@ -1,5 +1,5 @@
 // Starts the engine of a protocol for the page: in a worker, so that the page draws and answers while a run is computed, or in the page's
-// own thread where the browser or a policy allows no worker. The same file is the worker and what talks to it. `scripts/minify.mjs`
+// own thread where the browser or a policy allows no worker. The same file is the worker and what talks to it. `src/site/build-site.mjs`
 // writes into the document where each engine is.
 
 /** How long a worker may take to say anything before the page does without, in ms. */

@@ -3,9 +3,9 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { resolveAction } from "../../../scripts/lesson-actions.mjs";
-import { checkChallenge } from "../../../scripts/lesson-challenges.mjs";
-import { readLesson } from "../../../scripts/lesson-text.mjs";
+import { resolveAction } from "../../../src/site/lessons/lesson-actions.mjs";
+import { checkChallenge } from "../../../src/site/lessons/lesson-challenges.mjs";
+import { readLesson } from "../../../src/site/lessons/lesson-text.mjs";
 import { expect, expectNoAxeViolations, folder, isSoak, openPage, settled, test } from "../support/lamplight.js";
 
 const FAMILIES = fileURLToPath(new URL("../../../src/families/", import.meta.url));

@@ -3,7 +3,7 @@
 import AxeBuilder from "@axe-core/playwright";
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { serve } from "../../../scripts/serve.mjs";
+import { serve } from "../../../src/site/serve.mjs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
 import { FIGURES, figures, serveDocs, stepAll } from "../support/docs.js";
 import { expect, expectNoAxeViolations, folder, frames, test } from "../support/lamplight.js";

@@ -3,7 +3,7 @@
 import AxeBuilder from "@axe-core/playwright";
 import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { readLesson, skeleton } from "../../../scripts/lesson-text.mjs";
+import { readLesson, skeleton } from "../../../src/site/lessons/lesson-text.mjs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
 import { expect, expectNoAxeViolations, folder, frames, openPage, test } from "../support/lamplight.js";
 

@@ -9,7 +9,7 @@
 import { readFileSync } from "node:fs";
 import AxeBuilder from "@axe-core/playwright";
 import { test as base, expect } from "@playwright/test";
-import { serve } from "../../../scripts/serve.mjs";
+import { serve } from "../../../src/site/serve.mjs";
 import { beenHere, frames, settled } from "./reader.js";
 
 /** The built page; `PAGE=target/dev-page` tries another build. */

@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { POSTER_SIZES } from "../src/embed/poster-sizes.js";
+import { POSTER_SIZES } from "../embed/poster-sizes.js";
 import { PICTURE_SIZES, topics } from "./catalogue-section.mjs";
 import { RUN } from "./first-page.mjs";
 

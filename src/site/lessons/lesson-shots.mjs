@@ -4,7 +4,7 @@
 
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
-import { serve } from "./serve.mjs";
+import { serve } from "../serve.mjs";
 
 const DESKTOP = { width: 1280, height: 800, columns: 2, rows: 3, scale: 0.75 };
 const PHONE = { width: 375, height: 667, columns: 5, rows: 2, scale: 1 };

@@ -39,7 +39,7 @@ const say = speaker({
   ],
 });
 
-/** The poster that is shown until the engine is ready (`scripts/posters.mjs`). */
+/** The poster that is shown until the engine is ready (`src/site/posters.mjs`). */
 function poster(lang) {
   const file = (size) => `./embed/posters/welcome.${lang}${size}.svg`;
   const sources = `<source media="(max-width: 60rem)" srcset="${file(".narrow")}"><source media="(max-width: 75rem), (max-height: 48rem)" srcset="${file(".medium")}">`;

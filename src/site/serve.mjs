@@ -1,6 +1,6 @@
 // A static file server for one folder, with no dependency: for looking at the page and for the tests.
 //
-//   node scripts/serve.mjs [FOLDER] [--port N] [--host ADDRESS] [--base /sub/path/] [--brotli]
+//   node src/site/serve.mjs [FOLDER] [--port N] [--host ADDRESS] [--base /sub/path/] [--brotli]
 //
 // The folder is dist/ unless named. `--base` serves it below a path, as a project page would be. `--brotli`
 // compresses for browsers that ask for it, as most hosts do. Nothing is ever cached by the browser.

@@ -16,7 +16,7 @@ import { readMove, readScenario } from "./lesson-text.mjs";
 import { buildLessons, sourceOf } from "./lessons.mjs";
 
 /** @import { Drawable } from "./lesson-panels.mjs" */
-/** @import { Table } from "../src/embed/lamplight.d.ts" */
+/** @import { Table } from "../../embed/lamplight.d.ts" */
 
 const site = process.env.SITE ?? "dist";
 const flags = process.argv.filter((word) => word.startsWith("--"));

@@ -2,7 +2,7 @@
 // The lower part of the first page: every system by topic, each with a picture, and the suggested order of the courses.
 
 import { readFileSync } from "node:fs";
-import { POSTER_SIZES } from "../src/embed/poster-sizes.js";
+import { POSTER_SIZES } from "../embed/poster-sizes.js";
 import { escape, speaker, suffix } from "./html.mjs";
 
 /**

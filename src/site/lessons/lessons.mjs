@@ -1,8 +1,8 @@
 // Makes the lessons: reads `src/families/*/lessons/`, plays each of them in its engine, and writes pages that hold the text, with
 // a living figure beside it. What a lesson claims and its run does not show is an error of the build, with file and line.
 //
-//   node scripts/lessons.mjs [FOLDER]                  into FOLDER/learn, with the engines that are in FOLDER
-//   node scripts/lessons.mjs --challenges [FOLDER]     writes static/challenges.json, too, which the build compares
+//   node src/site/lessons/lessons.mjs [FOLDER]                  into FOLDER/learn, with the engines that are in FOLDER
+//   node src/site/lessons/lessons.mjs --challenges [FOLDER]     writes static/challenges.json, too, which the build compares
 
 import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -13,9 +13,9 @@ import { guessable, untaught } from "./lesson-course.mjs";
 import { partyTones, resolvePanel } from "./lesson-panels.mjs";
 import { LessonError, readGlossary, readLesson, skeleton } from "./lesson-text.mjs";
 import { challengesText, goalsText, sheetPage } from "./lesson-sheet.mjs";
-import { findEngines } from "./families.mjs";
-import { firstPage } from "./first-page.mjs";
-import { suffix } from "./html.mjs";
+import { findEngines } from "../../../scripts/families.mjs";
+import { firstPage } from "../first-page.mjs";
+import { suffix } from "../html.mjs";
 import { glossaryPage, lessonPage, listPage } from "./lesson-pages.mjs";
 
 const SOURCE = "static/lessons";

@@ -1,5 +1,5 @@
 // Puts the element for other pages together: `src/embed/` as a few files, with the addresses of the engines written into
-// them. Used for the page (`scripts/minify.mjs`) and for the package (`scripts/package.mjs`).
+// them. Used for the page (`src/site/build-site.mjs`) and for the package (`src/site/package/package.mjs`).
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -55,7 +55,7 @@ export const readFile = async (url) => (await import(/* webpackIgnore: true */ /
  */
 export async function bundleEmbed({ outdir, engines: places, site, entries = ["lamplight", "cluster", "engine-worker", "frame", "gallery"], minify = true, external = [] }) {
   const { build } = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("esbuild");
-  await import("../src/embed/words.js");
+  await import("../embed/words.js");
   const engines = enginesModule(places, site);
   const names = firstScenarios().map(([name]) => name).filter((name) => places[name]);
   const scripts = new Set([...external, ...Object.values(places).map(({ script }) => script)]);

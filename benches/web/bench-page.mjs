@@ -1,6 +1,6 @@
 // Measures the built page in headless Chromium: frames a second while it plays, seek and render, first paint.
 // Prints a table beside the budgets; read it as ratios, because machines are noisy.
-//   node scripts/bench-page.mjs [--quick] [FOLDER]
+//   node benches/web/bench-page.mjs [--quick] [FOLDER]
 // FOLDER is a built site (default: dist). --quick measures only frame rates and seeks.
 
 import { spawn } from "node:child_process";
@@ -10,7 +10,7 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 
-const { chromium } = createRequire(new URL("../tests/e2e/package.json", import.meta.url))("@playwright/test");
+const { chromium } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("@playwright/test");
 
 const { values: { quick }, positionals: [dist = "dist"] } = parseArgs({ options: { quick: { type: "boolean" } }, allowPositionals: true });
 const port = 8391;
@@ -64,7 +64,7 @@ const median = (values) => sorted(values)[values.length >> 1];
 const p95 = (values) => sorted(values)[Math.floor(values.length * 0.95)];
 const percentiles = (values) => `${median(values).toFixed(1)} / ${p95(values).toFixed(1)}`;
 
-const server = spawn("node", ["scripts/serve.mjs", dist, "--port", String(port)], { stdio: "ignore" });
+const server = spawn("node", ["src/site/serve.mjs", dist, "--port", String(port)], { stdio: "ignore" });
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
   args: ["--no-sandbox", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"],
@@ -195,7 +195,7 @@ try {
 
   {
     const engine = new (await engineOf("balancing"))();
-    engine.open(readFileSync(new URL("../benches/scenarios/balancing-40.json", import.meta.url), "utf8"));
+    engine.open(readFileSync(new URL("../scenarios/balancing-40.json", import.meta.url), "utf8"));
     const page = await open(engine.link());
     await page.locator(".sliders").waitFor();
     await page.keyboard.press("Space");

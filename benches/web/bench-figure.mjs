@@ -6,9 +6,9 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { serve } from "./serve.mjs";
+import { serve } from "../../src/site/serve.mjs";
 
-const { chromium } = createRequire(new URL("../tests/e2e/package.json", import.meta.url))("@playwright/test");
+const { chromium } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("@playwright/test");
 
 const ASCIINEMA = "3.18.0";
 const RUNS = 9;

@@ -24,9 +24,9 @@ export function packSite(dist, out) {
     if (!isShared) cpSync(source, join(bin, "site", name));
   }
   writeFileSync(join(bin, "site.json"), JSON.stringify(files));
-  for (const name of readdirSync("scripts/npx")) {
-    writeFileSync(join(bin, name), readFileSync(join("scripts/npx", name), "utf8").replace('"../serve.mjs"', '"./serve.mjs"'));
+  for (const name of readdirSync("src/site/package/npx")) {
+    writeFileSync(join(bin, name), readFileSync(join("src/site/package/npx", name), "utf8").replace('"../../serve.mjs"', '"./serve.mjs"'));
   }
-  cpSync("scripts/serve.mjs", join(bin, "serve.mjs"));
+  cpSync("src/site/serve.mjs", join(bin, "serve.mjs"));
   chmodSync(join(bin, "lamplight.mjs"), 0o755);
 }

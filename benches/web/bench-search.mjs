@@ -2,13 +2,13 @@
 // Breaks each rule in turn, and measures how long the built checker takes to find a violation and how small it shrinks it.
 // Times are printed, never judged. The exit status is 1 if a link or a script does not replay its violation.
 //
-//   node scripts/bench-search.mjs [SITE_FOLDER [PROTOCOL...]]
+//   node benches/web/bench-search.mjs [SITE_FOLDER [PROTOCOL...]]
 
 import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-/** @import { Counterexample, Progress, Rules, SearchMethods } from "../src/search/api/search.d.ts" */
+/** @import { Counterexample, Progress, Rules, SearchMethods } from "../../src/search/api/search.d.ts" */
 
 const SLICE_STEPS = 10_000;
 const TARGET = { seconds: 10, share: 0.9, interventions: 6 };

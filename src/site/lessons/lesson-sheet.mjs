@@ -1,6 +1,6 @@
 // The challenges of all lessons: as a list that `lamplight grade` reads, and as a sheet for a class, to print.
 
-import { escape, otherOf, speaker, suffix } from "./html.mjs";
+import { escape, otherOf, speaker, suffix } from "../html.mjs";
 import { goalList, page, say } from "./lesson-pages.mjs";
 
 const sayHere = speaker({

@@ -1,11 +1,11 @@
 // Puts the npm package together: `target/package/`, from the site of the last build and `src/embed/`.
 //
-//   node scripts/package.mjs [FOLDER OF THE PAGE [OUTPUT FOLDER]]
+//   node src/site/package/package.mjs [FOLDER OF THE PAGE [OUTPUT FOLDER]]
 
 import { execFileSync } from "node:child_process";
 import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { bundleEmbed, bundleSingle, bundleWorker } from "./embed.mjs";
+import { bundleEmbed, bundleSingle, bundleWorker } from "../embed.mjs";
 import { BROWSER_FIELD, LOCATORS, writeLocators } from "./package-locators.mjs";
 import { packSite } from "./package-site.mjs";
 

@@ -1,5 +1,5 @@
-// Run by Trunk when the page is complete and not yet in place (Trunk.toml): puts the engines beside it and tells the document where
-// they are, adds the element for other pages, the lessons, the first page and the service worker.
+// Builds the site around the page that Trunk has compiled: adds the engines, checkers, analysis tools, protocol sources, widget,
+// posters, lessons, welcome page and service worker. Trunk runs it on its staging directory as the post_build hook (Trunk.toml).
 // Except in a development build, it also minifies scripts and style sheets.
 
 import { copyFileSync, cpSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
@@ -7,9 +7,9 @@ import { createRequire } from "node:module";
 import { extname, join, sep } from "node:path";
 import { addAnalysis } from "./analysis.mjs";
 import { bundleEmbed } from "./embed.mjs";
-import { findEngines } from "./families.mjs";
-import { lessonLinks } from "./lesson-pages.mjs";
-import { buildLessons } from "./lessons.mjs";
+import { findEngines } from "../../scripts/families.mjs";
+import { lessonLinks } from "./lessons/lesson-pages.mjs";
+import { buildLessons } from "./lessons/lessons.mjs";
 import { placeModule } from "./modules.mjs";
 import { addOfflineSupport } from "./offline.mjs";
 import { writePosters } from "./posters.mjs";

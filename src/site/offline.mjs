@@ -19,7 +19,7 @@ function bundleWorker() {
   if (!tools) throw new Error("NODE_TOOLS_DIR is not set. Run this through scripts/build.");
   const { buildSync } = createRequire(join(tools, "package.json"))("esbuild");
   return buildSync({
-    entryPoints: [fileURLToPath(new URL("../src/offline/worker/main.ts", import.meta.url))],
+    entryPoints: [fileURLToPath(new URL("../offline/worker/main.ts", import.meta.url))],
     nodePaths: [join(tools, "node_modules")],
     bundle: true,
     minify: true,
@@ -38,7 +38,7 @@ function bundleWorker() {
 export function addOfflineSupport(folder, engines) {
   const code = bundleWorker();
 
-  /** @type {import("../src/offline/protocol.ts").Manifest["files"]} */
+  /** @type {import("../offline/protocol.ts").Manifest["files"]} */
   const files = {};
   const pages = [];
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" }).sort()) {

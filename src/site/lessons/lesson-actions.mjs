@@ -1,10 +1,10 @@
 // @ts-check
 // The actions of a challenge's reference solution, as an author writes them: `crash n1`, `drop Accept n1 n2`.
 
-import { inFlight, interventionsOf, nameOf, nodeOf, slidersOf } from "../src/embed/actions.js";
+import { inFlight, interventionsOf, nameOf, nodeOf, slidersOf } from "../../embed/actions.js";
 
-/** @import { Action, NODE_VERBS, Slider } from "../src/embed/actions.js" */
-/** @import { Cluster, Stage } from "../src/embed/lamplight.d.ts" */
+/** @import { Action, NODE_VERBS, Slider } from "../../embed/actions.js" */
+/** @import { Cluster, Stage } from "../../embed/lamplight.d.ts" */
 
 const SYNTAX = /^(heal|set [\w-]+ \d+|(crash|restart|wipe|pause|resume) n\d+|isolate [nc]\d+|partition( n\d+)+|(drop|hold|release) [\w-]+( [nc]\d+){2})$/;
 

@@ -1,12 +1,12 @@
 // @ts-check
 // Checks a challenge while the lessons are built: its reference solution wins and can be clicked, and no trivial strategy wins.
 
-import { nameOf, nodeOf } from "../src/embed/actions.js";
-import { AHEAD_STEPS, judge } from "../src/lesson/goals.js";
+import { nameOf, nodeOf } from "../../embed/actions.js";
+import { AHEAD_STEPS, judge } from "../../lesson/goals.js";
 import { perform } from "./lesson-actions.mjs";
 
-/** @import { Cluster } from "../src/embed/lamplight.d.ts" */
-/** @import { Clause } from "../src/lesson/goals.js" */
+/** @import { Cluster } from "../../embed/lamplight.d.ts" */
+/** @import { Clause } from "../../lesson/goals.js" */
 
 /**
  * @typedef {{ line: number, place: { step?: number, condition?: string }, action: string }} Move

@@ -1,6 +1,6 @@
 // The pages of the lessons, as text. They can be read without a script; what moves is the element for other pages.
 
-import { LAMP, escape, frame, languageLink, otherOf, speaker, suffix, tag } from "./html.mjs";
+import { LAMP, escape, frame, languageLink, otherOf, speaker, suffix, tag } from "../html.mjs";
 import { LessonError } from "./lesson-text.mjs";
 
 export const say = speaker({

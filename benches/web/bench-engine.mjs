@@ -1,7 +1,7 @@
 // @ts-check
 // Measures the events that a built engine records per CPU second in Node. Several builds take turns, so that they are comparable.
 //
-//   node scripts/bench-engine.mjs [PROTOCOL [SITE_FOLDER...]]
+//   node benches/web/bench-engine.mjs [PROTOCOL [SITE_FOLDER...]]
 
 import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";

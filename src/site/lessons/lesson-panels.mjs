@@ -3,10 +3,10 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { findEngines } from "./families.mjs";
+import { findEngines } from "../../../scripts/families.mjs";
 
-/** @import { Cluster, Inspection, Table } from "../src/embed/lamplight.d.ts" */
-/** @import { DisplayList } from "../src/embed/display-list.ts" */
+/** @import { Cluster, Inspection, Table } from "../../embed/lamplight.d.ts" */
+/** @import { DisplayList } from "../../embed/display-list.ts" */
 /** @typedef {Cluster & { draw(request: object): Promise<string> }} Drawable */
 
 /**

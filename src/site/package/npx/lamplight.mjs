@@ -6,7 +6,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { serve } from "../serve.mjs";
+import { serve } from "../../serve.mjs";
 import { copySite } from "./copy-site.mjs";
 import { message } from "./messages.mjs";
 

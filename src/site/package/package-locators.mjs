@@ -7,7 +7,7 @@
 
 import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
-import { enginesModule } from "./embed.mjs";
+import { enginesModule } from "../embed.mjs";
 
 export const BROWSER_FIELD = { "./engines.js": "./engines.bundler.js", "./poster-url.js": "./poster-url.bundler.js" };
 
