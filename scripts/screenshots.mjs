@@ -5,11 +5,13 @@
 // It serves the built page (dist/ unless named) and looks at a scenario some way into its run, at the widths that
 // the page is made for: light and dark, and once in Chinese. The pictures are WebP, written by the browser itself.
 
+import { existsSync, readFileSync } from "node:fs";
 import { mkdir, stat, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { serve } from "../src/site/serve.mjs";
+import { findEngines } from "./families.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const { chromium } = createRequire(join(root, "tests/e2e/package.json"))("@playwright/test");
@@ -19,25 +21,20 @@ const BYTES_MAX = 150_000;
 /** The quality that is tried first, and how far it is lowered for a picture that is too large. */
 const QUALITIES = [82, 70, 55];
 
-/** A scenario of each protocol, and how many milestones into it there is something to see. */
-const scenes = [
-  { protocol: "raft", scenario: "raft/leader-crash", milestones: 9 },
-  { protocol: "paxos", scenario: "paxos/survivor", milestones: 6 },
-  { protocol: "multi-paxos", scenario: "multi-paxos/gap", milestones: 9 },
-  { protocol: "two-phase-commit", scenario: "two-phase-commit/everyone-in-doubt", milestones: 7 },
-  { protocol: "three-phase-commit", scenario: "three-phase-commit/where-two-phase-blocks", milestones: 7 },
-  { protocol: "consistent-hashing", milestones: 6 },
-  { protocol: "zab", milestones: 8 },
-  { protocol: "locks", milestones: 8 },
-  { protocol: "paxos-commit", milestones: 6 },
-  { protocol: "swim", milestones: 6 },
-  { protocol: "queue", milestones: 6 },
-  { protocol: "hdfs", milestones: 6 },
-  { protocol: "gluster", milestones: 6 },
-  { protocol: "balancing", milestones: 6 },
-  { protocol: "cache", milestones: 8 },
-  { protocol: "monitoring", milestones: 8 },
-];
+/** How many milestones are played before the picture is taken, unless the family chooses another number. */
+const MILESTONES = 6;
+
+/**
+ * One scene for each protocol in the catalogue, by default of its first scenario. The optional file
+ * `src/families/FAMILY/screenshots.json` maps a protocol to another `scenario`, number of `milestones`, or both.
+ */
+const scenes = findEngines().map(({ family, protocol, scenarios }) => {
+  const file = `src/families/${family}/screenshots.json`;
+  const choices = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
+  const { scenario, milestones = MILESTONES } = choices[protocol] ?? {};
+  if (scenario && !scenarios.includes(scenario)) throw new Error(`${file}: "${scenario}" is not a scenario of ${protocol}.`);
+  return { protocol, scenario, milestones };
+});
 
 const looks = [
   { name: "1280-light", width: 1280, height: 800, colorScheme: "light", locale: "en-GB" },
