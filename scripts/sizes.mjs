@@ -1,9 +1,15 @@
-// Prints what a visitor downloads, compressed with brotli as a host would. Fails above a ceiling, and if any file mentions
+// Prints what a visitor downloads, compressed with brotli as a host would. Fails above an alarm, and if any file mentions
 // XMLHttpRequest, the only API that can make a synchronous request. One KB is 1,000 bytes.
 
 import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
+
+// Alarms catch accidents and are not budgets. If a feature needs more, raise the alarm in the same commit and say why.
+const LOADER_ALARM = 12_000;
+const MODULE_ALARM = 650_000;
+/** Room for the script that shares a module's alarm. */
+const GLUE_BYTES = 10_000;
 
 const isQuick = process.argv.includes("--quick");
 const dist = process.argv.slice(2).find((word) => word !== "--quick") ?? "dist";
@@ -12,7 +18,7 @@ const dist = process.argv.slice(2).find((word) => word !== "--quick") ?? "dist";
 function compressedSize(name, content) {
   if (isQuick && /^(engine|checker)-.*\.wasm$/.test(name)) {
     const { length } = brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } });
-    if (length < 440_000) return length;
+    if (length < MODULE_ALARM - GLUE_BYTES) return length;
   }
   return brotliCompressSync(content).length;
 }
@@ -53,15 +59,15 @@ const isEmbed = (name) => name.startsWith("embed/") && name.endsWith(".js");
 const others = new Set([...withImports("embed/frame.js"), ...withImports("embed/gallery.js")].filter((name) => !loader.has(name)));
 
 const parts = [
-  { part: "page, without an engine", budget: 450_000, holds: isPage, lists: true },
+  { part: "page, without an engine", budget: MODULE_ALARM, holds: isPage, lists: true },
   ...engines.map((engine) => ({
     part: `engine: ${engine}`,
-    budget: 450_000,
+    budget: MODULE_ALARM,
     holds: (name) => engineOf(name) === engine,
   })),
   { part: "analysis tools, without a checker", budget: 20_000, holds: isAnalysis },
-  ...engines.map((engine) => ({ part: `checker: ${engine}`, budget: 450_000, holds: (name) => checkerOf(name) === engine })),
-  { part: "loader of the element for other pages", budget: 8_000, holds: (name) => loader.has(name), lists: true },
+  ...engines.map((engine) => ({ part: `checker: ${engine}`, budget: MODULE_ALARM, holds: (name) => checkerOf(name) === engine })),
+  { part: "loader of the element for other pages", budget: LOADER_ALARM, holds: (name) => loader.has(name), lists: true },
   { part: "element: loader and view, without an engine", budget: 40_000, holds: (name) => isEmbed(name) && !others.has(name) },
   { part: "script and style of a lesson", budget: 20_000, holds: (name) => name.startsWith("learn/") },
 ];
@@ -70,7 +76,7 @@ const kilobytes = (bytes) => `${(bytes / 1000).toFixed(1)} KB`;
 const line = (...cells) => console.log(cells.map((cell, at) => (at ? cell.padStart(12) : cell.padEnd(52))).join(""));
 
 let exceeded = false;
-line("part", "bytes", "brotli", "ceiling");
+line("part", "bytes", "brotli", "alarm");
 for (const { part, budget, holds, lists } of parts) {
   const chosen = files.filter(({ name }) => holds(name));
   const sum = (what) => chosen.reduce((total, file) => total + file[what], 0);

@@ -1,0 +1,51 @@
+// @ts-check
+// Runs scripts/sizes.mjs on small sites whose files do not compress, so their compressed size is known.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+
+const ENGINE = "engine-raft-0123456789abcdef_bg.wasm";
+const CHECKER = "checker-raft-0123456789abcdef_bg.wasm";
+const PAGE = "lamplight-page_bg.wasm";
+const LOADER = "embed/lamplight.js";
+
+/** @param {number} bytes */
+const noise = (bytes) => createHash("shake256", { outputLength: bytes }).digest();
+
+/** @param {Record<string, string | Buffer>} files */
+function measure(files) {
+  const site = mkdtempSync(join(tmpdir(), "lamplight-sizes-"));
+  try {
+    mkdirSync(join(site, "embed"));
+    const required = { "index.html": "", [LOADER]: "", "embed/frame.js": "", "embed/gallery.js": "" };
+    for (const [name, content] of Object.entries({ ...required, ...files })) writeFileSync(join(site, name), content);
+    return spawnSync(process.execPath, ["scripts/sizes.mjs", "--quick", site], { encoding: "utf8" });
+  } finally {
+    rmSync(site, { recursive: true });
+  }
+}
+
+test("modules under 650 KB and a loader under 12 KB pass", () => {
+  const module = noise(630_000);
+  const { status, stderr } = measure({ [PAGE]: module, [ENGINE]: module, [CHECKER]: module, [LOADER]: noise(11_900) });
+  assert.equal(status, 0, stderr);
+});
+
+test("each part above its alarm is reported", () => {
+  const module = noise(651_000);
+  const { status, stderr } = measure({ [PAGE]: module, [ENGINE]: module, [CHECKER]: module, [LOADER]: noise(12_100) });
+  assert.equal(status, 1);
+  for (const part of ["page", "engine: raft", "checker: raft"]) assert.match(stderr, new RegExp(`^${part}.* exceed 650.0 KB$`, "m"));
+  assert.match(stderr, /^loader.* exceed 12.0 KB$/m);
+});
+
+test("a file that mentions XMLHttpRequest fails", () => {
+  const { status, stderr } = measure({ "start.js": "new XMLHttpRequest()" });
+  assert.equal(status, 1);
+  assert.match(stderr, /start\.js mentions XMLHttpRequest/);
+});
