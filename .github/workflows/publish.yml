@@ -27,7 +27,7 @@ jobs:
         with:
           node-version: 22
       - name: Cache the build tools
-        uses: actions/cache@v4
+        uses: actions/cache@v5
         with:
           path: .tools
           key: tools-${{ runner.os }}-${{ hashFiles('scripts/env.sh', 'Cargo.lock', 'scripts/node-tools/package-lock.json') }}
@@ -37,12 +37,12 @@ jobs:
       - name: Pack the tarball
         run: npm pack --pack-destination ..
         working-directory: target/package
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: tarball
           path: target/lamplight-*.tgz
           if-no-files-found: error
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -59,7 +59,7 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
   release:
     if: github.event_name == 'release'
@@ -68,7 +68,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: tarball
       - name: Attach the tarball
