@@ -84,7 +84,22 @@ fn the_commands_of_the_cluster_jobs_produce_every_shard() {
         let slurm = format!("SLURM_ARRAY_JOB_ID=7 SLURM_ARRAY_TASK_COUNT=2 SLURM_ARRAY_TASK_ID={index}");
         assert_eq!(sh(&folder, &format!("{slurm} sh '{}' {CLEAN}", task.display())).2, 0);
     }
+    // A violation is a result. Invalid input must keep its status, on which the Job fails.
+    for (check, status) in [(BROKEN, 0), ("raft --sedes 0..5", 2)] {
+        let kubernetes = format!("CHECK='{check}' SHARDS=1 JOB_COMPLETION_INDEX=0; lamplight {pod}");
+        assert_eq!(sh(&folder, &kubernetes).2, status);
+        let slurm = "SLURM_ARRAY_JOB_ID=8 SLURM_ARRAY_TASK_COUNT=1 SLURM_ARRAY_TASK_ID=0";
+        assert_eq!(sh(&folder, &format!("{slurm} sh '{}' {check}", task.display())).2, status);
+    }
     let single = sh(&folder, &format!("lamplight check {CLEAN}"));
     assert_eq!(sh(&folder, "lamplight merge - < pods.log"), single);
     assert_eq!(sh(&folder, "lamplight merge check-7-*.json"), single);
+}
+
+#[test]
+fn the_image_has_the_versions_of_the_workspace() {
+    let (dockerfile, tag) = (include_str!("../Dockerfile"), concat!("lamplight:", env!("CARGO_PKG_VERSION")));
+    assert!(dockerfile.contains(concat!("FROM rust:", env!("CARGO_PKG_RUST_VERSION"), ".")));
+    assert!(dockerfile.contains(&format!("--tag {tag} ")));
+    assert!(include_str!("../docs/cluster/check-job.yaml").contains(&format!("image: {tag}\n")));
 }

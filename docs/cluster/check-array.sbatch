@@ -15,4 +15,4 @@
 
 shard="$SLURM_ARRAY_TASK_ID/${SHARDS:-$SLURM_ARRAY_TASK_COUNT}"
 # Exit status 1 is a violation. That is a result, not a failure of the task.
-lamplight check "$@" --shard "$shard" --json > "check-$SLURM_ARRAY_JOB_ID-$SLURM_ARRAY_TASK_ID.json" || test $? -eq 1
+lamplight check "$@" --shard "$shard" --json > "check-$SLURM_ARRAY_JOB_ID-$SLURM_ARRAY_TASK_ID.json" || { status=$?; test $status -eq 1 || exit $status; }

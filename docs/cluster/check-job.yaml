@@ -1,10 +1,5 @@
-# Checks a million seeds in 16 shards, as a Kubernetes Indexed Job. Replace the image with one that has `sh` and `lamplight`.
-#
-#   kubectl apply -f check-job.yaml
-#   kubectl wait --for=condition=complete --timeout=24h job/lamplight-check
-#   kubectl logs -l job-name=lamplight-check --tail=-1 | grep '^{' | sort -u | lamplight merge -
-#
-# `grep` drops warnings, and `sort -u` the second report of a shard that Kubernetes ran twice.
+# Checks a million seeds in 16 shards, as a Kubernetes Indexed Job. CHECKING.md says how to build the image, wait for the Job
+# and merge its reports.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -14,20 +9,26 @@ spec:
   completions: 16
   parallelism: 8
   backoffLimit: 8
+  podFailurePolicy:
+    rules:
+      # Exit status 2 is invalid input, which no retry can correct.
+      - action: FailJob
+        onExitCodes: { containerName: check, operator: In, values: [2] }
   template:
     spec:
       restartPolicy: Never
       containers:
         - name: check
-          image: lamplight:latest
+          # Built from the Dockerfile in the repository's root. Add your registry to the name.
+          image: lamplight:0.2.0
           env:
             - { name: CHECK, value: "raft --seeds 0..1000000" }
             # The same number as `completions`.
             - { name: SHARDS, value: "16" }
           command: [sh, -c]
-          # Exit status 1 is a violation. That is a result, so the pod must not be retried.
+          # Exit status 1 is a violation. That is a result, so the pod must not be retried. Any other status is passed on.
           args:
-            - lamplight check $CHECK --shard "$JOB_COMPLETION_INDEX/$SHARDS" --json || test $? -eq 1
+            - lamplight check $CHECK --shard "$JOB_COMPLETION_INDEX/$SHARDS" --json || { status=$?; test $status -eq 1 || exit $status; }
           resources:
             requests: { cpu: "2", memory: 1Gi }
             limits: { cpu: "2", memory: 2Gi }
