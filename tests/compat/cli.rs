@@ -1,4 +1,5 @@
-//! Replays `cli.json`: commands with the exit status and output that release d06d5f3 gave.
+//! Replays commands with the exit status and output that a release gave: `cli.json` for d06d5f3, and
+//! `cli-ebd6c69.json` for what ebd6c69 added. Their input files are in `stored/`.
 //!
 //! Each recorded line must still appear, in order. New lines may come between them. `…` stands for text that may
 //! change: prose, links, pictures, and counts that depend on which faults `check` draws.
@@ -25,9 +26,16 @@ fn matches(pattern: &str, line: &str) -> bool {
 
 #[test]
 fn released_commands_keep_their_flags_status_and_output() {
-    for Case { args, stdin, status, stdout } in
-        serde_json::from_str::<Vec<Case>>(include_str!("cli.json")).unwrap()
-    {
+    replay(include_str!("cli.json"));
+}
+
+#[test]
+fn commands_of_ebd6c69_keep_their_flags_status_and_output() {
+    replay(include_str!("cli-ebd6c69.json"));
+}
+
+fn replay(recording: &str) {
+    for Case { args, stdin, status, stdout } in serde_json::from_str::<Vec<Case>>(recording).unwrap() {
         let mut command = Command::new(env!("CARGO_BIN_EXE_lamplight"));
         let mut child = command
             .args(&args)

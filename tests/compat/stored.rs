@@ -7,8 +7,8 @@ use lamplight::scenario::link;
 use lamplight::scene::{Workbench, open};
 use serde_json::Value;
 
-/// The folders of `stored/`. The last has the first links of version 3, which freeze its dictionary and fingerprint.
-pub(super) const RELEASES: [&str; 3] = ["5588e95", "d06d5f3", "link-3"];
+/// The folders of `stored/`. `link-3` has the first links of version 3, which freeze its dictionary and fingerprint.
+pub(super) const RELEASES: [&str; 4] = ["5588e95", "d06d5f3", "link-3", "ebd6c69"];
 
 /// The runs of d06d5f3 that contained a wrong result, and so take other steps today: a name and the reason.
 const CORRECTED: &str = include_str!("stored/d06d5f3/corrected.tsv");
@@ -36,6 +36,26 @@ fn links_and_files_of_d06d5f3_replay_to_their_digests() {
         }
     }
     assert_eq!(replayed, 85 + 22);
+}
+
+#[test]
+fn links_files_and_scripts_of_ebd6c69_replay_to_their_digests() {
+    let corrected = include_str!("stored/ebd6c69/corrected.tsv");
+    let mut replayed = 0;
+    for [name, link, steps, digest] in rows("ebd6c69") {
+        let is_corrected = corrected.lines().any(|line| line.starts_with(&format!("{name}\t")));
+        let files = ["json", "lamp"]
+            .map(|extension| fs::read_to_string(format!("tests/compat/stored/ebd6c69/{name}.{extension}")));
+        for source in files.into_iter().flatten().chain([link]) {
+            let mut run = opened(&name, &source);
+            run.seek(steps.parse().unwrap());
+            assert_eq!(format!("{:016x}", run.digest()) != digest, is_corrected, "{name}");
+            let notices = run.notices(Lang::En);
+            assert!(is_corrected || notices.is_empty(), "{name}: {notices:?}");
+            replayed += 1;
+        }
+    }
+    assert_eq!(replayed, 202 + 35 + 35);
 }
 
 fn opened(name: &str, source: &str) -> Box<dyn Workbench> {
