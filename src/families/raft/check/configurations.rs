@@ -1,11 +1,13 @@
 //! Checks that each node uses the configuration that its log prescribes (Raft §6), and counts what the run exercised.
 
 use lamplight_check::audit::Audit;
+use lamplight_protocol::NodeId;
 use lamplight_protocol::key_value::Store;
-use lamplight_protocol::{Effect, EffectBody, NodeId};
 
-use crate::group::{self, ChangeStep, Configuration, MessageOf, PayloadRef};
-use crate::protocol::{Edition, Group, Index, Reason};
+use crate::group::observed::{Observed, StepEffects};
+use crate::group::{
+    BaseReason, ChangeStep, Configuration, Group, Index, LogPayload, MessageOf, PayloadRef, Reason,
+};
 
 const CASES: [&str; 7] = [
     "joint configurations committed",
@@ -46,20 +48,19 @@ impl Configurations {
     }
 
     /// Looks at a node after a step, and after the entries that it applied were passed to [`Self::commit`].
-    pub(super) fn look<P: Edition>(
+    pub(super) fn look<'a, P: LogPayload<Store>>(
         &mut self,
         node: &Group<Store, P>,
-        effects: &[Effect<Group<Store, P>>],
+        effects: impl StepEffects<'a, P>,
     ) -> Option<String> {
         let mut may_differ = self.of(node.id()) != *node.configuration();
-        for effect in effects {
-            let why = effect.why.into();
-            may_differ |= matches!(effect.body, EffectBody::Rewrite { .. })
+        for (effect, why) in effects {
+            may_differ |= matches!(effect, Observed::Rewrite)
                 || matches!(
                     why,
-                    group::Reason::Base(Reason::Started { .. } | Reason::RemovedConflict { .. })
+                    Reason::Base(BaseReason::Started { .. } | BaseReason::RemovedConflict { .. })
                 );
-            self.count(why, &effect.body);
+            self.count(why, &effect);
         }
         if !may_differ {
             return None;
@@ -77,28 +78,26 @@ impl Configurations {
     }
 
     /// A server outside the configuration must not depose a leader (thesis §4.2.3), unless its log is newer.
-    pub(super) fn look_at_message<P: Edition>(
+    pub(super) fn look_at_message<'a, P: LogPayload<Store>>(
         &self,
         node: &Group<Store, P>,
         from: NodeId,
         message: &MessageOf<P>,
-        effects: &[Effect<Group<Store, P>>],
+        mut effects: impl StepEffects<'a, P>,
     ) -> Option<String> {
-        let stepped_down = |effect: &Effect<Group<Store, P>>| {
-            matches!(effect.why.into(), group::Reason::Base(Reason::SteppedDown { .. }))
-        };
+        let stepped_down = |(_, why)| matches!(why, Reason::Base(BaseReason::SteppedDown { .. }));
         let is_disruption = matches!(message, MessageOf::RequestVote { leadership_transfer: false, last_log_term, last_log_index, .. } if (*last_log_term, *last_log_index) <= (node.log().last_term(), node.log().last_index()))
             && !self.of(node.id()).is_voter(from)
-            && effects.iter().any(stepped_down);
+            && effects.any(stepped_down);
         is_disruption.then(|| format!("{from}, which is not a voter, deposed leader {}", node.id()))
     }
 
-    fn count<P: Edition>(&mut self, why: group::Reason, body: &EffectBody<Group<Store, P>>) {
-        use group::Reason as R;
+    fn count<P: Clone>(&mut self, why: Reason, body: &Observed<'_, P>) {
+        use Reason as R;
         let case = match (why, body) {
             (R::ConfigurationCommitted { step: ChangeStep::Joint, .. }, _) => 0,
-            (R::JointElected { .. }, EffectBody::CancelTimer { .. }) => 1,
-            (R::RemovedLeaderStepsDown { .. }, EffectBody::Note) => 2,
+            (R::JointElected { .. }, Observed::CancelTimer) => 1,
+            (R::RemovedLeaderStepsDown { .. }, Observed::Note) => 2,
             (R::ConfigurationReverted { .. }, _) => 3,
             (R::IgnoredNonVoter { .. }, _) => 4,
             (R::LeaseRead { .. }, _) => 5,

@@ -8,14 +8,19 @@ use std::marker::PhantomData;
 
 use lamplight_check::{Judge, Replacement};
 use lamplight_protocol::key_value::Store;
-use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
+use lamplight_protocol::{Input, NodeId, NodeSet};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use super::configurations::Configurations;
-use crate::group::{self, Configuration, MessageOf, PayloadRef, RecordOf, StateMachine, Tally};
-use crate::protocol::log::{Index, Term};
-use crate::protocol::message::AppendResult;
-use crate::protocol::{Edition, Group, Machine, Membership, Payload, Reason};
+use crate::group::log::{Index, Term};
+use crate::group::message::AppendResult;
+use crate::group::observed::{Observed, StepEffects, observed};
+use crate::group::{
+    BaseReason, Configuration, Group, LogPayload, MachineOf, Membership, MessageOf, Options, Payload,
+    PayloadRef, Reason, Record, RecordOf, Server, StateMachine, Tally,
+};
+
+type Machine = MachineOf<Store>;
 
 /// How many snapshots are remembered, to compare later ones of the same index with.
 const SNAPSHOTS_MAX: usize = 64;
@@ -57,14 +62,11 @@ fn shortfall(configuration: Configuration, nodes: NodeSet) -> Option<Tally> {
     tallies.into_iter().find(|tally| !tally.is_majority())
 }
 
-/// The disk checker of [`crate::Raft`].
-pub type RaftJudge = JudgeOf<Payload>;
-
 /// Looks at the disks, and at what follows from all logs together.
 #[derive(Clone, PartialEq, Debug)]
 pub struct JudgeOf<P> {
     pub(super) configurations: Configurations,
-    edition: PhantomData<fn() -> P>,
+    payload: PhantomData<fn() -> P>,
     disks: Vec<Disk>,
     /// Who has the durable votes of each node, by term.
     votes: Vec<BTreeMap<Term, NodeId>>,
@@ -83,13 +85,40 @@ pub struct JudgeOf<P> {
     broken: Option<String>,
 }
 
-impl<P: Edition> Judge<Group<Store, P>> for JudgeOf<P> {
-    fn new(setup: &ClusterSetup<Group<Store, P>>) -> Self {
-        let count = usize::from(setup.nodes);
-        let initial = P::running_options(&setup.options).initial_configuration(setup.nodes);
+impl Judge<Server> for JudgeOf<Payload<Store>> {
+    fn new(setup: &ClusterSetup<Server>) -> Self {
+        Self::for_cluster(setup.nodes, &setup.options)
+    }
+
+    fn durable(&mut self, node: NodeId, record: Record<Store>) {
+        self.read(node, &record);
+    }
+
+    fn replaced(&mut self, node: NodeId, cause: Replacement) {
+        self.replace_disk(node, cause);
+    }
+
+    fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
+        let received = match step.happening {
+            Happening::Input { input: Some(Input::Message { from, message }), .. } => Some((*from, message)),
+            _ => None,
+        };
+        self.check_step(
+            step.party.and_then(|party| party.node()),
+            cluster.nodes(),
+            received,
+            observed(step.effects),
+        )
+    }
+}
+
+impl<P: LogPayload<Store>> JudgeOf<P> {
+    pub(crate) fn for_cluster(nodes: u16, options: &Options) -> Self {
+        let count = usize::from(nodes);
+        let initial = options.initial_configuration(nodes);
         JudgeOf {
-            configurations: Configurations::new(initial, setup.nodes),
-            edition: PhantomData,
+            configurations: Configurations::new(initial, nodes),
+            payload: PhantomData,
             disks: vec![Disk::default(); count],
             votes: vec![BTreeMap::new(); count],
             reference: Machine::default(),
@@ -104,11 +133,7 @@ impl<P: Edition> Judge<Group<Store, P>> for JudgeOf<P> {
         }
     }
 
-    fn durable(&mut self, node: NodeId, record: P::Record) {
-        self.read(node, &record.into());
-    }
-
-    fn replaced(&mut self, node: NodeId, cause: Replacement) {
+    pub(crate) fn replace_disk(&mut self, node: NodeId, cause: Replacement) {
         let Some(disk) = self.disks.get_mut(node.index()) else { return };
         // Term and vote must not fall even so; the log may be any.
         let Disk { term, voted_for, is_lost, was_lost, .. } = *disk;
@@ -119,27 +144,25 @@ impl<P: Edition> Judge<Group<Store, P>> for JudgeOf<P> {
         }
     }
 
-    fn step(
+    /// Looks at a step. `at` is the node that took it, if any, and `received` is the message that it handled.
+    pub(crate) fn check_step<'a>(
         &mut self,
-        cluster: &Cluster<Group<Store, P>>,
-        step: &Step<'_, Group<Store, P>>,
+        at: Option<NodeId>,
+        nodes: &[Option<Group<Store, P>>],
+        received: Option<(NodeId, &MessageOf<P>)>,
+        effects: impl StepEffects<'a, P>,
     ) -> Option<String> {
-        if let Some(node) = step.party.and_then(|party| party.node()) {
-            self.look(node, cluster.nodes(), step.effects);
-            if let (Some(process), Happening::Input { input: Some(Input::Message { from, message }), .. }) =
-                (cluster.node(node), step.happening)
-                && let Some(message) = P::message(message.clone())
-            {
-                self.look_at_message(process, *from, &message, step.effects);
-                let disruption = self.configurations.look_at_message(process, *from, &message, step.effects);
+        if let Some(at) = at {
+            self.look(at, nodes, effects.clone());
+            if let (Some(Some(process)), Some((from, message))) = (nodes.get(at.index()), received) {
+                self.look_at_message(process, from, message, effects.clone());
+                let disruption = self.configurations.look_at_message(process, from, message, effects);
                 self.broken = self.broken.take().or(disruption);
             }
         }
         self.broken.take()
     }
-}
 
-impl<P: Edition> JudgeOf<P> {
     fn complain(&mut self, text: String) {
         self.broken.get_or_insert(text);
     }
@@ -151,7 +174,7 @@ impl<P: Edition> JudgeOf<P> {
     }
 
     /// A record of a node has become durable.
-    fn read(&mut self, node: NodeId, record: &RecordOf<Store, P>) {
+    pub(crate) fn read(&mut self, node: NodeId, record: &RecordOf<Store, P>) {
         let Some(disk) = self.disks.get_mut(node.index()) else { return };
         match record {
             RecordOf::Formatted { .. } | RecordOf::Configuration { .. } => {}
@@ -193,7 +216,7 @@ impl<P: Edition> JudgeOf<P> {
         }
     }
 
-    fn look(&mut self, at: NodeId, nodes: &[Option<Group<Store, P>>], effects: &[Effect<Group<Store, P>>]) {
+    fn look<'a>(&mut self, at: NodeId, nodes: &[Option<Group<Store, P>>], effects: impl StepEffects<'a, P>) {
         let Some(node) = nodes.get(at.index()).and_then(Option::as_ref) else {
             if let (Some(leads), Some(applied), Some(committed)) = (
                 self.leads_in.get_mut(at.index()),
@@ -207,8 +230,8 @@ impl<P: Edition> JudgeOf<P> {
         self.look_at_loss(node);
         if !node.is_out() {
             self.look_at_term(node);
-            for effect in effects {
-                self.look_at_effect(node, &effect.body, effect.why.into());
+            for (effect, why) in effects.clone() {
+                self.look_at_effect(node, &effect, why);
             }
             self.look_at_leader(node);
             self.look_at_machine(node, nodes);
@@ -256,12 +279,12 @@ impl<P: Edition> JudgeOf<P> {
 
     /// What a message may bring about: nothing where its term is over, and a round counts for the term in which the
     /// follower has had a message of it.
-    fn look_at_message(
+    fn look_at_message<'a>(
         &mut self,
         node: &Group<Store, P>,
         from: NodeId,
         message: &MessageOf<P>,
-        effects: &[Effect<Group<Store, P>>],
+        mut effects: impl StepEffects<'a, P>,
     ) {
         let (id, term) = (node.id(), node.term());
         match message {
@@ -270,14 +293,14 @@ impl<P: Edition> JudgeOf<P> {
                     *heard = (*heard).max((term, append.round));
                 }
             }
-            MessageOf::AppendEntries(append) if append.term < term => {
-                let writes = |effect: &Effect<Group<Store, P>>| matches!(&effect.body, EffectBody::Append { record } if matches!(record.clone().into(), RecordOf::Entry { .. }));
-                if effects.iter().any(writes) {
-                    let old = append.term;
-                    self.complain(format!(
-                        "{id} is in term {term} but accepted entries that {from} sent in term {old}"
-                    ));
-                }
+            MessageOf::AppendEntries(append)
+                if append.term < term
+                    && effects.any(|(effect, _)| matches!(effect, Observed::AppendEntry { .. })) =>
+            {
+                let old = append.term;
+                self.complain(format!(
+                    "{id} is in term {term} but accepted entries that {from} sent in term {old}"
+                ));
             }
             MessageOf::AppendEntriesResponse { .. } => {
                 let counted = node.progress(from).map_or(0, |progress| progress.acknowledged_round);
@@ -306,19 +329,12 @@ impl<P: Edition> JudgeOf<P> {
     }
 
     /// What leaves a node rests on what is on its disk.
-    fn look_at_effect(
-        &mut self,
-        node: &Group<Store, P>,
-        body: &EffectBody<Group<Store, P>>,
-        why: group::Reason,
-    ) {
+    fn look_at_effect(&mut self, node: &Group<Store, P>, body: &Observed<'_, P>, why: Reason) {
         let (id, Some(disk)) = (node.id(), self.disk(node)) else { return };
         let mut complaint = None;
-        if let EffectBody::Send { to, message } = body
-            && let Some(message) = &P::message(message.clone())
-        {
+        if let Observed::Send { to, message } = body {
             let term = message.term();
-            match message {
+            match &**message {
                 MessageOf::RequestVoteResponse { vote_granted: true, .. }
                     if (disk.term, disk.voted_for) != (term, Some(*to)) =>
                 {
@@ -361,7 +377,7 @@ impl<P: Edition> JudgeOf<P> {
                 _ => {}
             }
         }
-        if let group::Reason::Base(Reason::TookSnapshot { last_included_index, .. }) = &why
+        if let Reason::Base(BaseReason::TookSnapshot { last_included_index, .. }) = &why
             && node.snapshot().last_included_index == *last_included_index
         {
             let machine = node.snapshot().machine.clone();

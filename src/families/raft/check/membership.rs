@@ -1,15 +1,13 @@
 //! Which runs change their membership or read in other ways, and what the operators in those runs ask for.
 
 use lamplight_check::FaultModel;
-use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{ClusterSetup, Intervention};
 
-use crate::group::{Configuration, Operation, ReadPolicy};
-use crate::protocol::{Edition, Group};
+use crate::group::{Configuration, Operation, ReadPolicy, Server};
 
-type Setup<P> = ClusterSetup<Group<Store, P>>;
+type Setup = ClusterSetup<Server>;
 
 /// The fewest voters that a drawn change leaves. Large clusters keep enough to survive a failure; small ones shrink to one.
 fn drawn_voters_min(nodes: u16) -> u16 {
@@ -17,14 +15,14 @@ fn drawn_voters_min(nodes: u16) -> u16 {
 }
 
 /// How many failures every configuration of the run survives.
-pub(super) fn minority<P: Edition>(setup: &Setup<P>) -> u16 {
-    let is_change = |act: &Intervention<_, P::Operation>| match act {
+pub(super) fn minority(setup: &Setup) -> u16 {
+    let is_change = |act: &Intervention<_, Operation>| match act {
         Intervention::Operation { operation, .. } => {
-            !matches!(operation.clone().into(), Operation::TransferLeadership { .. } | Operation::Readmit)
+            !matches!(operation, Operation::TransferLeadership { .. } | Operation::Readmit)
         }
         _ => false,
     };
-    let fewest = match P::running_options(&setup.options).voters {
+    let fewest = match setup.options.voters {
         _ if setup.script.iter().any(|scripted| is_change(&scripted.act)) => 1,
         Some(voters) => voters.len().min(drawn_voters_min(setup.nodes)),
         None => setup.nodes,
@@ -33,8 +31,8 @@ pub(super) fn minority<P: Edition>(setup: &Setup<P>) -> u16 {
 }
 
 /// Fits the faults to the options.
-pub(super) fn adapt_faults<P: Edition>(setup: &Setup<P>, faults: &mut FaultModel) {
-    let options = P::running_options(&setup.options);
+pub(super) fn adapt_faults(setup: &Setup, faults: &mut FaultModel) {
+    let options = &setup.options;
     // A node that lost its disk needs a majority of others to come back.
     faults.chaos.disks_lost_max = minority(setup);
     if options.voters.is_some() {
@@ -47,8 +45,8 @@ pub(super) fn adapt_faults<P: Edition>(setup: &Setup<P>, faults: &mut FaultModel
 }
 
 /// Gives about a third of the runs membership changes, a fifth lease reads, and a fifth follower reads.
-pub(super) fn draw_features<P: Edition>(setup: &mut Setup<P>, stream: &mut Stream) {
-    let mut options = P::options(&setup.options).into_owned();
+pub(super) fn draw_features(setup: &mut Setup, stream: &mut Stream) {
+    let options = &mut setup.options;
     if stream.chance(350_000) {
         options.voters = Some(draw_voters(setup.nodes, stream));
     }
@@ -56,7 +54,6 @@ pub(super) fn draw_features<P: Edition>(setup: &mut Setup<P>, stream: &mut Strea
         options.reads = ReadPolicy::Lease;
     }
     options.follower_reads = stream.chance(200_000);
-    setup.options = P::from_options(options);
 }
 
 fn draw_voters(nodes: u16, stream: &mut Stream) -> NodeSet {
@@ -71,7 +68,7 @@ fn draw_voters(nodes: u16, stream: &mut Stream) -> NodeSet {
     voters
 }
 
-pub(super) fn draw_node(nodes: u16, stream: &mut Stream) -> NodeId {
+pub(crate) fn draw_node(nodes: u16, stream: &mut Stream) -> NodeId {
     NodeId(stream.between(0, u64::from(nodes).saturating_sub(1)) as u16)
 }
 

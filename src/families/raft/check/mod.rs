@@ -2,21 +2,22 @@
 
 mod configurations;
 mod judge;
-pub mod measure;
-mod membership;
+pub(crate) mod membership;
 
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::history::OperationOf;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, key_value};
-use lamplight_protocol::ClientId;
 use lamplight_protocol::key_value::{Command, Outcome, Store};
+use lamplight_protocol::{ClientId, Commands, Watched};
 
-use crate::group::{Operation, Options};
-use crate::protocol::{Answer, Edition, Group};
+use crate::group::server::Answer;
+use crate::group::{Group, LogPayload, Operation, Options, Payload, Server};
 
-pub use judge::{JudgeOf, RaftJudge};
+pub use crate::compat::check::RaftJudge;
+pub use crate::compat::measure;
+pub use judge::JudgeOf;
 
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
@@ -37,15 +38,15 @@ fn draw_initial_logs(nodes: u16, one_of: &mut dyn FnMut(&[u32]) -> u32) -> Vec<V
 }
 
 /// The state machine's result, if the reply has one.
-fn outcome(answer: &Answer) -> Option<Outcome> {
+pub(crate) fn outcome(answer: &Answer) -> Option<Outcome> {
     match answer {
         Answer::Done(outcome) => Some(outcome.clone()),
         Answer::NotLeader { .. } | Answer::Unavailable(_) | Answer::OutcomeUnknown { .. } => None,
     }
 }
 
-impl<P: Edition> Checkable for Group<Store, P> {
-    type Judge = JudgeOf<P>;
+impl Checkable for Server {
+    type Judge = JudgeOf<Payload<Store>>;
 
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Self> {
         let mut one_of = |choices: &[u32]| {
@@ -72,7 +73,6 @@ impl<P: Edition> Checkable for Group<Store, P> {
             initial_logs: draw_initial_logs(nodes, &mut one_of),
             ..Options::default()
         };
-        let options = P::from_options(options);
         let workload = Workload {
             think_us_mean: u64::from(one_of(&[500, 2_000, 20_000, 60_000])),
             keys: one_of(&[1, 1, 3]) as u16,
@@ -89,20 +89,15 @@ impl<P: Edition> Checkable for Group<Store, P> {
 
     /// Whoever is readmitted is as good as before, so in some runs any number of disks is lost, a minority at a time.
     fn harden(setup: &mut ClusterSetup<Self>, faults: &mut FaultModel, stream: &mut Stream) {
-        // One run of four, and none of those that tests name by their seeds.
-        let loses_many_disks = stream.between(0, 3) == 2;
-        if P::HAS_ALL_FEATURES {
+        harden_with(setup, faults, stream, |setup, faults, stream| {
             membership::draw_features(setup, stream);
             membership::adapt_faults(setup, faults);
-        }
-        if loses_many_disks {
-            faults.lose_disks_again_and_again(membership::minority(setup));
-        }
+        });
     }
 
     fn tolerance(setup: &ClusterSetup<Self>) -> Tolerance {
         let minority = membership::minority(setup);
-        let Options { pre_vote, check_quorum, .. } = *P::running_options(&setup.options);
+        let Options { pre_vote, check_quorum, .. } = setup.options;
         // Without CheckQuorum a leader that hears nobody goes on; without PreVote a node that hears too little deposes
         // those that lead (thesis §6.2, §9.6). Both are what these two options are for.
         match pre_vote && check_quorum {
@@ -112,17 +107,14 @@ impl<P: Edition> Checkable for Group<Store, P> {
     }
 
     fn patience_us(setup: &ClusterSetup<Self>) -> u64 {
-        (100 * P::running_options(&setup.options).election_timeout_us_max)
-            .max(40 * setup.client.timeout_us)
-            .max(20_000_000)
+        (100 * setup.options.election_timeout_us_max).max(40 * setup.client.timeout_us).max(20_000_000)
     }
 
     /// Raft §5.6 and §9.3: it must take much less to reach the others than until their timers run out, and one candidate
     /// must be heard before that. Where the timers lie closer together than a message takes, and every message takes the
     /// same, all stand at once in every term.
     fn promises_progress(setup: &ClusterSetup<Self>) -> bool {
-        let Options { election_timeout_us_min, election_timeout_us_max, .. } =
-            *P::running_options(&setup.options);
+        let Options { election_timeout_us_min, election_timeout_us_max, .. } = setup.options;
         let spread_us = election_timeout_us_max.saturating_sub(election_timeout_us_min);
         let is_quick = round_trip_us(setup).saturating_mul(2) <= election_timeout_us_max;
         setup.nodes == 1
@@ -133,15 +125,15 @@ impl<P: Edition> Checkable for Group<Store, P> {
     /// A leader that lets fewer reads wait than there are clients refuses the others. Where all of them ask again at the same
     /// pace, the same ones may always come too late.
     fn may_pass_over(setup: &ClusterSetup<Self>) -> bool {
-        P::running_options(&setup.options).waiting_reads_max < u32::from(setup.clients)
+        setup.options.waiting_reads_max < u32::from(setup.clients)
     }
 
-    fn draw_operation(&self, setup: &ClusterSetup<Self>, stream: &mut Stream) -> Option<P::Operation> {
-        if P::running_options(&setup.options).voters.is_some() {
-            return P::from_operation(membership::draw_change(self.configuration(), setup.nodes, stream));
+    fn draw_operation(&self, setup: &ClusterSetup<Self>, stream: &mut Stream) -> Option<Operation> {
+        if setup.options.voters.is_some() {
+            return Some(membership::draw_change(self.configuration(), setup.nodes, stream));
         }
         let to = membership::draw_node(setup.nodes, stream);
-        P::from_operation(Operation::TransferLeadership { to }).filter(|_| self.is_leader())
+        self.is_leader().then_some(Operation::TransferLeadership { to })
     }
 
     fn draw_command(
@@ -153,15 +145,18 @@ impl<P: Edition> Checkable for Group<Store, P> {
         Some(key_value::draw_command(client, history, stream))
     }
 
-    fn audit(_: &Cluster<Self>, judge: &JudgeOf<P>, history: &[OperationOf<Self>], audit: &mut Audit) {
+    fn audit(
+        _: &Cluster<Self>,
+        judge: &JudgeOf<Payload<Store>>,
+        history: &[OperationOf<Self>],
+        audit: &mut Audit,
+    ) {
         key_value::count_shapes(history, outcome, audit);
-        if P::HAS_ALL_FEATURES {
-            judge.configurations.audit(audit);
-        }
+        judge.configurations.audit(audit);
     }
 
-    fn remedy(&self) -> Option<P::Operation> {
-        P::from_operation(Operation::Readmit).filter(|_| self.is_out())
+    fn remedy(&self) -> Option<Operation> {
+        self.is_out().then_some(Operation::Readmit)
     }
 
     fn judge(_: &ClusterSetup<Self>, history: &[OperationOf<Self>]) -> Judgement {
@@ -173,35 +168,61 @@ impl<P: Edition> Checkable for Group<Store, P> {
     }
 
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
-        let Some((leader, known)) = cluster.leader().and_then(|id| Some((id, cluster.node(id)?))) else {
-            return Some("there is no leader".to_owned());
-        };
-        let last = known.log().last_index();
-        if known.commit_index() != last {
-            return Some(format!("leader {leader} has uncommitted entries"));
-        }
-        if known.configuration().is_joint() || known.requested_configuration().is_some() {
-            return Some(format!("leader {leader} has not finished a membership change"));
-        }
-        for id in known.configuration().members().iter() {
-            let Some(node) = cluster.node(id) else { return Some(format!("{id} is down")) };
-            if node.is_out() {
-                return Some(format!("{id} is quarantined"));
-            }
-            if node.term() != known.term() || node.leader() != Some(leader) {
-                return Some(format!("{id} does not follow {leader}"));
-            }
-            if (node.log().last_index(), node.applied_index()) != (last, last) {
-                return Some(format!("{id} has not applied all committed entries"));
-            }
-            let every = u64::from(P::running_options(&cluster.setup().options).snapshot_every_entries);
-            if every > 0 && last.saturating_sub(node.snapshot().last_included_index) >= every {
-                return Some(format!("{id} has not taken a snapshot that is due"));
-            }
-            if node.store() != known.store() {
-                return Some(format!("{id} and {leader} applied the same log but have different states"));
-            }
-        }
-        None
+        unsettled(cluster, &cluster.setup().options)
     }
+}
+
+/// Makes a run harder. `draw_features` may change the voters, so it runs before the limit on lost disks is computed.
+pub(crate) fn harden_with(
+    setup: &mut ClusterSetup<Server>,
+    faults: &mut FaultModel,
+    stream: &mut Stream,
+    draw_features: fn(&mut ClusterSetup<Server>, &mut FaultModel, &mut Stream),
+) {
+    // One run of four, and none of those that tests name by their seeds.
+    let loses_many_disks = stream.between(0, 3) == 2;
+    draw_features(setup, faults, stream);
+    if loses_many_disks {
+        faults.lose_disks_again_and_again(membership::minority(setup));
+    }
+}
+
+/// Why the cluster has not come to rest, if it has not.
+pub(crate) fn unsettled<P: LogPayload<Store>>(
+    cluster: &Cluster<Group<Store, P>>,
+    options: &Options,
+) -> Option<String>
+where
+    Group<Store, P>: Watched + Commands,
+{
+    let Some((leader, known)) = cluster.leader().and_then(|id| Some((id, cluster.node(id)?))) else {
+        return Some("there is no leader".to_owned());
+    };
+    let last = known.log().last_index();
+    if known.commit_index() != last {
+        return Some(format!("leader {leader} has uncommitted entries"));
+    }
+    if known.configuration().is_joint() || known.requested_configuration().is_some() {
+        return Some(format!("leader {leader} has not finished a membership change"));
+    }
+    for id in known.configuration().members().iter() {
+        let Some(node) = cluster.node(id) else { return Some(format!("{id} is down")) };
+        if node.is_out() {
+            return Some(format!("{id} is quarantined"));
+        }
+        if node.term() != known.term() || node.leader() != Some(leader) {
+            return Some(format!("{id} does not follow {leader}"));
+        }
+        if (node.log().last_index(), node.applied_index()) != (last, last) {
+            return Some(format!("{id} has not applied all committed entries"));
+        }
+        let every = u64::from(options.snapshot_every_entries);
+        if every > 0 && last.saturating_sub(node.snapshot().last_included_index) >= every {
+            return Some(format!("{id} has not taken a snapshot that is due"));
+        }
+        if node.store() != known.store() {
+            return Some(format!("{id} and {leader} applied the same log but have different states"));
+        }
+    }
+    None
 }

@@ -4,11 +4,9 @@ use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
 
-use super::group::{self, LogPayload, MessageOf, Rule, StateMachine};
 use super::log::{EntryOf, Index, Term};
-use super::message::{AppendEntriesOf, AppendResult};
-use super::reason::Reason;
-use super::{Context, Group};
+use super::message::{AppendEntriesOf, AppendResult, Response};
+use super::{BaseReason, Context, Group, LogPayload, Reason, Rule, StateMachine};
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn on_append_entries(
@@ -23,11 +21,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             // take this refusal for an answer to a round of the new term, and answer a read with an old value.
             let round = if cx.breaks(Rule::CountOldRounds) { round } else { 0 };
             let (result, counts) = (AppendResult::OldTerm, !self.is_out());
-            let message = MessageOf::AppendEntriesResponse { term: self.term, round, result, counts };
+            let message = Response::AppendEntries { term: self.term, round, result, counts };
             self.respond(
                 from,
                 message,
-                Reason::RefusedOldLeader { leader: from, term, own_term: self.term },
+                BaseReason::RefusedOldLeader { leader: from, term, own_term: self.term },
                 cx,
             );
             return;
@@ -38,8 +36,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             let hint_index = self.log.last_index_of_term_at_most(previous_log_index, previous_log_term);
             let hint_term = self.log.term(hint_index).unwrap_or(0);
             let result = AppendResult::Rejected { previous_log_index, hint_index, hint_term };
-            let why = Reason::RefusedNoSuchEntry { previous_log_index, previous_log_term, hint_index };
-            let message = MessageOf::AppendEntriesResponse { term, round, result, counts: !self.is_out() };
+            let why = BaseReason::RefusedNoSuchEntry { previous_log_index, previous_log_term, hint_index };
+            let message = Response::AppendEntries { term, round, result, counts: !self.is_out() };
             self.respond(from, message, why, cx);
             return;
         }
@@ -58,7 +56,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             committed = received;
         }
         if committed > self.commit {
-            cx.effects.note(Reason::CommitLearned { leader: from, commit: committed });
+            cx.effects.note(BaseReason::CommitLearned { leader: from, commit: committed });
             self.commit_to(committed, cx);
         }
         self.acknowledge(from, round, match_index, has_appended || !append.entries.is_empty(), cx);
@@ -73,8 +71,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return false;
         }
         let why = match self.may_campaign() {
-            true => Reason::HeardFromLeader { leader: from, term }.into(),
-            false => group::Reason::NonVoterHeardFromLeader { leader: from, term },
+            true => BaseReason::HeardFromLeader { leader: from, term }.into(),
+            false => Reason::NonVoterHeardFromLeader { leader: from, term },
         };
         if term > self.term || self.leader != Some(from) || !self.is_follower() {
             self.become_follower(term, Some(from), why, cx);
@@ -113,7 +111,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 Some(term) if term == entry.term => continue,
                 Some(term) if index <= self.commit => {
                     // No correct leader asks for it (State Machine Safety, Raft §5.4.3).
-                    cx.effects.note(Reason::RefusedToOverwriteCommitted {
+                    cx.effects.note(BaseReason::RefusedToOverwriteCommitted {
                         index,
                         term,
                         leader_term: entry.term,
@@ -123,7 +121,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 Some(_) if cx.breaks(Rule::KeepConflicts) => continue,
                 Some(term) => {
                     let count = self.log.last_index() + 1 - index;
-                    cx.effects.note(Reason::RemovedConflict {
+                    cx.effects.note(BaseReason::RemovedConflict {
                         index,
                         term,
                         leader_term: entry.term,
@@ -134,7 +132,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 None => {}
             }
             self.log.push(entry.clone());
-            self.persist_entry(index, Reason::Appended { leader, index, term: entry.term }, cx);
+            self.persist_entry(index, BaseReason::Appended { leader, index, term: entry.term }, cx);
             self.adopt_configuration(index, cx);
             has_appended = true;
         }
@@ -161,23 +159,32 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let durable_index = self.disk.durable_index();
         let response = |term, match_index| {
             let result = AppendResult::Matched { match_index };
-            MessageOf::AppendEntriesResponse { term, round, result, counts }
+            Response::AppendEntries { term, round, result, counts }
         };
         let message = response(self.term, index);
         if !counts {
             // It is not on disk, and does not count; the leader only needs to know what to send next.
-            cx.effects.send(leader, message, Reason::ReceivedWithoutCounting { match_index: index });
+            cx.effects.send(
+                leader,
+                message.into_message(),
+                BaseReason::ReceivedWithoutCounting { match_index: index },
+            );
         } else if (self.disk.hangs(cx)
             || index > durable_index && (had_entries || !self.disk.hard_state_is_durable()))
             && !cx.breaks(Rule::AcknowledgeBeforeSync)
         {
-            self.respond_when_durable(leader, message, Reason::Acknowledges { match_index: index }, cx);
+            self.respond_when_durable(leader, message, BaseReason::Acknowledges { match_index: index }, cx);
         } else {
             let match_index = match cx.options.break_rules.acknowledge_before_sync {
                 true => index,
                 false => index.min(durable_index),
             };
-            self.respond(leader, response(self.term, match_index), Reason::Acknowledges { match_index }, cx);
+            self.respond(
+                leader,
+                response(self.term, match_index),
+                BaseReason::Acknowledges { match_index },
+                cx,
+            );
         }
     }
 }

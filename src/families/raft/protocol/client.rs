@@ -2,13 +2,11 @@
 
 use lamplight_protocol::{ClientId, NodeId, RequestId};
 
-use super::group::{Answer, LogPayload, Payload, Rule, StateMachine};
 use super::log::Index;
 use super::message::Unavailable;
 use super::progress::Leadership;
-use super::reason::Reason;
 use super::state::RoleState;
-use super::{Context, Group};
+use super::{Answer, BaseReason, Context, Group, LogPayload, Payload, Reason, Rule, StateMachine};
 
 /// What a client asks for.
 pub(super) enum Request<M: StateMachine> {
@@ -109,18 +107,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             && !cx.breaks(Rule::IgnoreSessions)
         {
             let answer = Answer::Done(outcome);
-            cx.effects.reply(client, request, answer, Reason::AnsweredFromSession { client, request });
+            cx.effects.reply(client, request, answer, BaseReason::AnsweredFromSession { client, request });
             return;
         }
         if let Some(proposal) = leadership.proposals.get_mut(client) {
             if proposal.request == request {
                 proposal.is_awaited = true;
-                cx.effects.note(Reason::AlreadyInLog { client, request, index: proposal.index });
+                cx.effects.note(BaseReason::AlreadyInLog { client, request, index: proposal.index });
                 return;
             }
             if proposal.request > request {
                 // The client has gone on to its next request, so nobody waits for this one.
-                cx.effects.note(Reason::OlderThanPending { client, request, pending: proposal.request });
+                cx.effects.note(BaseReason::OlderThanPending { client, request, pending: proposal.request });
                 return;
             }
         }
@@ -128,7 +126,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         // was done with it.
         if leadership.transfer.is_some() {
             let answer = Answer::Unavailable(Unavailable::TransferringLeadership);
-            cx.effects.reply(client, request, answer, Reason::RefusedDuringTransfer);
+            cx.effects.reply(client, request, answer, BaseReason::RefusedDuringTransfer);
             return;
         }
         let command = match asked {
@@ -138,8 +136,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let is_full = !self.machine.store.has_room_for(&command, uncommitted as usize);
         if is_full || uncommitted >= u64::from(cx.options.uncommitted_entries_max) {
             let why = match is_full {
-                true => Reason::RefusedStoreFull,
-                false => Reason::RefusedTooManyUncommitted { uncommitted },
+                true => BaseReason::RefusedStoreFull,
+                false => BaseReason::RefusedTooManyUncommitted { uncommitted },
             };
             cx.effects.reply(client, request, Answer::Unavailable(Unavailable::Overloaded), why);
             return;
@@ -149,10 +147,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         leadership.proposals.put(client, Proposal { request, index, is_awaited: !answers_now });
         if answers_now {
             let outcome = self.machine.store.clone().apply(index, Some((client, request)), &command);
-            let why = Reason::AppliedAndAnswered { index, term: self.term };
+            let why = BaseReason::AppliedAndAnswered { index, term: self.term };
             cx.effects.reply(client, request, Answer::Done(outcome), why);
         }
-        let why = Reason::AppendedForClient { client, request, index };
+        let why = BaseReason::AppendedForClient { client, request, index };
         self.append_as_leader(Payload::Command { client, request, command }, why, cx);
     }
 
@@ -160,15 +158,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn on_own_command(&mut self, command: M::Command, cx: &mut Context<M, P>) {
         let uncommitted = self.log.last_index() - self.commit;
         if !self.is_leader() {
-            cx.effects.note(Reason::OnlyLeaderServes { leader: self.leader });
+            cx.effects.note(BaseReason::OnlyLeaderServes { leader: self.leader });
         } else if self.transferring_to().is_some() {
-            cx.effects.note(Reason::RefusedDuringTransfer);
+            cx.effects.note(BaseReason::RefusedDuringTransfer);
         } else if uncommitted >= u64::from(cx.options.uncommitted_entries_max) {
-            cx.effects.note(Reason::RefusedTooManyUncommitted { uncommitted });
+            cx.effects.note(BaseReason::RefusedTooManyUncommitted { uncommitted });
         } else if !self.machine.store.has_room_for(&command, uncommitted as usize) {
-            cx.effects.note(Reason::RefusedStoreFull);
+            cx.effects.note(BaseReason::RefusedStoreFull);
         } else {
-            let why = super::group::Reason::AppendedOwnCommand { index: self.log.last_index() + 1 };
+            let why = Reason::AppendedOwnCommand { index: self.log.last_index() + 1 };
             self.append_as_leader(Payload::OwnCommand(command), why, cx);
             self.replicate_to_all(cx);
         }
@@ -190,7 +188,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             client,
             request,
             Answer::NotLeader { hint },
-            Reason::OnlyLeaderServes { leader: hint },
+            BaseReason::OnlyLeaderServes { leader: hint },
         );
     }
 
@@ -199,7 +197,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let hint = self.leader;
         for (client, request, index) in leadership.proposals.awaited() {
             // Whether it will be committed is for the next leader to decide; this one cannot know.
-            let why = Reason::LeavesOutcomeOpen { client, request, index };
+            let why = BaseReason::LeavesOutcomeOpen { client, request, index };
             cx.effects.reply(client, request, Answer::OutcomeUnknown { hint }, why);
         }
         self.refuse_waiting_reads(leadership.reads, cx);

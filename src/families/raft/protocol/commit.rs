@@ -2,11 +2,9 @@
 
 use lamplight_protocol::NodeSet;
 
-use super::group::{self, Answer, LogPayload, PayloadRef, Rule, StateMachine};
 use super::log::{Index, Term};
-use super::reason::Reason;
 use super::state::RoleState;
-use super::{Context, Group};
+use super::{Answer, BaseReason, Context, Group, LogPayload, PayloadRef, Reason, Rule, StateMachine};
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// A leader commits what a majority holds durably, if the last of it is of the leader's own term; earlier
@@ -40,7 +38,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let Some(term) = self.log.term(index) else { return };
         if term != self.term && !cx.breaks(Rule::CommitEarlierTerm) {
             if index == copies.majority {
-                cx.effects.note(Reason::NotCommittedByCounting { index, term, own_term: self.term });
+                cx.effects.note(BaseReason::NotCommittedByCounting { index, term, own_term: self.term });
             }
             return;
         }
@@ -49,17 +47,17 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Explains a commit by the nodes that really hold the entry, which are too few if a rule is broken.
-    fn commit_reason(&self, index: Index, term: Term, holders: NodeSet) -> group::Reason {
+    fn commit_reason(&self, index: Index, term: Term, holders: NodeSet) -> Reason {
         let (stored, own_term) = (self.configuration().tally(holders), self.term);
         match self.configuration().old_tally(holders) {
-            Some(old) => group::Reason::JointCommitted { index, old, new: stored },
+            Some(old) => Reason::JointCommitted { index, old, new: stored },
             None if stored.is_majority() => {
-                Reason::Committed { index, term, own_term, nodes: stored.voters }.into()
+                BaseReason::Committed { index, term, own_term, nodes: stored.voters }.into()
             }
             None => {
                 // A second full term would make every reason larger.
                 let terms_since = u32::try_from(own_term.saturating_sub(term)).unwrap_or(u32::MAX);
-                group::Reason::CommittedWithoutMajority { index, term, terms_since, stored }
+                Reason::CommittedWithoutMajority { index, term, terms_since, stored }
             }
         }
     }
@@ -86,7 +84,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                     if let (RoleState::Leader(leadership), Some((client, request))) = (&mut self.role, origin)
                         && leadership.proposals.applied(client, request, index)
                     {
-                        let why = Reason::AppliedAndAnswered { index, term: entry.term };
+                        let why = BaseReason::AppliedAndAnswered { index, term: entry.term };
                         cx.effects.reply(client, request, Answer::Done(output), why);
                     }
                 }

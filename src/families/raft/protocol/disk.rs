@@ -8,12 +8,11 @@
 use lamplight_protocol::disk_clock::DiskClock;
 use lamplight_protocol::{AfterSync, NodeId, SyncId};
 
-use super::group::{self, LogPayload, MessageOf, RecordOf, Rule, StateMachine};
 use super::log::{Index, Term};
-use super::message::Message;
-use super::reason::Reason;
+use super::message::{AppendResult, Response};
 use super::state::RoleState;
-use super::{Context, Group};
+use super::{BaseReason, Context, Group, LogPayload, Reason, RecordOf, Rule, StateMachine};
+use crate::compat::HeldResponse;
 
 /// The most answers that are held back. A disk that hangs must not fill the memory; an answer that is given up is as
 /// good as lost on the way, and whoever waits for it asks again.
@@ -42,7 +41,7 @@ pub(super) struct Disk {
 
 #[derive(Clone, PartialEq, Debug)]
 enum Action {
-    Send { to: NodeId, message: Message, why: group::Reason },
+    Send { to: NodeId, held: HeldResponse, why: Reason },
     Campaign { term: Term, began_us: u64, leadership_transfer: bool },
 }
 
@@ -155,9 +154,9 @@ impl Disk {
     }
 
     /// What is held back, in the order in which it will be done: to whom, and what.
-    pub(super) fn held_messages(&self) -> impl Iterator<Item = (NodeId, &Message)> {
+    pub(super) fn held_responses(&self) -> impl Iterator<Item = (NodeId, &HeldResponse)> {
         self.held.iter().filter_map(|action| match action {
-            Action::Send { to, message, .. } => Some((*to, message)),
+            Action::Send { to, held, .. } => Some((*to, held)),
             Action::Campaign { .. } => None,
         })
     }
@@ -175,11 +174,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     #[track_caller]
-    pub(super) fn persist_hard_state(
-        &mut self,
-        why: impl Into<group::Reason> + Copy,
-        cx: &mut Context<M, P>,
-    ) {
+    pub(super) fn persist_hard_state(&mut self, why: impl Into<Reason> + Copy, cx: &mut Context<M, P>) {
         if self.persists() {
             self.disk.sync_of_hard_state();
             cx.effects.append(RecordOf::HardState { term: self.term, voted_for: self.voted_for }, why);
@@ -190,7 +185,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn persist_entry(
         &mut self,
         index: Index,
-        why: impl Into<group::Reason> + Copy,
+        why: impl Into<Reason> + Copy,
         cx: &mut Context<M, P>,
     ) {
         if self.persists()
@@ -203,7 +198,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Writes the whole disk anew, which is how a log is compacted.
     #[track_caller]
-    pub(super) fn rewrite_disk(&mut self, why: impl Into<group::Reason> + Copy, cx: &mut Context<M, P>) {
+    pub(super) fn rewrite_disk(&mut self, why: impl Into<Reason> + Copy, cx: &mut Context<M, P>) {
         if self.persists() {
             let sync = self.disk.wait_for_new_file();
             self.return_with(sync);
@@ -225,13 +220,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn respond(
         &mut self,
         to: NodeId,
-        message: MessageOf<P>,
-        why: impl Into<group::Reason> + Copy,
+        response: Response,
+        why: impl Into<Reason> + Copy,
         cx: &mut Context<M, P>,
     ) {
         match self.disk.hard_state_sync {
-            None => cx.effects.send(to, message, why),
-            Some(until) => self.hold_response(until, to, message, why.into(), cx),
+            None => cx.effects.send(to, response.into_message(), why),
+            Some(until) => self.hold(until, Action::send(to, response, why.into()), cx),
         }
     }
 
@@ -240,13 +235,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn respond_when_durable(
         &mut self,
         to: NodeId,
-        message: MessageOf<P>,
-        why: impl Into<group::Reason> + Copy,
+        response: Response,
+        why: impl Into<Reason> + Copy,
         cx: &mut Context<M, P>,
     ) {
         match self.disk.latest_sync() {
-            None => cx.effects.send(to, message, why),
-            Some(until) => self.hold_response(until, to, message, why.into(), cx),
+            None => cx.effects.send(to, response.into_message(), why),
+            Some(until) => self.hold(until, Action::send(to, response, why.into()), cx),
         }
     }
 
@@ -255,20 +250,6 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let until = self.disk.sync_of_this_step();
         let began_us = cx.surroundings.now_us;
         self.hold(until, Action::Campaign { term: self.term, began_us, leadership_transfer }, cx);
-    }
-
-    /// Responses carry no entries, so they wait in the one message type that does not depend on the state machine.
-    fn hold_response(
-        &mut self,
-        until: SyncId,
-        to: NodeId,
-        message: MessageOf<P>,
-        why: group::Reason,
-        cx: &mut Context<M, P>,
-    ) {
-        if let Some(message) = message.into_base(|_| None) {
-            self.hold(until, Action::Send { to, message, why }, cx);
-        }
     }
 
     fn hold(&mut self, until: SyncId, action: Action, cx: &mut Context<M, P>) {
@@ -284,7 +265,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if self.disk.held.len() >= HELD_MAX
             && let Some(Action::Send { to, .. }) = self.disk.held.give_up_first(is_answer)
         {
-            cx.effects.note(Reason::GaveUpHeldAnswer { to, held: HELD_MAX as u32 });
+            cx.effects.note(BaseReason::GaveUpHeldAnswer { to, held: HELD_MAX as u32 });
         }
         self.disk.held.hold(until, action);
     }
@@ -298,7 +279,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             self.disk.outstanding.hold(sync, self.log.last_index());
             cx.effects.sync(
                 sync,
-                Reason::SyncBeforeAnswering { term: self.term, last_index: self.log.last_index() },
+                BaseReason::SyncBeforeAnswering { term: self.term, last_index: self.log.last_index() },
             );
             if cx.breaks(Rule::AnswerBeforeSync) {
                 self.made_durable(sync, cx);
@@ -317,15 +298,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if self.disk.hard_state_sync.is_some_and(|needed| needed <= sync) {
             self.disk.hard_state_sync = None;
         }
-        cx.effects.note(Reason::Durable { last_index: self.disk.durable_index });
+        cx.effects.note(BaseReason::Durable { last_index: self.disk.durable_index });
         self.return_if_durable(cx);
         while let Some(action) = self.disk.held.release(sync) {
             match action {
-                Action::Send { to, message, why } => {
-                    if let Some(message) = MessageOf::from_base(message, |_| None) {
-                        cx.effects.send(to, message, why);
-                    }
-                }
+                Action::Send { to, held, why } => cx.effects.send(to, held.response.into_message(), why),
                 Action::Campaign { term, began_us, leadership_transfer } => {
                     self.can_ask_for_votes((term, began_us), leadership_transfer, cx);
                 }
@@ -338,24 +315,23 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 }
 
 impl Action {
+    fn send(to: NodeId, response: Response, why: Reason) -> Action {
+        Action::Send { to, held: HeldResponse::new(response), why }
+    }
+
     fn is_superseded_by(&self, later: &Action) -> bool {
-        let (Action::Send { to, message, .. }, Action::Send { to: later_to, message: later_message, .. }) =
-            (self, later)
+        let (Action::Send { to, held, .. }, Action::Send { to: later_to, held: later, .. }) = (self, later)
         else {
             return false;
         };
-        match (message, later_message) {
+        match (held.response, later.response) {
             (
-                Message::AppendEntriesResponse {
-                    result: super::message::AppendResult::Matched { match_index },
-                    ..
-                },
-                Message::AppendEntriesResponse {
-                    result: super::message::AppendResult::Matched { match_index: later_index },
-                    ..
+                Response::AppendEntries { result: AppendResult::Matched { match_index }, .. },
+                Response::AppendEntries {
+                    result: AppendResult::Matched { match_index: later_index }, ..
                 },
             ) => to == later_to && match_index <= later_index,
-            _ => to == later_to && message == later_message,
+            _ => to == later_to && held.response == later.response,
         }
     }
 }

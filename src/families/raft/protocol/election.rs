@@ -2,13 +2,13 @@
 
 use lamplight_protocol::{NodeId, NodeSet, disk_clock};
 
-use super::group::{self, LogPayload, MessageOf, Payload, Rule, StateMachine, VoteFlaw};
 use super::log::{Index, Term};
-use super::message::Timer;
+use super::message::{Response, Timer};
 use super::progress::Leadership;
-use super::reason::Reason;
 use super::state::{RoleState, Votes};
-use super::{Context, Group};
+use super::{
+    BaseReason, Context, Group, LogPayload, MessageOf, Payload, Reason, Rule, StateMachine, VoteFlaw,
+};
 
 /// How many elections a node stands for one after the other before it waits longer for votes.
 const PROMPT_ELECTIONS: u32 = 2;
@@ -25,22 +25,13 @@ pub(super) struct Ballot {
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Draws a new election timeout and waits for so long (Raft §5.2: randomised, so that votes rarely split).
     #[track_caller]
-    pub(super) fn reset_election_timer(
-        &mut self,
-        why: impl Into<group::Reason> + Copy,
-        cx: &mut Context<M, P>,
-    ) {
+    pub(super) fn reset_election_timer(&mut self, why: impl Into<Reason> + Copy, cx: &mut Context<M, P>) {
         self.wait_for_election(0, why, cx);
     }
 
     /// The same, and for so much longer.
     #[track_caller]
-    fn wait_for_election(
-        &mut self,
-        longer_us: u64,
-        why: impl Into<group::Reason> + Copy,
-        cx: &mut Context<M, P>,
-    ) {
+    fn wait_for_election(&mut self, longer_us: u64, why: impl Into<Reason> + Copy, cx: &mut Context<M, P>) {
         if self.is_out() || !self.may_campaign() {
             return;
         }
@@ -57,15 +48,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if self.voted_for.is_some() && !self.disk.hard_state_is_durable() {
             // Its vote is on its way to a slow disk. Whoever it is for waits for it, and it would not be said any more in a later
             // term; one for itself would take as long again.
-            self.reset_election_timer(Reason::WaitsForVotes { term: self.term }, cx);
+            self.reset_election_timer(BaseReason::WaitsForVotes { term: self.term }, cx);
             return;
         }
         if self.honors_lease(self.id, cx) {
             // The timer fired early, and a vote for itself would break the lease like any other.
-            self.reset_election_timer(Reason::WaitsForLeader { term: self.term }, cx);
+            self.reset_election_timer(BaseReason::WaitsForLeader { term: self.term }, cx);
             return;
         }
-        cx.effects.note(Reason::ElectionTimedOut { term: self.term, after_us: self.election_timeout_us });
+        cx.effects.note(BaseReason::ElectionTimedOut { term: self.term, after_us: self.election_timeout_us });
         if cx.options.pre_vote { self.ask_for_pre_votes(cx) } else { self.campaign(false, cx) }
     }
 
@@ -74,11 +65,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let Some(term) = self.next_term(cx) else { return };
         self.role = RoleState::PreCandidate(Votes { granted: NodeSet::of(self.id), ..Votes::default() });
         self.leader = None;
-        self.reset_election_timer(Reason::WaitsForVotes { term }, cx);
+        self.reset_election_timer(BaseReason::WaitsForVotes { term }, cx);
         let (last_log_index, last_log_term) = (self.log.last_index(), self.log.last_term());
         for to in self.other_voters(cx).iter() {
             let message = MessageOf::PreVote { term, last_log_index, last_log_term };
-            cx.effects.send(to, message, Reason::AsksForPreVote { term, last_log_index, last_log_term });
+            cx.effects.send(to, message, BaseReason::AsksForPreVote { term, last_log_index, last_log_term });
         }
         self.count_pre_votes(cx);
     }
@@ -92,7 +83,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let next = self.term.checked_add(1);
         if next.is_none() {
             self.role = RoleState::Follower;
-            self.reset_election_timer(Reason::NoLaterTerm { term: self.term }, cx);
+            self.reset_election_timer(BaseReason::NoLaterTerm { term: self.term }, cx);
         }
         next
     }
@@ -114,7 +105,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             Some(why) => (self.term, false, why.into()),
         };
         // Nothing is promised, so nothing is written.
-        self.respond(from, MessageOf::PreVoteResponse { term, vote_granted }, why, cx);
+        self.respond(from, Response::PreVote { term, vote_granted }, why, cx);
     }
 
     pub(super) fn on_pre_vote_response(
@@ -125,12 +116,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) {
         if !vote_granted && term > self.term {
-            self.become_follower(term, None, Reason::HigherTerm { from, term, old_term: self.term }, cx);
+            self.become_follower(term, None, BaseReason::HigherTerm { from, term, old_term: self.term }, cx);
             return;
         }
         let own_term = self.term;
         let RoleState::PreCandidate(votes) = &mut self.role else {
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
             return;
         };
         if vote_granted && own_term.checked_add(1) == Some(term) {
@@ -139,9 +130,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             cx.effects.note(self.vote_received(from, term, granted, true));
         } else if !vote_granted {
             votes.refuse(from);
-            cx.effects.note(Reason::PreVoteDenied { from, term });
+            cx.effects.note(BaseReason::PreVoteDenied { from, term });
         } else {
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
         }
         self.count_pre_votes(cx);
     }
@@ -164,7 +155,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.role = RoleState::Candidate(Votes::default());
         self.leader = None;
         self.disk.forget_held();
-        let why = Reason::StandsForElection { term: self.term };
+        let why = BaseReason::StandsForElection { term: self.term };
         self.persist_hard_state(why, cx);
         self.elections = self.elections.saturating_add(1);
         self.wait_for_votes(0, cx);
@@ -185,7 +176,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let most_us = cx.options.election_timeout_us_max;
         let in_vain = u64::from(self.elections.saturating_sub(PROMPT_ELECTIONS));
         let longer_us = took_us.max(most_us.saturating_mul(in_vain)).min(disk_clock::patience_us(most_us));
-        self.wait_for_election(longer_us, Reason::WaitsForVotes { term: self.term }, cx);
+        self.wait_for_election(longer_us, BaseReason::WaitsForVotes { term: self.term }, cx);
     }
 
     /// What the candidate asks with is on its disk. If that took long, the time that is left may not be enough for the others.
@@ -213,7 +204,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let (last_log_index, last_log_term) = (self.log.last_index(), self.log.last_term());
         for to in self.other_voters(cx).iter() {
             let message = MessageOf::RequestVote { term, last_log_index, last_log_term, leadership_transfer };
-            cx.effects.send(to, message, Reason::AsksForVote { term, last_log_index, last_log_term });
+            cx.effects.send(to, message, BaseReason::AsksForVote { term, last_log_index, last_log_term });
         }
         self.count_votes(cx);
     }
@@ -228,15 +219,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return;
         }
         if term > self.term {
-            self.become_follower(term, None, Reason::HigherTerm { from, term, old_term: self.term }, cx);
+            self.become_follower(term, None, BaseReason::HigherTerm { from, term, old_term: self.term }, cx);
         }
         if let Some(why) = self.refusal(from, term, last_log_index, last_log_term, cx) {
-            self.respond(
-                from,
-                MessageOf::RequestVoteResponse { term: self.term, vote_granted: false },
-                why,
-                cx,
-            );
+            self.respond(from, Response::RequestVote { term: self.term, vote_granted: false }, why, cx);
             return;
         }
         let why = self.grant_reason(from, term, (last_log_index, last_log_term), false);
@@ -247,9 +233,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             }
         }
         self.reset_election_timer(why, cx);
-        let message = MessageOf::RequestVoteResponse { term, vote_granted: true };
+        let message = Response::RequestVote { term, vote_granted: true };
         if !self.disk.hard_state_is_durable() && cx.breaks(Rule::VoteBeforeSync) {
-            cx.effects.send(from, message, why);
+            cx.effects.send(from, message.into_message(), why);
         } else {
             self.respond(from, message, why, cx);
         }
@@ -262,25 +248,25 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         term: Term,
         (last_index, last_term): (Index, Term),
         pre_vote: bool,
-    ) -> group::Reason {
+    ) -> Reason {
         let flaw = match self.voted_for {
             _ if !self.log.is_not_ahead_of(last_index, last_term) => VoteFlaw::StaleLog,
-            _ if pre_vote => return Reason::PreVoteGranted { candidate, term }.into(),
+            _ if pre_vote => return BaseReason::PreVoteGranted { candidate, term }.into(),
             _ if term < self.term => VoteFlaw::StaleTerm,
             Some(other) if other != candidate => VoteFlaw::AlreadyVoted(other),
-            _ => return Reason::VoteGranted { candidate, term }.into(),
+            _ => return BaseReason::VoteGranted { candidate, term }.into(),
         };
-        group::Reason::GrantedAgainstRule { candidate, term, pre_vote, flaw }
+        Reason::GrantedAgainstRule { candidate, term, pre_vote, flaw }
     }
 
     /// Explains the count after a vote or pre-vote.
-    fn vote_received(&self, from: NodeId, term: Term, granted: NodeSet, pre_vote: bool) -> group::Reason {
+    fn vote_received(&self, from: NodeId, term: Term, granted: NodeSet, pre_vote: bool) -> Reason {
         let new = self.configuration().tally(granted);
         let (votes, needed) = (new.count, new.needed());
         match self.configuration().old_tally(granted) {
-            Some(old) => group::Reason::JointVoteReceived { from, pre_vote, old, new },
-            None if pre_vote => Reason::PreVoteReceived { from, votes, needed, term }.into(),
-            None => Reason::VoteReceived { from, votes, needed, term }.into(),
+            Some(old) => Reason::JointVoteReceived { from, pre_vote, old, new },
+            None if pre_vote => BaseReason::PreVoteReceived { from, votes, needed, term }.into(),
+            None => BaseReason::VoteReceived { from, votes, needed, term }.into(),
         }
     }
 
@@ -293,18 +279,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         last_log_index: Index,
         last_log_term: Term,
         cx: &mut Context<M, P>,
-    ) -> Option<Reason> {
+    ) -> Option<BaseReason> {
         if term < self.term && !cx.breaks(Rule::VoteInOldTerm) {
-            return Some(Reason::RefusedOldTerm { candidate, term, own_term: self.term });
+            return Some(BaseReason::RefusedOldTerm { candidate, term, own_term: self.term });
         }
         if term == self.term {
             match self.voted_for {
                 Some(other) if other != candidate && !cx.breaks(Rule::VoteTwice) => {
-                    return Some(Reason::RefusedVotedAlready { candidate, voted_for: other, term });
+                    return Some(BaseReason::RefusedVotedAlready { candidate, voted_for: other, term });
                 }
                 None if self.leader.is_some() => {
                     let leader = self.leader.unwrap_or(candidate);
-                    return Some(Reason::RefusedLeaderKnown { candidate, leader, term });
+                    return Some(BaseReason::RefusedLeaderKnown { candidate, leader, term });
                 }
                 _ => {}
             }
@@ -312,9 +298,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if !self.log.is_not_ahead_of(last_log_index, last_log_term) && !cx.breaks(Rule::SkipLogCheckOnVote) {
             let (own_last_index, own_last_term) = (self.log.last_index(), self.log.last_term());
             return Some(if last_log_term < own_last_term {
-                Reason::RefusedOlderLastTerm { candidate, last_log_term, own_last_term }
+                BaseReason::RefusedOlderLastTerm { candidate, last_log_term, own_last_term }
             } else {
-                Reason::RefusedShorterLog { candidate, last_log_index, own_last_index, last_log_term }
+                BaseReason::RefusedShorterLog { candidate, last_log_index, own_last_index, last_log_term }
             });
         }
         None
@@ -343,9 +329,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             if cx.breaks(Rule::HeedRemovedServer) {
                 return false;
             }
-            cx.effects.note(group::Reason::IgnoredNonVoter { candidate: from });
+            cx.effects.note(Reason::IgnoredNonVoter { candidate: from });
         } else if protects {
-            cx.effects.note(Reason::IgnoredLeaderAlive { candidate: from, leader, term, silent_us });
+            cx.effects.note(BaseReason::IgnoredLeaderAlive { candidate: from, leader, term, silent_us });
         }
         protects
     }
@@ -358,7 +344,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) {
         if term > self.term {
-            self.become_follower(term, None, Reason::HigherTerm { from, term, old_term: self.term }, cx);
+            self.become_follower(term, None, BaseReason::HigherTerm { from, term, old_term: self.term }, cx);
             return;
         }
         let own_term = self.term;
@@ -370,11 +356,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                     cx.effects.note(self.vote_received(from, term, granted, false));
                 } else {
                     votes.refuse(from);
-                    cx.effects.note(Reason::VoteDenied { from, term });
+                    cx.effects.note(BaseReason::VoteDenied { from, term });
                 }
                 self.count_votes(cx);
             }
-            _ => cx.effects.note(Reason::LateAnswer { from, term }),
+            _ => cx.effects.note(BaseReason::LateAnswer { from, term }),
         }
     }
 
@@ -395,7 +381,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     fn lose_election(&mut self, cx: &mut Context<M, P>) {
         let voted = matches!(self.role, RoleState::Candidate(_));
         self.role = RoleState::Follower;
-        cx.effects.note(Reason::ElectionLost { term: self.term });
+        cx.effects.note(BaseReason::ElectionLost { term: self.term });
         if voted && cx.breaks(Rule::LoserForgetsVote) {
             self.voted_for = None;
         }
@@ -413,8 +399,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.incoming_snapshot = None;
         let (term, new) = (self.term, self.configuration().tally(votes));
         let why = match self.configuration().old_tally(votes) {
-            Some(old) => group::Reason::JointElected { term, old, new },
-            None => Reason::BecameLeader { term, votes: new.count, nodes: new.voters }.into(),
+            Some(old) => Reason::JointElected { term, old, new },
+            None => BaseReason::BecameLeader { term, votes: new.count, nodes: new.voters }.into(),
         };
         cx.effects.cancel_timer(Timer::Election, why);
         cx.effects.set_timer(Timer::Heartbeat, cx.options.heartbeat_interval_us, why);
@@ -423,7 +409,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         // An entry of its own term lets a leader commit what earlier terms left (Raft §5.4.2) and tells it
         // what is committed (thesis §6.4).
-        let why = Reason::NoOpOfNewLeader { term: self.term, index: self.log.last_index() + 1 };
+        let why = BaseReason::NoOpOfNewLeader { term: self.term, index: self.log.last_index() + 1 };
         self.append_as_leader(Payload::NoOp, why, cx);
         self.replicate_to_all(cx);
     }
@@ -434,7 +420,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         &mut self,
         term: Term,
         leader: Option<NodeId>,
-        why: impl Into<group::Reason> + Copy,
+        why: impl Into<Reason> + Copy,
         cx: &mut Context<M, P>,
     ) {
         if term > self.term && self.is_leader() && cx.breaks(Rule::IgnoreHigherTerm) {
@@ -460,7 +446,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             self.leader = leader;
         }
         if let Some(leadership) = led {
-            cx.effects.note(Reason::SteppedDown { term });
+            cx.effects.note(BaseReason::SteppedDown { term });
             cx.effects.cancel_timer(Timer::Heartbeat, why);
             cx.effects.cancel_timer(Timer::CheckQuorum, why);
             if leadership.transfer.is_some() {
@@ -483,9 +469,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let steps_down = !self.quorums(cx).is_quorum(active) && !cx.breaks(Rule::LeadWithoutQuorum);
         let (term, new) = (self.term, self.configuration().tally(active));
         let why = match self.configuration().old_tally(active) {
-            Some(old) => group::Reason::JointQuorumChecked { steps_down, old, new },
-            None if steps_down => Reason::LostQuorum { term, heard: new.count, needed: new.needed() }.into(),
-            None => Reason::HasQuorum { term, heard: new.count, needed: new.needed() }.into(),
+            Some(old) => Reason::JointQuorumChecked { steps_down, old, new },
+            None if steps_down => {
+                BaseReason::LostQuorum { term, heard: new.count, needed: new.needed() }.into()
+            }
+            None => BaseReason::HasQuorum { term, heard: new.count, needed: new.needed() }.into(),
         };
         if steps_down {
             self.become_follower(self.term, None, why, cx);

@@ -5,9 +5,8 @@
 
 use lamplight_protocol::{ClientId, NodeId, RequestId};
 
-use super::group::{Answer, LogPayload, MessageOf, Reason, Rule, StateMachine};
 use super::log::{Index, Term};
-use super::{Context, Group};
+use super::{Answer, BaseReason, Context, Group, LogPayload, MessageOf, Reason, Rule, StateMachine};
 
 /// A read that waits at a follower.
 #[derive(Clone, PartialEq, Debug)]
@@ -78,7 +77,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let Some((position, read)) =
             reads.find(|(_, read)| read.number == number && read.read_index.is_none())
         else {
-            cx.effects.note(super::Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
             return;
         };
         read.read_index = read_index;

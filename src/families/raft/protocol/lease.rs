@@ -8,9 +8,8 @@ use std::collections::VecDeque;
 
 use lamplight_protocol::NodeId;
 
-use super::group::{LogPayload, ReadPolicy, Reason, Rule, StateMachine};
 use super::state::RoleState;
-use super::{Context, Group};
+use super::{Context, Group, LogPayload, ReadPolicy, Reason, Rule, StateMachine};
 
 /// How many rounds are remembered. Forgetting an old one can only shorten the lease.
 const ROUNDS_MAX: usize = 64;

@@ -3,8 +3,6 @@
 use std::sync::Arc;
 
 use lamplight_protocol::chunked::Chunked;
-use lamplight_protocol::key_value::Command;
-use lamplight_protocol::{ClientId, NodeId, RequestId};
 use serde::{Deserialize, Serialize};
 
 /// The number of a term (Raft §5.1). Terms begin with 1; 0 stands before the first.
@@ -17,11 +15,6 @@ pub const TERM_MAX: Term = 1 << 62;
 /// The largest index that a node believes. What claims to go further is nonsense, and one could not count on from there.
 pub const INDEX_MAX: Index = 1 << 62;
 
-/// An entry of [`super::Raft`]'s log.
-pub type Entry = EntryOf<Payload>;
-/// The log of a [`super::Raft`] node.
-pub type Log = LogOf<Payload>;
-
 /// One entry of the log. Its index is where it stands.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct EntryOf<P> {
@@ -29,33 +22,6 @@ pub struct EntryOf<P> {
     pub term: Term,
     /// What it asks of the state machine.
     pub payload: P,
-}
-
-/// What an entry asks of the state machine.
-///
-/// [`super::group::Payload`] also has configuration entries.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Payload {
-    /// Nothing. A leader begins its term with it (Ongaro, "Consensus: Bridging Theory and Practice", §6.4).
-    NoOp,
-    /// A client's command.
-    Command {
-        /// Who asked.
-        client: ClientId,
-        /// The number of the request, the same for each retry.
-        request: RequestId,
-        /// What was asked.
-        command: Command,
-    },
-    /// A node that had lost its disk may count again; see [`super::readmission`].
-    Readmit {
-        /// Which one.
-        node: NodeId,
-        /// The number that the node drew when it found its disk lost, so that an entry from an earlier loss
-        /// does not readmit it.
-        incarnation: u64,
-    },
 }
 
 /// The log of one node.
@@ -177,7 +143,13 @@ impl<P> LogOf<P> {
 
 #[cfg(test)]
 mod tests {
+    use lamplight_protocol::key_value::Store;
+
     use super::*;
+    use crate::group::Payload;
+
+    type Entry = EntryOf<Payload<Store>>;
+    type Log = LogOf<Payload<Store>>;
 
     fn log_of(terms: &[Term]) -> Log {
         let mut log = Log::default();

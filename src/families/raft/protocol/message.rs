@@ -1,17 +1,20 @@
-//! What nodes say to each other (Raft Figures 2 and 13), what clients are told, and what operators ask.
+//! What nodes say to each other (Raft Figures 2 and 13), and their timers.
 
 use std::sync::Arc;
 
-use lamplight_protocol::NodeId;
-use lamplight_protocol::key_value::Outcome;
 use serde::{Deserialize, Serialize};
 
-use super::log::{EntryOf, Index, Payload, Term};
+use super::Payload;
+use super::log::{EntryOf, Index, Term};
 
-/// A message. Every kind carries a term (Raft §5.1).
+/// A message of a group that replicates `M`.
+pub type Message<M> = MessageOf<Payload<M>>;
+
+/// A message whose entries hold `P`. Every kind carries a term (Raft §5.1).
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Message {
+#[non_exhaustive]
+pub enum MessageOf<P> {
     /// Would you vote for me? Asked before the term is raised (thesis §9.6).
     PreVote {
         /// The term that the sender would stand in, one above its own.
@@ -21,7 +24,7 @@ pub enum Message {
         /// The term of that entry.
         last_log_term: Term,
     },
-    /// The answer to [`Message::PreVote`].
+    /// The answer to [`MessageOf::PreVote`].
     PreVoteResponse {
         /// The term asked about if it is a yes, the answering node's own otherwise.
         term: Term,
@@ -39,7 +42,7 @@ pub enum Message {
         /// Whether the leader itself asked for this election, so that nobody protects it (thesis §4.2.3).
         leadership_transfer: bool,
     },
-    /// The answer to [`Message::RequestVote`].
+    /// The answer to [`MessageOf::RequestVote`].
     RequestVoteResponse {
         /// The answering node's term.
         term: Term,
@@ -47,8 +50,8 @@ pub enum Message {
         vote_granted: bool,
     },
     /// A leader replicates entries; without entries it is a heartbeat (Raft §5.3).
-    AppendEntries(AppendEntries),
-    /// The answer to [`Message::AppendEntries`].
+    AppendEntries(AppendEntriesOf<P>),
+    /// The answer to [`MessageOf::AppendEntries`].
     AppendEntriesResponse {
         /// The answering node's term.
         term: Term,
@@ -62,7 +65,7 @@ pub enum Message {
     },
     /// A leader sends a part of a snapshot (Raft §7).
     InstallSnapshot(InstallSnapshot),
-    /// The answer to [`Message::InstallSnapshot`].
+    /// The answer to [`MessageOf::InstallSnapshot`].
     InstallSnapshotResponse {
         /// The answering node's term.
         term: Term,
@@ -91,12 +94,23 @@ pub enum Message {
         /// The number that the node drew when it found its disk lost.
         incarnation: u64,
     },
+    /// A follower asks the leader for a read index (thesis §6.4).
+    ReadIndex {
+        /// The follower's term.
+        term: Term,
+        /// A random number that identifies the read, even across a restart of the follower.
+        read: u64,
+    },
+    /// The response to `ReadIndex`.
+    ReadIndexResponse {
+        /// The sender's term.
+        term: Term,
+        /// The number from the request.
+        read: u64,
+        /// The index that the follower must apply before it serves the read; `None` if the sender refuses.
+        read_index: Option<Index>,
+    },
 }
-
-/// The AppendEntries RPC of [`super::Raft`].
-pub type AppendEntries = AppendEntriesOf<Payload>;
-/// The entries of such a message.
-pub type Entries = EntriesOf<Payload>;
 
 /// The AppendEntries RPC (Raft Figure 2).
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -192,76 +206,117 @@ impl<P> EntriesOf<P> {
     }
 }
 
-impl Message {
-    /// The names of the kinds, in the order of [`Message::kind`].
-    pub const KINDS: &'static [&'static str] = &[
-        "PreVote",
-        "PreVoteResponse",
-        "RequestVote",
-        "RequestVoteResponse",
-        "AppendEntries",
-        "Heartbeat",
-        "AppendEntriesResponse",
-        "InstallSnapshot",
-        "InstallSnapshotResponse",
-        "TimeoutNow",
-        "Readmit",
-    ];
+/// The names of the message kinds, in the order of [`MessageOf::kind`].
+pub const MESSAGE_KINDS: &[&str] = &[
+    "PreVote",
+    "PreVoteResponse",
+    "RequestVote",
+    "RequestVoteResponse",
+    "AppendEntries",
+    "Heartbeat",
+    "AppendEntriesResponse",
+    "InstallSnapshot",
+    "InstallSnapshotResponse",
+    "TimeoutNow",
+    "Readmit",
+    "ReadIndex",
+    "ReadIndexResponse",
+];
 
-    /// The position of its kind in [`Message::KINDS`]. An AppendEntries without entries is a heartbeat.
+impl<P> MessageOf<P> {
+    /// The position of its kind in [`MESSAGE_KINDS`]. An AppendEntries without entries is a heartbeat.
     pub fn kind(&self) -> u8 {
         match self {
-            Message::PreVote { .. } => 0,
-            Message::PreVoteResponse { .. } => 1,
-            Message::RequestVote { .. } => 2,
-            Message::RequestVoteResponse { .. } => 3,
-            Message::AppendEntries(append) if append.entries.is_empty() => 5,
-            Message::AppendEntries(_) => 4,
-            Message::AppendEntriesResponse { .. } => 6,
-            Message::InstallSnapshot(_) => 7,
-            Message::InstallSnapshotResponse { .. } => 8,
-            Message::TimeoutNow { .. } => 9,
-            Message::Readmit { .. } => 10,
+            Self::PreVote { .. } => 0,
+            Self::PreVoteResponse { .. } => 1,
+            Self::RequestVote { .. } => 2,
+            Self::RequestVoteResponse { .. } => 3,
+            Self::AppendEntries(append) if append.entries.is_empty() => 5,
+            Self::AppendEntries(_) => 4,
+            Self::AppendEntriesResponse { .. } => 6,
+            Self::InstallSnapshot(_) => 7,
+            Self::InstallSnapshotResponse { .. } => 8,
+            Self::TimeoutNow { .. } => 9,
+            Self::Readmit { .. } => 10,
+            Self::ReadIndex { .. } => 11,
+            Self::ReadIndexResponse { .. } => 12,
         }
     }
 
     /// The term that it carries.
     pub fn term(&self) -> Term {
         match self {
-            Message::PreVote { term, .. }
-            | Message::PreVoteResponse { term, .. }
-            | Message::RequestVote { term, .. }
-            | Message::RequestVoteResponse { term, .. }
-            | Message::AppendEntriesResponse { term, .. }
-            | Message::InstallSnapshotResponse { term, .. }
-            | Message::TimeoutNow { term }
-            | Message::Readmit { term, .. } => *term,
-            Message::AppendEntries(append) => append.term,
-            Message::InstallSnapshot(install) => install.term,
+            Self::PreVote { term, .. }
+            | Self::PreVoteResponse { term, .. }
+            | Self::RequestVote { term, .. }
+            | Self::RequestVoteResponse { term, .. }
+            | Self::AppendEntriesResponse { term, .. }
+            | Self::InstallSnapshotResponse { term, .. }
+            | Self::TimeoutNow { term }
+            | Self::Readmit { term, .. }
+            | Self::ReadIndex { term, .. }
+            | Self::ReadIndexResponse { term, .. } => *term,
+            Self::AppendEntries(append) => append.term,
+            Self::InstallSnapshot(install) => install.term,
         }
     }
 }
 
-/// What a client is told.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Answer {
-    /// The command was committed and applied, or the read was confirmed.
-    Done(Outcome),
-    /// Only a leader serves clients; ask this node if one is named.
-    NotLeader {
-        /// Whom the node takes for the leader.
-        hint: Option<NodeId>,
+/// The responses that may have to wait for the disk (Raft Figure 2). The fields are those of the [`MessageOf`] variants.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Response {
+    PreVote {
+        term: Term,
+        vote_granted: bool,
     },
-    /// The node did nothing with the request, and will not; an earlier attempt with the same number may still take
-    /// effect.
-    Unavailable(Unavailable),
-    /// The command stands in the log of this node, which leads no more: a later leader commits it or removes it.
-    /// Who asks again with the same number, learns what became of it.
-    OutcomeUnknown {
-        /// Whom the node takes for the leader.
-        hint: Option<NodeId>,
+    RequestVote {
+        term: Term,
+        vote_granted: bool,
     },
+    AppendEntries {
+        term: Term,
+        round: u64,
+        result: AppendResult,
+        counts: bool,
+    },
+    InstallSnapshot {
+        term: Term,
+        last_included_index: Index,
+        offset_bytes: u32,
+        bytes_received: u32,
+        installed: bool,
+        counts: bool,
+    },
+}
+
+impl Response {
+    #[inline]
+    pub(crate) fn into_message<P>(self) -> MessageOf<P> {
+        match self {
+            Response::PreVote { term, vote_granted } => MessageOf::PreVoteResponse { term, vote_granted },
+            Response::RequestVote { term, vote_granted } => {
+                MessageOf::RequestVoteResponse { term, vote_granted }
+            }
+            Response::AppendEntries { term, round, result, counts } => {
+                MessageOf::AppendEntriesResponse { term, round, result, counts }
+            }
+            Response::InstallSnapshot {
+                term,
+                last_included_index,
+                offset_bytes,
+                bytes_received,
+                installed,
+                counts,
+            } => MessageOf::InstallSnapshotResponse {
+                term,
+                last_included_index,
+                offset_bytes,
+                bytes_received,
+                installed,
+                counts,
+            },
+        }
+    }
 }
 
 /// Why a leader takes no commands.
@@ -272,20 +327,6 @@ pub enum Unavailable {
     TransferringLeadership,
     /// Too many entries wait to be committed, or too many reads to be confirmed.
     Overloaded,
-}
-
-/// An operator command for a running node.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "RaftOperation"))]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub enum Operation {
-    /// Tells a leader to transfer leadership to another node (thesis §3.10).
-    TransferLeadership {
-        /// The node that should become leader.
-        to: NodeId,
-    },
-    /// Allows a node that was quarantined after a lost or corrupt disk to request readmission.
-    Readmit,
 }
 
 /// The timers of a node.
@@ -323,10 +364,12 @@ impl Timer {
 
 #[cfg(test)]
 mod tests {
+    use lamplight_protocol::key_value::Store;
+
     use super::*;
 
     #[test]
     fn a_message_stays_small_because_thousands_are_under_way() {
-        assert!(size_of::<Message>() <= 64, "{} bytes", size_of::<Message>());
+        assert!(size_of::<Message<Store>>() <= 64, "{} bytes", size_of::<Message<Store>>());
     }
 }

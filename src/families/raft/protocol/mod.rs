@@ -3,7 +3,12 @@
 //! Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)", 2014, is
 //! "Raft" in these comments; Ongaro, "Consensus: Bridging Theory and Practice", 2014, is "the thesis".
 //!
-//! A [`Group`] is one node, over any state machine; [`Server`] and [`Raft`] are groups over the key-value store. It has a durable part (term, vote, log, snapshot), a state machine made of the
+//! A [`Group`] is one member of a Raft group, over any deterministic [`StateMachine`] and any set of members. It has no I/O
+//! of its own: a host feeds it [`Input`]s and carries out what it asks for through the [`Host`] trait. [`Embedded`] is the
+//! host for a group inside another [`Participant`](lamplight_protocol::Participant), and [`Server`] is a
+//! group over the key-value store.
+//!
+//! A member has a durable part (term, vote, log, snapshot), a state machine made of the
 //! applied entries, and a role. [`Group::step`] takes one input to its rule:
 //!
 //! * [`election`](self): PreVote, RequestVote and their answers; CheckQuorum.
@@ -14,50 +19,54 @@
 //! * `reconfiguration`: learners and joint consensus.
 //! * `snapshot`: compaction, and snapshots for followers that are too far behind.
 //! * `transfer`: handing leadership over. [`readmission`]: coming back after a lost disk.
-//! * [`monitor`]: the properties that the paper proves, checked while it runs.
+//! * `monitor`: the properties that the paper proves, checked while it runs.
 
 mod append;
+pub(crate) mod base_reason;
 mod client;
 mod commands;
 mod commit;
+mod configuration;
 mod disk;
-mod edition;
 mod election;
 mod follower_read;
-pub mod group;
+mod host;
 mod lease;
-pub mod log;
-pub mod message;
-pub mod monitor;
-pub mod options;
+pub(crate) mod log;
+mod machine;
+pub(crate) mod message;
+pub(crate) mod monitor;
+pub(crate) mod observed;
+pub(crate) mod options;
+mod payload;
 pub mod progress;
-pub mod quorum;
+pub(crate) mod quorum;
 mod read_index;
 pub mod readmission;
-pub mod reason;
+mod reason;
 mod reconfiguration;
 mod replication;
+pub(crate) mod server;
 mod snapshot;
 mod state;
-pub mod storage;
+pub(crate) mod storage;
 mod transfer;
 mod watched;
 
-#[doc(hidden)]
-pub use edition::Edition;
-pub use edition::{Raft, Server};
-pub use log::{Entry, Index, Log, Payload, Term};
-pub use message::{Answer, Message, Operation, Timer, Unavailable};
-pub use monitor::{RaftMonitor, Violation};
+pub use configuration::{Configuration, Tally};
+pub use host::{Answer, Embedded, Event, Host, Input, Operation};
+pub use machine::{MachineOf, SnapshotOf, StateMachine};
+pub use message::{MESSAGE_KINDS, Message, MessageOf, Timer, Unavailable};
 pub use options::{BreakRules, Options, ReadPolicy, Rule};
-pub use progress::{Progress, ProgressState};
-#[allow(deprecated, reason = "a path of release 5588e95")]
-pub use quorum::NodeSet;
-pub use quorum::majority;
-pub use readmission::Membership;
-pub use reason::{DiskLoss, Reason};
+pub use payload::{LogPayload, Payload, PayloadRef};
+pub use reason::{ChangeStep, Reason, Refusal, VoteFlaw};
 pub use state::Role;
-pub use storage::{Machine, Record, Snapshot};
+pub use storage::{Record, RecordOf};
+
+pub(crate) use base_reason::{DiskLoss, Reason as BaseReason};
+pub(crate) use log::{Index, Term};
+pub(crate) use readmission::Membership;
+pub(crate) use server::Server;
 
 use std::collections::VecDeque;
 
@@ -67,15 +76,17 @@ use lamplight_protocol::{ClientId, NodeId, RequestId, Setup, Surroundings};
 use client::Request;
 use disk::Disk;
 use follower_read::FollowerRead;
-use group::{Emitter, Host, Input, LogPayload, MachineOf, MessageOf, RecordOf, SnapshotOf, StateMachine};
+use host::Emitter;
 use log::{INDEX_MAX, LogOf};
 use reconfiguration::{Configurations, Indexed};
 use state::RoleState;
 use storage::PersistentOf;
 
-/// One member of a Raft group that replicates the state machine `M`; see [`group`]. Leave `P` at its default.
+/// One member of a Raft group that replicates the state machine `M`. Leave `P` at its default.
+// `P` is the type of the payloads in the log. It is a parameter because the released `Raft` is a `Group` whose `log()` and
+// messages expose a narrower payload by reference. The rules see it only through `LogPayload`.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Group<M: StateMachine, P = group::Payload<M>> {
+pub struct Group<M: StateMachine, P = Payload<M>> {
     id: NodeId,
 
     // Durable, or on the way to the disk (Raft Figure 2, "Persistent state on all servers").
@@ -104,14 +115,14 @@ pub struct Group<M: StateMachine, P = group::Payload<M>> {
 /// What a rule needs besides the node's own state.
 struct Context<'a, 's, 'r, M: StateMachine, P> {
     nodes: u16,
-    options: &'a group::Options,
+    options: &'a Options,
     surroundings: &'s mut Surroundings<'r>,
     effects: Emitter<'s, M, P>,
 }
 
 impl<M: StateMachine, P> Context<'_, '_, '_, M, P> {
     /// Whether this rule is broken. Asked last, where keeping it makes a difference.
-    fn breaks(&mut self, rule: group::Rule) -> bool {
+    fn breaks(&mut self, rule: Rule) -> bool {
         self.effects.0.reached(rule);
         self.options.break_rules.breaks(rule)
     }
@@ -119,14 +130,15 @@ impl<M: StateMachine, P> Context<'_, '_, '_, M, P> {
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// The records to write to a member's empty disk before its very first start. A member that later finds its disk
-    /// empty is quarantined.
-    pub fn initial_records(setup: Setup<'_, group::Options>) -> Vec<RecordOf<M, P>> {
-        PersistentOf::initial(setup.id, &setup.options.initial_logs).group_records(setup.id, None)
+    /// empty is quarantined. So is one whose `initial_logs` its payload type cannot represent, for which there are no records.
+    pub fn initial_records(setup: Setup<'_, Options>) -> Vec<RecordOf<M, P>> {
+        let initial = PersistentOf::initial(setup.id, &setup.options.initial_logs);
+        initial.map_or_else(Vec::new, |state| state.group_records(setup.id, None))
     }
 
     /// Starts a member from its write-ahead log. `setup.nodes` bounds the node IDs that can ever be members.
     pub fn open(
-        setup: Setup<'_, group::Options>,
+        setup: Setup<'_, Options>,
         disk: Recovered<RecordOf<M, P>>,
         surroundings: &mut Surroundings<'_>,
         host: &mut dyn Host<M, P>,
@@ -139,22 +151,22 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         match storage::recover_group(setup.id, disk) {
             Ok((found, configuration)) => {
                 let mut raft = Self::with(setup.id, found, configuration, Membership::Member, &cx);
-                cx.effects.note(Reason::Started { term: raft.term, last_index: raft.log.last_index() });
-                if cx.breaks(group::Rule::TrustPageCache) {
+                cx.effects.note(BaseReason::Started { term: raft.term, last_index: raft.log.last_index() });
+                if cx.breaks(Rule::TrustPageCache) {
                     raft.disk = Disk::holding(raft.log.last_index());
                 }
                 if let Tail::Torn { at } = tail {
                     // Whoever opened the log for appending has cut it off there.
-                    cx.effects.note(Reason::TornTailCut { at: at as u64 });
+                    cx.effects.note(BaseReason::TornTailCut { at: at as u64 });
                 }
                 if !raft.may_campaign() {
-                    cx.effects.note(group::Reason::NotAVoter);
+                    cx.effects.note(Reason::NotAVoter);
                 }
-                raft.reset_election_timer(Reason::WaitsForLeader { term: raft.term }, &mut cx);
+                raft.reset_election_timer(BaseReason::WaitsForLeader { term: raft.term }, &mut cx);
                 raft.finish(&mut cx);
                 raft
             }
-            Err(_) if cx.breaks(group::Rule::TrustLostDisk) => Self::as_if_new(setup.id, &mut cx),
+            Err(_) if cx.breaks(Rule::TrustLostDisk) => Self::as_if_new(setup.id, &mut cx),
             Err(loss) => Self::kept_out(setup.id, loss, tail, has_fixed_voters, &mut cx),
         }
     }
@@ -162,7 +174,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Handles one input.
     pub fn step(
         &mut self,
-        setup: Setup<'_, group::Options>,
+        setup: Setup<'_, Options>,
         input: Input<M, P>,
         surroundings: &mut Surroundings<'_>,
         host: &mut dyn Host<M, P>,
@@ -182,8 +194,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 self.on_requests(Some((client, request, Request::Read(query))), cx)
             }
             Input::Synced(sync) => self.on_synced(sync, cx),
-            Input::Operation(group::Operation::TransferLeadership { to }) => self.on_transfer_asked(to, cx),
-            Input::Operation(group::Operation::Readmit) => self.on_readmission_allowed(cx),
+            Input::Operation(Operation::TransferLeadership { to }) => self.on_transfer_asked(to, cx),
+            Input::Operation(Operation::Readmit) => self.on_readmission_allowed(cx),
             Input::Operation(change) => self.on_change_asked(&change, cx),
         }
         self.end_step(could_campaign, cx);
@@ -193,7 +205,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// few messages as `entries_per_message_max` allows (thesis §10.2). Use it when several requests are waiting.
     pub fn propose_all(
         &mut self,
-        setup: Setup<'_, group::Options>,
+        setup: Setup<'_, Options>,
         proposals: impl IntoIterator<Item = (ClientId, RequestId, M::Command)>,
         surroundings: &mut Surroundings<'_>,
         host: &mut dyn Host<M, P>,
@@ -254,15 +266,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return;
         }
         if message.is_impossible() {
-            cx.effects.note(Reason::ImpossibleMessage { from, term: message.term() });
+            cx.effects.note(BaseReason::ImpossibleMessage { from, term: message.term() });
             return;
         }
-        if self.is_out() && !message.is_for_a_node_that_is_out() && !cx.breaks(group::Rule::VoteWhileOut) {
-            cx.effects.note(Reason::KeptOutOfElections { from, term: message.term() });
+        if self.is_out() && !message.is_for_a_node_that_is_out() && !cx.breaks(Rule::VoteWhileOut) {
+            cx.effects.note(BaseReason::KeptOutOfElections { from, term: message.term() });
             return;
         }
         if self.is_from_removed_server(from, &message) {
-            cx.effects.note(Reason::LateAnswer { from, term: message.term() });
+            cx.effects.note(BaseReason::LateAnswer { from, term: message.term() });
             return;
         }
         match message {

@@ -9,14 +9,13 @@ use std::sync::Arc;
 use lamplight_protocol::chunked::Chunked;
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{ClientId, EffectBody, Monitor, NodeId, NodeSet, Observation, RequestId};
+use lamplight_protocol::{ClientId, Monitor, NodeId, NodeSet, Observation, RequestId};
 use serde::Serialize;
 
-use super::group::{self, Configuration, RecordOf};
-use super::log::{EntryOf, Index, Payload, Term};
-use super::message::Answer;
-use super::reason::Reason;
-use super::{Edition, Group};
+use super::log::{EntryOf, Index, Term};
+use super::observed::{Observed, StepEffects, observed};
+use super::server::Answer;
+use super::{BaseReason, Configuration, Group, LogPayload, Options, Payload, Reason, Server};
 
 /// A property that does not hold, and the facts that contradict each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -176,9 +175,6 @@ struct Seen {
     durable: End,
 }
 
-/// The monitor of [`super::Raft`].
-pub type RaftMonitor = MonitorOf<Payload>;
-
 /// Checks the properties that the paper proves.
 #[derive(Clone, PartialEq, Debug)]
 pub struct MonitorOf<P> {
@@ -199,10 +195,20 @@ pub struct MonitorOf<P> {
     reads: Arc<SortedMap<(NodeId, ClientId, RequestId), Index>>,
 }
 
-impl<P: Edition> Monitor<Group<Store, P>> for MonitorOf<P> {
+impl Monitor<Server> for MonitorOf<Payload<Store>> {
     type Violation = Violation;
 
-    fn new(nodes: u16, options: &P::Options) -> Self {
+    fn new(nodes: u16, options: &Options) -> Self {
+        Self::for_cluster(nodes, options)
+    }
+
+    fn observe(&mut self, step: &Observation<'_, Server>) -> Option<Violation> {
+        self.check_step(step.node, step.subject(), observed(step.effects))
+    }
+}
+
+impl<P: LogPayload<Store>> MonitorOf<P> {
+    pub(crate) fn for_cluster(nodes: u16, options: &Options) -> Self {
         let seen = Seen {
             status: Status::Down,
             leads_in: None,
@@ -213,7 +219,7 @@ impl<P: Edition> Monitor<Group<Store, P>> for MonitorOf<P> {
             durable: End::default(),
         };
         MonitorOf {
-            configuration: (0, P::running_options(options).initial_configuration(nodes)),
+            configuration: (0, options.initial_configuration(nodes)),
             seen: vec![seen; usize::from(nodes)],
             leaders: Arc::default(),
             known: Chunked::starting_at(1),
@@ -225,16 +231,22 @@ impl<P: Edition> Monitor<Group<Store, P>> for MonitorOf<P> {
         }
     }
 
-    fn observe(&mut self, step: &Observation<'_, Group<Store, P>>) -> Option<Violation> {
-        let mut seen = *self.seen.get(step.node.index())?;
-        let Some(node) = step.subject() else {
-            if self.reads.keys().any(|(node, ..)| *node == step.node) {
-                Arc::make_mut(&mut self.reads).retain(|(node, ..), _| *node != step.node);
+    /// Looks at a step of the node `id`, which is `None` if it is down afterwards.
+    pub(crate) fn check_step<'a>(
+        &mut self,
+        id: NodeId,
+        node: Option<&Group<Store, P>>,
+        effects: impl StepEffects<'a, P>,
+    ) -> Option<Violation> {
+        let mut seen = *self.seen.get(id.index())?;
+        let Some(node) = node else {
+            if self.reads.keys().any(|(node, ..)| *node == id) {
+                Arc::make_mut(&mut self.reads).retain(|(node, ..), _| *node != id);
             }
             if seen.status == Status::Member {
                 seen.status = Status::Down;
                 seen.leads_in = None;
-                self.remember(step.node, seen);
+                self.remember(id, seen);
             }
             return None;
         };
@@ -242,27 +254,26 @@ impl<P: Edition> Monitor<Group<Store, P>> for MonitorOf<P> {
             if seen.status != Status::Out {
                 seen.status = Status::Out;
                 seen.leads_in = None;
-                self.remember(step.node, seen);
+                self.remember(id, seen);
             }
             return None;
         }
-        let violation = self.look_at(step, node, &mut seen);
-        self.remember(step.node, seen);
+        let violation = self.look_at(id, node, effects, &mut seen);
+        self.remember(id, seen);
         violation
     }
-}
 
-impl<P: Edition> MonitorOf<P> {
     fn remember(&mut self, node: NodeId, seen: Seen) {
         if let Some(place) = self.seen.get_mut(node.index()) {
             *place = seen;
         }
     }
 
-    fn look_at(
+    fn look_at<'a>(
         &mut self,
-        step: &Observation<'_, Group<Store, P>>,
+        id: NodeId,
         node: &Group<Store, P>,
+        effects: impl StepEffects<'a, P>,
         seen: &mut Seen,
     ) -> Option<Violation> {
         let mut violation = None;
@@ -271,56 +282,54 @@ impl<P: Edition> MonitorOf<P> {
         let mut must_count_holders = has_started;
         // What clients had been told before this step; a read that arrives in it must not miss any of that.
         let acknowledged = self.acknowledged;
-        for effect in step.effects {
-            let why = effect.why.into();
-            if let group::Reason::Base(Reason::ReadWaitsForRound { client, request }) = why {
-                Arc::make_mut(&mut self.reads).insert((step.node, client, request), acknowledged);
+        for (effect, why) in effects {
+            if let Reason::Base(BaseReason::ReadWaitsForRound { client, request }) = why {
+                Arc::make_mut(&mut self.reads).insert((id, client, request), acknowledged);
             }
-            if let group::Reason::AsksForReadIndex { client, request, .. } = why {
-                Arc::make_mut(&mut self.reads).entry((step.node, client, request)).or_insert(acknowledged);
+            if let Reason::AsksForReadIndex { client, request, .. } = why {
+                Arc::make_mut(&mut self.reads).entry((id, client, request)).or_insert(acknowledged);
             }
             let read_at = match why {
-                group::Reason::Base(Reason::ReadConfirmed { applied, .. })
-                | group::Reason::LeaseRead { applied, .. }
-                | group::Reason::FollowerRead { applied, .. } => Some(applied),
+                Reason::Base(BaseReason::ReadConfirmed { applied, .. })
+                | Reason::LeaseRead { applied, .. }
+                | Reason::FollowerRead { applied, .. } => Some(applied),
                 _ => None,
             };
-            match &effect.body {
-                EffectBody::Reply { client, request, answer, .. }
+            match &effect {
+                Observed::Reply { client, request, answer }
                     if read_at.is_some() || !matches!(answer, Answer::Done(_)) =>
                 {
-                    let asked = (step.node, *client, *request);
+                    let asked = (id, *client, *request);
                     let known = self.reads.get(&asked).copied();
                     // During a transfer of leadership a leader refuses a copy of a read that goes on waiting.
                     let is_over = read_at.is_some() || !node.is_leader();
                     if is_over && known.is_some() {
                         Arc::make_mut(&mut self.reads).remove(&asked);
                     }
-                    let (node, acknowledged) = (step.node, known.unwrap_or(acknowledged));
+                    let (node, acknowledged) = (id, known.unwrap_or(acknowledged));
                     if let Some(applied) = read_at
                         && applied < acknowledged
                     {
                         violation.get_or_insert(Violation::StaleRead { node, applied, acknowledged });
                     }
                 }
-                EffectBody::Append { record } => {
-                    let RecordOf::Entry { index, entry } = &record.clone().into() else { continue };
+                Observed::AppendEntry { index, entry } => {
                     let replaces = *index <= seen.last_index;
                     must_count_holders |= replaces && *index <= self.acknowledged;
                     if replaces && node.is_leader() && seen.leads_in == Some(node.term()) {
-                        let (leader, term) = (step.node, node.term());
+                        let (leader, term) = (id, node.term());
                         violation.get_or_insert(Violation::LeaderAppendOnly { leader, term, index: *index });
                     }
                     seen.last_index = *index;
                     if let Some(term_before) = node.log().term(index - 1) {
-                        violation = violation.or(self.register(*index, term_before, entry, step.node));
+                        violation = violation.or(self.register(*index, term_before, entry, id));
                     }
                 }
-                EffectBody::Rewrite { .. } => has_rewritten = true,
-                EffectBody::Reply { answer: Answer::Done(_), .. } => {
+                Observed::Rewrite => has_rewritten = true,
+                Observed::Reply { answer: Answer::Done(_), .. } => {
                     let told_of = match why {
-                        group::Reason::Base(Reason::AppliedAndAnswered { index, .. }) => index,
-                        group::Reason::Base(Reason::AnsweredFromSession { .. }) => node.applied_index(),
+                        Reason::Base(BaseReason::AppliedAndAnswered { index, .. }) => index,
+                        Reason::Base(BaseReason::AnsweredFromSession { .. }) => node.applied_index(),
                         _ => 0,
                     };
                     if told_of > self.acknowledged {
@@ -351,7 +360,7 @@ impl<P: Edition> MonitorOf<P> {
             }
         }
         if must_count_holders {
-            self.remember(step.node, *seen);
+            self.remember(id, *seen);
             violation = violation.or(self.count_holders());
         }
         violation

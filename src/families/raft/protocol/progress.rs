@@ -6,13 +6,13 @@ use std::sync::Arc;
 use lamplight_protocol::{NODES_MAX, NodeId, NodeSet};
 
 use super::client::Proposals;
-use super::group::{Configuration, LogPayload, PayloadRef, StateMachine};
 use super::lease::Lease;
 use super::log::{EntryOf, Index};
 use super::quorum::majority;
 use super::read_index::WaitingReads;
 use super::reconfiguration::Change;
 use super::snapshot::Outgoing;
+use super::{Configuration, LogPayload, PayloadRef, StateMachine};
 
 /// What a leader knows of one follower (Raft Figure 2: `nextIndex[]`, `matchIndex[]`).
 #[derive(Clone, PartialEq, Debug)]

@@ -7,11 +7,3 @@
 pub fn majority(nodes: u16) -> usize {
     usize::from(nodes) / 2 + 1
 }
-
-/// A set of nodes.
-#[deprecated(note = "use `protocol::NodeSet`")]
-pub type NodeSet = lamplight_protocol::NodeSet;
-
-/// The most nodes that a cluster may have.
-#[deprecated(note = "use `protocol::NODES_MAX`")]
-pub const NODES_MAX: u16 = lamplight_protocol::NODES_MAX;

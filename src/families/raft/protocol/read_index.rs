@@ -10,12 +10,10 @@ use std::collections::VecDeque;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_protocol::{ClientId, NodeId, RequestId};
 
-use super::group::{self, Answer, LogPayload, MessageOf, Rule, StateMachine};
 use super::log::Index;
 use super::message::Unavailable;
-use super::reason::Reason;
 use super::state::RoleState;
-use super::{Context, Group};
+use super::{Answer, BaseReason, Context, Group, LogPayload, MessageOf, Reason, Rule, StateMachine};
 
 /// Who waits for a read to be confirmed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -91,21 +89,21 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let (reads, reader) = (&mut leadership.reads, Reader::Client(client, request));
         if reads.asked.contains(&reader) {
-            cx.effects.note(Reason::ReadWaitsAlready { client, request });
+            cx.effects.note(BaseReason::ReadWaitsAlready { client, request });
             return;
         }
         if let Some(remaining_us) = lease {
-            let why = group::Reason::LeaseRead { remaining_us, applied: self.applied };
+            let why = Reason::LeaseRead { remaining_us, applied: self.applied };
             cx.effects.reply(client, request, Answer::Done(self.machine.store.query(&query)), why);
             return;
         }
         if reads.len() >= cx.options.waiting_reads_max as usize {
-            let why = Reason::RefusedTooManyReads { waiting: reads.len() as u64 };
+            let why = BaseReason::RefusedTooManyReads { waiting: reads.len() as u64 };
             cx.effects.reply(client, request, Answer::Unavailable(Unavailable::Overloaded), why);
             return;
         }
         reads.push(WaitingRead { reader, query: Some(query), round: None });
-        cx.effects.note(Reason::ReadWaitsForRound { client, request });
+        cx.effects.note(BaseReason::ReadWaitsForRound { client, request });
         self.begin_reads(cx);
     }
 
@@ -123,7 +121,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                     query: None,
                     round: None,
                 });
-                cx.effects.note(group::Reason::ReadIndexWaits { follower });
+                cx.effects.note(Reason::ReadIndexWaits { follower });
                 self.begin_reads(cx);
             }
             _ => self.send_read_index(follower, read, None, cx),
@@ -139,7 +137,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) {
         let message = MessageOf::ReadIndexResponse { term: self.term, read, read_index };
-        cx.effects.send(follower, message, group::Reason::ReadIndexSent { follower, read_index });
+        cx.effects.send(follower, message, Reason::ReadIndexSent { follower, read_index });
     }
 
     /// Begins a round for the reads that have none, unless one is under way, or the leader does not yet know
@@ -160,7 +158,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             read.round = Some((round, read_index));
         }
         let reads = leadership.reads.len() as u32;
-        cx.effects.note(Reason::ReadRoundBegins { round, read_index, reads });
+        cx.effects.note(BaseReason::ReadRoundBegins { round, read_index, reads });
         self.confirm_reads(cx);
     }
 
@@ -211,7 +209,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) {
         let output = self.machine.store.query(query);
-        let why = Reason::ReadConfirmed { round, read_index, applied: self.applied };
+        let why = BaseReason::ReadConfirmed { round, read_index, applied: self.applied };
         cx.effects.reply(client, request, Answer::Done(output), why);
     }
 

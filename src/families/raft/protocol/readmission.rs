@@ -5,7 +5,7 @@
 //! A node whose disk was lost has forgotten votes that it cast and entries that it acknowledged. Were it to go
 //! on with an empty disk, it could vote a second time in a term, which elects two leaders, or let a candidate
 //! win whose log lacks an entry that was committed with its help. So it votes for nobody and its
-//! acknowledgements do not count. It writes [`Record::KeptOut`](super::Record::KeptOut) to an empty disk and is out after the next restart, too.
+//! acknowledgements do not count. It writes [`Record::KeptOut`](super::RecordOf::KeptOut) to an empty disk and is out after the next restart, too.
 //! A synced record that no longer matches its checksum is the same case: what followed it is unknown. Such a file is
 //! left as it is until the node returns, because what can be read of it may be all that is left of the data; the damage
 //! is found again at each start. (Ongaro's
@@ -17,9 +17,9 @@
 //!
 //! 1. It draws a random number, its *incarnation*. An operator allows its return
 //!    ([`Operation::Readmit`](super::Operation::Readmit)); until then it only listens.
-//! 2. It sends the leader [`Message::Readmit`](super::Message::Readmit). The leader replicates to it, as it always did; answers are
+//! 2. It sends the leader [`Message::Readmit`](super::MessageOf::Readmit). The leader replicates to it, as it always did; answers are
 //!    flagged as not counting, and it keeps what it receives in memory.
-//! 3. The leader appends [`Payload::Readmit`](super::Payload::Readmit) with the node and its incarnation.
+//! 3. The leader appends [`Payload::Readmit`] with the node and its incarnation.
 //!    The entry is committed like any other, by a majority of the full cluster, which the node is not part of.
 //! 4. When the node has applied that entry, which it does only once it knows it to be committed, or has
 //!    installed a snapshot that includes it, it writes the whole log, the term of the leader that it follows
@@ -63,14 +63,16 @@
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{NodeId, NodeSet, SyncId};
 
-use super::group::{self, LogPayload, MachineOf, MessageOf, Payload, RecordOf, Rule, StateMachine};
+use super::base_reason::DiskLoss;
 use super::log::Term;
 use super::message::Timer;
 use super::quorum::majority;
-use super::reason::{DiskLoss, Reason};
 use super::state::RoleState;
 use super::storage::PersistentOf;
-use super::{Context, Group};
+use super::{
+    BaseReason, Context, Group, LogPayload, MachineOf, MessageOf, Payload, Reason, RecordOf, Rule,
+    StateMachine,
+};
 
 /// Whether a node counts in majorities.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -124,7 +126,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let incarnation = cx.surroundings.random.next_u64();
         let out = Out { loss, incarnation, may_ask: false, returning: None };
         let mut raft = Self::with(id, PersistentOf::default(), None, Membership::Out(out), cx);
-        let why = Reason::KeptOut { loss };
+        let why = BaseReason::KeptOut { loss };
         cx.effects.note(why);
         if loss == DiskLoss::Damaged {
             let at = match tail {
@@ -132,8 +134,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 Tail::Clean => 0,
             };
             cx.effects.note(match has_fixed_voters {
-                true => Reason::DamagedFileKept { at, needed: majority(cx.nodes) as u16 }.into(),
-                false => group::Reason::DamagedFileHidesVoters { at },
+                true => BaseReason::DamagedFileKept { at, needed: majority(cx.nodes) as u16 }.into(),
+                false => Reason::DamagedFileHidesVoters { at },
             });
         }
         if loss == DiskLoss::Empty {
@@ -147,7 +149,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Goes on as a new member although its disk was lost. Only for a rule that is broken on purpose.
     pub(super) fn as_if_new(id: NodeId, cx: &mut Context<M, P>) -> Self {
         let mut raft = Self::with(id, PersistentOf::default(), None, Membership::Member, cx);
-        let why = Reason::Started { term: 0, last_index: 0 };
+        let why = BaseReason::Started { term: 0, last_index: 0 };
         cx.effects.rewrite(raft.persistent().group_records(id, None), why);
         raft.reset_election_timer(why, cx);
         raft.finish(cx);
@@ -158,7 +160,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn on_readmission_allowed(&mut self, cx: &mut Context<M, P>) {
         let configuration = *self.configuration();
         let Membership::Out(out) = &mut self.membership else {
-            cx.effects.note(Reason::IsMember);
+            cx.effects.note(BaseReason::IsMember);
             return;
         };
         // Where the membership changes, a quarantined node may not know the current configuration, so it asks anyway.
@@ -167,7 +169,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             && self.configurations.latest().0 == 0
             && !configuration.is_quorum(others)
         {
-            cx.effects.note(Reason::ReadmissionImpossible { nodes: cx.nodes });
+            cx.effects.note(BaseReason::ReadmissionImpossible { nodes: cx.nodes });
             return;
         }
         out.may_ask = true;
@@ -189,7 +191,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let Membership::Out(Out { may_ask: true, returning: None, incarnation, .. }) = self.membership else {
             return;
         };
-        let why = Reason::AsksForReadmission { leader: self.leader, incarnation };
+        let why = BaseReason::AsksForReadmission { leader: self.leader, incarnation };
         if let Some(leader) = self.leader {
             cx.effects.send(leader, MessageOf::Readmit { term: self.term, incarnation }, why);
         }
@@ -200,7 +202,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn on_readmit(&mut self, from: NodeId, term: Term, incarnation: u64, cx: &mut Context<M, P>) {
         if term > self.term || !self.is_leader() {
             // It will hear from the leader, and ask that one.
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
             return;
         }
         self.hear_follower(from, false, cx);
@@ -208,13 +210,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let is_readmitted = self.machine.readmitted.get(&from) == Some(&incarnation);
         let RoleState::Leader(leadership) = &mut self.role else { return };
         if is_readmitted || leadership.readmissions.contains(&(from, incarnation)) {
-            cx.effects.note(Reason::ReadmissionInLog { node: from, incarnation });
+            cx.effects.note(BaseReason::ReadmissionInLog { node: from, incarnation });
         } else if leadership.readmissions.len() >= 4 * usize::from(cx.nodes) {
             // It asks again. Without a majority nothing is committed, and each restart of the node draws a new number.
-            cx.effects.note(Reason::RefusedTooManyUncommitted { uncommitted });
+            cx.effects.note(BaseReason::RefusedTooManyUncommitted { uncommitted });
         } else {
             leadership.readmissions.push((from, incarnation));
-            let why = Reason::ReadmissionProposed { node: from, incarnation };
+            let why = BaseReason::ReadmissionProposed { node: from, incarnation };
             self.append_as_leader(Payload::Readmit { node: from, incarnation }, why, cx);
         }
         self.replicate_to_all(cx);
@@ -238,7 +240,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if let Membership::Out(out) = &mut self.membership {
             out.returning = returning;
         }
-        let why = Reason::Returns { leader, term: self.term, last_index: self.log.last_index() };
+        let why = BaseReason::Returns { leader, term: self.term, last_index: self.log.last_index() };
         cx.effects.cancel_timer(Timer::Readmit, why);
         self.rewrite_disk(why, cx);
         if cx.breaks(Rule::ReturnBeforeSync) {
@@ -264,7 +266,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     fn end_return(&mut self, cx: &mut Context<M, P>) {
         self.membership = Membership::Member;
-        let why = Reason::IsMemberAgain { term: self.term, last_index: self.log.last_index() };
+        let why = BaseReason::IsMemberAgain { term: self.term, last_index: self.log.last_index() };
         cx.effects.note(why);
         self.reset_election_timer(why, cx);
     }

@@ -12,19 +12,18 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 
-use super::group::{
-    ChangeStep, Configuration, LogPayload, MessageOf, Operation, Payload, PayloadRef, Reason, Refusal, Rule,
-    StateMachine,
-};
 use super::log::{Index, LogOf};
 use super::state::RoleState;
-use super::{Context, Group, Timer};
+use super::{
+    BaseReason, ChangeStep, Configuration, Context, Group, LogPayload, MessageOf, Operation, Payload,
+    PayloadRef, Reason, Refusal, Rule, StateMachine, Timer,
+};
 
 /// How many rounds of replication new servers get to catch up (thesis §4.2.1).
 const CATCH_UP_ROUNDS_MAX: u8 = 10;
 
 /// A configuration and the index of its entry, which is 0 for the initial configuration.
-pub(super) type Indexed = (Index, Configuration);
+pub(crate) type Indexed = (Index, Configuration);
 
 /// The configurations that a server knows.
 #[derive(Clone, PartialEq, Debug)]
@@ -176,6 +175,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                     None => Reason::ChangeRefused { refusal: Refusal::Unchanged },
                 }
             }
+            (Ok(target), _) if !Self::can_log(target) => Reason::UnsupportedEntry,
             (Ok(target), RoleState::Leader(leadership)) => {
                 leadership.change = Some(Change { target, round: None });
                 Reason::ChangeAccepted { newcomers: target.voters.without(current.voters).len() }
@@ -183,6 +183,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             (Ok(_), _) => Reason::ChangeRefused { refusal: Refusal::NotLeader },
         };
         cx.effects.note(why);
+    }
+
+    /// Whether the log's payload type can represent this configuration.
+    pub(super) fn can_log(configuration: Configuration) -> bool {
+        P::from_payload(Payload::Configuration(Box::new(configuration))).is_some()
     }
 
     /// The configuration that an operation asks for.
@@ -229,7 +234,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             self.role = RoleState::Follower;
             cx.effects.cancel_timer(Timer::Election, Reason::NotAVoter);
         } else {
-            self.reset_election_timer(super::Reason::WaitsForLeader { term: self.term }, cx);
+            self.reset_election_timer(BaseReason::WaitsForLeader { term: self.term }, cx);
         }
     }
 

@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
 
-use super::group::{self, LogPayload, MessageOf, Payload, ReadPolicy, Rule, StateMachine};
 use super::log::{EntryOf, Index, Term};
 use super::message::{AppendEntriesOf, AppendResult, EntriesOf, Timer};
 use super::progress::ProgressState;
-use super::reason::Reason;
 use super::state::RoleState;
-use super::{Context, Group};
+use super::{
+    BaseReason, Context, Group, LogPayload, MessageOf, Payload, ReadPolicy, Reason, Rule, StateMachine,
+};
 
 /// A batch that was made for one follower and fits the next one that stands at the same place.
 struct Batch<P> {
@@ -20,15 +20,18 @@ struct Batch<P> {
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Appends an entry of its own to a leader's log. It counts as the leader's copy once it is on disk. Returns
-    /// false if the log cannot represent the payload.
+    /// false, and reports it, if the log cannot represent the payload.
     #[track_caller]
     pub(super) fn append_as_leader(
         &mut self,
         payload: Payload<M>,
-        why: impl Into<group::Reason> + Copy,
+        why: impl Into<Reason> + Copy,
         cx: &mut Context<M, P>,
     ) -> bool {
-        let Some(payload) = P::from_payload(payload) else { return false };
+        let Some(payload) = P::from_payload(payload) else {
+            cx.effects.note(Reason::UnsupportedEntry);
+            return false;
+        };
         let index = self.log.push(Arc::new(EntryOf { term: self.term, payload }));
         self.persist_entry(index, why, cx);
         true
@@ -85,11 +88,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 ProgressState::Pipeline { in_flight } => {
                     progress.next_index += count;
                     in_flight.push_back(previous_log_index + count);
-                    Reason::Replicates { to, first_index: next_index, count: count as u32 }
+                    BaseReason::Replicates { to, first_index: next_index, count: count as u32 }
                 }
                 ProgressState::Probe { waiting } => {
                     *waiting = true;
-                    Reason::Probes { to, previous_log_index, count: count as u32 }
+                    BaseReason::Probes { to, previous_log_index, count: count as u32 }
                 }
                 ProgressState::Snapshot(_) => return,
             };
@@ -109,7 +112,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if !self.is_leader() {
             return;
         }
-        let why = Reason::HeartbeatDue { term: self.term };
+        let why = BaseReason::HeartbeatDue { term: self.term };
         cx.effects.set_timer(Timer::Heartbeat, cx.options.heartbeat_interval_us, why);
         self.forget_removed_servers(cx);
         self.send_heartbeats(cx);
@@ -149,7 +152,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx.effects.send(
             to,
             MessageOf::AppendEntries(message),
-            Reason::KeepsAuthority { to, term: self.term, round },
+            BaseReason::KeepsAuthority { to, term: self.term, round },
         );
         if known.is_none() && is_needed {
             // Whether the follower has that entry cannot be found out any more.
@@ -167,11 +170,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) {
         if term > self.term {
-            self.become_follower(term, None, Reason::HigherTerm { from, term, old_term: self.term }, cx);
+            self.become_follower(term, None, BaseReason::HigherTerm { from, term, old_term: self.term }, cx);
             return;
         }
         if term < self.term || !self.is_leader() {
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
             return;
         }
         if !self.hear_follower(from, counts, cx) {
@@ -187,19 +190,19 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         match result {
             AppendResult::OldTerm => {
                 // It answers a message from another term of this leader, so it tells nothing of the logs.
-                cx.effects.note(Reason::LateAnswer { from, term });
+                cx.effects.note(BaseReason::LateAnswer { from, term });
                 self.confirm_reads(cx);
                 return;
             }
             AppendResult::Matched { match_index } if match_index > self.log.last_index() => {
-                cx.effects.note(Reason::ImpossibleMessage { from, term });
+                cx.effects.note(BaseReason::ImpossibleMessage { from, term });
                 return;
             }
             AppendResult::Matched { match_index } => {
                 if progress.matched(match_index, counts) {
-                    cx.effects.note(Reason::MatchAdvanced { node: from, match_index });
+                    cx.effects.note(BaseReason::MatchAdvanced { node: from, match_index });
                 } else {
-                    cx.effects.note(Reason::HeartbeatAnswered { node: from, round });
+                    cx.effects.note(BaseReason::HeartbeatAnswered { node: from, round });
                 }
                 self.advance_commit(cx);
             }
@@ -223,7 +226,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let Some(progress) = leadership.progress.get_mut(from.index()) else { return false };
         if progress.counts && !counts {
             progress.stop_counting();
-            cx.effects.note(Reason::DoesNotCount { node: from });
+            cx.effects.note(BaseReason::DoesNotCount { node: from });
         } else if counts && !progress.counts {
             progress.count_again();
         }
@@ -255,7 +258,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             ProgressState::Snapshot(_) => false,
         };
         if !is_current {
-            cx.effects.note(Reason::LateAnswer { from, term: self.term });
+            cx.effects.note(BaseReason::LateAnswer { from, term: self.term });
             return;
         }
         let agree_at_most =
@@ -270,6 +273,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             // the speed of the network; the next heartbeat asks.
             progress.state = ProgressState::Probe { waiting: true };
         }
-        cx.effects.note(Reason::Backtracks { node: from, rejected_index: previous_log_index, next_index });
+        cx.effects.note(BaseReason::Backtracks {
+            node: from,
+            rejected_index: previous_log_index,
+            next_index,
+        });
     }
 }

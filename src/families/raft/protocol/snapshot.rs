@@ -5,14 +5,14 @@ use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
 
-use super::group::{LogPayload, MachineOf, MessageOf, Options, Rule, SnapshotOf, StateMachine};
 use super::log::{Index, LogOf, Term};
-use super::message::{AppendResult, InstallSnapshot};
+use super::message::{AppendResult, InstallSnapshot, Response};
 use super::progress::ProgressState;
-use super::reason::Reason;
 use super::reconfiguration::{Configurations, Indexed};
 use super::state::RoleState;
-use super::{Context, Group};
+use super::{
+    BaseReason, Context, Group, LogPayload, MachineOf, MessageOf, Options, Rule, SnapshotOf, StateMachine,
+};
 
 /// The longest snapshot that is sent or taken in, in bytes.
 const SNAPSHOT_BYTES_MAX: u32 = 64 * 1024 * 1024;
@@ -122,7 +122,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             }
         }
         self.log.compact(self.first_needed(behind_tail, cx.options));
-        let why = Reason::TookSnapshot { last_included_index: self.applied, log_base: self.log.base_index() };
+        let why =
+            BaseReason::TookSnapshot { last_included_index: self.applied, log_base: self.log.base_index() };
         cx.effects.note(why);
         // What is on the disk holds all of that, too. It is compacted with the next snapshot if it is busy with an earlier one.
         if !self.disk.is_being_replaced() {
@@ -177,7 +178,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             sent_in_round: 0,
         });
         let last_included_index = self.snapshot.last_included_index;
-        cx.effects.note(Reason::NeedsSnapshot {
+        cx.effects.note(BaseReason::NeedsSnapshot {
             node: to,
             next_index: progress.next_index,
             log_base: self.log.base_index(),
@@ -211,7 +212,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             total_bytes,
             data,
         };
-        let why = Reason::SendsSnapshotChunk { to, offset_bytes, total_bytes };
+        let why = BaseReason::SendsSnapshotChunk { to, offset_bytes, total_bytes };
         cx.effects.send(to, MessageOf::InstallSnapshot(message), why);
     }
 
@@ -234,7 +235,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) {
         let InstallSnapshot { term, last_included_index, last_included_term, offset_bytes, .. } = install;
-        let response = |term, bytes_received, installed, counts| MessageOf::InstallSnapshotResponse {
+        let response = |term, bytes_received, installed, counts| Response::InstallSnapshot {
             term,
             last_included_index,
             offset_bytes,
@@ -243,11 +244,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             counts,
         };
         if !self.follow(from, term, cx) {
-            let why = Reason::RefusedOldLeader { leader: from, term, own_term: self.term };
+            let why = BaseReason::RefusedOldLeader { leader: from, term, own_term: self.term };
             // The leader of this term sends a snapshot of its own, perhaps to this node, and the bytes of the old one say
             // nothing of it.
             let (result, counts) = (AppendResult::OldTerm, !self.is_out());
-            let message = MessageOf::AppendEntriesResponse { term: self.term, round: 0, result, counts };
+            let message = Response::AppendEntries { term: self.term, round: 0, result, counts };
             self.respond(from, message, why, cx);
             return;
         }
@@ -256,7 +257,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             // It may be a late part of one that was installed long ago, while a newer one arrives.
             let commit = self.commit;
             self.incoming_snapshot.take_if(|incoming| incoming.last_included_index <= commit);
-            let why = Reason::SnapshotNotNeeded { last_included_index, commit: self.commit };
+            let why = BaseReason::SnapshotNotNeeded { last_included_index, commit: self.commit };
             // What this node has instead must be durable before it counts.
             let message = response(term, install.total_bytes, true, !self.is_out());
             self.respond_when_durable(from, message, why, cx);
@@ -265,15 +266,21 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let received = self.receive_chunk(&install);
         let counts = !self.is_out();
         if received < install.total_bytes {
-            let why =
-                Reason::ReceivedSnapshotChunk { bytes_received: received, total_bytes: install.total_bytes };
+            let why = BaseReason::ReceivedSnapshotChunk {
+                bytes_received: received,
+                total_bytes: install.total_bytes,
+            };
             self.respond(from, response(term, received, false, counts), why, cx);
             return;
         }
         let Some(incoming) = self.incoming_snapshot.take() else { return };
-        let Ok((machine, configuration)) = decode(&incoming.bytes) else {
+        // A node whose log cannot hold configurations could not follow the group that such a snapshot comes from.
+        let decoded = decode(&incoming.bytes)
+            .ok()
+            .filter(|(_, indexed)| indexed.is_none_or(|(_, configuration)| Self::can_log(configuration)));
+        let Some((machine, configuration)) = decoded else {
             // Begins anew; the answer says that nothing was received.
-            self.respond(from, response(term, 0, false, counts), Reason::SnapshotUnreadable, cx);
+            self.respond(from, response(term, 0, false, counts), BaseReason::SnapshotUnreadable, cx);
             return;
         };
         let configuration = configuration.unwrap_or_else(|| (0, cx.options.initial_configuration(cx.nodes)));
@@ -283,16 +290,16 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             from,
             cx,
         );
-        let why = Reason::InstalledSnapshot { leader: from, last_included_index, last_included_term };
+        let why = BaseReason::InstalledSnapshot { leader: from, last_included_index, last_included_term };
         let message = response(term, install.total_bytes, true, counts);
         if counts {
             if cx.breaks(Rule::SnapshotBeforeSync) {
-                cx.effects.send(from, message, why);
+                cx.effects.send(from, message.into_message(), why);
             } else {
                 self.respond_when_durable(from, message, why, cx);
             }
         } else {
-            cx.effects.send(from, message, why);
+            cx.effects.send(from, message.into_message(), why);
         }
     }
 
@@ -342,8 +349,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.applied = index;
         self.configurations = Configurations::read(configuration, &self.log, index);
         cx.effects.0.restored(index);
-        let why =
-            Reason::InstalledSnapshot { leader: from, last_included_index: index, last_included_term: term };
+        let why = BaseReason::InstalledSnapshot {
+            leader: from,
+            last_included_index: index,
+            last_included_term: term,
+        };
         cx.effects.note(why);
         self.rewrite_disk(why, cx);
         self.return_if_readmitted(cx);
@@ -357,29 +367,29 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     ) {
         let Receipt { term, last_included_index, offset_bytes, bytes_received, installed, counts } = receipt;
         if term > self.term {
-            self.become_follower(term, None, Reason::HigherTerm { from, term, old_term: self.term }, cx);
+            self.become_follower(term, None, BaseReason::HigherTerm { from, term, old_term: self.term }, cx);
             return;
         }
         if term < self.term || !self.hear_follower(from, counts, cx) {
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
             return;
         }
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let Some(progress) = leadership.progress.get_mut(from.index()) else { return };
         let ProgressState::Snapshot(outgoing) = &mut progress.state else {
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
             self.replicate_to(from, cx);
             return;
         };
         if outgoing.last_included_index != last_included_index {
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
             return;
         }
         if installed {
             progress.installed_bytes = outgoing.total_bytes();
             progress.state = ProgressState::Probe { waiting: false };
             progress.matched(last_included_index, counts);
-            cx.effects.note(Reason::MatchAdvanced { node: from, match_index: last_included_index });
+            cx.effects.note(BaseReason::MatchAdvanced { node: from, match_index: last_included_index });
             self.advance_commit(cx);
             self.replicate_to(from, cx);
             self.continue_transfer(from, cx);
@@ -389,10 +399,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             || (offset_bytes == outgoing.bytes_confirmed && bytes_received < outgoing.bytes_confirmed)
         {
             outgoing.bytes_confirmed = bytes_received;
-            cx.effects.note(Reason::SnapshotChunkConfirmed { node: from, bytes_received });
+            cx.effects.note(BaseReason::SnapshotChunkConfirmed { node: from, bytes_received });
             self.send_snapshot_chunk(from, cx);
         } else {
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
         }
     }
 }

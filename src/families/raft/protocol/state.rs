@@ -4,13 +4,12 @@ use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
 use serde::{Deserialize, Serialize};
 
-use super::Group;
-use super::group::{Configuration, LogPayload, MachineOf, SnapshotOf, StateMachine};
 use super::log::{Index, LogOf, Term};
-use super::message::Message;
 use super::progress::{Leadership, Progress};
 use super::readmission::Membership;
 use super::storage::PersistentOf;
+use super::{Configuration, Group, LogPayload, MachineOf, SnapshotOf, StateMachine};
+use crate::compat::HeldResponse;
 
 /// The role of a node (Raft §5.1, Figure 4).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -132,8 +131,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// What it has decided to say and holds back until its disk has finished: to whom, and what.
-    pub fn held_messages(&self) -> impl Iterator<Item = (NodeId, &Message)> {
-        self.disk.held_messages()
+    pub(crate) fn held_responses(&self) -> impl Iterator<Item = (NodeId, &HeldResponse)> {
+        self.disk.held_responses()
     }
 
     /// How many answers it holds back for its disk.

@@ -6,22 +6,23 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::key_value::Store;
 use lamplight_protocol::wal::{Recovered, Tail};
-use lamplight_protocol::{NodeId, Participant, Setup, shared};
+use lamplight_protocol::{NodeId, shared};
 use serde::{Deserialize, Serialize};
 
-use super::Raft;
-use super::group::{self, LogPayload, MachineOf, PayloadRef, RecordOf, SnapshotOf, StateMachine};
-use super::log::{Entry, EntryOf, INDEX_MAX, Index, LogOf, Payload, Term};
-use super::options::Options;
-use super::reason::DiskLoss;
+use super::base_reason::DiskLoss;
+use super::log::{EntryOf, INDEX_MAX, Index, LogOf, Term};
 use super::reconfiguration::Indexed;
+use super::{Configuration, LogPayload, Payload, PayloadRef, SnapshotOf, StateMachine};
 
-/// One record on disk.
+/// A record of a group that replicates `M`.
+pub type Record<M> = RecordOf<M, Payload<M>>;
+
+/// One record on disk, whose entries hold `P`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Record {
+#[serde(rename_all = "snake_case", bound(deserialize = "M: Deserialize<'de>, P: Deserialize<'de>"))]
+#[non_exhaustive]
+pub enum RecordOf<M, P> {
     /// The first record of a disk that is a member's: whose it is. Where it is missing, the disk was lost.
     Formatted {
         /// The node.
@@ -37,7 +38,7 @@ pub enum Record {
         voted_for: Option<NodeId>,
     },
     /// A snapshot of the state machine (Raft §7).
-    Snapshot(Snapshot),
+    Snapshot(SnapshotOf<M>),
     /// The log begins after this entry, because compaction removed what came before.
     LogStart {
         /// The index of the last entry that was removed.
@@ -51,36 +52,15 @@ pub enum Record {
         index: Index,
         /// The entry.
         #[serde(deserialize_with = "shared::value")]
-        entry: Arc<Entry>,
+        entry: Arc<EntryOf<P>>,
     },
-}
-
-impl From<Record> for RecordOf<Store, Payload> {
-    fn from(record: Record) -> Self {
-        match record {
-            Record::Formatted { node } => Self::Formatted { node },
-            Record::KeptOut => Self::KeptOut,
-            Record::HardState { term, voted_for } => Self::HardState { term, voted_for },
-            Record::Snapshot(snapshot) => Self::Snapshot(snapshot),
-            Record::LogStart { index, term } => Self::LogStart { index, term },
-            Record::Entry { index, entry } => Self::Entry { index, entry },
-        }
-    }
-}
-
-impl RecordOf<Store, Payload> {
-    /// Converts to the base type, if that has this variant.
-    pub(crate) fn into_base(self) -> Option<Record> {
-        Some(match self {
-            Self::Formatted { node } => Record::Formatted { node },
-            Self::KeptOut => Record::KeptOut,
-            Self::HardState { term, voted_for } => Record::HardState { term, voted_for },
-            Self::Snapshot(snapshot) => Record::Snapshot(snapshot),
-            Self::LogStart { index, term } => Record::LogStart { index, term },
-            Self::Entry { index, entry } => Record::Entry { index, entry },
-            Self::Configuration { .. } => return None,
-        })
-    }
+    /// The latest configuration that the snapshot covers (Raft §7). It is omitted while that is the initial one.
+    Configuration {
+        /// The index of the entry that held it.
+        index: Index,
+        /// The configuration.
+        configuration: Box<Configuration>,
+    },
 }
 
 impl<M: StateMachine, P: LogPayload<M>> RecordOf<M, P> {
@@ -92,13 +72,6 @@ impl<M: StateMachine, P: LogPayload<M>> RecordOf<M, P> {
         }
     }
 }
-
-/// The replicated state of the key-value store.
-pub type Machine = MachineOf<Store>;
-/// A snapshot of the key-value store.
-pub type Snapshot = SnapshotOf<Store>;
-/// What a [`Raft`] node finds on its disk.
-pub type Persistent = PersistentOf<Store, Payload>;
 
 /// What a member finds on its disk.
 #[derive(Clone, PartialEq, Debug)]
@@ -119,16 +92,9 @@ impl<M: Default, P> Default for PersistentOf<M, P> {
     }
 }
 
-impl Persistent {
-    /// All that a disk has to hold, with nothing superfluous.
-    pub fn records(&self, node: NodeId) -> Vec<Record> {
-        self.group_records(node, None).into_iter().filter_map(RecordOf::into_base).collect()
-    }
-}
-
 impl<M: StateMachine, P: LogPayload<M>> PersistentOf<M, P> {
     /// The records that hold this state and the snapshot's configuration.
-    pub(super) fn group_records(&self, node: NodeId, configuration: Option<Indexed>) -> Vec<RecordOf<M, P>> {
+    pub(crate) fn group_records(&self, node: NodeId, configuration: Option<Indexed>) -> Vec<RecordOf<M, P>> {
         let held = self.log.last_index() - self.log.base_index();
         let mut records = Vec::with_capacity(held as usize + 5);
         records.push(RecordOf::Formatted { node });
@@ -146,40 +112,27 @@ impl<M: StateMachine, P: LogPayload<M>> PersistentOf<M, P> {
         records
     }
 
-    /// A node's state before its first start.
-    pub(super) fn initial(node: NodeId, logs: &[Vec<Term>]) -> Self {
+    /// A node's state before its first start, or `None` if `P` cannot represent its entries.
+    pub(crate) fn initial(node: NodeId, logs: &[Vec<Term>]) -> Option<Self> {
         let mut log = LogOf::default();
         for term in logs.get(node.index()).into_iter().flatten() {
-            if let Some(payload) = P::from_payload(group::Payload::NoOp) {
-                log.push(Arc::new(EntryOf { term: *term, payload }));
-            }
+            log.push(Arc::new(EntryOf { term: *term, payload: P::from_payload(Payload::NoOp)? }));
         }
         // Where some logs begin with entries, every node has seen the terms that the entries are from.
-        PersistentOf { term: latest_term(logs), log, ..Self::default() }
+        Some(PersistentOf { term: latest_term(logs), log, ..Self::default() })
     }
-}
-
-/// What the operator writes before a node's first start.
-pub fn format(setup: Setup<'_, Options>) -> Vec<Record> {
-    Raft::format(setup)
 }
 
 fn latest_term(logs: &[Vec<Term>]) -> Term {
     logs.iter().flatten().copied().max().unwrap_or(0)
 }
 
-/// Reads what a disk holds.
+/// Reads what a disk holds, and the snapshot's configuration.
 ///
 /// # Errors
 /// Says why the disk cannot be trusted. Then the node must not take part as if nothing had happened: what it
 /// voted for and acknowledged may be gone.
-pub fn recover(node: NodeId, disk: Recovered<Record>) -> Result<Persistent, DiskLoss> {
-    let disk = Recovered { records: disk.records.into_iter().map(RecordOf::from).collect(), tail: disk.tail };
-    recover_group(node, disk).map(|(found, _)| found)
-}
-
-/// Like [`recover`], for any group. Also returns the snapshot's configuration.
-pub(super) fn recover_group<M: StateMachine, P>(
+pub(crate) fn recover_group<M: StateMachine, P>(
     node: NodeId,
     disk: Recovered<RecordOf<M, P>>,
 ) -> Result<(PersistentOf<M, P>, Option<Indexed>), DiskLoss> {
@@ -225,67 +178,4 @@ pub(super) fn recover_group<M: StateMachine, P>(
         return Err(DiskLoss::Damaged);
     }
     Ok((found, in_snapshot))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::protocol::Log;
-
-    const NODE: NodeId = NodeId(1);
-
-    fn entry(index: Index, term: Term) -> Record {
-        Record::Entry { index, entry: Arc::new(Entry { term, payload: Payload::NoOp }) }
-    }
-
-    fn terms(records: Vec<Record>) -> Result<Vec<(Index, Term)>, DiskLoss> {
-        let mut all = vec![Record::Formatted { node: NODE }];
-        all.extend(records);
-        let found = recover(NODE, Recovered { records: all, tail: Tail::Clean })?;
-        Ok(found.log.iter().map(|(index, entry)| (index, entry.term)).collect())
-    }
-
-    #[test]
-    fn a_later_entry_removes_what_stood_at_its_index_and_after_it() {
-        let written = vec![entry(1, 1), entry(2, 1), entry(3, 1), entry(2, 2)];
-        assert_eq!(terms(written), Ok(vec![(1, 1), (2, 2)]));
-    }
-
-    #[test]
-    fn a_log_with_a_hole_is_damage() {
-        assert_eq!(terms(vec![entry(1, 1), entry(3, 1)]), Err(DiskLoss::Damaged));
-    }
-
-    #[test]
-    fn a_disk_that_cannot_be_trusted_is_told_from_one_that_can() {
-        let formatted = Record::Formatted { node: NODE };
-        for (records, tail, expected) in [
-            (vec![], Tail::Clean, Err(DiskLoss::Empty)),
-            (vec![], Tail::Torn { at: 0 }, Err(DiskLoss::Empty)),
-            (vec![Record::KeptOut], Tail::Clean, Err(DiskLoss::StillOut)),
-            (vec![formatted.clone()], Tail::Damaged { at: 9 }, Err(DiskLoss::Damaged)),
-            (vec![entry(1, 1)], Tail::Clean, Err(DiskLoss::Damaged)),
-            (vec![Record::Formatted { node: NodeId(7) }], Tail::Clean, Err(DiskLoss::Damaged)),
-            (vec![formatted.clone()], Tail::Torn { at: 9 }, Ok(Persistent::default())),
-            (vec![formatted], Tail::Clean, Ok(Persistent::default())),
-        ] {
-            assert_eq!(
-                recover(NODE, Recovered { records: records.clone(), tail }),
-                expected,
-                "{records:?} {tail:?}"
-            );
-        }
-    }
-
-    #[test]
-    fn what_is_written_as_a_whole_is_read_back_as_it_was() {
-        let mut log = Log::starting_after(4, 2);
-        for term in [2, 3, 3] {
-            log.push(Arc::new(Entry { term, payload: Payload::NoOp }));
-        }
-        let snapshot =
-            Snapshot { last_included_index: 6, last_included_term: 3, machine: Machine::default() };
-        let whole = Persistent { term: 5, voted_for: Some(NodeId(2)), snapshot, log };
-        assert_eq!(recover(NODE, Recovered { records: whole.records(NODE), tail: Tail::Clean }), Ok(whole));
-    }
 }

@@ -6,19 +6,17 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 
-use super::group::{LogPayload, MessageOf, Rule, StateMachine};
 use super::log::Term;
 use super::message::Timer;
 use super::progress::Transfer;
-use super::reason::Reason;
 use super::state::RoleState;
-use super::{Context, Group};
+use super::{BaseReason, Context, Group, LogPayload, MessageOf, Rule, StateMachine};
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn on_transfer_asked(&mut self, to: NodeId, cx: &mut Context<M, P>) {
         let (own_id, is_voter) = (self.id, self.configuration().voters.contains(to));
         let RoleState::Leader(leadership) = &mut self.role else {
-            cx.effects.note(Reason::TransferNeedsLeader { to, leader: self.leader });
+            cx.effects.note(BaseReason::TransferNeedsLeader { to, leader: self.leader });
             return;
         };
         if leadership.transfer.is_some_and(|transfer| transfer.to == to) {
@@ -28,17 +26,17 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             && let Some(transfer) = leadership.transfer.take()
         {
             // Asking a leader to hand over to itself calls off what was asked before.
-            let why = Reason::TransferGivenUp { to: transfer.to, term: self.term };
+            let why = BaseReason::TransferGivenUp { to: transfer.to, term: self.term };
             cx.effects.cancel_timer(Timer::Transfer, why);
             return;
         }
         let counts = leadership.progress.get(to.index()).is_some_and(|progress| progress.counts);
         if to == own_id || !counts || !is_voter {
-            cx.effects.note(Reason::TransferImpossible { to });
+            cx.effects.note(BaseReason::TransferImpossible { to });
             return;
         }
         leadership.transfer = Some(Transfer { to, told: false });
-        let why = Reason::TransferBegins { to, term: self.term };
+        let why = BaseReason::TransferBegins { to, term: self.term };
         cx.effects.set_timer(Timer::Transfer, cx.options.election_timeout_us_max, why);
         self.replicate_to(to, cx);
         self.continue_transfer(to, cx);
@@ -54,7 +52,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if transfer.to == with && !transfer.told && match_index == last_index {
             transfer.told = true;
             leadership.lease.revoke();
-            let why = Reason::TellsToTimeOutNow { to: with, match_index };
+            let why = BaseReason::TellsToTimeOutNow { to: with, match_index };
             cx.effects.send(with, MessageOf::TimeoutNow { term: self.term }, why);
         }
     }
@@ -62,24 +60,24 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn on_transfer_timeout(&mut self, cx: &mut Context<M, P>) {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         if let Some(transfer) = leadership.transfer.take() {
-            cx.effects.note(Reason::TransferGivenUp { to: transfer.to, term: self.term });
+            cx.effects.note(BaseReason::TransferGivenUp { to: transfer.to, term: self.term });
         }
     }
 
     pub(super) fn on_timeout_now(&mut self, from: NodeId, term: Term, cx: &mut Context<M, P>) {
         if term < self.term || self.is_leader() || !self.may_campaign() {
-            cx.effects.note(Reason::LateAnswer { from, term });
+            cx.effects.note(BaseReason::LateAnswer { from, term });
             return;
         }
         if term > self.term {
-            let why = Reason::HigherTerm { from, term, old_term: self.term };
+            let why = BaseReason::HigherTerm { from, term, old_term: self.term };
             self.become_follower(term, Some(from), why, cx);
         }
-        cx.effects.note(Reason::ToldToTimeOutNow { leader: from, term });
+        cx.effects.note(BaseReason::ToldToTimeOutNow { leader: from, term });
         if let Some(next) = self.term.checked_add(1)
             && cx.breaks(Rule::TransferWithoutElection)
         {
-            self.become_follower(next, None, Reason::StandsForElection { term: next }, cx);
+            self.become_follower(next, None, BaseReason::StandsForElection { term: next }, cx);
             self.become_leader(NodeSet::EMPTY, cx);
             return;
         }

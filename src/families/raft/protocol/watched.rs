@@ -2,13 +2,10 @@
 
 use std::mem::discriminant;
 
-use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{Lane, Standing, Watched};
 
-use super::group::{self, LogPayload, StateMachine};
-use super::reason::Reason;
 use super::state::RoleState;
-use super::{Edition, Group, Membership};
+use super::{Group, LogPayload, Membership, Reason, Server, StateMachine};
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Its standing and term, for [`Watched::lane`].
@@ -23,18 +20,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 }
 
-impl<P: Edition> Watched for Group<Store, P> {
+impl Watched for Server {
     fn lane(&self) -> Lane {
         Group::lane(self)
     }
 
-    fn is_milestone(why: &P::Reason) -> bool {
-        (*why).into().is_milestone()
+    fn is_milestone(why: &Reason) -> bool {
+        why.is_milestone()
     }
 
-    fn is_same_milestone(first: &P::Reason, second: &P::Reason) -> bool {
-        use group::Reason as R;
-        match ((*first).into(), (*second).into()) {
+    fn is_same_milestone(first: &Reason, second: &Reason) -> bool {
+        use Reason as R;
+        match (*first, *second) {
             (R::Base(first), R::Base(second)) => discriminant(&first) == discriminant(&second),
             (
                 R::ConfigurationAppended { index: first, .. },
@@ -46,13 +43,5 @@ impl<P: Edition> Watched for Group<Store, P> {
             ) => first == second,
             (first, second) => discriminant(&first) == discriminant(&second),
         }
-    }
-}
-
-impl Reason {
-    /// Whether a step with this reason is a milestone.
-    #[deprecated(note = "use `Watched::is_milestone`")]
-    pub fn is_milestone(&self) -> bool {
-        group::Reason::Base(*self).is_milestone()
     }
 }

@@ -1,37 +1,29 @@
 //! The scenarios of the first lessons: three nodes, and only the mechanisms of the paper's Figure 2.
 
-use lamplight_protocol::key_value::Store;
 use lamplight_scene::Lang;
 use lamplight_scene::scenario::preset::Preset;
 use lamplight_scene::word;
 
-use super::{ELECTED_US, Setup, at, convert, crash, from_leader, preset, put};
-use crate::group::Options;
-use crate::protocol::{Edition, Group};
+use super::{ELECTED_US, Setup, at, crash, from_leader, preset, put};
+use crate::group::{Options, Server};
 
-pub(super) fn presets<P: Edition>() -> [Preset<Group<Store, P>>; 3] {
+pub(super) fn presets() -> [Preset<Server>; 3] {
     [
         preset(
             "first-election",
             |l| word!(l, "Three nodes: an election", "三个节点：选举"),
             election_text,
             7,
-            || convert(election()),
+            election,
         ),
         preset(
             "first-failover",
             |l| word!(l, "Three nodes: a failover", "三个节点：故障转移"),
             failover_text,
             7,
-            || convert(failover()),
+            failover,
         ),
-        preset(
-            "first-write",
-            |l| word!(l, "Three nodes: a write", "三个节点：写入"),
-            write_text,
-            7,
-            || convert(write()),
-        ),
+        preset("first-write", |l| word!(l, "Three nodes: a write", "三个节点：写入"), write_text, 7, write),
     ]
 }
 

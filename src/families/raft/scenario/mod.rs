@@ -5,9 +5,10 @@ mod introductory;
 mod membership;
 mod reads;
 
-use lamplight_protocol::key_value::{Command, Store};
+use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::lang::{Caption, Lang};
+use lamplight_scene::scenario::FieldKind;
 use lamplight_scene::scenario::preset::{Preset, Presets};
 use lamplight_scene::word;
 use lamplight_sim::{
@@ -15,15 +16,16 @@ use lamplight_sim::{
     Unsynced, Workload,
 };
 
-use crate::group::{BreakRules, Operation, Options};
-use crate::protocol::{Edition, Group, Raft, Server};
+use crate::group::{BreakRules, Operation, Options, Server};
 
 type Setup = ClusterSetup<Server>;
 type Act = InterventionOf<Server>;
 
-/// The points of the scenarios that both participants have, followed by `$more`.
-macro_rules! points {
-    ($($more:tt)*) => {&[
+impl Presets for Server {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] =
+        &[("reads", FieldKind::Choice), ("voters", FieldKind::Nodes)];
+
+    const POINTS: &'static [(&'static str, &'static str)] = &[
         ("raft/calm", "c1 was answered"),
         ("raft/leader-crash", "any node is down and any node leads and any node.term >= 2"),
         ("raft/split-vote", "any node leads and any node.term >= 2"),
@@ -49,20 +51,6 @@ macro_rules! points {
         ("raft/first-election", "any node leads"),
         ("raft/first-failover", "any node is down and any node leads and any node.term >= 2"),
         ("raft/first-write", "c1 was answered"),
-        $($more)*
-    ]};
-}
-
-impl Presets for Raft {
-    const POINTS: &'static [(&'static str, &'static str)] = points!();
-
-    fn presets() -> Vec<Preset<Raft>> {
-        with_fixed_voters()
-    }
-}
-
-impl Presets for Server {
-    const POINTS: &'static [(&'static str, &'static str)] = points!(
         ("raft/add-server", "n1.voters has n4 and not n1.joint"),
         ("raft/joint-consensus", "n1.joint"),
         ("raft/figure-10", "n1.joint and any node leads and any node.term = 2 and 2 nodes lead"),
@@ -74,7 +62,7 @@ impl Presets for Server {
         ("raft/lease-drift", "c2.answered >= 2"),
         ("raft/lease-drift-broken", "violated"),
         ("raft/figure-16", "any node is down and any node leads and any node.term >= 2"),
-    );
+    ];
 
     fn presets() -> Vec<Preset<Server>> {
         let more =
@@ -84,129 +72,99 @@ impl Presets for Server {
 }
 
 /// The scenarios that need neither membership changes nor another way to read.
-fn with_fixed_voters<P: Edition>() -> Vec<Preset<Group<Store, P>>> {
+fn with_fixed_voters() -> Vec<Preset<Server>> {
     vec![
-        preset("calm", |l| word!(l, "Normal operation", "正常运行"), calm_text, 7, || convert(calm())),
+        preset("calm", |l| word!(l, "Normal operation", "正常运行"), calm_text, 7, calm),
         preset(
             "leader-crash",
             |l| word!(l, "Leader crash", "领导者崩溃"),
             leader_crash_text,
             7,
-            || convert(leader_crash()),
+            leader_crash,
         ),
-        preset(
-            "split-vote",
-            |l| word!(l, "Split vote", "选票瓜分"),
-            split_vote_text,
-            1,
-            || convert(split_vote()),
-        ),
+        preset("split-vote", |l| word!(l, "Split vote", "选票瓜分"), split_vote_text, 1, split_vote),
         preset(
             "minority",
             |l| word!(l, "Leader in the minority", "领导者落入少数派"),
             minority_text,
             // Its old leader takes commands while it is cut off.
             8,
-            || convert(minority()),
+            minority,
         ),
         preset(
             "majority",
             |l| word!(l, "Leader in the majority", "领导者位于多数派"),
             majority_text,
             7,
-            || convert(majority()),
+            majority,
         ),
         preset(
             "figure-7",
             |l| word!(l, "Log repair (Figure 7)", "日志修复（图 7）"),
             figure_7_text,
             3,
-            || convert(figure_7()),
+            figure_7,
         ),
         preset(
             "figure-8",
             |l| word!(l, "Unsafe to commit (Figure 8)", "不能提交的条目（图 8）"),
             figure_8_text,
             1,
-            || convert(figure_8()),
+            figure_8,
         ),
         preset(
             "figure-8-broken",
             |l| word!(l, "Figure 8 without the commit rule", "去掉提交规则的图 8"),
             figure_8_broken_text,
             1,
-            || convert(figure_8_broken()),
+            figure_8_broken,
         ),
-        preset("lossy", |l| word!(l, "A lossy network", "丢包的网络"), lossy_text, 7, || convert(lossy())),
-        preset(
-            "slow-disk",
-            |l| word!(l, "A slow disk", "缓慢的磁盘"),
-            slow_disk_text,
-            7,
-            || convert(slow_disk()),
-        ),
+        preset("lossy", |l| word!(l, "A lossy network", "丢包的网络"), lossy_text, 7, lossy),
+        preset("slow-disk", |l| word!(l, "A slow disk", "缓慢的磁盘"), slow_disk_text, 7, slow_disk),
         preset(
             "snapshot",
             |l| word!(l, "A follower that needs a snapshot", "需要快照的跟随者"),
             snapshot_text,
             7,
-            || convert(snapshot()),
+            snapshot,
         ),
-        preset(
-            "duel",
-            |l| word!(l, "Concurrent writes to one key", "并发写入同一个键"),
-            duel_text,
-            7,
-            || convert(duel()),
-        ),
+        preset("duel", |l| word!(l, "Concurrent writes to one key", "并发写入同一个键"), duel_text, 7, duel),
         preset(
             "stale-read",
             |l| word!(l, "A read at a deposed leader", "向旧领导者读取"),
             stale_read_text,
             7,
-            || convert(stale_read()),
+            stale_read,
         ),
         preset(
             "stale-read-broken",
             |l| word!(l, "A stale read without ReadIndex", "没有 ReadIndex 的过时读"),
             stale_read_broken_text,
             7,
-            || convert(stale_read_broken()),
+            stale_read_broken,
         ),
-        preset(
-            "lost-disk",
-            |l| word!(l, "A lost disk", "丢失的磁盘"),
-            lost_disk_text,
-            7,
-            || convert(lost_disk()),
-        ),
+        preset("lost-disk", |l| word!(l, "A lost disk", "丢失的磁盘"), lost_disk_text, 7, lost_disk),
         preset(
             "disruptive",
             |l| word!(l, "A disruptive server", "扰乱集群的服务器"),
             disruptive_text,
             7,
-            || convert(disruptive()),
+            disruptive,
         ),
-        preset(
-            "transfer",
-            |l| word!(l, "Leadership transfer", "移交领导权"),
-            transfer_text,
-            7,
-            || convert(transfer()),
-        ),
+        preset("transfer", |l| word!(l, "Leadership transfer", "移交领导权"), transfer_text, 7, transfer),
         preset(
             "lost-answer",
             |l| word!(l, "A lost response", "丢失的响应"),
             lost_answer_text,
             7,
-            || convert(lost_answer()),
+            lost_answer,
         ),
         preset(
             "lost-answer-broken",
             |l| word!(l, "A retry without sessions", "没有会话的重试"),
             lost_answer_broken_text,
             7,
-            || convert(lost_answer_broken()),
+            lost_answer_broken,
         ),
     ]
     .into_iter()
@@ -214,24 +172,13 @@ fn with_fixed_voters<P: Edition>() -> Vec<Preset<Group<Store, P>>> {
     .collect()
 }
 
-/// The same setup in the types of another edition.
-fn convert<P: Edition>(setup: Setup) -> ClusterSetup<Group<Store, P>> {
-    let Setup { nodes, clients, options, network, disk, client, workload, chaos, script } = setup;
-    let scripted = |Scripted { at_us, from_leader, act }: Scripted<Act>| {
-        let act = act.try_map(Ok, |operation| P::from_operation(operation).ok_or(())).ok()?;
-        Some(Scripted { at_us, from_leader, act })
-    };
-    let (options, script) = (P::from_options(options), script.into_iter().filter_map(scripted).collect());
-    ClusterSetup { nodes, clients, options, network, disk, client, workload, chaos, script }
-}
-
-fn preset<P: Edition>(
+fn preset(
     name: &'static str,
     title: fn(Lang) -> &'static str,
     look_for: fn(Lang) -> &'static str,
     seed: u64,
-    setup: fn() -> ClusterSetup<Group<Store, P>>,
-) -> Preset<Group<Store, P>> {
+    setup: fn() -> Setup,
+) -> Preset<Server> {
     Preset { name, title: Caption::new(title), look_for, seed, setup }
 }
 

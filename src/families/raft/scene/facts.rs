@@ -1,14 +1,14 @@
 //! The facts of a node of Raft.
 
-use lamplight_protocol::NodeSet;
+use lamplight_protocol::{NodeSet, Participant};
 use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb, VerbTest};
 use lamplight_scene::{Lang, word};
 
 use super::membership::nonvoting_role;
-use crate::protocol::{Edition, Group, Membership, Role};
+use crate::group::{Group, LogPayload, Membership, Role};
 use lamplight_protocol::key_value::Store;
 
-fn role<P: Edition>(node: &Group<Store, P>) -> &'static str {
+fn role<P: LogPayload<Store>>(node: &Group<Store, P>) -> &'static str {
     match node.role() {
         Role::Follower => nonvoting_role(node, Lang::En).map_or("follower", |(role, _)| role),
         Role::PreCandidate => "pre-candidate",
@@ -21,8 +21,11 @@ fn nodes(set: Option<NodeSet>) -> FactValue {
     FactValue::Nodes(set.into_iter().flat_map(NodeSet::iter).collect())
 }
 
-impl<P: Edition> Group<Store, P> {
-    pub(super) const NODE_FACTS: &'static [FactOf<Self>] = &[
+impl<P: LogPayload<Store>> Group<Store, P>
+where
+    Self: Participant,
+{
+    pub(crate) const NODE_FACTS: &'static [FactOf<Self>] = &[
         FactOf::new(
             "role",
             FactKind::Word(&["follower", "pre-candidate", "candidate", "leader", "learner", "non-member"]),

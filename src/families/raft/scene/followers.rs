@@ -6,10 +6,10 @@ use lamplight_scene::model::{Cell, Field, Row, Table, Tone};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use crate::protocol::{Edition, Group};
+use crate::group::{Group, LogPayload};
 use lamplight_protocol::key_value::Store;
 
-use crate::protocol::progress::ProgressState;
+use crate::group::progress::ProgressState;
 
 /// With more followers than this, those of whom the leader knows the same share a field.
 const APART_MAX: usize = 12;
@@ -18,7 +18,10 @@ const APART_MAX: usize = 12;
 const KEY: &str = "progress ";
 
 /// A field for each follower.
-pub(super) fn fields<P: Edition>(node: &Group<Store, P>, lang: Lang) -> impl Iterator<Item = Field> {
+pub(super) fn fields<P: LogPayload<Store>>(
+    node: &Group<Store, P>,
+    lang: Lang,
+) -> impl Iterator<Item = Field> {
     (0..100).map(NodeId).filter_map(move |follower| {
         let progress = node.progress(follower)?;
         let state = match &progress.state {
@@ -43,7 +46,7 @@ pub(super) fn fields<P: Edition>(node: &Group<Store, P>, lang: Lang) -> impl Ite
 }
 
 /// The latest leader's nextIndex and matchIndex for each follower, beside each node's own commitIndex and snapshot.
-pub(super) fn table<P: Edition>(nodes: &[Option<Group<Store, P>>], lang: Lang) -> Table {
+pub(super) fn table<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>], lang: Lang) -> Table {
     let all = || (0..).map(NodeId).zip(nodes);
     let leaders = all().filter_map(|(id, node)| Some((id, node.as_ref().filter(|node| node.is_leader())?)));
     let leader = leaders.max_by_key(|(_, node)| node.term());

@@ -21,6 +21,7 @@ pub(super) fn weight(why: &Reason) -> u8 {
         | R::JointQuorumChecked { steps_down: true, .. }
         | R::ChangeRefused { .. }
         | R::ChangeAbandoned
+        | R::UnsupportedEntry
         | R::DamagedFileHidesVoters { .. }
         | R::ConfigurationReverted { .. }
         | R::IgnoredNonVoter { .. }
@@ -240,6 +241,11 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             lang,
             "{node}'s log is corrupt from byte {at}; the file is left untouched. Rejoining takes an operator's approval and a quorum of the current voters, or a restored copy of the file.",
             "{node} 的日志从第 {at} 字节起损坏，文件保持原样。重新加入需要运维人员批准和当前投票成员的法定人数确认，或从副本恢复该文件。"
+        ),
+        R::UnsupportedEntry => say!(
+            lang,
+            "{node} rejects the request: its log cannot store that kind of entry.",
+            "{node} 拒绝该请求：其日志无法保存这类条目。"
         ),
         R::NotAVoter => say!(
             lang,

@@ -1,14 +1,13 @@
 //! How things stand in a cluster of Raft, as facts and as a line.
 
 use lamplight_protocol::key_value::Store;
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::{NodeId, NodeSet, Participant};
 use lamplight_scene::{Lang, telling};
 use lamplight_scene::{say, word};
 use lamplight_sim::Cluster;
 
 use super::membership::names;
-use crate::group::{self, Tally};
-use crate::protocol::{Edition, Group, Payload, Role};
+use crate::group::{Group, LogPayload, Options, Role, Server, Tally};
 
 /// How things stand. A node that is paused does nothing, so it neither leads nor stands here.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -83,32 +82,6 @@ pub enum ServerHeadline {
     },
 }
 
-/// The headline type of an edition.
-#[doc(hidden)]
-#[allow(missing_docs, reason = "an implementation detail that appears in public bounds")]
-pub trait HasHeadline: Edition {
-    type Headline: Clone + PartialEq + std::fmt::Debug + Into<ServerHeadline>;
-
-    fn from_headline(headline: ServerHeadline) -> Self::Headline;
-}
-
-impl HasHeadline for group::Payload<Store> {
-    type Headline = ServerHeadline;
-
-    fn from_headline(headline: ServerHeadline) -> ServerHeadline {
-        headline
-    }
-}
-
-impl HasHeadline for Payload {
-    type Headline = Headline;
-
-    /// This edition never has a joint configuration.
-    fn from_headline(headline: ServerHeadline) -> Headline {
-        if let ServerHeadline::Simple(headline) = headline { headline } else { Headline::NoLeader }
-    }
-}
-
 impl From<Headline> for ServerHeadline {
     fn from(headline: Headline) -> ServerHeadline {
         ServerHeadline::Simple(headline)
@@ -116,54 +89,78 @@ impl From<Headline> for ServerHeadline {
 }
 
 /// How things stand in this cluster.
-pub(super) fn of<P: Edition>(cluster: &Cluster<Group<Store, P>>) -> ServerHeadline {
+pub(super) fn of(cluster: &Cluster<Server>) -> ServerHeadline {
+    let headline = simple(cluster, &cluster.setup().options);
+    during_change(cluster, &headline).unwrap_or(ServerHeadline::Simple(headline))
+}
+
+/// What replaces the headline if the node that it names is in the middle of a membership change.
+fn during_change(cluster: &Cluster<Server>, headline: &Headline) -> Option<ServerHeadline> {
+    match *headline {
+        Headline::Leads { leader, ref former, .. } if former.is_empty() => {
+            let configuration = cluster.node(leader)?.configuration();
+            let (old, new) = (configuration.old_voters, configuration.voters);
+            configuration.is_joint().then_some(ServerHeadline::LeadsJoint { leader, old, new })
+        }
+        Headline::Stands { candidate, in_advance: pre_vote, .. } => {
+            let node = cluster.node(candidate)?;
+            let (configuration, granted) = (node.configuration(), node.votes()?.granted);
+            match configuration.old_tally(granted) {
+                Some(old) => Some(ServerHeadline::StandsJoint {
+                    candidate,
+                    pre_vote,
+                    old,
+                    new: configuration.tally(granted),
+                }),
+                None if !configuration.is_voter(candidate) => {
+                    Some(ServerHeadline::StandsAsNonVoter { candidate })
+                }
+                None => None,
+            }
+        }
+        _ => None,
+    }
+}
+
+/// The headline without the details of a membership change.
+pub(crate) fn simple<P: LogPayload<Store>>(cluster: &Cluster<Group<Store, P>>, options: &Options) -> Headline
+where
+    Group<Store, P>: Participant,
+{
     let is_paused = |node: NodeId| cluster.host(node).is_some_and(|host| host.paused);
     let able = || cluster.nodes().iter().flatten().filter(|node| !node.is_out() && !is_paused(node.id()));
     let running: NodeSet = able().map(Group::id).collect();
     // The node with the most up-to-date log has the configuration that is most likely to prevail.
     let newest = able().max_by_key(|node| (node.log().last_term(), node.log().last_index()));
-    let initial =
-        || P::running_options(&cluster.setup().options).initial_configuration(cluster.setup().nodes);
+    let initial = || options.initial_configuration(cluster.setup().nodes);
     let configuration = newest.map_or_else(initial, |node| *node.configuration());
     if !able().any(|node| node.configuration().is_quorum(running)) {
         if cluster.now_us() == 0 {
-            return Headline::Starting.into();
+            return Headline::Starting;
         }
         let old = configuration.old_tally(running).filter(|old| !old.is_majority());
         let tally = old.unwrap_or_else(|| configuration.tally(running));
         let (able, nodes, majority) = (tally.count.into(), tally.voters.into(), tally.needed().into());
-        return Headline::TooFew { able, nodes, majority }.into();
+        return Headline::TooFew { able, nodes, majority };
     }
     let leaders = || able().filter(|node| node.is_leader());
     if let Some(leader) = leaders().max_by_key(|node| node.term()) {
         let former: Vec<NodeId> = leaders().map(Group::id).filter(|other| *other != leader.id()).collect();
-        let (term, commit, configuration) = (leader.term(), leader.commit_index(), leader.configuration());
-        if configuration.is_joint() && former.is_empty() {
-            return ServerHeadline::LeadsJoint {
-                leader: leader.id(),
-                old: configuration.old_voters,
-                new: configuration.voters,
-            };
-        }
-        return Headline::Leads { leader: leader.id(), term, commit, former }.into();
+        let (term, commit) = (leader.term(), leader.commit_index());
+        return Headline::Leads { leader: leader.id(), term, commit, former };
     }
     let stands = |node: &&Group<Store, P>| matches!(node.role(), Role::Candidate | Role::PreCandidate);
     let Some(node) = able().filter(stands).max_by_key(|node| (node.term(), node.role())) else {
-        return Headline::NoLeader.into();
+        return Headline::NoLeader;
     };
     let (candidate, pre_vote) = (node.id(), node.role() == Role::PreCandidate);
     let granted = node.votes().map_or(NodeSet::EMPTY, |votes| votes.granted);
     let new = node.configuration().tally(granted);
-    match node.configuration().old_tally(granted) {
-        Some(old) => ServerHeadline::StandsJoint { candidate, pre_vote, old, new },
-        None if !node.configuration().is_voter(candidate) => ServerHeadline::StandsAsNonVoter { candidate },
-        None => Headline::Stands {
-            candidate,
-            in_advance: pre_vote,
-            votes: new.count.into(),
-            majority: new.needed().into(),
-        }
-        .into(),
+    Headline::Stands {
+        candidate,
+        in_advance: pre_vote,
+        votes: new.count.into(),
+        majority: new.needed().into(),
     }
 }
 

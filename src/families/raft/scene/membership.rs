@@ -6,8 +6,7 @@ use lamplight_scene::model::{Cell, Field, Prompt, Quorum, Tone};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
-use crate::group::{Configuration, Operation, Tally};
-use crate::protocol::{Edition, Group};
+use crate::group::{Configuration, Group, LogPayload, Operation, Tally};
 
 const OLD: Tone = Tone::Contender;
 const NEW: Tone = Tone::Good;
@@ -32,7 +31,10 @@ pub(super) fn configuration_text(configuration: &Configuration, lang: Lang) -> S
 }
 
 /// The role of a follower that is not a voter, according to its own configuration.
-pub(super) fn nonvoting_role<P: Edition>(node: &Group<Store, P>, lang: Lang) -> Option<(&'static str, Tone)> {
+pub(super) fn nonvoting_role<P: LogPayload<Store>>(
+    node: &Group<Store, P>,
+    lang: Lang,
+) -> Option<(&'static str, Tone)> {
     match node.configuration() {
         configuration if configuration.is_voter(node.id()) => None,
         configuration if configuration.learners.contains(node.id()) => {
@@ -43,7 +45,7 @@ pub(super) fn nonvoting_role<P: Edition>(node: &Group<Store, P>, lang: Lang) -> 
 }
 
 /// During joint consensus, the sides on which a node votes.
-pub(super) fn badge<P: Edition>(node: &Group<Store, P>, lang: Lang) -> Option<Cell> {
+pub(crate) fn badge<P: LogPayload<Store>>(node: &Group<Store, P>, lang: Lang) -> Option<Cell> {
     let configuration = Some(node.configuration()).filter(|configuration| configuration.is_joint())?;
     let (text, tone) =
         match (configuration.old_voters.contains(node.id()), configuration.voters.contains(node.id())) {
@@ -63,7 +65,7 @@ pub(super) fn badge<P: Edition>(node: &Group<Store, P>, lang: Lang) -> Option<Ce
 }
 
 /// During joint consensus, the old and the new majority: a candidate's votes, or the replicas of a leader's C_old,new entry.
-pub(super) fn quorums<P: Edition>(nodes: &[Option<Group<Store, P>>]) -> Vec<Quorum> {
+pub(crate) fn quorums<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>]) -> Vec<Quorum> {
     let mut quorums = Vec::new();
     for node in nodes.iter().flatten().filter(|node| node.configuration().is_joint()) {
         let (configuration, index) = (node.configuration(), node.configuration_index());
@@ -97,7 +99,11 @@ pub(super) fn quorum_name(tone: Tone, lang: Lang) -> Option<&'static str> {
 }
 
 /// The inspector's fields, once the cluster has spare nodes or has changed its configuration.
-pub(super) fn fields<P: Edition>(node: &Group<Store, P>, has_spares: bool, lang: Lang) -> Vec<Field> {
+pub(super) fn fields<P: LogPayload<Store>>(
+    node: &Group<Store, P>,
+    has_spares: bool,
+    lang: Lang,
+) -> Vec<Field> {
     let mut fields = Vec::new();
     if has_spares || node.configuration_index() > 0 {
         let text = configuration_text(node.configuration(), lang);
@@ -133,7 +139,7 @@ pub(super) fn operation_text(operation: &Operation) -> String {
     }
 }
 
-pub(super) fn parse_operation(text: &str) -> Option<Operation> {
+pub(crate) fn parse_operation(text: &str) -> Option<Operation> {
     let mut words =
         text.split(|letter: char| letter.is_whitespace() || letter == ',').filter(|word| !word.is_empty());
     let verb = words.next()?;
@@ -151,11 +157,10 @@ pub(super) fn parse_operation(text: &str) -> Option<Operation> {
 }
 
 /// What an operator can ask of this node now.
-pub(super) fn prompts<P: Edition>(node: &Group<Store, P>, nodes: u16, lang: Lang) -> Vec<Prompt> {
+pub(crate) fn prompts<P: LogPayload<Store>>(node: &Group<Store, P>, nodes: u16, lang: Lang) -> Vec<Prompt> {
     let mut prompts = Vec::new();
     let mut offer = |label: String, operation: Operation| {
-        let example = operation_text(&operation);
-        prompts.extend(P::from_operation(operation).map(|_| Prompt { label, example }));
+        prompts.push(Prompt { label, example: operation_text(&operation) });
     };
     if node.is_out() {
         offer(word!(lang, "allow readmission", "允许重新接纳").to_owned(), Operation::Readmit);

@@ -1,19 +1,19 @@
 //! Raft's messages in words.
 
+use lamplight_protocol::key_value::Store;
 use lamplight_scene::Lang;
 use lamplight_scene::model::Field;
 use lamplight_scene::{say, word};
 
 use super::payload_text;
-use crate::group::{MESSAGE_KINDS, MessageOf};
-use crate::protocol::Edition;
-use crate::protocol::message::AppendResult;
+use crate::group::message::AppendResult;
+use crate::group::{LogPayload, MESSAGE_KINDS, MessageOf};
 
-fn kind<P: Edition>(message: &MessageOf<P>) -> &'static str {
+fn kind<P: LogPayload<Store>>(message: &MessageOf<P>) -> &'static str {
     MESSAGE_KINDS.get(usize::from(message.kind())).copied().unwrap_or_default()
 }
 
-pub(super) fn text<P: Edition>(message: &MessageOf<P>, lang: Lang) -> String {
+pub(crate) fn text<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> String {
     let (kind, term) = (kind(message), message.term());
     let granted = |granted: bool| match granted {
         true => word!(lang, "yes", "同意"),
@@ -70,7 +70,7 @@ pub(super) fn text<P: Edition>(message: &MessageOf<P>, lang: Lang) -> String {
     }
 }
 
-pub(super) fn fields<P: Edition>(message: &MessageOf<P>, lang: Lang) -> Vec<Field> {
+pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> Vec<Field> {
     let mut fields = vec![Field::shown(word!(lang, "term", "任期"), message.term().to_string())];
     let mut put = |name: &str, value: String| fields.push(Field::shown(name, value));
     let yes_no = |yes: bool| match yes {

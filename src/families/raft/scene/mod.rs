@@ -4,17 +4,17 @@ mod facts;
 mod followers;
 mod group_reasons;
 pub mod headline;
-mod membership;
-mod messages;
+pub(crate) mod membership;
+pub(crate) mod messages;
 mod option_labels;
 mod properties;
 mod reasons;
 mod tables;
-mod trace;
+pub(crate) mod trace;
 mod warnings;
 
 use lamplight_protocol::NodeId;
-use lamplight_protocol::key_value::{Command, Store};
+use lamplight_protocol::key_value::Store;
 use lamplight_scene::circle::Circle;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::lang::time;
@@ -22,17 +22,18 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
-use lamplight_scene::scenario::Presets;
-use lamplight_scene::{Lang, key_value};
+use lamplight_scene::{Lang, Topic, key_value};
 use lamplight_scene::{meaning, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::Value;
 
-use self::headline::HasHeadline;
-use crate::group::{MESSAGE_KINDS, PayloadRef, RecordOf};
-use crate::protocol::log::EntryOf;
-use crate::protocol::message::{Answer, Timer, Unavailable};
-use crate::protocol::{DiskLoss, Edition, Group, Membership, Role};
+use self::headline::ServerHeadline;
+use crate::group::log::EntryOf;
+use crate::group::server::Answer;
+use crate::group::{
+    DiskLoss, Group, LogPayload, MESSAGE_KINDS, Membership, Message, Operation, Options, PayloadRef, Reason,
+    Record, RecordOf, Role, Server, Timer, Unavailable,
+};
 
 /// How many cells of a log are drawn beside its node.
 const TAIL_CELLS: u64 = 7;
@@ -60,7 +61,7 @@ fn loss_text(loss: DiskLoss, lang: Lang) -> &'static str {
     }
 }
 
-pub(super) fn payload_text<P: Edition>(payload: &P, lang: Lang) -> String {
+pub(super) fn payload_text<P: LogPayload<Store>>(payload: &P, lang: Lang) -> String {
     match payload.view() {
         PayloadRef::NoOp => word!(lang, "no-op", "空操作").to_owned(),
         PayloadRef::Command(Some((client, _)), command) => {
@@ -73,7 +74,7 @@ pub(super) fn payload_text<P: Edition>(payload: &P, lang: Lang) -> String {
 }
 
 /// The text in an entry's cell: its term, or a letter for a configuration.
-pub(super) fn entry_text<P: Edition>(entry: &EntryOf<P>) -> String {
+pub(super) fn entry_text<P: LogPayload<Store>>(entry: &EntryOf<P>) -> String {
     match entry.payload.view() {
         PayloadRef::Configuration(configuration) => {
             if configuration.is_joint() { "J" } else { "C" }.to_owned()
@@ -86,27 +87,22 @@ fn or_none(node: Option<NodeId>) -> String {
     node.map_or_else(|| "–".to_owned(), |node| node.to_string())
 }
 
-impl<P: HasHeadline> Portray for Group<Store, P>
-where
-    Self: Presets<
-            Options = P::Options,
-            Message = P::Message,
-            Timer = Timer,
-            Record = P::Record,
-            Command = Command,
-            Answer = Answer,
-            Operation = P::Operation,
-            Reason = P::Reason,
-            Monitor = crate::protocol::monitor::MonitorOf<P>,
-        >,
-{
-    type Headline = P::Headline;
+impl Portray for Server {
+    type Headline = ServerHeadline;
 
     const FACTS: &'static [FactOf<Self>] = Self::NODE_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
 
     fn title(_: Lang) -> &'static str {
         "Raft"
+    }
+
+    fn topic() -> Topic {
+        Topic::StartHere
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(lang, "Elects a leader and replicates a log.", "选举领导者并复制日志。")
     }
 
     fn setup_warnings(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<String> {
@@ -140,39 +136,15 @@ where
         Face { letter, tone, answer }
     }
 
-    fn portrait(&self, _: NodeId, _: &P::Options, lang: Lang) -> Portrait {
-        let term = self.term();
-        let (role, tone) = match (self.membership(), self.role()) {
-            (Membership::Out(_), _) => (word!(lang, "quarantined", "已停用"), Tone::Bad),
-            (_, role @ Role::Follower) => {
-                membership::nonvoting_role(self, lang).unwrap_or((role_text(role, lang), Tone::Member))
-            }
-            (_, role @ (Role::PreCandidate | Role::Candidate)) => (role_text(role, lang), Tone::Contender),
-            (_, role @ Role::Leader) => (role_text(role, lang), Tone::Leader),
-        };
-        let first = self.log().last_index().saturating_sub(TAIL_CELLS - 1).max(1);
-        let tail = self
-            .log()
-            .iter_from(first)
-            .map(|(index, entry)| {
-                let committed = index <= self.commit_index();
-                Cell {
-                    text: entry_text(entry),
-                    tone: Tone::Era(entry.term),
-                    settled: committed,
-                    changed: false,
-                    hint: entry_hint(index, entry.term, &entry.payload, committed, lang),
-                }
-            })
-            .collect();
-        Portrait { role: role.to_owned(), figure: say!(lang, "term {term}", "任期 {term}"), tone, tail }
+    fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {
+        portrait(self, lang)
     }
 
     fn badge(&self, lang: Lang) -> Option<Cell> {
         membership::badge(self, lang)
     }
 
-    fn quorums(nodes: &[Option<Self>], _: &P::Options) -> Vec<Quorum> {
+    fn quorums(nodes: &[Option<Self>], _: &Options) -> Vec<Quorum> {
         membership::quorums(nodes)
     }
 
@@ -180,12 +152,12 @@ where
         membership::quorum_name(tone, lang)
     }
 
-    fn headline(cluster: &Cluster<Self>) -> P::Headline {
-        P::from_headline(headline::of(cluster))
+    fn headline(cluster: &Cluster<Self>) -> ServerHeadline {
+        headline::of(cluster)
     }
 
-    fn headline_text(headline: &P::Headline, lang: Lang) -> String {
-        headline::text(&headline.clone().into(), lang)
+    fn headline_text(headline: &ServerHeadline, lang: Lang) -> String {
+        headline::text(headline, lang)
     }
 
     fn timer_rank(timer: Timer) -> Option<u8> {
@@ -208,135 +180,44 @@ where
         .to_owned()
     }
 
-    fn message_text(message: &P::Message, lang: Lang) -> String {
-        P::message(message.clone()).map(|message| messages::text(&message, lang)).unwrap_or_default()
+    fn message_text(message: &Message<Store>, lang: Lang) -> String {
+        messages::text(message, lang)
     }
 
-    fn message_fields(message: &P::Message, lang: Lang) -> Vec<Field> {
-        P::message(message.clone()).map(|message| messages::fields(&message, lang)).unwrap_or_default()
+    fn message_fields(message: &Message<Store>, lang: Lang) -> Vec<Field> {
+        messages::fields(message, lang)
     }
 
-    fn reason_text(why: &P::Reason, node: NodeId, lang: Lang) -> String {
-        group_reasons::text(&(*why).into(), node, lang)
+    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
+        group_reasons::text(why, node, lang)
     }
 
-    fn reason_source(why: &P::Reason) -> &'static str {
-        (*why).into().section()
+    fn reason_source(why: &Reason) -> &'static str {
+        why.section()
     }
 
-    fn reason_weight(why: &P::Reason) -> u8 {
-        group_reasons::weight(&(*why).into())
+    fn reason_weight(why: &Reason) -> u8 {
+        group_reasons::weight(why)
     }
 
-    fn fields(&self, options: &P::Options, lang: Lang) -> Vec<Field> {
-        let mut fields = vec![
-            Field::new("term", word!(lang, "term", "任期"), self.term().to_string())
-                .hint(meaning!(lang, "term")),
-            Field::new("voted_for", word!(lang, "votedFor", "votedFor"), or_none(self.voted_for()))
-                .hint(word!(lang, "the candidate it voted for in this term", "本任期投票给的候选人")),
-            Field::new("leader", word!(lang, "leader", "领导者"), or_none(self.leader()))
-                .hint(meaning!(lang, "leader")),
-            Field::new(
-                "commit_index",
-                word!(lang, "commitIndex", "commitIndex"),
-                self.commit_index().to_string(),
-            )
-            .hint(word!(lang, "highest index known to be committed", "已知已提交的最大索引")),
-            Field::new(
-                "last_applied",
-                word!(lang, "lastApplied", "lastApplied"),
-                self.applied_index().to_string(),
-            )
-            .hint(word!(
-                lang,
-                "highest index applied to the state machine",
-                "已应用到状态机的最大索引"
-            )),
-            Field::new(
-                "log",
-                word!(lang, "log", "日志"),
-                say!(
-                    lang,
-                    "last index {}, last term {}",
-                    "最后索引 {}，最后任期 {}",
-                    self.log().last_index(),
-                    self.log().last_term()
-                ),
-            ),
-            Field::new("durable_index", word!(lang, "durable", "已持久化"), self.durable_index().to_string())
-                .hint(word!(
-                    lang,
-                    "entries up to this index have been fsynced and survive a crash",
-                    "此索引及之前的条目已通过 fsync 持久化，崩溃后不会丢失"
-                )),
-        ];
-        fields.extend(membership::fields(self, P::running_options(options).voters.is_some(), lang));
-        if let Membership::Out(out) = self.membership() {
-            fields.push(Field::new(
-                "kept_out",
-                word!(lang, "quarantined", "已停用"),
-                loss_text(out.loss, lang),
-            ));
-        }
-        if let Some(votes) = self.votes() {
-            let list = membership::names;
-            fields.push(Field::new("votes", word!(lang, "votes granted", "赞成票"), list(votes.granted)));
-            fields.push(Field::new("refusals", word!(lang, "votes denied", "反对票"), list(votes.refused)));
-        }
-        if self.snapshot().last_included_index > 0 {
-            fields.push(
-                Field::new(
-                    "snapshot_index",
-                    word!(lang, "snapshot", "快照"),
-                    say!(lang, "up to index {}", "至索引 {}", self.snapshot().last_included_index),
-                )
-                .hint(meaning!(lang, "snapshot")),
-            );
-        }
-        if self.is_leader() {
-            fields.extend(followers::fields(self, lang));
-        }
-        let timeout = self.election_timeout_us();
-        if timeout > 0 && !self.is_leader() {
-            fields.push(Field::new(
-                "election_timeout",
-                word!(lang, "election timeout", "选举超时"),
-                time(timeout, lang),
-            ));
-        }
-        fields
+    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
+        fields(self, options, lang)
     }
 
     fn share_fields(fields: &mut Vec<Field>, lang: Lang) {
         followers::share(fields, lang);
     }
 
-    fn tables(nodes: &[Option<Self>], _: &P::Options, lang: Lang) -> Vec<Table> {
-        let stores: Vec<_> = nodes.iter().map(|node| node.as_ref().map(Self::store)).collect();
-        vec![tables::logs(nodes, lang), key_value::store_table(&stores, lang)]
+    fn tables(nodes: &[Option<Self>], _: &Options, lang: Lang) -> Vec<Table> {
+        tables(nodes, lang)
     }
 
-    fn extra_tables(nodes: &[Option<Self>], _: &P::Options, _: Option<&Circle>, lang: Lang) -> Vec<Table> {
-        vec![followers::table(nodes, lang)]
+    fn extra_tables(nodes: &[Option<Self>], _: &Options, _: Option<&Circle>, lang: Lang) -> Vec<Table> {
+        extra_tables(nodes, lang)
     }
 
-    fn record_text(record: &P::Record, lang: Lang) -> String {
-        match record.clone().into() {
-            RecordOf::Configuration { configuration, .. } => {
-                membership::configuration_text(&configuration, lang)
-            }
-            RecordOf::Formatted { node } => say!(lang, "{node}'s disk", "{node} 的磁盘"),
-            RecordOf::KeptOut => word!(lang, "quarantined", "已停用").to_owned(),
-            RecordOf::HardState { term, voted_for } => match voted_for {
-                Some(node) => say!(lang, "term {term}, vote {node}", "任期 {term}，票 {node}"),
-                None => say!(lang, "term {term}", "任期 {term}"),
-            },
-            RecordOf::Snapshot(snapshot) => {
-                say!(lang, "snapshot to {}", "快照至 {}", snapshot.last_included_index)
-            }
-            RecordOf::LogStart { index, .. } => say!(lang, "log after {index}", "日志起于 {index} 之后"),
-            RecordOf::Entry { index, entry } => format!("{index}: {}", payload_text(&entry.payload, lang)),
-        }
+    fn record_text(record: &Record<Store>, lang: Lang) -> String {
+        record_text(record, lang)
     }
 
     fn command_text(command: &Self::Command) -> String {
@@ -370,20 +251,17 @@ where
         }
     }
 
-    fn operation_text(operation: &P::Operation) -> String {
-        membership::operation_text(&operation.clone().into())
+    fn operation_text(operation: &Operation) -> String {
+        membership::operation_text(operation)
     }
 
-    fn parse_operation(text: &str, lang: Lang) -> Result<P::Operation, String> {
-        let help = match P::HAS_ALL_FEATURES {
-            true => word!(
-                lang,
-                "Enter “transfer n2”, “readmit”, “add n4”, “learner n4”, “remove n3” or “voters n1 n4 n5”.",
-                "请输入“transfer n2”“readmit”“add n4”“learner n4”“remove n3”或“voters n1 n4 n5”。"
-            ),
-            false => word!(lang, "Enter “transfer n2” or “readmit”.", "请输入“transfer n2”或“readmit”。"),
-        };
-        membership::parse_operation(text).and_then(P::from_operation).ok_or_else(|| help.to_owned())
+    fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {
+        let help = word!(
+            lang,
+            "Enter “transfer n2”, “readmit”, “add n4”, “learner n4”, “remove n3” or “voters n1 n4 n5”.",
+            "请输入“transfer n2”“readmit”“add n4”“learner n4”“remove n3”或“voters n1 n4 n5”。"
+        );
+        membership::parse_operation(text).ok_or_else(|| help.to_owned())
     }
 
     fn operations(&self, _: NodeId, nodes: u16, lang: Lang) -> Vec<Prompt> {
@@ -391,7 +269,7 @@ where
     }
 
     fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
-        properties::list(&P::running_options(&setup.options), lang)
+        properties::list(&setup.options, lang)
     }
 
     fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
@@ -415,7 +293,141 @@ where
     }
 }
 
-pub(super) fn entry_hint<P: Edition>(
+pub(crate) fn portrait<P: LogPayload<Store>>(node: &Group<Store, P>, lang: Lang) -> Portrait {
+    let term = node.term();
+    let (role, tone) = match (node.membership(), node.role()) {
+        (Membership::Out(_), _) => (word!(lang, "quarantined", "已停用"), Tone::Bad),
+        (_, role @ Role::Follower) => {
+            membership::nonvoting_role(node, lang).unwrap_or((role_text(role, lang), Tone::Member))
+        }
+        (_, role @ (Role::PreCandidate | Role::Candidate)) => (role_text(role, lang), Tone::Contender),
+        (_, role @ Role::Leader) => (role_text(role, lang), Tone::Leader),
+    };
+    let first = node.log().last_index().saturating_sub(TAIL_CELLS - 1).max(1);
+    let tail = node
+        .log()
+        .iter_from(first)
+        .map(|(index, entry)| {
+            let committed = index <= node.commit_index();
+            Cell {
+                text: entry_text(entry),
+                tone: Tone::Era(entry.term),
+                settled: committed,
+                changed: false,
+                hint: entry_hint(index, entry.term, &entry.payload, committed, lang),
+            }
+        })
+        .collect();
+    Portrait { role: role.to_owned(), figure: say!(lang, "term {term}", "任期 {term}"), tone, tail }
+}
+
+pub(crate) fn fields<P: LogPayload<Store>>(
+    node: &Group<Store, P>,
+    options: &Options,
+    lang: Lang,
+) -> Vec<Field> {
+    let mut fields = vec![
+        Field::new("term", word!(lang, "term", "任期"), node.term().to_string()).hint(meaning!(lang, "term")),
+        Field::new("voted_for", word!(lang, "votedFor", "votedFor"), or_none(node.voted_for())).hint(word!(
+            lang,
+            "the candidate it voted for in this term",
+            "本任期投票给的候选人"
+        )),
+        Field::new("leader", word!(lang, "leader", "领导者"), or_none(node.leader()))
+            .hint(meaning!(lang, "leader")),
+        Field::new(
+            "commit_index",
+            word!(lang, "commitIndex", "commitIndex"),
+            node.commit_index().to_string(),
+        )
+        .hint(word!(lang, "highest index known to be committed", "已知已提交的最大索引")),
+        Field::new(
+            "last_applied",
+            word!(lang, "lastApplied", "lastApplied"),
+            node.applied_index().to_string(),
+        )
+        .hint(word!(lang, "highest index applied to the state machine", "已应用到状态机的最大索引")),
+        Field::new(
+            "log",
+            word!(lang, "log", "日志"),
+            say!(
+                lang,
+                "last index {}, last term {}",
+                "最后索引 {}，最后任期 {}",
+                node.log().last_index(),
+                node.log().last_term()
+            ),
+        ),
+        Field::new("durable_index", word!(lang, "durable", "已持久化"), node.durable_index().to_string())
+            .hint(word!(
+                lang,
+                "entries up to this index have been fsynced and survive a crash",
+                "此索引及之前的条目已通过 fsync 持久化，崩溃后不会丢失"
+            )),
+    ];
+    fields.extend(membership::fields(node, options.voters.is_some(), lang));
+    if let Membership::Out(out) = node.membership() {
+        fields.push(Field::new("kept_out", word!(lang, "quarantined", "已停用"), loss_text(out.loss, lang)));
+    }
+    if let Some(votes) = node.votes() {
+        let list = membership::names;
+        fields.push(Field::new("votes", word!(lang, "votes granted", "赞成票"), list(votes.granted)));
+        fields.push(Field::new("refusals", word!(lang, "votes denied", "反对票"), list(votes.refused)));
+    }
+    if node.snapshot().last_included_index > 0 {
+        fields.push(
+            Field::new(
+                "snapshot_index",
+                word!(lang, "snapshot", "快照"),
+                say!(lang, "up to index {}", "至索引 {}", node.snapshot().last_included_index),
+            )
+            .hint(meaning!(lang, "snapshot")),
+        );
+    }
+    if node.is_leader() {
+        fields.extend(followers::fields(node, lang));
+    }
+    let timeout = node.election_timeout_us();
+    if timeout > 0 && !node.is_leader() {
+        fields.push(Field::new(
+            "election_timeout",
+            word!(lang, "election timeout", "选举超时"),
+            time(timeout, lang),
+        ));
+    }
+    fields
+}
+
+pub(crate) fn tables<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>], lang: Lang) -> Vec<Table> {
+    let stores: Vec<_> = nodes.iter().map(|node| node.as_ref().map(Group::store)).collect();
+    vec![tables::logs(nodes, lang), key_value::store_table(&stores, lang)]
+}
+
+pub(crate) fn extra_tables<P: LogPayload<Store>>(
+    nodes: &[Option<Group<Store, P>>],
+    lang: Lang,
+) -> Vec<Table> {
+    vec![followers::table(nodes, lang)]
+}
+
+pub(crate) fn record_text<P: LogPayload<Store>>(record: &RecordOf<Store, P>, lang: Lang) -> String {
+    match record {
+        RecordOf::Configuration { configuration, .. } => membership::configuration_text(configuration, lang),
+        RecordOf::Formatted { node } => say!(lang, "{node}'s disk", "{node} 的磁盘"),
+        RecordOf::KeptOut => word!(lang, "quarantined", "已停用").to_owned(),
+        RecordOf::HardState { term, voted_for } => match voted_for {
+            Some(node) => say!(lang, "term {term}, vote {node}", "任期 {term}，票 {node}"),
+            None => say!(lang, "term {term}", "任期 {term}"),
+        },
+        RecordOf::Snapshot(snapshot) => {
+            say!(lang, "snapshot to {}", "快照至 {}", snapshot.last_included_index)
+        }
+        RecordOf::LogStart { index, .. } => say!(lang, "log after {index}", "日志起于 {index} 之后"),
+        RecordOf::Entry { index, entry } => format!("{index}: {}", payload_text(&entry.payload, lang)),
+    }
+}
+
+pub(super) fn entry_hint<P: LogPayload<Store>>(
     index: u64,
     term: u64,
     payload: &P,

@@ -1,19 +1,20 @@
 //! Raft's reasons in sentences: what a node did, and the rule that made it do so.
 
-use lamplight_protocol::{NodeId, Watched};
+use lamplight_protocol::NodeId;
 use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
 use lamplight_scene::lang::time;
 use lamplight_scene::{say, word};
 
 use super::loss_text;
-use crate::protocol::{Raft, Reason, Violation};
+use crate::group::monitor::Violation;
+use crate::group::{BaseReason, Reason};
 
 /// How much a reader wants to hear this reason, of all those of a step.
-pub(super) fn weight(why: &Reason) -> u8 {
-    use Reason as R;
+pub(super) fn weight(why: &BaseReason) -> u8 {
+    use BaseReason as R;
     match why {
-        _ if Raft::is_milestone(why) => 9,
+        _ if Reason::Base(*why).is_milestone() => 9,
         // Always milestones. They are named so that a new reason does not compile without a rank.
         R::StandsForElection { .. }
         | R::BecameLeader { .. }
@@ -107,8 +108,8 @@ pub(super) fn weight(why: &Reason) -> u8 {
 
 /// A reason as a sentence about `node`.
 #[expect(clippy::too_many_lines, reason = "one sentence for each rule, side by side")]
-pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
-    use Reason as R;
+pub(super) fn text(why: &BaseReason, node: NodeId, lang: Lang) -> String {
+    use BaseReason as R;
     match *why {
         R::Started { term, last_index } => say!(
             lang,

@@ -4,17 +4,16 @@ use lamplight_protocol::sorted::SortedMap;
 use lamplight_scene::{Lang, say};
 use lamplight_sim::ClusterSetup;
 
-use crate::protocol::{Edition, Group};
-use lamplight_protocol::key_value::Store;
+use crate::group::Server;
 
-pub(super) fn of_setup<P: Edition>(setup: &ClusterSetup<Group<Store, P>>, lang: Lang) -> Vec<String> {
+pub(super) fn of_setup(setup: &ClusterSetup<Server>, lang: Lang) -> Vec<String> {
     term_with_two_starts(setup, lang).into_iter().chain(slow_network(setup, lang)).collect()
 }
 
 /// A term has one leader, which appends its first entry at one index (Election Safety and Log Matching, Raft §5.2, §5.3).
-fn term_with_two_starts<P: Edition>(setup: &ClusterSetup<Group<Store, P>>, lang: Lang) -> Option<String> {
+fn term_with_two_starts(setup: &ClusterSetup<Server>, lang: Lang) -> Option<String> {
     let mut starts = SortedMap::new();
-    for (node, terms) in (1_usize..).zip(&P::options(&setup.options).initial_logs) {
+    for (node, terms) in (1_usize..).zip(&setup.options.initial_logs) {
         let mut index = 1;
         for entries in terms.chunk_by(|one, next| one == next) {
             let term = *entries.first()?;
@@ -35,9 +34,9 @@ fn term_with_two_starts<P: Edition>(setup: &ClusterSetup<Group<Store, P>>, lang:
 }
 
 /// An election needs a round trip within the election timeout (Raft §5.6).
-fn slow_network<P: Edition>(setup: &ClusterSetup<Group<Store, P>>, lang: Lang) -> Option<String> {
+fn slow_network(setup: &ClusterSetup<Server>, lang: Lang) -> Option<String> {
     let round_trip_us = setup.network.latency_us_min.saturating_mul(2);
-    let timeout_us = P::running_options(&setup.options).election_timeout_us_max;
+    let timeout_us = setup.options.election_timeout_us_max;
     (setup.nodes > 1 && round_trip_us > timeout_us).then(|| {
         say!(
             lang,

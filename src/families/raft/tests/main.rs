@@ -9,6 +9,7 @@
 )]
 
 mod check_raft;
+mod compat;
 mod conformance;
 mod field_raft;
 mod group;

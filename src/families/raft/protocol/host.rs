@@ -3,8 +3,8 @@
 use lamplight_protocol::{ClientId, Effects, NodeId, Participant, RequestId, SyncId};
 use serde::{Deserialize, Serialize};
 
+use super::log::Index;
 use super::{Message, MessageOf, Payload, Reason, Record, RecordOf, Rule, StateMachine, Timer, Unavailable};
-use crate::protocol::Index;
 
 /// One thing that happens to a member.
 #[derive(Clone, PartialEq, Debug)]
@@ -246,7 +246,7 @@ where
     }
 }
 
-/// A host that accepts either reason type.
+/// A host as the rules call it: it wraps a reason in [`Reason::Base`] where that is needed.
 pub(crate) struct Emitter<'a, M: StateMachine, P>(pub(crate) &'a mut dyn Host<M, P>);
 
 macro_rules! forward {

@@ -2,15 +2,13 @@
 
 use std::fmt::Debug;
 
-use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{ClientId, NodeId, RequestId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::{Configuration, StateMachine};
-use crate::protocol as base;
 
-/// The contents of a log entry. The variants that [`base::Payload`] has too are encoded the same way.
+/// The contents of a log entry.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", bound = "")]
 #[non_exhaustive]
@@ -26,7 +24,7 @@ pub enum Payload<M: StateMachine> {
         /// The command.
         command: M::Command,
     },
-    /// Readmits a quarantined node; see [`base::readmission`].
+    /// Readmits a quarantined node; see [`super::readmission`].
     Readmit {
         /// The node.
         node: NodeId,
@@ -53,7 +51,10 @@ pub enum PayloadRef<'a, M: StateMachine> {
     Configuration(&'a Configuration),
 }
 
-/// A representation of [`Payload`] in the log: `Payload` itself, or the narrower [`base::Payload`].
+/// A representation of [`Payload`] in the log: `Payload` itself, or a type with fewer variants.
+///
+/// A leader refuses an entry that the type cannot represent with [`Reason::UnsupportedEntry`](super::Reason). If it cannot
+/// represent configurations, a follower also refuses a snapshot that has one.
 pub trait LogPayload<M: StateMachine>:
     Clone + PartialEq + Debug + Serialize + DeserializeOwned + 'static
 {
@@ -79,26 +80,5 @@ impl<M: StateMachine> LogPayload<M> for Payload<M> {
 
     fn from_payload(payload: Payload<M>) -> Option<Self> {
         Some(payload)
-    }
-}
-
-impl LogPayload<Store> for base::Payload {
-    fn view(&self) -> PayloadRef<'_, Store> {
-        match self {
-            Self::NoOp => PayloadRef::NoOp,
-            Self::Command { client, request, command } => {
-                PayloadRef::Command(Some((*client, *request)), command)
-            }
-            Self::Readmit { node, incarnation } => PayloadRef::Readmit(*node, *incarnation),
-        }
-    }
-
-    fn from_payload(payload: Payload<Store>) -> Option<Self> {
-        match payload {
-            Payload::NoOp => Some(Self::NoOp),
-            Payload::Command { client, request, command } => Some(Self::Command { client, request, command }),
-            Payload::Readmit { node, incarnation } => Some(Self::Readmit { node, incarnation }),
-            Payload::OwnCommand(_) | Payload::Configuration(_) => None,
-        }
     }
 }

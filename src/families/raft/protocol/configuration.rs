@@ -3,7 +3,7 @@
 use lamplight_protocol::{NodeId, NodeSet};
 use serde::{Deserialize, Serialize};
 
-use crate::protocol::majority;
+use super::quorum::majority;
 
 /// The servers of a group.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]

@@ -9,7 +9,7 @@ use lamplight_protocol::{ClientId, NodeId, RequestId, shared};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::protocol::{Index, Term};
+use super::log::{Index, Term};
 
 /// A deterministic state machine. It starts as its [`Default`], and its serialized form is its snapshot.
 ///

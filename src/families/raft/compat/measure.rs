@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use lamplight_sim::{ClusterSetup, Recording, Workload};
 
-use crate::protocol::Raft;
+use super::Raft;
 
 /// A busy Raft cluster: clients that hardly think, default timeouts, disks and network.
 pub fn busy_raft(nodes: u16) -> ClusterSetup<Raft> {

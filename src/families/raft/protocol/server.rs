@@ -1,0 +1,178 @@
+//! The key-value store on a [`Group`], as a [`Participant`].
+
+use lamplight_protocol::key_value::{Command, Outcome, Store};
+use lamplight_protocol::wal::Recovered;
+use lamplight_protocol::{
+    ClientId, Disposition, Effects, Input, Invalid, NodeId, Participant, RequestId, RuleName, Setup,
+    Surroundings, SyncId,
+};
+use serde::Serialize;
+
+use super::monitor::MonitorOf;
+use super::{
+    Group, Host, MESSAGE_KINDS, Message, Operation, Options, Payload, Reason, Record, Rule, Timer,
+    Unavailable,
+};
+
+/// One node of a replicated key-value store, with membership changes, lease reads and follower reads. This is the protocol
+/// `raft` of the page and the command line.
+pub type Server = Group<Store>;
+
+/// What a client is told.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Answer {
+    /// The command was committed and applied, or the read was confirmed.
+    Done(Outcome),
+    /// Only a leader serves clients; ask this node if one is named.
+    NotLeader {
+        /// Whom the node takes for the leader.
+        hint: Option<NodeId>,
+    },
+    /// The node did nothing with the request, and will not; an earlier attempt with the same number may still take
+    /// effect.
+    Unavailable(Unavailable),
+    /// The command stands in the log of this node, which leads no more: a later leader commits it or removes it.
+    /// Who asks again with the same number, learns what became of it.
+    OutcomeUnknown {
+        /// Whom the node takes for the leader.
+        hint: Option<NodeId>,
+    },
+}
+
+impl Answer {
+    pub(crate) fn of(answer: super::Answer<Outcome>) -> Answer {
+        match answer {
+            super::Answer::Done(outcome) => Answer::Done(outcome),
+            super::Answer::NotLeader { hint } => Answer::NotLeader { hint },
+            super::Answer::Unavailable(cause) => Answer::Unavailable(cause),
+            super::Answer::OutcomeUnknown { hint } => Answer::OutcomeUnknown { hint },
+        }
+    }
+}
+
+impl<P> super::Input<Store, P> {
+    /// A get is a read, and every other command goes through the log.
+    pub(crate) fn request(client: ClientId, request: RequestId, command: Command) -> Self {
+        match command {
+            Command::Get { key } => Self::Read { client, request, query: key },
+            command => Self::Propose { client, request, command },
+        }
+    }
+}
+
+impl Participant for Server {
+    type Options = Options;
+    type Message = Message<Store>;
+    type Timer = Timer;
+    type Record = Record<Store>;
+    type Command = Command;
+    type Answer = Answer;
+    type Operation = Operation;
+    type Reason = Reason;
+    type Monitor = MonitorOf<Payload<Store>>;
+
+    const NAME: &'static str = "raft";
+    const MESSAGE_KINDS: &'static [&'static str] = MESSAGE_KINDS;
+    const TIMERS: &'static [&'static str] = Timer::NAMES;
+    const RULES: &'static [RuleName] = Rule::NAMES;
+
+    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
+        options.validate(nodes)
+    }
+
+    fn break_rule(options: &mut Options, index: u8) {
+        options.break_rules.break_rule(index);
+    }
+
+    fn format(setup: Setup<'_, Options>) -> Vec<Record<Store>> {
+        Self::initial_records(setup)
+    }
+
+    fn start(
+        setup: Setup<'_, Options>,
+        disk: Recovered<Record<Store>>,
+        surroundings: &mut Surroundings<'_>,
+        effects: &mut Effects<Self>,
+    ) -> Self {
+        Self::open(setup, disk, surroundings, &mut Direct(effects))
+    }
+
+    fn handle(
+        &mut self,
+        setup: Setup<'_, Options>,
+        input: Input<Self>,
+        surroundings: &mut Surroundings<'_>,
+        effects: &mut Effects<Self>,
+    ) {
+        let input = match input {
+            Input::Message { from, message } => super::Input::Message { from, message },
+            Input::Timer(timer) => super::Input::Timer(timer),
+            Input::Request { client, request, command } => super::Input::request(client, request, command),
+            Input::Synced(sync) => super::Input::Synced(sync),
+            Input::Operation(operation) => super::Input::Operation(operation),
+        };
+        self.step(setup, input, surroundings, &mut Direct(effects));
+    }
+
+    fn message_kind(message: &Message<Store>) -> u8 {
+        message.kind()
+    }
+
+    fn timer_index(timer: Timer) -> u8 {
+        timer.position()
+    }
+
+    fn disposition(answer: &Answer) -> Disposition {
+        match answer {
+            Answer::Done(_) => Disposition::Done,
+            Answer::NotLeader { hint: Some(leader) } | Answer::OutcomeUnknown { hint: Some(leader) } => {
+                Disposition::Redirect(*leader)
+            }
+            Answer::NotLeader { hint: None }
+            | Answer::OutcomeUnknown { hint: None }
+            | Answer::Unavailable(_) => Disposition::Retry,
+        }
+    }
+}
+
+/// The host of a group that is the whole participant.
+struct Direct<'a>(&'a mut Effects<Server>);
+
+impl Host<Store> for Direct<'_> {
+    fn send(&mut self, to: NodeId, message: Message<Store>, why: Reason) {
+        self.0.send(to, message, why);
+    }
+
+    fn set_timer(&mut self, timer: Timer, after_us: u64, why: Reason) {
+        self.0.set_timer(timer, after_us, why);
+    }
+
+    fn cancel_timer(&mut self, timer: Timer, why: Reason) {
+        self.0.cancel_timer(timer, why);
+    }
+
+    fn append(&mut self, record: Record<Store>, why: Reason) {
+        self.0.append(record, why);
+    }
+
+    fn rewrite(&mut self, records: Vec<Record<Store>>, why: Reason) {
+        self.0.rewrite(records, why);
+    }
+
+    fn sync(&mut self, sync: SyncId, why: Reason) {
+        self.0.sync(sync, why);
+    }
+
+    fn reply(&mut self, client: ClientId, request: RequestId, answer: super::Answer<Outcome>, why: Reason) {
+        self.0.reply(client, request, Answer::of(answer), why);
+    }
+
+    fn note(&mut self, why: Reason) {
+        self.0.note(why);
+    }
+
+    fn reached(&mut self, rule: Rule) {
+        self.0.reached(rule);
+    }
+}
