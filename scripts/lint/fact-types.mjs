@@ -1,9 +1,9 @@
 // @ts-check
-// Declarations of the facts, from the tables that `lamplight facts` writes into docs/CONDITIONS.md.
+// Declarations of the facts, from the tables that `lamplight facts` writes into docs/reference/CONDITIONS.md.
 
 import { readFileSync } from "node:fs";
 
-const DOCUMENT = "docs/CONDITIONS.md";
+const DOCUMENT = "docs/reference/CONDITIONS.md";
 
 /**
  * The type of each kind of value, as `values` in src/cli/facts.rs names it.
@@ -12,16 +12,35 @@ const DOCUMENT = "docs/CONDITIONS.md";
 const KINDS = {
   "yes or no": ["boolean"],
   "a number": ["number"],
-  "a node": ["string", "null"],
-  "a ballot": ["string", "null"],
-  "a value": ["string", "null"],
+  "a node": ["string"],
+  "a ballot": ["string"],
+  "a value": ["string"],
   nodes: ["string[]"],
   names: ["string[]"],
 };
 
+/**
+ * The facts that have a value in every protocol and role. Any other fact may be none, whatever its kind, so its type includes `null`.
+ * tests/compat/types.test.mjs compares the declarations with real facts.
+ * @type {Record<string, string>}
+ */
+const NEVER_NULL = {
+  Node: `accepted_aborted accepted_by accepted_prepared acceptor accuses applied awaited believes commit_index configuration_index
+    conflicts coordinated coordinates dead durable_index files firing first_keys health hints in_doubt in_flight isr joint kept_out
+    keys last_applied last_log_index last_log_term last_slot leading learners live lock_waits locked log_durable log_length log_start
+    members no_votes old_voters open panic paused pending pipeline promised_by refilling refusals ring_version safe_mode slow_ms
+    snapshot_index starts stored suspects term trimmed unhealthy unreachable up voters votes watches working yes_votes`,
+  Client: `answered asked waiting`,
+  Cluster: `attempt_rate backlog block_recoveries checksum_errors committed converged copies counter_resets deduplications duplicated failed
+    failures false_positives false_suspicions fenced_commits forced_writes gap goodput hazard hazards heals hedges indirect_acks
+    logs_duplicated logs_lost logs_written lost lost_writes messages offered offset overlap pages peak_queue pipeline_recoveries
+    processed queries reads refused_sets rejections reordered reprocessed retries running skipped slow_requests split stale_entries
+    stale_reads succeeded truncations wakeups worst_latency_ms`,
+};
+
 /** @param {string} values */
 function typesOf(values) {
-  if (values.startsWith("`")) return [...values.replaceAll("`", '"').split(", "), "null"];
+  if (values.startsWith("`")) return values.replaceAll("`", '"').split(", ");
   if (!KINDS[values]) throw new Error(`${DOCUMENT} has an unknown kind of fact, "${values}". Add it to scripts/lint/fact-types.mjs.`);
   return KINDS[values];
 }
@@ -41,7 +60,8 @@ export function factTypes() {
   }
   const declarations = Object.entries(owners).map(([owner, facts]) => {
     if (!facts.size) throw new Error(`${DOCUMENT} lists no facts of a ${owner.toLowerCase()}.`);
-    const fields = [...facts].map(([name, types]) => `  ${name}: ${[...types].join(" | ")};\n`);
+    const neverNull = NEVER_NULL[owner].split(/\s+/);
+    const fields = [...facts].map(([name, types]) => `  ${name}: ${[...types].join(" | ")}${neverNull.includes(name) ? "" : " | null"};\n`);
     return `/** The facts of a ${owner.toLowerCase()} in any protocol. */\nexport interface Known${owner}Facts {\n${fields.join("")}}\n`;
   });
   return declarations.join("\n");

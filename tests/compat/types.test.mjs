@@ -68,6 +68,32 @@ test("both entries declare the values that they export, and the members of Clust
   assert.equal(element.LamplightCluster, main.LamplightCluster);
 });
 
+/** Replaces the values that no declaration tells apart, so that few different facts remain. */
+const sampleOf = (value) => (Array.isArray(value) ? value.slice(0, 1).map(sampleOf) : typeof value === "number" ? 0 : value);
+
+test("the facts of every scenario have the declared types", async (context) => {
+  const { Cluster } = await load("package.js");
+  const lines = new Set(['import type { Facts } from "lamplight";']);
+  // Without the index signature, an undeclared fact is an error.
+  lines.add("type Known<T> = { [Key in keyof T as string extends Key ? never : Key]?: T[Key] };");
+  for (const { scenarios } of JSON.parse(read("static/catalogue.json")).protocols) {
+    for (const { id } of scenarios) {
+      const cluster = await Cluster.open({ scenario: id });
+      for (const steps of [0, 150]) {
+        await cluster.step(steps);
+        for (const [party, facts] of Object.entries(await cluster.facts())) {
+          const type = `Known<Facts["${party.replace(/\d+/, "1")}"]>`;
+          for (const [name, value] of Object.entries(facts)) lines.add(`({ ${name}: ${JSON.stringify(sampleOf(value))} }) satisfies ${type};`);
+        }
+      }
+      cluster.close();
+    }
+  }
+  const folder = createProject(context, []);
+  writeFileSync(join(folder, "facts.ts"), [...lines].join("\n"));
+  assert.deepEqual(compile(folder, ["facts.ts"], { exactOptionalPropertyTypes: true }).errors, []);
+});
+
 test("real facts and files have the declared types, also with exactOptionalPropertyTypes", { skip }, async (context) => {
   const { Cluster, protocols } = await load("package.js");
   const lines = ['import { Cluster, type Facts, type ScenarioFile } from "lamplight";'];
@@ -81,8 +107,9 @@ test("real facts and files have the declared types, also with exactOptionalPrope
     lines.push(`(${await cluster.file()}) satisfies ScenarioFile;`);
     cluster.close();
   }
-  const stored = "tests/compat/stored/d06d5f3";
-  for (const name of readdirSync(stored).filter((name) => name.endsWith(".json"))) lines.push(`await Cluster.open({ file: ${read(join(stored, name))} });`);
+  for (const stored of ["tests/compat/stored/d06d5f3", "tests/compat/stored/ebd6c69"]) {
+    for (const name of readdirSync(stored).filter((name) => name.endsWith(".json"))) lines.push(`await Cluster.open({ file: ${read(join(stored, name))} });`);
+  }
   for (const [, id] of read("tests/compat/js-api.txt").matchAll(/^package file: posters\/([\w-]+\/[\w-]+)\.en\.svg$/gm)) lines.push(`await Cluster.open({ scenario: "${id}" });`);
   assert.ok(lines.some((line) => line.includes('scenario: "raft/calm"')));
   const folder = createProject(context, ["tests/compat/types/released.ts"]);

@@ -33,6 +33,7 @@ element.addEventListener("step", (event) => event.detail.message);
 element.addEventListener("error", (event) => event.detail.step + 1);
 console.log(facts.n1.role === "king");
 console.log(facts.n1.voted_for.length);
+console.log(facts.n1.log_end + 1);
 // RIGHT
 
 export const id: ScenarioId = "raft/calm";
