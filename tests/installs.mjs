@@ -34,7 +34,7 @@ async function checkNpmInstall(t, folder) {
 test("tarball", (t) => checkNpmInstall(t, npmInstall(temporary(), tarball())));
 
 test("npm install git+file", async (t) => {
-  const folder = npmInstall(temporary(), `git+${repositoryUrl()}`);
+  const folder = npmInstall(temporary(), "--allow-git=root", `git+${repositoryUrl()}`);
   await checkNpmInstall(t, folder);
   // Content hashes depend on where the build ran.
   const names = (root) => filesIn(root).map((name) => name.replace(/-([0-9a-f]{8,16}|[A-Z0-9]{8})(?=[./_])/g, "")).sort();

@@ -19,7 +19,8 @@ const run = (program, args, cwd) => execFileSync(program, args, { cwd, encoding:
 
 const folder = mkdtempSync(join(tmpdir(), "lamplight-package-"));
 try {
-  const packed = JSON.parse(run("npm", ["pack", "--json", "--pack-destination", folder], resolve("target/package")));
+  // npm 11 prints an array, and npm 12 an object keyed by the package's name.
+  const packed = Object.values(JSON.parse(run("npm", ["pack", "--json", "--pack-destination", folder], resolve("target/package"))));
   const archive = join(folder, packed[0].filename);
   writeFileSync(join(folder, "package.json"), JSON.stringify({ name: "empty", private: true, type: "module" }));
   run("npm", ["install", "--no-fund", "--no-audit", "--loglevel=error", "--ignore-scripts=false", archive, `vite@${VITE}`], folder);
@@ -46,7 +47,7 @@ try {
   }
 
   // The guide's own example, as it stands there.
-  const guide = readFileSync("docs/EMBEDDING.md", "utf8");
+  const guide = readFileSync("docs/guides/EMBEDDING.md", "utf8");
   const [, example] = /```js\n(import \{ Cluster \}[^`]+)```/.exec(guide) ?? [];
   writeFileSync(join(folder, "example.js"), example ?? "");
   const printed = run(process.execPath, ["example.js"], folder).split("\n");

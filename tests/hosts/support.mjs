@@ -48,7 +48,7 @@ export function tarball() {
   return resolve(packed);
 }
 
-/** Makes `folder` an npm project with these packages. */
+/** Makes `folder` an npm project with these packages, which flags may precede. */
 export function npmInstall(folder, ...packages) {
   writeFileSync(join(folder, "package.json"), JSON.stringify({ name: "host", private: true, type: "module" }));
   run("npm", ["install", "--no-fund", "--no-audit", "--loglevel=error", ...packages], folder);
