@@ -27,7 +27,7 @@ const ENGINE_CALLS = [
   ["diagram", 0, 50_000, "en"], ["export", "mermaid", 1, 20, "en"], ["file"], ["link"], ["digest"], ["rebuild", '{"nodes":7}'], ["act", "{"], ["free"],
 ];
 
-function* shape(path, value) {
+export function* shape(path, value) {
   if (Array.isArray(value)) {
     yield `${path}: array`;
     for (const item of value) yield* shape(`${path}[]`, item);
@@ -39,7 +39,7 @@ function* shape(path, value) {
   }
 }
 
-function* members(path, owner) {
+export function* members(path, owner) {
   for (const [name, { get, set, value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
     if (/^(_.*|constructor|length|name|prototype)$/.test(name)) continue;
     yield `${path}.${name}: ${get ? "getter" : typeof value}`;

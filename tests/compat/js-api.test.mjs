@@ -1,4 +1,4 @@
-// The package keeps everything that release 0.1.0 offered. It may add to it. PACKAGE names another build to test.
+// The package keeps everything that releases d06d5f3 and ebd6c69 offered. It may add to it. PACKAGE names another build to test.
 // The element's events, parts and CSS properties need a browser: tests/e2e/specs/compat.spec.js.
 
 import assert from "node:assert/strict";
@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { describeAdditions } from "./js-api-ebd6c69.mjs";
 import { describeApi } from "./js-api.mjs";
 
 const folder = resolve(process.env.PACKAGE ?? "target/package");
@@ -24,9 +25,14 @@ for (const area of new Set(released.map(areaOf))) {
   });
 }
 
-test("TypeScript written against the release still compiles", () => {
+test("nothing that ebd6c69 added is removed or retyped", async () => {
+  const additions = new Set(await describeAdditions(folder));
+  assert.deepEqual(lines("tests/compat/js-api-ebd6c69.txt").filter((line) => !additions.has(line)), []);
+});
+
+test("TypeScript written against the releases still compiles", () => {
   const ts = createRequire(resolve("scripts/lint/package.json"))("typescript");
-  const program = ts.createProgram(["tests/compat/consumer.ts"], {
+  const program = ts.createProgram(["tests/compat/consumer.ts", "tests/compat/consumer-ebd6c69.ts"], {
     strict: true,
     noEmit: true,
     skipDefaultLibCheck: true,
@@ -58,6 +64,24 @@ test("stored files open at the same step with the same digest", async () => {
   const files = readdirSync(STORED).filter((name) => name.endsWith(".json"));
   assert.notEqual(files.length, 0);
   for (const name of files) await assertOpens(name.replace(/\.json$/, ""), { file: readFileSync(`${STORED}/${name}`, "utf8") });
+});
+
+test("links, files and scripts of ebd6c69 replay to their digests without a notice", async () => {
+  const stored = "tests/compat/stored/ebd6c69";
+  const changed = lines(`${stored}/corrected.tsv`).map((line) => line.split("\t")[0]);
+  let replayed = 0;
+  for (const [name, link, steps, digest] of lines(`${stored}/links.tsv`).map((line) => line.split("\t"))) {
+    const files = ["json", "lamp"].map((extension) => `${stored}/${name}.${extension}`).filter((path) => existsSync(path));
+    for (const source of [{ link }, ...files.map((path) => ({ file: readFileSync(path, "utf8") }))]) {
+      const cluster = await Cluster.open(source);
+      await cluster.seek(Number(steps));
+      if (changed.includes(name)) assert.notEqual(await cluster.digest(), digest, name);
+      else assert.deepEqual([name, await cluster.digest(), await cluster.notices()], [name, digest, []]);
+      cluster.close();
+      replayed += 1;
+    }
+  }
+  assert.equal(replayed, 202 + 35 + 35);
 });
 
 test("a link opens when its checksum looks like a quoted name", async () => {

@@ -1,4 +1,4 @@
-// The element's parts, CSS properties and events of release 0.1.0. tests/compat/ covers what needs no browser.
+// The element's parts, CSS properties and events of releases d06d5f3 and ebd6c69. tests/compat/ covers what needs no browser.
 
 import { serveDocs } from "../support/docs.js";
 import { expect, test as base } from "../support/lamplight.js";
@@ -60,4 +60,13 @@ test("every released event is dispatched with its detail", async ({ figure }) =>
   await expect.poll(() => figure.evaluate(() => Object.keys(window.details))).toContain("challenge");
   await expect(figure.evaluate((element) => element.load("raft/unknown"))).rejects.toThrow("raft/unknown");
   expect(await figure.evaluate(() => window.details)).toMatchObject(expected);
+});
+
+test("the parts that ebd6c69 added exist", async ({ figure }) => {
+  await figure.evaluate((element) => element.ready());
+  await expect(figure.locator("[part~=messages]")).toBeAttached();
+  await figure.evaluate((element) => element.load("balancing/least-connections"));
+  await expect(figure.locator("[part~=sliders]")).toBeAttached();
+  await figure.evaluate((element) => element.load("protocol raft\nexpect now n1 is down"));
+  await expect(figure.locator("[part~=notices]")).toBeAttached();
 });
