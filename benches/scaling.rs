@@ -1,4 +1,4 @@
-//! CPU time and peak heap memory at size n and at size 10n. `docs/PERFORMANCE.md` explains the table.
+//! CPU time and peak heap memory at size n and at size 10n. `docs/internals/PERFORMANCE.md` explains the table.
 //!
 //! An argument selects the rows whose title contains it: `cargo bench --bench scaling -- script`.
 
@@ -9,6 +9,7 @@ mod workloads;
 
 use cpu_time::ThreadTime;
 use lamplight::protocol::consistent_hashing::Algorithm;
+use lamplight::scene::registry::PROTOCOLS;
 use workloads::{busy, dense_ring, hash, run, script};
 
 const RUNS: usize = 3;
@@ -42,25 +43,13 @@ fn main() {
     println!("\nTenfold scaling: CPU time (median of {RUNS} runs) and peak heap\n");
     println!("| {:<38} |       n | ms at n | ms at 10n | ratio | MB at n | MB at 10n | ratio |", "size");
     println!("|{:-<40}|--------:|--------:|----------:|------:|--------:|----------:|------:|", "");
-    let protocols = ["raft", "multi-paxos", "two-phase-commit", "consistent-hashing"];
-    let others = [
-        "paxos-commit",
-        "zab",
-        "locks",
-        "swim",
-        "queue",
-        "hdfs",
-        "gluster",
-        "balancing",
-        "cache",
-        "monitoring",
-    ];
     for n in [20_000, 100_000] {
-        for protocol in protocols.into_iter().chain(others) {
+        for protocol in PROTOCOLS.iter().map(|protocol| protocol.name) {
             row(&format!("steps, {protocol}"), n, |steps| run(protocol, &busy(10_000), steps));
         }
     }
-    for protocol in protocols {
+    // The cost of a step must not depend on how many keys a store holds.
+    for protocol in ["raft", "multi-paxos", "two-phase-commit", "consistent-hashing"] {
         row(&format!("keys, {protocol}"), 1_000, |keys| run(protocol, &busy(keys), 200_000));
     }
     row("script actions, raft", 1_000, script);

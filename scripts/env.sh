@@ -77,8 +77,29 @@ families() {
     for manifest in src/families/*/Cargo.toml; do basename "$(dirname "$manifest")"; done
 }
 
-# Prints the families that `make coverage` and `make mutants` measure.
-swept_families() { sed -n 's/^\([a-z_]*\) = \["dep:.*/\1/p' scripts/sweep/Cargo.toml; }
+# Prints the families that ship.
+shipped_families() { node scripts/families.mjs | awk '!seen[$1]++ { print $1 }'; }
+
+# Copies the workspace, and gives scripts/sweep in the copy a feature for each family and a test for each protocol. A fixed
+# folder keeps the builds incremental: copy_for_sweep FOLDER FAMILY...
+copy_for_sweep() {
+    local tree="$1" family checker
+    shift
+    rm -rf "$tree"
+    mkdir -p "$tree/scripts" "$tree/tests"
+    cp -Rp Cargo.toml Cargo.lock rust-toolchain.toml build.rs benches src "$tree/"
+    cp -Rp scripts/sweep "$tree/scripts/"
+    cp -p tests/*.rs "$tree/tests/"
+    for family; do
+        say "$family = { package = \"lamplight-$family\", path = \"../../src/families/$family\", features = [\"check\"], optional = true }" \
+            >> "$tree/scripts/sweep/Cargo.toml"
+        # The checker's entry point names the protocol's type.
+        for checker in "src/families/$family/bin"/checker-*.rs; do
+            printf '#[cfg(feature = "%s")] #[test] fn %s() { sweep::<%s>(); }\n' "$family" "$(basename "$checker" .rs | tr - _)" \
+                "$(sed -n 's/.*checker_module!(lamplight_\(.*\));/\1/p' "$checker")" >> "$tree/scripts/sweep/lib.rs"
+        done
+    done
+}
 
 # A regular expression for the protocol files that hold no algorithm: citations, option validation, playback milestones.
 SUPPORT_FILES='(reason|citation|options|watched)[.]rs'

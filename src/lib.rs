@@ -1,7 +1,7 @@
 //! Lamplight: real distributed protocols on one deterministic virtual cluster, in the browser tab.
 //!
 //! This crate holds the command line and the list of protocols, and re-exports the other crates of the workspace
-//! (`docs/ARCHITECTURE.md`). The paths below are released API. A new family needs no entry here.
+//! (`docs/internals/ARCHITECTURE.md`). The paths below are released API. A new family needs no entry here.
 //!
 //! A run is a function of (scenario, seed, interventions): the same input gives the same bytes natively
 //! and in wasm.
@@ -24,7 +24,7 @@ pub use lamplight_wire::{self as wire, engine, engine_module};
 
 /// Runs the examples of the library guide as doctests.
 #[cfg(doctest)]
-#[doc = include_str!("../docs/LIBRARY.md")]
+#[doc = include_str!("../docs/guides/LIBRARY.md")]
 pub struct LibraryGuide;
 
 /// The protocols, and the contract between a protocol and its host.
@@ -68,9 +68,7 @@ pub mod scene {
     pub use lamplight_raft::scene as raft;
     pub use lamplight_scene::*;
 
-    #[cfg(not(target_arch = "wasm32"))]
-    pub use crate::registry::catalogue;
-    pub use crate::registry::{open, open_file, open_with_seed, protocols};
+    pub use crate::registry::{catalogue, open, open_file, open_with_seed, protocols};
 
     /// Opens scenarios, links and files of any registered protocol.
     pub mod registry {

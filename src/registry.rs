@@ -9,7 +9,6 @@ use crate::lang::Lang;
 pub static PROTOCOLS: &[Protocol] = &each_protocol!(line);
 
 /// All built-in scenarios.
-#[cfg(not(target_arch = "wasm32"))]
 pub fn catalogue(lang: Lang) -> Vec<ScenarioCard> {
     PROTOCOLS.iter().flat_map(|protocol| protocol.scenarios(lang)).collect()
 }

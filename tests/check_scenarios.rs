@@ -61,7 +61,9 @@ fn what_surroundings_force_is_no_violation() {
 #[test]
 fn built_in_scenarios_are_judged_by_what_they_promise() {
     let list = Command::new(env!("CARGO_BIN_EXE_lamplight")).arg("list").output().unwrap();
-    for line in String::from_utf8(list.stdout).unwrap().lines() {
+    for line in
+        lamplight_testkit::soak::scenarios(String::from_utf8(list.stdout).unwrap().lines(), |line| line)
+    {
         let name = line.split('\t').next().unwrap();
         let shows_a_violation = name.ends_with("broken")
             || ["paxos/forgotten", "three-phase-commit/partition", "three-phase-commit/late"].contains(&name)

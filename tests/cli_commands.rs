@@ -66,8 +66,8 @@ fn list_prints_each_scenario_with_what_to_look_for() {
 }
 
 #[test]
-fn every_built_in_scenario_runs_and_is_the_same_run_as_a_file_as_a_link_and_as_a_trace() {
-    for line in output(&["list"]).lines() {
+fn a_built_in_scenario_runs_and_is_the_same_run_as_a_file_as_a_link_and_as_a_trace() {
+    for line in lamplight_testkit::soak::scenarios(output(&["list"]).lines(), |line| line) {
         let name = line.split('\t').next().unwrap();
         let built_in = output(&["run", name, "--steps", "400"]);
         // A run in which nobody asks for anything any more ends before that.

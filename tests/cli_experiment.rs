@@ -20,7 +20,7 @@ fn split_votes_refute_the_leader_crash_example() {
     assert_eq!(status, 1);
     let (summary, link) = output.split_once("Replay: ").unwrap();
     assert!(summary.contains("(96 passed, 4 failed, 0 inconclusive)"), "{summary}");
-    assert!(include_str!("../docs/EXPERIMENTS.md").contains(summary), "{summary}");
+    assert!(include_str!("../docs/guides/EXPERIMENTS.md").contains(summary), "{summary}");
     let (status, replay, _) =
         lamplight(&["run", link.trim(), "--until", "time > 900ms and n3 leads and n3.term = 3"]);
     assert!(status == 0 && replay.contains("seed: 6\n"), "{replay}");

@@ -1,5 +1,7 @@
 //! `docs/scenario.schema.json` says what a scenario file is, no more and no less than what is read and written.
 
+use std::sync::LazyLock;
+
 use lamplight::lang::Lang;
 use lamplight::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
 use lamplight::protocol::consistent_hashing::store::Dynamo;
@@ -9,16 +11,17 @@ use lamplight::protocol::raft::Raft;
 use lamplight::scenario::json;
 use lamplight::scene::{catalogue, open};
 use lamplight_testkit::schema::{Verdict, agrees_on_mutations, verdict_of};
-use lamplight_testkit::validator::faults;
+use lamplight_testkit::validator::Validator;
 use serde_json::{Value, json};
 
 fn schema() -> Value {
     serde_json::from_str(include_str!("../docs/scenario.schema.json")).unwrap()
 }
 
+static VALIDATOR: LazyLock<Validator> = LazyLock::new(|| Validator::new(&schema()));
+
 fn faults_of(file: &Value) -> Vec<String> {
-    let schema = schema();
-    faults(&schema, &schema, file, "")
+    VALIDATOR.faults(file)
 }
 
 /// Files are written with every field, so a field that the schema does not know would be found here.
@@ -346,9 +349,8 @@ fn whole_files() -> Vec<Value> {
 /// refused, whatever the change was.
 #[test]
 fn the_schema_allows_exactly_what_is_read() {
-    let schema = schema();
-    let files = whole_files();
-    let (allowed, refused) = agrees_on_mutations(&schema, &files, verdict, 5_000);
+    let (files, count) = (whole_files(), lamplight_testkit::soak::count(1_000, 5_000));
+    let (allowed, refused) = agrees_on_mutations(&VALIDATOR, &files, verdict, count);
     println!("{allowed} allowed, {refused} refused");
-    assert!(allowed > 800 && refused > 800, "{allowed} allowed, {refused} refused");
+    assert!(u64::from(allowed.min(refused)) > count * 16 / 100, "{allowed} allowed, {refused} refused");
 }

@@ -4,7 +4,8 @@
 /// was not filled in; and in Chinese, lists with a Western comma.
 #[test]
 fn no_sentence_has_what_reads_badly() {
-    for line in include_str!("../docs/sentences.txt").lines().filter(|line| !line.starts_with('#')) {
+    for line in include_str!("../tests/fixtures/sentences.txt").lines().filter(|line| !line.starts_with('#'))
+    {
         let text = line.get(2..).unwrap_or_default();
         let is_chinese = text.chars().any(|letter| ('\u{4e00}'..='\u{9fff}').contains(&letter));
         let wrong_ones = [

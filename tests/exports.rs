@@ -25,7 +25,7 @@ fn opened(source: &str, steps: u32) -> Box<dyn Workbench> {
 
 /// All built-in scenarios, and a run in which people and chaos did much to nodes, messages and network.
 fn runs(steps: u32) -> Vec<Box<dyn Workbench>> {
-    let cards = catalogue(Lang::En);
+    let cards = lamplight_testkit::soak::scenarios(catalogue(Lang::En), |card| &card.id);
     let mut runs: Vec<Box<dyn Workbench>> = cards.iter().map(|card| opened(&card.id, steps)).collect();
     let mut busy = opened("raft/lossy", 100);
     busy.act(Intervention::Chaos { chaos: Some(Chaos::default()) }, Lang::En).unwrap();

@@ -1,4 +1,4 @@
-//! A million inputs from outside that nobody meant well: links, scenario files, traces, disks. All of them are
+//! Up to a million inputs from outside that nobody meant well: links, scenario files, traces, disks. All of them are
 //! read or refused; none panics, and none takes much memory.
 //!
 //! The inputs come from seeds, so that a failure can be had again: the message of an assertion names the
@@ -25,6 +25,11 @@ use lamplight_testkit::fuzz::{
 
 /// The most memory that the process may ever have had, in KiB, however hostile the inputs.
 const PEAK_KIB_MAX: u64 = 512 * 1024;
+
+/// A count of inputs: a fifth of it, except in a soak.
+fn scaled(count: u64) -> u64 {
+    lamplight_testkit::soak::count(count / 5, count)
+}
 
 fn assert_memory_is_bounded() {
     let Ok(status) = std::fs::read_to_string("/proc/self/status") else { return };
@@ -104,12 +109,15 @@ fn read_link(text: &str, stream: &mut Stream) -> bool {
 #[test]
 fn links_with_changed_characters() {
     let mut read = 0;
-    for number in 0..250_000 {
+    for number in 0..scaled(250_000) {
         let mut stream = Stream::new(number, 1);
         let bytes = mutated(pick(links(), &mut stream).as_bytes(), BASE64, &mut stream);
         read += usize::from(read_link(&String::from_utf8_lossy(&bytes), &mut stream));
     }
-    assert!(read > 10_000, "only {read} were still read: the changes are too coarse to get anywhere");
+    assert!(
+        read as u64 > scaled(10_000),
+        "only {read} were still read: the changes are too coarse to get anywhere"
+    );
     assert_memory_is_bounded();
 }
 
@@ -124,7 +132,7 @@ fn links_with_changed_content() {
         .map(|link| (format!("{:?}\n", link.protocol), [&[0; 4], link.lines().as_bytes()].concat()))
         .collect();
     let all: Vec<u8> = (0..=255).collect();
-    for number in 0..200_000 {
+    for number in 0..scaled(200_000) {
         let mut stream = Stream::new(number, 2);
         let (name, content) = pick(&contents, &mut stream);
         let mut bytes = if stream.chance(50_000) {
@@ -162,14 +170,17 @@ fn links_that_inflate_to_gigabytes() {
 #[test]
 fn scenario_files_with_changed_characters() {
     let mut read = 0;
-    for number in 0..200_000 {
+    for number in 0..scaled(200_000) {
         let mut stream = Stream::new(number, 4);
         let bytes = mutated(pick(files(), &mut stream).as_bytes(), JSON, &mut stream);
         let text = String::from_utf8_lossy(&bytes);
         let is_read = (readers_of(&json::protocol_of(&text).unwrap_or_default()).file)(&text, &mut stream);
         read += usize::from(is_read);
     }
-    assert!(read > 2_000, "only {read} were still read: the changes are too coarse to get anywhere");
+    assert!(
+        read as u64 > scaled(2_000),
+        "only {read} were still read: the changes are too coarse to get anywhere"
+    );
     assert_memory_is_bounded();
 }
 
@@ -258,7 +269,7 @@ fn traces_with_changed_characters() {
         lines.len() < 3_000
     });
     let mut read = 0;
-    for number in 0..100_000 {
+    for number in 0..scaled(100_000) {
         let mut stream = Stream::new(number, 5);
         // Most changes go into the first line, the only one that is read.
         let end = if stream.chance(900_000) { lines.find('\n').unwrap() } else { lines.len() };
@@ -269,13 +280,13 @@ fn traces_with_changed_characters() {
             read_link(&link, &mut stream);
         }
     }
-    assert!(read > 10_000, "only {read} still had a link");
+    assert!(read as u64 > scaled(10_000), "only {read} still had a link");
     assert_memory_is_bounded();
 }
 
 #[test]
 fn bytes_and_texts_of_no_kind() {
-    for number in 0..150_000 {
+    for number in 0..scaled(150_000) {
         let mut stream = Stream::new(number, 6);
         let bytes = random_bytes(200, &mut stream);
         let text = String::from_utf8_lossy(&bytes);
@@ -300,7 +311,7 @@ fn disks_with_changed_bytes() {
         wal::append(&Record::HardState { term, voted_for: None }, &mut whole);
     }
     let all: Vec<u8> = (0..=255).collect();
-    for number in 0..150_000 {
+    for number in 0..scaled(150_000) {
         let mut stream = Stream::new(number, 7);
         let bytes = if stream.chance(100_000) {
             random_bytes(120, &mut stream)

@@ -18,7 +18,7 @@ fn catalogue() {
 
 #[test]
 fn sentences() {
-    assert_current("docs/sentences.txt", &output_of("sentences"));
+    assert_current("tests/fixtures/sentences.txt", &output_of("sentences"));
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn api_schema() {
 #[test]
 fn fact_tables() {
     const MARKER: &str = "<!-- lamplight facts -->\n\n";
-    let document = std::fs::read_to_string("docs/CONDITIONS.md").unwrap();
+    let document = std::fs::read_to_string("docs/reference/CONDITIONS.md").unwrap();
     let (prose, _) = document.split_once(MARKER).unwrap();
-    assert_current("docs/CONDITIONS.md", &format!("{prose}{MARKER}{}", output_of("facts")));
+    assert_current("docs/reference/CONDITIONS.md", &format!("{prose}{MARKER}{}", output_of("facts")));
 }

@@ -69,7 +69,11 @@ fn fifty_interventions_of_any_kind_fit_into_a_link_of_two_thousand_characters() 
     let names: Vec<String> = catalogue(Lang::En).into_iter().map(|card| card.id).collect();
     let longest = std::cell::Cell::new(0);
     // A length is a figure to watch, not a thing to find by luck: the same cases each time.
-    let config = Config { cases: 512, failure_persistence: None, ..Config::default() };
+    let config = Config {
+        cases: lamplight_testkit::soak::count(128, 512),
+        failure_persistence: None,
+        ..Config::default()
+    };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     runner
         .run(&(0..names.len(), acts(90)), |(scenario, acts)| {

@@ -1,4 +1,4 @@
-//! `docs/ARCHITECTURE.md` and `docs/ADDING_A_PROTOCOL.md` say how the code is laid out. Here the code is held against them.
+//! `docs/internals/ARCHITECTURE.md` and `docs/guides/ADDING_A_PROTOCOL.md` say how the code is laid out. Here the code is held against them.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fs;
@@ -36,14 +36,18 @@ fn words_after<'a>(code: &'a str, lead: &'a str) -> impl Iterator<Item = &'a str
 }
 
 /// The shared crates, each with the crates that it may depend on.
-const LAYERS: [(&str, &[&str]); 8] = [
+const LAYERS: [(&str, &[&str]); 12] = [
     ("protocol", &[]),
+    ("lang", &[]),
+    ("ui/support", &[]),
     ("sim", &["protocol"]),
     ("check", &["protocol", "sim"]),
-    ("scene", &["protocol", "sim"]),
-    ("search", &["protocol", "sim", "check", "scene"]),
-    ("wire", &["protocol", "sim", "scene"]),
-    ("ui", &["protocol", "sim", "scene", "wire"]),
+    ("scenario", &["protocol", "lang", "sim"]),
+    ("draw", &["protocol", "lang", "sim"]),
+    ("scene", &["protocol", "lang", "sim", "scenario", "draw", "ui-support"]),
+    ("search", &["protocol", "sim", "check", "scenario", "scene"]),
+    ("wire", &["protocol", "sim", "scenario", "scene"]),
+    ("ui", &["protocol", "sim", "scene", "wire", "ui-support"]),
     ("testkit", &["protocol", "sim", "check", "scene", "wire"]),
 ];
 
@@ -60,8 +64,14 @@ fn families() -> Vec<String> {
 fn crates_depend_only_on_the_layers_below_them() {
     let assert_within = |folder: &str, name: &str, allowed: &[&str]| {
         let manifest = fs::read_to_string(format!("{folder}/{name}/Cargo.toml")).unwrap();
-        for other in words_after(&manifest, "\nlamplight-") {
-            assert!(other == name || allowed.contains(&other), "{name} depends on {other}");
+        // Tests may use any crate.
+        let tables =
+            manifest.split("\n[").filter(|table| !table.lines().next().unwrap().contains("dev-dependencies"));
+        let names = tables
+            .flat_map(str::lines)
+            .filter_map(|line| line.strip_prefix("lamplight-")?.split(['.', ' ']).next());
+        for other in names {
+            assert!(allowed.contains(&other), "{name} depends on {other}");
         }
     };
     for (name, allowed) in LAYERS {
@@ -74,33 +84,24 @@ fn crates_depend_only_on_the_layers_below_them() {
             "balancing" | "cache" => &["hashing"],
             _ => &[],
         };
-        let shared = ["protocol", "sim", "check", "scene", "wire", "testkit"];
+        let shared = ["protocol", "sim", "check", "scene", "search", "wire"];
         assert_within("src/families", &family, &[&shared, embedded].concat());
     }
 }
 
 #[test]
-fn scenario_code_does_not_import_the_views_in_its_crate() {
-    for (file, code) in sources("src/scene/scenario") {
-        for module in words_after(&code, "crate::") {
-            assert!(
-                ["protocol", "sorted", "sim", "lang", "scenario"].contains(&module),
-                "{file} imports {module}"
-            );
-        }
-    }
-}
-
-#[test]
-fn every_registered_protocol_has_an_engine_and_digests() {
+fn every_registered_protocol_has_an_engine_a_checker_and_digests() {
     for lamplight::scene::registry::Protocol { name, .. } in lamplight::scene::registry::PROTOCOLS {
-        for file in [format!("bin/engine-{name}.rs"), format!("tests/digests/{name}.txt")] {
+        for file in [
+            format!("bin/engine-{name}.rs"),
+            format!("bin/checker-{name}.rs"),
+            format!("tests/digests/{name}.txt"),
+        ] {
             let owners = families()
                 .into_iter()
                 .filter(|family| Path::new(&format!("src/families/{family}/{file}")).exists());
             assert_eq!(owners.count(), 1, "{file}");
         }
-        assert!(Path::new(&format!("src/checkers/bin/checker-{name}.rs")).exists(), "{name} has no checker");
     }
 }
 
@@ -297,15 +298,15 @@ fn no_files_of_different_folders_import_each_other_in_a_circle() {
     }
 }
 
-/// Only the list names a family. `src/lib.rs` does too, for the released paths, and so does each checker module.
+/// Only the list names a family. `src/lib.rs` does too, for the released paths.
 #[test]
 fn no_other_code_names_a_family() {
     let families = families();
     let names_one =
         |code: &str| words_after(code, "lamplight_").any(|name| families.iter().any(|family| family == name));
     let outside = sources("src").into_iter().filter(|(file, _)| {
-        let is_checker = ["src/checkers/bin/", "src/checkers/tests/"].iter().any(|at| file.starts_with(at));
-        !is_checker && !families.iter().any(|family| file.starts_with(&format!("src/families/{family}/")))
+        !file.starts_with("src/search/tests/")
+            && !families.iter().any(|family| file.starts_with(&format!("src/families/{family}/")))
     });
     let files: Vec<String> = outside.filter(|(_, code)| names_one(code)).map(|(file, _)| file).collect();
     assert_eq!(files, ["src/families/mod.rs", "src/lib.rs"]);

@@ -1,4 +1,4 @@
-//! A validator that knows nothing of this program but what `docs/TRACE.md` says. It reads traces and follows published
+//! A validator that knows nothing of this program but what `docs/reference/TRACE.md` says. It reads traces and follows published
 //! specifications, with nothing to go by but what the disks of the nodes hold.
 //!
 //! * Paxos and Multi-Paxos have to be runs of `Voting`, the specification that Paxos implements (L. Lamport,
@@ -333,8 +333,12 @@ fn refused<P: Presets + Checkable, S: Specification>(
     broken: Option<&str>,
 ) -> Vec<String> {
     // One run is enough to show that a broken rule is noticed; some take a few more to find.
-    let (seeds, enough) = if broken.is_some() { (0..250, 1) } else { (0..25, usize::MAX) };
-    let verdicts = seeds.map(|seed| follow(&run::<P>(seed, adjust, broken), &mut specification()));
+    let (seeds, enough) =
+        if broken.is_some() { (0..250, 1) } else { (0..lamplight_testkit::soak::count(8, 25), usize::MAX) };
+    let verdicts = seeds.map(|seed| {
+        follow(&run::<P>(seed, adjust, broken), &mut specification())
+            .inspect_err(|_| eprintln!("FOUND {broken:?} {seed}"))
+    });
     verdicts.filter_map(Result::err).take(enough).collect()
 }
 

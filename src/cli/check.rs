@@ -23,7 +23,7 @@ use crate::protocol::NODES_MAX;
 use crate::scenario::{About, Scenario, json, link};
 use crate::scene::model::MarkKind;
 use crate::scene::open_run::OpenRun;
-use crate::scene::problems::invalid_texts;
+use crate::scene::problems::errors_text;
 use crate::scene::{Portray, Workbench};
 use crate::sim::ClusterSetup;
 use crate::sim::digest::Digest;
@@ -166,7 +166,8 @@ where
     let subject = match scenario {
         None => Subject::<P>::Protocol { nodes: args.nodes.unwrap_or(NODES_DEFAULT), adjust: |_| {}, broken },
         Some(text) => {
-            let scenario = json::read::<P>(text).map_err(|error| CliError::Input(error.to_string()))?;
+            let (scenario, _) =
+                json::read_saved::<P>(text).map_err(|error| CliError::Input(error.to_string()))?;
             let mut setup = (*scenario.setup).clone();
             setup.nodes = args.nodes.unwrap_or(setup.nodes);
             // Progress can only be seen where somebody asks for something.
@@ -287,7 +288,7 @@ fn valid_setup<P: Checkable>(subject: &Subject<P>) -> Result<ClusterSetup<P>, Cl
         Subject::Protocol { nodes, .. } => P::draw_setup(*nodes, &mut Stream::new(0, 0)),
         Subject::Setup(setup) => (**setup).clone(),
     };
-    setup.validate().map_err(|invalid| CliError::Input(invalid_texts(&invalid, Lang::En)))?;
+    setup.check().map_err(|invalid| CliError::Input(errors_text(&invalid, Lang::En)))?;
     Ok(setup)
 }
 

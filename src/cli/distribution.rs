@@ -22,7 +22,7 @@ const SLICE_STEPS: u32 = 20_000;
 pub(super) struct DistributionArgs {
     /// A built-in scenario, a JSON file (- for standard input), or a link
     scenario: String,
-    /// Measure the time until this condition first holds, such as "any node leads" (docs/CONDITIONS.md)
+    /// Measure the time until this condition first holds, such as "any node leads" (docs/reference/CONDITIONS.md)
     #[arg(long, value_name = "CONDITION")]
     until: String,
     /// Start the clock when this condition first holds [default: at time 0]

@@ -9,13 +9,17 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use serde_json::{Value, json};
 
+use lamplight_scenario::form_error::FormError;
+use lamplight_scenario::json::FileError;
+use lamplight_scene::source::{self, Rejected, SourceError};
+
 use super::check::Seeds;
 use super::notices::{notice, warn, warn_about};
 use super::progress::{Progress, interrupted};
 use super::{CliError, Ending, open_scenario};
 use crate::lang::Lang;
+use crate::scene::FILE_BYTES_READ;
 use crate::scene::registry::PROTOCOLS;
-use crate::scene::{FILE_BYTES_READ, open};
 use crate::wire::experiment::{Experiment, Report, Run, SEEDS_MAX, Verdict};
 use crate::wire::{Host, Remote, at_once};
 
@@ -78,10 +82,16 @@ fn read(path: &Path) -> Result<Vec<u8>, CliError> {
 /// The experiment's scenario as a complete file. A path is relative to the experiment file.
 fn scenario_file(scenario: &str, experiment: &Path) -> Result<String, CliError> {
     let bench = if scenario.starts_with('{') {
-        // A position would refer to a copy of the object, not to the experiment file.
-        let without_position = |text: String| text.split(" (line ").next().unwrap_or_default().to_owned();
-        let bench =
-            open(scenario).map_err(|error| CliError::Input(without_position(error.cause.to_string())))?;
+        let refused = |rejected: Rejected| {
+            CliError::Input(match rejected.cause {
+                // A position would refer to a copy of the object, not to the experiment file.
+                SourceError::File(FileError::Form(error)) => {
+                    FormError::new(error.path, error.cause).to_string()
+                }
+                other => other.to_string(),
+            })
+        };
+        let bench = source::finish(source::begin(PROTOCOLS, scenario, None)).map_err(refused)?;
         warn_about(bench.as_ref());
         bench
     } else {

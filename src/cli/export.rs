@@ -1,4 +1,4 @@
-//! `lamplight export`: a run in the form of another tool (`docs/EXPORTS.md`).
+//! `lamplight export`: a run in the form of another tool (`docs/reference/EXPORTS.md`).
 
 use std::io::{self, Write};
 use std::path::PathBuf;

@@ -289,7 +289,7 @@ mod tests {
 
     #[test]
     fn every_figure_of_the_guide_runs() {
-        let guide = include_str!("../../docs/EMBEDDING.md");
+        let guide = include_str!("../../docs/guides/EMBEDDING.md");
         let lines = guide.lines().filter(|line| line.contains("<lamplight-cluster ") && line.contains('='));
         let figures: Vec<String> = lines
             .filter_map(|line| line.split_once("<lamplight-cluster")?.1.split_once('>'))

@@ -17,7 +17,7 @@ use crate::scene::registry::PROTOCOLS;
 use crate::scene::{Lang, Workbench};
 use crate::wire::Host;
 
-/// The challenges of all lessons, as the lessons' build writes them (`scripts/lessons.mjs`).
+/// The challenges of all lessons, as the lessons' build writes them (`src/site/lessons/lessons.mjs`).
 const CHALLENGES: &str = include_str!("../../static/challenges.json");
 
 /// How far a run is looked at behind what it shows, in steps: what was done may take effect later.

@@ -2,8 +2,10 @@
 
 use std::io::{self, Write};
 
+use serde::Serialize;
+
 use crate::scenario::points::POINTS;
-use crate::scene::{catalogue, open, protocols};
+use crate::scene::{Portray, catalogue, open, protocols};
 use crate::wire::{Card, Manifest, ProtocolCard, Words};
 
 /// Among how many steps the point of a scenario is looked for.
@@ -48,11 +50,50 @@ fn point_of(id: &str) -> Option<u32> {
     bench.until(&condition, 1, POINT_STEPS_MAX)
 }
 
+/// A [`Manifest`] with what its released types have no fields for.
+#[derive(Serialize)]
+struct Listed {
+    protocols: Vec<Entry>,
+}
+
+#[derive(Serialize)]
+struct Entry {
+    name: String,
+    title: Words,
+    topic: Heading,
+    summary: Words,
+    scenarios: Vec<Card>,
+}
+
+#[derive(Serialize)]
+struct Heading {
+    /// Its position among the headings.
+    order: u8,
+    title: Words,
+}
+
+fn listing<P: Portray>() -> (Heading, Words) {
+    let topic = P::topic();
+    let heading = Heading { order: topic as u8, title: Words::of(|lang| topic.title(lang).to_owned()) };
+    (heading, Words::of(|lang| P::summary(lang).to_owned()))
+}
+
 /// Writes it as JSON.
 ///
 /// # Errors
 /// The output cannot be written.
 pub fn write(output: &mut dyn Write) -> io::Result<()> {
-    let text = serde_json::to_string_pretty(&manifest())?;
+    let Manifest { protocols } = manifest();
+    let listings = crate::families::each_protocol!(listing);
+    let entry = |(ProtocolCard { name, title, scenarios }, (topic, summary))| Entry {
+        name,
+        title,
+        topic,
+        summary,
+        scenarios,
+    };
+    let text = serde_json::to_string_pretty(&Listed {
+        protocols: protocols.into_iter().zip(listings).map(entry).collect(),
+    })?;
     writeln!(output, "{text}")
 }

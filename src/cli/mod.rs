@@ -22,9 +22,8 @@ use crate::scenario::slips;
 use crate::scenario::spelling::{join_words, same_name, unquote};
 use crate::scene::registry::PROTOCOLS;
 use crate::scene::script::Expectation;
-use crate::scene::{
-    FILE_BYTES_READ, OpenCause, OpenError, Workbench, catalogue, open, open_file, open_with_seed, svg,
-};
+use crate::scene::source::{self, Rejected, SourceError, Variation};
+use crate::scene::{FILE_BYTES_READ, Workbench, catalogue, svg};
 use crate::sim::limits;
 
 pub mod check;
@@ -72,11 +71,11 @@ enum Command {
     },
     /// Add up the reports of `check --shard I/N --json`, and report missing or overlapping shards
     Merge(check::merge::MergeArgs),
-    /// Reduce a run that shows a violation to a few interventions (docs/SEARCH.md)
+    /// Reduce a run that shows a violation to a few interventions (docs/guides/SEARCH.md)
     Shrink(shrink::ShrinkArgs),
-    /// Run a chaos experiment: test a steady-state hypothesis against faults over many seeds (docs/EXPERIMENTS.md)
+    /// Run a chaos experiment: test a steady-state hypothesis against faults over many seeds (docs/guides/EXPERIMENTS.md)
     Experiment(experiment::ExperimentArgs),
-    /// Measure the time until a condition holds over many seeds, and compare settings (docs/PROPERTIES.md)
+    /// Measure the time until a condition holds over many seeds, and compare settings (docs/reference/PROPERTIES.md)
     Distribution(distribution::DistributionArgs),
     /// Export a run for Mermaid, ShiViz, Prometheus or other tools
     Export(export::ExportArgs),
@@ -87,7 +86,7 @@ enum Command {
         /// Draw the state after this many steps
         #[arg(long, value_name = "N", required_unless_present = "until", value_parser = values::number::<u32>, allow_negative_numbers = true)]
         step: Option<u32>,
-        /// Draw the first step at which a condition holds, such as "n3 leads" (docs/CONDITIONS.md)
+        /// Draw the first step at which a condition holds, such as "n3 leads" (docs/reference/CONDITIONS.md)
         #[arg(long, value_name = "CONDITION", conflicts_with = "step")]
         until: Option<String>,
         /// Make the colors follow the light or dark theme of the page that shows the image
@@ -113,13 +112,13 @@ enum Command {
         /// A link (a full URL or its fragment), a JSON or script file (- for standard input), or a built-in scenario
         scenario: String,
     },
-    /// mdBook preprocessor: validate embedded figures and add preview images (docs/EMBEDDING.md)
+    /// mdBook preprocessor: validate embedded figures and add preview images (docs/guides/EMBEDDING.md)
     Mdbook(mdbook::MdbookArgs),
     /// Grade solutions to a lesson's challenge, or list the challenges
     Grade(grade::GradeArgs),
     /// Print the narration of the built-in scenarios in English and Chinese
     Sentences,
-    /// Print the facts and verbs that conditions can use, as Markdown (docs/CONDITIONS.md)
+    /// Print the facts and verbs that conditions can use, as Markdown (docs/reference/CONDITIONS.md)
     Facts,
     /// Print the catalog of built-in scenarios as JSON (static/catalogue.json)
     Manifest,
@@ -283,7 +282,7 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
                 notices::warn_about(bench.as_ref());
                 writeln!(output, "{}", bench.json())?;
             }
-            Err(OpenError { cause, salvaged }) => {
+            Err(Rejected { cause, salvaged }) => {
                 if let Some(bench) = salvaged {
                     writeln!(output, "{}", bench.json())?;
                     output.flush()?;
@@ -375,15 +374,15 @@ fn built_in_named(name: &str) -> Result<String, CliError> {
 }
 
 /// Opens what was given.
-fn open_source(source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, OpenError> {
-    match source {
-        Source::Text(text) => open_with_seed(&text, seed),
-        Source::File(bytes, length) => open_file(&bytes, length, seed),
-    }
+fn open_source(source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, Rejected> {
+    source::finish(match source {
+        Source::Text(text) => source::begin(PROTOCOLS, &text, seed),
+        Source::File(bytes, length) => source::begin_file(PROTOCOLS, &bytes, length, seed),
+    })
 }
 
 /// Opens an argument for `show`, which also prints what could be saved of a damaged link.
-fn show_source(argument: &str) -> Result<Result<Box<dyn Workbench>, OpenError>, CliError> {
+fn show_source(argument: &str) -> Result<Result<Box<dyn Workbench>, Rejected>, CliError> {
     let source = source_of(argument)?;
     Ok(match script::text_of(argument, &source) {
         Some(text) => Ok(script::run(argument, &text, None)?.0),
@@ -412,10 +411,10 @@ fn open_with_expectations(
 
 /// Opens a source that is not a script.
 fn open_saved(argument: &str, source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, CliError> {
-    let refused = |error: OpenError| CliError::Input(error.cause.to_string());
+    let refused = |error: Rejected| CliError::Input(error.cause.to_string());
     // What was wrong with a file is said with its name.
-    let refused_here = |error: OpenError| match (&error.cause, argument) {
-        (OpenCause::Json(cause), name) if name != "-" => CliError::Input(format!("{name}: {cause}")),
+    let refused_here = |error: Rejected| match (&error.cause, argument) {
+        (SourceError::File(cause), name) if name != "-" => CliError::Input(format!("{name}: {cause}")),
         _ => refused(error),
     };
     let bench = open_source(source, seed).map_err(refused_here)?;
@@ -429,13 +428,8 @@ fn open_saved(argument: &str, source: Source, seed: Option<u64>) -> Result<Box<d
                 ));
             }
             // Only built-in scenarios take a seed as they are opened; in others it is replaced.
-            let form = |error: serde_json::Error| CliError::Input(error.to_string());
-            let mut file: serde_json::Value = serde_json::from_str(&bench.json()).map_err(form)?;
-            if let Some(fields) = file.as_object_mut() {
-                fields.insert("seed".to_owned(), seed.into());
-                fields.remove("fingerprint");
-            }
-            let reseeded = open(&file.to_string()).map_err(refused)?;
+            let begun = source::vary(PROTOCOLS, &bench.json(), Variation::Seed(seed));
+            let reseeded = source::finish(begun).map_err(refused)?;
             reseeded.notices(Lang::En).iter().for_each(warn);
             Ok(reseeded)
         }

@@ -38,7 +38,7 @@ pub struct RunArgs {
     /// Run until this virtual time: a number of microseconds, or a duration such as 500ms
     #[arg(long, value_name = "T", value_parser = values::time_us, allow_negative_numbers = true)]
     pub until_us: Option<u64>,
-    /// Run until a condition holds, such as "n3 leads" (docs/CONDITIONS.md). Exits with status 1 if it does not hold
+    /// Run until a condition holds, such as "n3 leads" (docs/reference/CONDITIONS.md). Exits with status 1 if it does not hold
     /// within the step limit
     #[arg(long, value_name = "CONDITION", conflicts_with = "until_us")]
     pub until: Option<String>,

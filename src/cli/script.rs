@@ -1,4 +1,4 @@
-//! Scripts as scenario arguments (`docs/SCRIPTS.md`).
+//! Scripts as scenario arguments (`docs/reference/SCRIPTS.md`).
 
 use super::notices::warn;
 use super::{CliError, Source};

@@ -1,4 +1,4 @@
-// The JSON form of `scene::draw::DisplayList`, as far as the DOM back end reads it. See docs/RENDERING.md.
+// The JSON form of `scene::draw::DisplayList`, as far as the DOM back end reads it. See docs/internals/RENDERING.md.
 
 export type Point = readonly [x: number, y: number];
 

@@ -1,4 +1,4 @@
-// Recognizes a scenario script (docs/SCRIPTS.md), as `protocol_of` in src/scene/script/header.rs does.
+// Recognizes a scenario script (docs/reference/SCRIPTS.md), as `protocol_of` in src/scene/script/header.rs does.
 
 /** The protocol that a script names in its first line; undefined if the text is not a script. */
 export function scriptProtocol(text: string): string | undefined {

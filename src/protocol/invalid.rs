@@ -129,25 +129,7 @@ pub enum Problem {
     NoPlacement,
 }
 
-/// Separates the two languages of a [`Problem::custom`]. No list of option values contains it.
-const LANGUAGE_SEPARATOR: char = '\0';
-
 impl Problem {
-    /// A problem that a family words itself. Each text continues a sentence that starts with the option's name.
-    ///
-    /// This enum is released as exhaustive and cannot gain a variant, so the texts travel in [`Problem::UnknownWord`].
-    pub fn custom(english: &str, chinese: &str) -> Problem {
-        Problem::UnknownWord { known: format!("{english}{LANGUAGE_SEPARATOR}{chinese}") }
-    }
-
-    /// The English and Chinese texts of a [`Problem::custom`].
-    pub fn custom_text(&self) -> Option<(&str, &str)> {
-        match self {
-            Problem::UnknownWord { known } => known.split_once(LANGUAGE_SEPARATOR),
-            _ => None,
-        }
-    }
-
     /// Nothing, or that a figure is out of its range.
     pub fn of_range(value: u64, low: u64, high: u64) -> Option<Problem> {
         (value < low || value > high).then_some(Problem::OutOfRange { value, low, high })

@@ -4,16 +4,16 @@
 //! random source, no thread and no global of its own: virtual time and randomness are handed in with
 //! [`Surroundings`]. The same code can run on the virtual cluster of `lamplight-sim` or behind real sockets.
 //!
-//! * [`participant`]: the contract.
+//! * [`participant`]: the contract. [`context`]: its arguments as one value.
 //! * [`watched`] and [`commands`]: what the simulator and its readers want to know besides, which is no part of a protocol.
-//! * [`invalid`]: what can be wrong with options.
+//! * [`option_error`] and [`invalid`]: what can be wrong with options.
 //! * [`node_set`]: who has voted, who holds a role.
 //! * [`wal`]: a write-ahead log of checksummed frames, shared by all protocols that keep a log.
 //! * [`after_sync`]: what waits until a write is durable.
 //! * [`disk_clock`]: whether a disk hangs.
 //! * [`channel`]: FIFO connections over a network that loses, duplicates and reorders messages.
 //! * [`load`]: open-loop arrivals, service times and queues. [`gauges`]: time series of a run.
-//! * [`rules`]: the names of the rules that a protocol keeps, and how they are broken on purpose.
+//! * [`rules`](mod@rules): the names of the rules that a protocol keeps, and how they are broken on purpose.
 //! * [`shared`]: how shared values are read without detours.
 //! * [`chunked`]: a sequence whose clones share what they have in common; what logs are kept in.
 //! * [`key_value`]: the replicated state machine that Raft and Multi-Paxos serve.
@@ -27,12 +27,16 @@ pub mod after_sync;
 pub mod channel;
 pub mod chunked;
 pub mod commands;
+#[doc(hidden)]
+pub mod compat;
+pub mod context;
 pub mod disk_clock;
 pub mod gauges;
 pub mod invalid;
 pub mod key_value;
 pub mod load;
 pub mod node_set;
+pub mod option_error;
 pub mod participant;
 pub mod rules;
 #[cfg(feature = "schema")]
@@ -45,8 +49,10 @@ pub mod watched;
 
 pub use after_sync::AfterSync;
 pub use commands::Commands;
+pub use context::{Context, HasRules};
 pub use invalid::{Invalid, Problem};
 pub use node_set::NodeSet;
+pub use option_error::{Cause, OptionError};
 pub use participant::{
     ClientId, Disposition, Effect, EffectBody, Effects, Input, Monitor, NODES_MAX, NodeId, Observation,
     Participant, RequestId, Setup, Surroundings, SyncId,

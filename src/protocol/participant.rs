@@ -342,11 +342,19 @@ pub trait Participant: Clone + PartialEq + Debug + Sized + 'static {
     /// The rules that can be broken on purpose, in the order of their places.
     const RULES: &'static [RuleName] = &[];
 
-    /// Whether a cluster of `nodes` can be run with these options.
+    /// Everything that is wrong with these options in a cluster of `nodes`, so that a form can show it all at once.
+    fn option_errors(_options: &Self::Options, _nodes: u16) -> Vec<super::OptionError> {
+        Vec::new()
+    }
+
+    /// Whether a cluster of `nodes` can be run with these options. Implement either this or
+    /// [`Participant::option_errors`], which can also word problems of its own.
     ///
     /// # Errors
-    /// All that is wrong, a line for each option, so that a form can show everything at once.
-    fn validate(options: &Self::Options, nodes: u16) -> Result<(), Vec<Invalid>>;
+    /// All that is wrong, a line for each option.
+    fn validate(options: &Self::Options, nodes: u16) -> Result<(), Vec<Invalid>> {
+        super::compat::validated(Self::option_errors(options, nodes))
+    }
 
     /// Breaks the rule at this place of [`Participant::RULES`].
     fn break_rule(_options: &mut Self::Options, _index: u8) {}

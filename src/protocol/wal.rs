@@ -21,12 +21,8 @@
 use crc::{CRC_32_ISCSI, Crc};
 use serde::{Serialize, de::DeserializeOwned};
 
-/// Sixteen bytes at a time where runs are counted in millions of steps; in the page, where every kilobyte is fetched,
-/// one at a time. The checksum is the same.
-#[cfg(not(target_arch = "wasm32"))]
+/// Processes sixteen bytes at a time.
 type Table = crc::Table<16>;
-#[cfg(target_arch = "wasm32")]
-type Table = crc::Table<1>;
 
 static CHECKSUM: Crc<u32, Table> = Crc::<u32, Table>::new(&CRC_32_ISCSI);
 

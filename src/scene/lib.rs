@@ -1,80 +1,88 @@
-//! Pure projections: a recording and a cursor become shapes, tables and sentences.
+//! What a reader sees of a recorded run: narration, tables, exports and the player.
 //!
-//! * [`model`]: what is drawn, as plain data. [`workbench`]: the one interface that the page sees.
-//! * [`circle`]: where keys lie, for the protocols that place them on one.
-//! * [`portray`]: what a protocol has to say about itself; [`registry`]: one line for each of them.
-//! * [`facts`]: what a node is and knows, by name; [`condition`]: when something is so.
-//! * [`turn`]: places on a circle. [`trace`]: a run as NDJSON; [`svg`]: the stage as a static picture; [`export`]: forms of other tools,
-//!   written from an [`account`] of the run.
-//! * [`metrics`]: what an operator would chart; [`sparkline`]: how it is drawn small.
-//! * [`open_run`]: the workbench of any protocol, from [`stage`], [`inspect`], [`diagram`] and [`telling`].
-//! * [`pacing`]: when the page draws which of its parts. [`viewport`]: which part of time it shows.
-//! * [`player`]: what moves the cursor. [`settings`]: what a run starts from, as a form. [`problems`]: what is wrong
-//!   with it.
+//! * [`portray`]: what a protocol says about itself. [`registry`]: one line for each protocol.
+//! * [`workbench`]: the one interface that the page sees. [`open_run`] implements it for any protocol, from [`stage`],
+//!   [`inspect`], [`diagram`] and [`telling`].
+//! * [`player`]: what moves the cursor. [`settings`]: the setup as a form. [`metrics`]: what an operator would chart.
+//! * [`trace`], [`svg`] and [`export`]: a run as NDJSON, as a picture, and for other tools.
+//!
+//! It re-exports the crates below it, so that a protocol family needs no other dependency: [`scenario`] for what to run,
+//! [`draw`] for how it is drawn, and [`lang`] for text.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic))]
 
 // Modules name each layer as `crate::LAYER`.
 use crate as scene;
+use lamplight_draw::frame;
 use lamplight_protocol::{self as protocol, sorted};
 use lamplight_sim as sim;
 
 pub mod account;
-pub mod as_json;
-pub mod chart;
-pub mod circle;
-pub mod circle_svg;
 pub mod compare;
+mod compat;
 pub mod condition;
 pub mod cone;
 pub mod detail;
 pub mod diagram;
-pub mod draw;
 pub mod export;
-pub mod facts;
 pub mod find;
-mod frame;
 pub mod glossary;
-pub mod grid;
-pub mod highlight;
-pub mod ink;
 pub mod inspect;
 pub mod key_value;
-pub mod lang;
+mod listing;
 pub mod load;
 pub mod metrics;
-pub mod model;
 mod notices;
+mod open_error;
 pub mod open_run;
-pub mod pacing;
 pub mod player;
 pub mod portray;
-pub mod problems;
 pub mod property;
+mod recovered;
 pub mod registry;
-pub mod scenario;
 pub mod script;
-mod selection;
 pub mod settings;
-pub mod slider;
-pub mod sparkline;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod source;
 pub mod stage;
 pub mod svg;
 pub mod telling;
-pub mod tiers;
-pub mod timeline;
 pub mod trace;
-pub mod tree;
-pub mod turn;
-#[cfg(not(target_arch = "wasm32"))]
 mod unperformed;
-pub mod viewport;
 pub mod warnings;
 pub mod workbench;
-pub mod zone;
+
+pub use lamplight_draw::kit::{chart, grid, slider, tiers, timeline, tree, zone};
+pub use lamplight_draw::{as_json, circle, circle_svg, ink, model, turn, viewport};
+pub use lamplight_lang::{self as lang, say, word};
+pub use lamplight_scenario::{facts, problems};
+// Released paths of the workbench's helpers.
+pub use lamplight_ui_support::{highlight, pacing, sparkline};
+
+/// One renderer: layouts produce a [`DisplayList`](draw::DisplayList), and back ends draw its primitives.
+pub mod draw {
+    #[allow(deprecated, reason = "a released path")]
+    pub use lamplight_draw::Painters;
+    pub use lamplight_draw::{
+        Anchor, Annotations, DisplayList, Effect, Font, Frame, Item, Layer, Motion, Paint, Path, Point,
+        Segment, Shape, StageLayout, Style, Target, View, diagram, palette, stage, svg,
+    };
+}
+
+/// What to run, as data: built-in scenarios, scenario files and links.
+pub mod scenario {
+    #[cfg(feature = "schema")]
+    pub use lamplight_scenario::schema;
+    pub use lamplight_scenario::{
+        About, FieldKind, Interrupted, Preset, Presets, Replay, Scenario, json, link, numbers, preset, slips,
+        spelling, text,
+    };
+}
 
 pub use crate::lang::Lang;
 pub use condition::{Condition, ConditionError};
+pub use listing::Topic;
 pub use model::Prompt;
 pub use player::{Command, Player};
 pub use portray::Portray;

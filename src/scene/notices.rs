@@ -3,9 +3,9 @@
 use super::Lang;
 use super::portray::Portray;
 use super::telling;
-use crate::scenario::saved::Differences;
 use crate::sim::Recording;
 use crate::{say, word};
+use lamplight_scenario::saved::Differences;
 
 /// How many skipped interventions are listed one by one.
 const LISTED_MAX: usize = 3;

@@ -8,9 +8,8 @@ use super::circle::Circle;
 use super::compare::Comparison;
 use super::condition::{self, Condition, Vocabulary};
 use super::detail::Detail;
-use super::draw::Painters;
 use super::facts::Fact;
-use super::frame::{Annotations, Frame, Load, RecoveryCache, Violation};
+use super::frame::{Annotations, Frame, Load, Violation};
 use super::metrics::{self, Metrics};
 use super::model::Prompt;
 use super::model::{
@@ -18,13 +17,14 @@ use super::model::{
     Stage, Table, Tape,
 };
 use super::portray::{Layout, Portray};
+use super::recovered::RecoveryCache;
 use super::workbench::{Action, Ahead, Refusal, Selection, Workbench};
 use super::{Lang, compare, cone, diagram, find, inspect, notices, stage, telling, trace};
-use crate::scenario::saved::{Differences, Evidence};
 use crate::scenario::{About, Scenario, json, link};
 use crate::sim::recording::{Flags, StepInfo};
 use crate::sim::{Address, Digest, History, Problem, Recording};
 use crate::sorted::SortedMap;
+use lamplight_scenario::saved::{Differences, Evidence};
 
 /// The longest chain of causes that is told; from its end one can ask on.
 const CAUSES_MAX: usize = 12;
@@ -391,32 +391,25 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let durable = recovered.crashed_nodes(self.history.cluster(), lang);
         self.recovered.replace(recovered);
         let cluster = self.history.cluster();
-        let (hazard, timeline) = (P::hazard(cluster, lang), P::timeline(cluster, lang));
-        let tree = P::tree(cluster, lang);
-        let quorum_names = super::stage::quorum_names(cluster, lang);
-        let (load, sliders) = (Load::of(cluster, lang), P::sliders(cluster, lang));
-        let annotations = Annotations {
-            violation,
-            quorum_names,
-            durable,
-            hazard,
-            timeline,
-            tree,
-            load,
-            sliders,
-            grid: P::grid(cluster, lang),
-            zones: P::zones(cluster, lang),
-            pipeline: P::pipeline(cluster),
-        };
+        let mut annotations = Annotations::default();
+        annotations.violation = violation;
+        annotations.quorum_names = super::stage::quorum_names(cluster, lang);
+        annotations.durable = durable;
+        annotations.hazard = P::hazard(cluster, lang);
+        annotations.timeline = P::timeline(cluster, lang);
+        annotations.tree = P::tree(cluster, lang);
+        if P::SHOWS_LOAD {
+            annotations.load = Load { tiers: P::tiers(cluster, lang), charts: P::charts(cluster, lang) };
+        }
+        annotations.sliders = P::sliders(cluster, lang);
+        annotations.grid = P::grid(cluster, lang);
+        annotations.zones = P::zones(cluster, lang);
+        annotations.pipeline = P::pipeline(cluster);
         Frame::new(self.stage(lang), annotations)
     }
 
     fn shows_load(&self) -> bool {
         P::SHOWS_LOAD
-    }
-
-    fn painters(&self) -> Painters {
-        Painters::of(self.history.cluster())
     }
 
     fn traffic(&self) -> Vec<Message> {
@@ -523,7 +516,13 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn until(&mut self, condition: &Condition, from: u32, steps_max: u32) -> Option<u32> {
-        condition::until(&mut self.history, condition, from, steps_max)
+        lamplight_scenario::condition::until(
+            &mut self.history,
+            condition,
+            condition::tables(),
+            from,
+            steps_max,
+        )
     }
 
     fn source(&mut self, cursor: u32) -> Vec<SourceSpot> {
@@ -643,12 +642,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         recording.map(|recording| account::account(recording, from, to, lang)).unwrap_or_default()
     }
 
-    #[cfg(not(target_arch = "wasm32"))]
     fn warnings(&self, lang: Lang) -> Vec<String> {
         super::warnings::of_scenario(&self.to_scenario(), lang)
     }
 
-    #[cfg(not(target_arch = "wasm32"))]
     fn unperformed(&self, lang: Lang) -> Vec<String> {
         let lines = |recording| super::unperformed::lines(recording, self.history.cluster(), lang);
         self.history.recording().map(lines).unwrap_or_default()

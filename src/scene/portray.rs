@@ -77,12 +77,22 @@ pub trait Portray: Presets {
     /// The nodes that go by another name, too.
     const NAMED_NODES: &'static [(&'static str, NodeId)] = &[];
 
-    /// Whether the stage shows [`Portray::tiers`] and [`Portray::charts`]. Without it, the protocol's engine omits the code
-    /// that draws them. With it, playback starts at half of real time.
+    /// Whether the stage shows [`Portray::tiers`] and [`Portray::charts`]. With it, playback starts at half
+    /// of real time.
     const SHOWS_LOAD: bool = false;
 
     /// What people call the protocol.
     fn title(lang: Lang) -> &'static str;
+
+    /// The heading under which the picker and the first page list it.
+    fn topic() -> super::Topic {
+        super::Topic::Other
+    }
+
+    /// What it does, in one sentence for the first page.
+    fn summary(_lang: Lang) -> &'static str {
+        ""
+    }
 
     /// The label of a field of the options, for the setup dialog. Without one, the dialog shows the field name.
     fn option_label(_field: &str, _lang: Lang) -> Option<&'static str> {

@@ -1,15 +1,16 @@
 //! What a run starts from, as a form that knows no protocol: the figures, switches and choices of its scenario file.
 
-use std::sync::Arc;
-
+use lamplight_scenario::json::FileError;
+use lamplight_scenario::overrides::{Given, Override};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::registry::{OpenCause, Protocol, open_among};
+pub use super::compat::{SettingsError, open_with, setup_with};
+use super::registry::Protocol;
+use super::source::{self, SourceError, Variation};
 use super::workbench::Workbench;
-use crate::protocol::{Invalid, Problem};
-use crate::scenario::json::{self, JsonError, set};
-use crate::scenario::{Presets, form_error};
+use crate::protocol::{OptionError, Problem};
+use crate::scenario::{Presets, json};
 use crate::sim::ClusterSetup;
 use crate::{Lang, word};
 
@@ -31,15 +32,6 @@ pub enum SettingValue {
     Switch(bool),
     /// One of the words that the protocol knows.
     Word(String),
-}
-
-/// Why a run cannot start from changed settings.
-#[derive(Clone, PartialEq, Debug)]
-pub enum SettingsError {
-    /// These are not valid, each by its place in the setup.
-    Invalid(Vec<Invalid>),
-    /// Something else is wrong.
-    Other(OpenCause),
 }
 
 /// The settings of a scenario file that can be changed in a form. Lists and what is made of parts are left out.
@@ -74,74 +66,48 @@ pub fn setting(path: String, value: &Value) -> Option<Setting> {
     Some(Setting { path, value })
 }
 
-/// Opens the run of a scenario file with other settings, from its start and without what was done to it, where these
-/// protocols are at hand.
-///
-/// # Errors
-/// What is wrong with them.
-pub fn open_with(
+/// Opens the run of a scenario file with other settings, from its start and without its interventions.
+#[doc(hidden)]
+pub fn rebuild(
     among: &[Protocol],
     file: &str,
     changes: &[Setting],
-) -> Result<Box<dyn Workbench>, SettingsError> {
-    open_among(among, &changed(file, changes).0.to_string(), None).map_err(|error| refusal(error.cause))
+) -> Result<Box<dyn Workbench>, SourceError> {
+    let begun = source::vary(among, file, Variation::Setup(&overrides(changes)));
+    source::finish(begun).map_err(|rejected| match rejected.cause {
+        SourceError::File(error) => for_form(error),
+        other => other,
+    })
 }
 
 /// The setup of a scenario file with other settings.
-///
-/// # Errors
-/// What is wrong with them.
-pub fn setup_with<P: Presets>(file: &str, changes: &[Setting]) -> Result<ClusterSetup<P>, SettingsError> {
-    let (file, misplaced) = changed(file, changes);
-    if let Some(path) = misplaced {
-        let problem = Problem::custom("is not a setting", "不是一项设置");
-        return Err(SettingsError::Invalid(vec![Invalid::new(path, problem)]));
-    }
-    let scenario = json::read::<P>(&file.to_string()).map_err(|error| refusal(error.into()))?;
-    scenario.setup.validate().map_err(SettingsError::Invalid)?;
-    Ok(Arc::unwrap_or_clone(scenario.setup))
+#[doc(hidden)]
+pub fn changed_setup<P: Presets>(file: &str, changes: &[Setting]) -> Result<ClusterSetup<P>, SourceError> {
+    let base = json::value_of(&*json::read_saved::<P>(file)?.0.setup);
+    lamplight_scenario::overrides::apply(Some(&base), &overrides(changes)).map_err(for_form)
 }
 
-/// The changed file, and a path that leads nowhere in it.
-fn changed<'a>(file: &str, changes: &'a [Setting]) -> (Value, Option<&'a str>) {
-    let mut misplaced = None;
-    let mut new: Value = serde_json::from_str(file).unwrap_or_default();
-    for Setting { path, value } in changes {
+fn overrides(changes: &[Setting]) -> Vec<Override> {
+    let change = |Setting { path, value }: &Setting| {
         let value = match value {
             SettingValue::Figure(figure) => json!(figure),
             SettingValue::Switch(on) => json!(on),
             SettingValue::Word(word) => json!(word),
         };
-        if !set(&mut new, &["setup.", path].concat(), value) {
-            misplaced = Some(path.as_str());
-        }
-    }
-    if let Some(new) = new.as_object_mut() {
-        new.remove("interventions");
-        new.remove("fingerprint");
-        new.insert("cursor".to_owned(), json!(0));
-    }
-    (new, misplaced)
+        Override { path: path.clone(), value: Given::Value(value) }
+    };
+    changes.iter().map(change).collect()
 }
 
-fn refusal(cause: OpenCause) -> SettingsError {
-    match cause {
-        OpenCause::Json(JsonError::Invalid(wrong)) => SettingsError::Invalid(wrong),
-        OpenCause::Json(JsonError::Form(why)) => form_problem(&why),
-        other => SettingsError::Other(other),
-    }
-}
-
-/// The error for a `JsonError::Form` in the changed file. Its position is dropped, because the user never saw that file.
-fn form_problem(why: &str) -> SettingsError {
-    let (path, message, _) = form_error::parts(why);
-    let path = path.strip_prefix("setup.").unwrap_or(path);
-    // The message reads: unknown variant `c`, expected one of `a`, `b`
-    match message.strip_prefix("unknown variant").and_then(|rest| rest.rsplit_once(", expected ")) {
-        Some((_, known)) => {
-            let known = known.trim_start_matches("one of ").to_owned();
-            SettingsError::Invalid(vec![Invalid::new(path, Problem::UnknownWord { known })])
-        }
-        None => SettingsError::Other(OpenCause::Json(JsonError::Form(format!("{path}: {message}")))),
-    }
+/// The error as a form shows it: an unknown choice belongs to its field, and no path mentions the file.
+fn for_form(error: FileError) -> SourceError {
+    let FileError::Form(error) = error else { return error.into() };
+    let error = error.within_setup();
+    SourceError::File(match error.known_choices() {
+        Some(known) => FileError::Invalid(vec![OptionError::new(
+            &error.path,
+            Problem::UnknownWord { known: known.to_owned() },
+        )]),
+        None => error.into(),
+    })
 }

@@ -11,7 +11,6 @@ use crate::sim::cluster::kind_code;
 use crate::sim::queue::Entry;
 use crate::sim::step::{Body, Event};
 use crate::sim::{Address, Cluster, EventId, Intervention, InterventionOf};
-use crate::sorted::sort_by;
 use crate::{say, word};
 
 /// How far from the middle the nodes stand, as a part of the stage.
@@ -85,7 +84,7 @@ fn takes_part<P: Portray>(cluster: &Cluster<P>, at: usize) -> bool {
 pub fn traffic<P: Portray>(cluster: &Cluster<P>) -> Vec<Message> {
     let mut messages: Vec<Message> =
         cluster.queue().iter().filter_map(|entry| message(cluster, entry)).collect();
-    sort_by(&mut messages, |a, b| a.id.cmp(&b.id));
+    messages.sort_by_key(|item| item.id);
     messages
 }
 
@@ -386,7 +385,7 @@ pub fn pending<P: Portray>(cluster: &Cluster<P>, count: usize, lang: Lang) -> Ve
         .iter()
         .filter_map(|entry| Some((due_us(cluster, entry)?, entry.id, &entry.event)))
         .collect();
-    sort_by(&mut due, |(a_us, a, _), (b_us, b, _)| (a_us, a).cmp(&(b_us, b)));
+    due.sort_by(|(a_us, a, _), (b_us, b, _)| (a_us, a).cmp(&(b_us, b)));
     due.truncate(count);
     due.into_iter().filter_map(|(due_us, id, event)| pending_view(cluster, due_us, id, event, lang)).collect()
 }

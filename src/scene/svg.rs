@@ -1,10 +1,11 @@
 //! The stage as a static picture that stands alone: no style sheet, no script, no font of its own.
 
+use lamplight_draw::{KEYS_CLASS, circle_alone};
+
 use super::Workbench;
 use super::circle::Circle;
-use super::draw::stage::hash_ring::{self, HashRing};
 use super::draw::svg::{Theme, document, elements};
-use super::draw::{self, Anchor, DisplayList, Font, Item, Layer, Paint, Painters, StageLayout, View};
+use super::draw::{self, Anchor, DisplayList, Font, Item, Layer, Paint, StageLayout, View};
 use super::frame::{Annotations, Frame};
 use super::model::Stage;
 use super::stage::CIRCLE_RADIUS;
@@ -23,8 +24,7 @@ const MARGIN: f64 = 24.0;
 /// Draws a run at its cursor, with the legend, the durable state of crashed nodes and any violation.
 pub fn render(bench: &dyn Workbench, lang: Lang) -> String {
     let frame = bench.frame(lang);
-    let list =
-        StageLayout::default().draw_with(bench.painters(), &frame, bench.circle().as_deref(), &view(lang));
+    let list = StageLayout::default().redraw(&frame, bench.circle().as_deref(), &view(lang));
     page(list, &frame.stage)
 }
 
@@ -37,40 +37,30 @@ pub fn draw(stage: &Stage, circle: Option<(&Circle, Lang)>) -> String {
 pub fn draw_small(stage: &Stage, circle: Option<(&Circle, Lang)>) -> String {
     let mut list = without_legend(stage, circle);
     for layer in &mut list.layers {
-        layer.items.retain(|item| item.class != hash_ring::KEYS);
+        layer.items.retain(|item| item.class != KEYS_CLASS);
     }
     page(list, stage)
 }
 
 /// The circle alone, as elements of a picture of [`SIDE`] units: for a figure that draws the rest by itself.
 pub fn draw_circle(circle: &Circle, lang: Lang) -> String {
-    circle_elements(Painters::ALL, circle, lang)
-}
-
-/// [`draw_circle`] for a run at its cursor; empty if it has no circle.
-pub fn render_circle(bench: &dyn Workbench, lang: Lang) -> String {
-    bench.circle().map(|circle| circle_elements(bench.painters(), &circle, lang)).unwrap_or_default()
-}
-
-fn circle_elements(painters: Painters, circle: &Circle, lang: Lang) -> String {
-    let Some(paint) = painters.ring else { return String::new() };
     let side = f64::from(SIDE);
-    let ring = HashRing {
-        centre: (side / 2.0, side / 2.0),
-        radius: f64::from(CIRCLE_RADIUS) * side,
-        room: (side, side),
-    };
-    let (layers, labels) = paint(ring, circle, &View::new(side, side, lang), &[]);
-    let items = layers.into_iter().flat_map(|layer| layer.items).chain(labels).collect();
+    let items = circle_alone(circle, side, f64::from(CIRCLE_RADIUS) * side, lang);
     let mut list = DisplayList::new(side, side, "");
     list.layers.push(Layer::new("circle", items));
     elements(&list, Theme::Light)
 }
 
+/// [`draw_circle`] for a run at its cursor; empty if it has no circle.
+pub fn render_circle(bench: &dyn Workbench, lang: Lang) -> String {
+    bench.circle().map(|circle| draw_circle(&circle, lang)).unwrap_or_default()
+}
+
 /// A stage alone does not say which language it is in, so its picture has no legend.
 fn without_legend(stage: &Stage, circle: Option<(&Circle, Lang)>) -> DisplayList {
     let (circle, lang) = circle.unzip();
-    let view = View { legend: false, ..view(lang.unwrap_or_default()) };
+    let mut view = view(lang.unwrap_or_default());
+    view.legend = false;
     draw::stage(&Frame::new(stage.clone(), Annotations::default()), circle, &view)
 }
 

@@ -1,7 +1,7 @@
 //! A run as NDJSON: one object a line, for tools that know nothing of this program.
 //!
 //! The first line says what was run, then there is one line for each step, and the last one holds the digest of
-//! the whole run. Nodes and clients are counted from 0, as in a scenario file. `docs/TRACE.md` describes every
+//! the whole run. Nodes and clients are counted from 0, as in a scenario file. `docs/reference/TRACE.md` describes every
 //! field; what is written there stays as it is within a format version.
 
 use serde::Serialize;

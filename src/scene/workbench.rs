@@ -11,7 +11,6 @@ use super::account::Account;
 use super::circle::Circle;
 use super::compare::Comparison;
 use super::condition::{Condition, ConditionError, Vocabulary};
-use super::draw::Painters;
 use super::facts::Fact;
 use super::frame::{Annotations, Frame};
 use super::metrics::Metrics;
@@ -22,12 +21,11 @@ use super::model::{
 // Public because release 5588e95 defined it here.
 #[doc(hidden)]
 pub use super::model::Prompt;
-pub use super::selection::Selection;
 use crate::protocol::NodeId;
-use crate::sim::{Address, Intervention, Problem};
+use crate::sim::{Address, Problem};
+pub use lamplight_draw::Selection;
 
-/// An intervention as a person gives it: commands and operations are text until the protocol has read them.
-pub type Action = Intervention<String, String>;
+pub use lamplight_scenario::plan::Action;
 
 /// Why an action was refused.
 #[derive(Clone, PartialEq, Debug, thiserror::Error)]
@@ -192,9 +190,11 @@ pub trait Workbench {
         false
     }
 
-    /// The code that draws the optional parts of its frames.
-    fn painters(&self) -> Painters {
-        Painters::ALL
+    /// The optional parts of its frames that are drawn: all of them.
+    #[deprecated(since = "0.2.0", note = "use `StageLayout::redraw`")]
+    #[allow(deprecated, reason = "its own return type")]
+    fn painters(&self) -> super::draw::Painters {
+        super::draw::Painters::ALL
     }
 
     /// The messages of the stage without their descriptions, for one who paints many of them often.
@@ -330,15 +330,13 @@ pub trait Workbench {
     /// [`super::export`] writes diagrams and logs from.
     fn account(&self, from: u32, to: u32, lang: Lang) -> Vec<Account>;
 
-    /// What is contradictory in the scenario; see [`super::warnings`]. Left out of the engines, to keep them small.
-    #[cfg(not(target_arch = "wasm32"))]
+    /// What is contradictory in the scenario; see [`super::warnings`].
     fn warnings(&self, _lang: Lang) -> Vec<String> {
         Vec::new()
     }
 
     /// The scripted actions, interventions and queued commands that have not been performed by the cursor, as lines of
-    /// text. Left out of the engines, to keep them small.
-    #[cfg(not(target_arch = "wasm32"))]
+    /// text.
     fn unperformed(&self, _lang: Lang) -> Vec<String> {
         Vec::new()
     }

@@ -1,4 +1,4 @@
-//! Finds a run that violates a property or meets a condition, and shrinks it (`docs/SEARCH.md`).
+//! Finds a run that violates a property or meets a condition, and shrinks it (`docs/guides/SEARCH.md`).
 //!
 //! There are no threads, clocks or I/O here. Long work advances in slices, and gives the same result natively and in
 //! WebAssembly, whatever the size of the slices.

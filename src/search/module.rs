@@ -1,4 +1,4 @@
-//! A checker as a WebAssembly module. `src/checkers/bin/` has one for each protocol.
+//! A checker as a WebAssembly module. Each family's `bin/` has one for each of its protocols.
 
 /// The whole checker module of a protocol: a class `Checker`, whose methods `api/` describes.
 #[macro_export]

@@ -111,13 +111,13 @@ pub(super) fn intervene<P: Watched + Commands>(
             return choose(cluster, act, *event, by, scratch, watcher);
         }
         I::Network { options } => {
-            options.validate()?;
+            options.check_bounds()?;
             cluster.network_mut().set_options(*options);
         }
         I::Link { from, to, options } => {
             cluster.must_exist(*from)?;
             cluster.must_exist(*to)?;
-            options.as_ref().map_or(Ok(()), super::LinkOptions::validate)?;
+            options.as_ref().map_or(Ok(()), super::LinkOptions::check_bounds)?;
             cluster.network_mut().set_link(*from, *to, *options);
         }
         I::Clock { node, skew_us, drift_ppm } => {
@@ -125,7 +125,7 @@ pub(super) fn intervene<P: Watched + Commands>(
             cluster.set_clock(*node, *skew_us, *drift_ppm)?;
         }
         I::Disk { node, options } => {
-            options.validate()?;
+            options.check_bounds()?;
             if let Some(node) = node {
                 cluster.must_exist(Address::Node(*node))?;
             }
@@ -156,11 +156,11 @@ pub(super) fn intervene<P: Watched + Commands>(
             return cluster.hand_over(*node, InputKind::Operation, input, occasion, scratch, watcher);
         }
         I::Workload { workload } => {
-            workload.as_ref().map_or(Ok(()), super::Workload::validate)?;
+            workload.as_ref().map_or(Ok(()), super::Workload::check_bounds)?;
             cluster.set_workload(*workload);
         }
         I::Chaos { chaos } => {
-            chaos.as_ref().map_or(Ok(()), Chaos::validate)?;
+            chaos.as_ref().map_or(Ok(()), Chaos::check_bounds)?;
             cluster.set_chaos(*chaos)?;
         }
     }

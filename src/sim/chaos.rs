@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::bounds::require;
-use super::{OutOfBounds, network::PartsPerMillion};
+use super::network::PartsPerMillion;
+use crate::protocol::option_error::BoundError;
 
 /// Random fault injection. At random intervals, one fault or repair is drawn according to the weights below; a
 /// weight of 0 disables it. When fault injection ends, all faults are repaired.
@@ -181,16 +182,15 @@ impl Chaos {
     ///
     /// # Errors
     /// The first that is not.
-    pub fn validate(&self) -> Result<(), OutOfBounds> {
+    pub(crate) fn check_bounds(&self) -> Result<(), BoundError> {
         require!(self.beat_us_mean, 1_000, 60_000_000);
         require!(self.delay_us_max, 2_000, super::network::LATENCY_US_MAX);
         require!(self.loss_ppm, 0, 1_000_000);
         require!(self.duplication_ppm, 0, 1_000_000);
         require!(self.release_ppm, 0, 1_000_000);
-        if let Some((what, _)) = self.weights().into_iter().find(|(_, weight)| *weight > 1_000_000) {
-            return Err(OutOfBounds { what, limit: 1_000_000 });
-        }
-        Ok(())
+        self.weights()
+            .into_iter()
+            .try_for_each(|(field, weight)| super::bounds::check(field, weight.into(), 0, 1_000_000))
     }
 }
 

@@ -10,7 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use super::bounds::require;
 use super::random::Stream;
-use super::{EventId, OutOfBounds, Problem, Workload, limits};
+use super::{EventId, Problem, Workload, limits};
+use crate::protocol::option_error::BoundError;
 use crate::protocol::{ClientId, Commands, NodeId, Participant, RequestId};
 
 /// Client behavior.
@@ -37,7 +38,7 @@ impl ClientOptions {
     ///
     /// # Errors
     /// The first that is not.
-    pub fn validate(&self) -> Result<(), OutOfBounds> {
+    pub(crate) fn check_bounds(&self) -> Result<(), BoundError> {
         require!(self.timeout_us, 1, 60_000_000);
         require!(self.backoff_us, 1, 60_000_000);
         Ok(())

@@ -1,5 +1,5 @@
-//! The virtual cluster at one moment, and how it takes a step: [`effects`] carries out what a node wants done,
-//! [`clients`] is how clients ask, [`change`] is what interventions reach for.
+//! The virtual cluster at one moment, and how it takes a step: `effects` carries out what a node wants done,
+//! `clients` is how clients ask, `change` is what interventions reach for.
 
 use std::sync::Arc;
 

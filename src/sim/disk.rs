@@ -7,9 +7,10 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::Unsynced;
 use super::random::Stream;
-use super::{OutOfBounds, Unsynced};
 use crate::protocol::chunked::Chunked;
+use crate::protocol::option_error::{Bound, BoundError};
 use crate::protocol::wal;
 
 /// The longest sync that can be configured, in µs.
@@ -39,11 +40,12 @@ impl DiskOptions {
     ///
     /// # Errors
     /// The first that is not.
-    pub fn validate(&self) -> Result<(), OutOfBounds> {
+    pub(crate) fn check_bounds(&self) -> Result<(), BoundError> {
         super::bounds::require!(self.sync_us_min, 0, SYNC_US_MAX);
         super::bounds::require!(self.sync_us_max, 0, SYNC_US_MAX);
         if self.sync_us_min > self.sync_us_max {
-            return Err(OutOfBounds { what: super::bounds::SYNC_ORDER, limit: self.sync_us_max });
+            let crossed = Bound::Field { name: "sync_us_max", value: self.sync_us_max };
+            return Err(BoundError::new("sync_us_min", crossed, SYNC_US_MAX));
         }
         Ok(())
     }

@@ -7,13 +7,15 @@ use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 
+use super::Address;
+use super::bounds::{check, check_magnitude};
 use super::chaos::Chaos;
 use super::disk::DiskOptions;
 use super::host::{DRIFT_PPM_MAX, SKEW_US_MAX};
 use super::network::{LATENCY_US_MAX, LinkOptions};
 use super::workload::Workload;
-use super::{Address, OutOfBounds};
 use crate::protocol::NodeId;
+use crate::protocol::option_error::BoundError;
 
 /// The ID of a pending event: a message in flight, a timer or an fsync. IDs are never reused.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -306,23 +308,21 @@ impl<C, O> Intervention<C, O> {
     ///
     /// # Errors
     /// The first that is not.
-    pub fn validate(&self) -> Result<(), OutOfBounds> {
+    #[doc(hidden)]
+    pub fn check_bounds(&self) -> Result<(), BoundError> {
         use Intervention as I;
-        let within = |what, value: u64, limit: u64| {
-            if value > limit { Err(OutOfBounds { what, limit }) } else { Ok(()) }
-        };
         match self {
-            I::Delay { by_us, .. } => within("by_us", *by_us, LATENCY_US_MAX),
-            I::Duplicate { after_us, .. } => within("after_us", *after_us, LATENCY_US_MAX),
-            I::Network { options } => options.validate(),
-            I::Link { options, .. } => options.as_ref().map_or(Ok(()), LinkOptions::validate),
+            I::Delay { by_us, .. } => check("by_us", *by_us, 0, LATENCY_US_MAX),
+            I::Duplicate { after_us, .. } => check("after_us", *after_us, 0, LATENCY_US_MAX),
+            I::Network { options } => options.check_bounds(),
+            I::Link { options, .. } => options.as_ref().map_or(Ok(()), LinkOptions::check_bounds),
             I::Clock { skew_us, drift_ppm, .. } => {
-                within("skew_us", skew_us.unsigned_abs(), SKEW_US_MAX.unsigned_abs())?;
-                within("drift_ppm", drift_ppm.unsigned_abs().into(), DRIFT_PPM_MAX.unsigned_abs().into())
+                check_magnitude("skew_us", *skew_us, SKEW_US_MAX)?;
+                check_magnitude("drift_ppm", (*drift_ppm).into(), DRIFT_PPM_MAX.into())
             }
-            I::Disk { options, .. } => options.validate(),
-            I::Workload { workload } => workload.as_ref().map_or(Ok(()), Workload::validate),
-            I::Chaos { chaos } => chaos.as_ref().map_or(Ok(()), Chaos::validate),
+            I::Disk { options, .. } => options.check_bounds(),
+            I::Workload { workload } => workload.as_ref().map_or(Ok(()), Workload::check_bounds),
+            I::Chaos { chaos } => chaos.as_ref().map_or(Ok(()), Chaos::check_bounds),
             _ => Ok(()),
         }
     }

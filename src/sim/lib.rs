@@ -27,6 +27,7 @@ mod bounds;
 pub mod chaos;
 pub mod client;
 pub mod cluster;
+mod compat;
 pub mod digest;
 pub mod disk;
 pub mod history;
@@ -48,6 +49,7 @@ mod tests;
 pub use chaos::Chaos;
 pub use client::ClientOptions;
 pub use cluster::{Cluster, Scratch};
+pub use compat::OutOfBounds;
 pub use digest::Digest;
 pub use disk::DiskOptions;
 pub use history::History;
@@ -86,21 +88,6 @@ impl fmt::Display for Address {
             Address::Node(node) => node.fmt(f),
             Address::Client(client) => client.fmt(f),
         }
-    }
-}
-
-/// A figure that is out of bounds.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct OutOfBounds {
-    /// Which one.
-    pub what: &'static str,
-    /// The bound that was crossed: the maximum, unless `what` says otherwise. See [`OutOfBounds::explain`].
-    pub limit: u64,
-}
-
-impl From<OutOfBounds> for Problem {
-    fn from(OutOfBounds { what, limit }: OutOfBounds) -> Problem {
-        Problem::OutOfBounds { what: what.into(), limit }
     }
 }
 

@@ -2,10 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::Address;
 use super::bounds::require;
 use super::random::Stream;
-use super::{Address, OutOfBounds};
 use crate::protocol::NodeId;
+use crate::protocol::option_error::BoundError;
 
 /// Parts per million: how rates are given, so that no floating-point number decides anything.
 pub type PartsPerMillion = u32;
@@ -69,7 +70,7 @@ impl LinkOptions {
     ///
     /// # Errors
     /// The first that is not.
-    pub fn validate(&self) -> Result<(), OutOfBounds> {
+    pub(crate) fn check_bounds(&self) -> Result<(), BoundError> {
         require!(self.latency_us_min, 0, LATENCY_US_MAX);
         require!(self.jitter_us_mean, 0, LATENCY_US_MAX);
         require!(self.loss_ppm, 0, MILLION.into());

@@ -7,7 +7,6 @@ use std::collections::BinaryHeap;
 use std::sync::Arc;
 
 use super::{EventId, Problem, limits};
-use crate::sorted::sort_by;
 
 /// An event and where it stands.
 #[derive(Clone, PartialEq, Debug)]
@@ -93,7 +92,7 @@ impl<T: Clone> Queue<T> {
         let mut entries: Vec<Entry<T>> =
             numbered.map(|(id, (due_us, event))| Entry { id, due_us, held: false, event }).collect();
         self.next += entries.len() as u32;
-        sort_by(&mut entries, |a, b| a.due_us.cmp(&b.due_us));
+        entries.sort_by_key(|item| item.due_us);
         self.script = Some(Script { entries: Arc::new(entries), taken: 0, copy: Entry::clone });
     }
 }
@@ -277,7 +276,7 @@ impl<T> Queue<T> {
     /// The pending events that this names, the earliest first.
     pub fn in_order_where(&self, is_named: impl Fn(&Entry<T>) -> bool) -> Vec<&Entry<T>> {
         let mut entries: Vec<&Entry<T>> = self.iter().filter(|entry| is_named(entry)).collect();
-        sort_by(&mut entries, |a, b| (a.due_us, a.id).cmp(&(b.due_us, b.id)));
+        entries.sort_unstable_by_key(|event| (event.due_us, event.id));
         entries
     }
 }

@@ -3,8 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::client::ClientOptions;
-use super::{Address, Chaos, DiskOptions, Intervention, LinkOptions, OutOfBounds, Workload, limits};
-use crate::protocol::{ClientId, Commands, Invalid, NodeId, Participant, Problem};
+use super::{Address, Chaos, DiskOptions, Intervention, LinkOptions, Workload, limits};
+use crate::protocol::option_error::BoundError;
+use crate::protocol::{Cause, ClientId, Commands, NodeId, OptionError, Participant, Problem, compat};
 
 /// An intervention of a protocol's own cluster.
 pub type InterventionOf<P> = Intervention<<P as Participant>::Command, <P as Participant>::Operation>;
@@ -78,39 +79,39 @@ impl<P: Commands> ClusterSetup<P> {
     ///
     /// # Errors
     /// All that is wrong, each with the field's name.
-    pub fn validate(&self) -> Result<(), Vec<Invalid>> {
+    pub fn check(&self) -> Result<(), Vec<OptionError>> {
         let mut wrong = Vec::new();
         let mut within = |field: &str, value: u16, low: u64, high: u16| {
             let problem = Problem::of_range(value.into(), low, high.into());
-            wrong.extend(problem.map(|problem| Invalid::new(field, problem)));
+            wrong.extend(problem.map(|problem| OptionError::new(field, problem)));
         };
         within("nodes", self.nodes, 1, limits::NODES_MAX);
         within("clients", self.clients, 0, limits::CLIENTS_MAX);
         if self.script.len() > limits::INTERVENTIONS_MAX {
             let problem = Problem::TooMany { count: self.script.len(), most: limits::INTERVENTIONS_MAX };
-            wrong.push(Invalid::new("script", problem));
+            wrong.push(OptionError::new("script", problem));
         }
-        let mut check = |field: &str, result: Result<(), OutOfBounds>| {
-            wrong.extend(result.err().map(|crossed| Invalid::new(field, crossed.in_setup())));
+        let mut check = |field: &str, result: Result<(), BoundError>| {
+            wrong.extend(result.err().map(|crossed| OptionError::new(field, crossed)));
         };
-        check("network", self.network.validate());
-        check("disk", self.disk.validate());
-        check("client", self.client.validate());
-        check("workload", self.workload.as_ref().map_or(Ok(()), Workload::validate));
-        check("chaos", self.chaos.as_ref().map_or(Ok(()), Chaos::validate));
-        if let Err(of_protocol) = P::validate(&self.options, self.nodes) {
+        check("network", self.network.check_bounds());
+        check("disk", self.disk.check_bounds());
+        check("client", self.client.check_bounds());
+        check("workload", self.workload.as_ref().map_or(Ok(()), Workload::check_bounds));
+        check("chaos", self.chaos.as_ref().map_or(Ok(()), Chaos::check_bounds));
+        let of_protocol = compat::option_errors::<P>(&self.options, self.nodes);
+        if !of_protocol.is_empty() {
             // How many nodes there are is no option, and was looked at before.
             let is_told = wrong.iter().any(|invalid| invalid.field == "nodes");
             let of_protocol = of_protocol.into_iter().filter(|invalid| !is_told || invalid.field != "nodes");
             wrong.extend(of_protocol.map(|invalid| match invalid.field.as_str() {
                 "nodes" => invalid,
-                name => Invalid::new(format!("options.{name}"), invalid.problem),
+                name => OptionError::new(format!("options.{name}"), invalid.cause),
             }));
         }
         wrong.extend(self.validate_script());
         // An empty range, such as that of a quorum of 0 replicas, only follows from another problem.
-        let has_range =
-            |one: &Invalid| !matches!(one.problem, Problem::OutOfRange { low, high, .. } if low > high);
+        let has_range = |one: &OptionError| !matches!(one.cause, Cause::Known(Problem::OutOfRange { low, high, .. }) if low > high);
         if wrong.iter().any(has_range) {
             wrong.retain(has_range);
         }
@@ -119,27 +120,27 @@ impl<P: Commands> ClusterSetup<P> {
 
     /// What is wrong with the script, an entry for each line that names what there is not. Whether an act is possible
     /// when its time has come is seen only then.
-    fn validate_script(&self) -> Vec<Invalid> {
+    fn validate_script(&self) -> Vec<OptionError> {
         let lines = self.script.iter().take(limits::INTERVENTIONS_MAX).enumerate();
         lines
             .filter_map(|(at, scripted)| {
                 if let Some(problem) = Problem::of_range(scripted.at_us, 0, limits::TIME_US_MAX) {
-                    return Some(Invalid::new(format!("script[{at}].at_us"), problem));
+                    return Some(OptionError::new(format!("script[{at}].at_us"), problem));
                 }
                 let problem = match self.problem_of_scripted(&scripted.act)? {
-                    Problem::NoSuchNode { node, nodes } if scripted.from_leader => {
-                        Problem::CountsTooFar { offset: node, nodes }
+                    Cause::Known(Problem::NoSuchNode { node, nodes }) if scripted.from_leader => {
+                        Problem::CountsTooFar { offset: node, nodes }.into()
                     }
                     other => other,
                 };
-                Some(Invalid::new(format!("script[{at}].act"), problem))
+                Some(OptionError::new(format!("script[{at}].act"), problem))
             })
             .collect()
     }
 
     /// What can be said against an act of the script: also that a command or an operator's request inside it names a
     /// node that there is not. A person may ask for that, to see it refused; in a script it is a slip.
-    fn problem_of_scripted(&self, act: &InterventionOf<P>) -> Option<Problem> {
+    fn problem_of_scripted(&self, act: &InterventionOf<P>) -> Option<Cause> {
         let inside = match act {
             Intervention::Command { command, .. } => P::nodes_of_command(command),
             Intervention::Operation { operation, .. } => {
@@ -148,13 +149,15 @@ impl<P: Commands> ClusterSetup<P> {
             _ => Vec::new(),
         };
         let missing = inside.into_iter().find(|node| node.0 >= self.nodes);
-        self.problem_of_act(act)
-            .or_else(|| missing.map(|NodeId(node)| Problem::NoSuchNode { node, nodes: self.nodes }))
+        self.check_intervention(act)
+            .err()
+            .or_else(|| missing.map(|NodeId(node)| Problem::NoSuchNode { node, nodes: self.nodes }.into()))
     }
 
     /// What can be said against an act before the run: that it names a node or a client that there is not, or a figure
     /// that is out of bounds.
-    pub fn problem_of_act(&self, act: &InterventionOf<P>) -> Option<Problem> {
+    #[doc(hidden)]
+    pub fn check_intervention(&self, act: &InterventionOf<P>) -> Result<(), Cause> {
         let (nodes, clients) = (self.nodes, self.clients);
         let missing = act.parties().into_iter().find_map(|party| match party {
             Address::Node(NodeId(node)) if node >= nodes => Some(Problem::NoSuchNode { node, nodes }),
@@ -163,7 +166,7 @@ impl<P: Commands> ClusterSetup<P> {
             }
             _ => None,
         });
-        missing.or_else(|| Some(act.validate().err()?.in_setup()))
+        missing.map_or_else(|| Ok(act.check_bounds()?), |problem| Err(problem.into()))
     }
 }
 

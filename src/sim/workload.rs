@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::bounds::require;
-use super::{OutOfBounds, limits};
+use super::limits;
+use crate::protocol::option_error::BoundError;
 
 /// A closed-loop workload: each client sends a random command, waits for the response, pauses, and repeats.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -40,7 +41,7 @@ impl Workload {
     ///
     /// # Errors
     /// The first that is not.
-    pub fn validate(&self) -> Result<(), OutOfBounds> {
+    pub(crate) fn check_bounds(&self) -> Result<(), BoundError> {
         require!(self.think_us_mean, 0, 60_000_000);
         require!(self.keys, 1, 10_000);
         require!(self.begins_at_us, 0, limits::TIME_US_MAX);

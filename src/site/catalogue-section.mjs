@@ -9,8 +9,7 @@ import { escape, speaker, suffix } from "./html.mjs";
  * @typedef {"en" | "zh"} Lang
  * @typedef {Record<Lang, string>} Words
  * @typedef {{ id: string, point: number }} Scenario
- * @typedef {{ name: string, title: Words, scenarios: Scenario[] }} Protocol
- * @typedef {Words & { protocol: string, picture?: string }} Entry
+ * @typedef {{ name: string, title: Words, topic: { order: number, title: Words }, summary: Words, scenarios: Scenario[] }} Protocol
  * @typedef {{ id: string, lessons: unknown[] } & Record<Lang, { title: string }>} Course
  */
 
@@ -19,32 +18,22 @@ export const PICTURE_SIZES = POSTER_SIZES.filter((size) => size.suffix === ".nar
 
 const say = speaker({
   systems: ["All systems", "全部系统"],
-  other: ["Other systems", "其他系统"],
   order: ["Suggested order of the courses", "建议的学习顺序"],
   orderText: ["Start with Raft. After the first four, take the others in any order.", "从 Raft 开始。学完前四门之后，其余课程可以按任意顺序学习。"],
   lessons: ["{0} lessons", "{0} 节课"],
   lesson: ["1 lesson", "1 节课"],
 });
 
-/** The protocols that ship, by topic (`static/topics.json`). Those without a topic come last. */
+/** The protocols that ship, by topic. */
 export function topics() {
   /** @type {{ protocols: Protocol[] }} */
   const { protocols } = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
-  /** @type {{ title: Words, systems: Entry[] }[]} */
-  const listed = JSON.parse(readFileSync("static/topics.json", "utf8"));
-  const others = protocols.filter(({ name }) => !listed.some(({ systems }) => systems.some(({ protocol }) => protocol === name)));
-  /** @type {(typeof listed)[number]} */
-  const other = { title: { en: say("en", "other"), zh: say("zh", "other") }, systems: others.map(({ name }) => ({ protocol: name, en: "", zh: "" })) };
-  /** @param {Entry} entry */
-  const describe = (entry) =>
-    protocols
-      .filter(({ name }) => name === entry.protocol)
-      .flatMap(({ name, title, scenarios }) => {
-        const shown = scenarios.find(({ id }) => !entry.picture || id === `${name}/${entry.picture}`);
-        if (!shown) throw new Error(`static/topics.json: ${name} has no scenario "${entry.picture}"`);
-        return { name, title, summary: entry, first: scenarios[0]?.id ?? shown.id, shown };
-      });
-  return [...listed, other].map(({ title, systems }) => ({ title, systems: systems.flatMap(describe) })).filter(({ systems }) => systems.length);
+  const headings = new Map(protocols.map(({ topic }) => [topic.order, topic.title]));
+  /** @param {Protocol} protocol */
+  const describe = ({ name, title, summary, scenarios: [shown] }) => (shown ? [{ name, title, summary, first: shown.id, shown }] : []);
+  return [...headings]
+    .sort(([one], [other]) => one - other)
+    .map(([order, title]) => ({ title, systems: protocols.filter(({ topic }) => topic.order === order).flatMap(describe) }));
 }
 
 /**

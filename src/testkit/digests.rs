@@ -1,4 +1,4 @@
-//! Digests of 500 runs under chaos. Native tests and the shipped engines compare all of them, and Chromium a sample, with
+//! Digests of 500 runs under chaos. The shipped engines compare all of them, and the native tests and Chromium a sample, with
 //! the family's `tests/digests/PROTOCOL.txt`.
 
 use std::sync::Arc;
@@ -6,7 +6,7 @@ use std::sync::Arc;
 use lamplight_protocol::{Commands, Watched};
 use lamplight_sim::{Chaos, ClusterSetup, Digest, Recording, Workload};
 
-const SEEDS: u64 = 500;
+pub(crate) const SEEDS: u64 = 500;
 const STEPS: u32 = 600;
 
 /// The digest of a run with every kind of fault.

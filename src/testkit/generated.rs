@@ -3,13 +3,18 @@
 use std::fs;
 use std::path::Path;
 
+/// Whether `LAMPLIGHT_WRITE` is set.
+pub fn is_writing() -> bool {
+    std::env::var_os("LAMPLIGHT_WRITE").is_some()
+}
+
 /// Asserts that the file holds `expected`, or rewrites it if `LAMPLIGHT_WRITE` is set. The path is relative to the package.
 pub fn assert_current(path: &str, expected: &str) {
     let committed = fs::read_to_string(path).unwrap_or_default();
     if committed == expected {
         return;
     }
-    if std::env::var_os("LAMPLIGHT_WRITE").is_some() {
+    if is_writing() {
         fs::create_dir_all(Path::new(path).parent().unwrap()).unwrap();
         return fs::write(path, expected).unwrap();
     }

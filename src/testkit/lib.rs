@@ -22,6 +22,7 @@ pub mod properties;
 pub mod rules;
 pub mod schema;
 pub mod sharing;
+pub mod soak;
 #[cfg(test)]
 mod tier_tests;
 pub mod validator;
@@ -39,6 +40,19 @@ pub fn scenarios<P: Portray>() -> Vec<String> {
     P::presets().iter().map(|preset| format!("{}/{}", P::NAME, preset.name)).collect()
 }
 
+/// Compares runs with `tests/digests/PROTOCOL.txt`. It samples them, because `tests/engines.mjs` compares all.
+pub fn digests_are_unchanged<P: Portray>() {
+    let path = format!("tests/digests/{}.txt", P::NAME);
+    if soak::is_on() || generated::is_writing() {
+        return generated::assert_current(&path, &digests::lines::<P>());
+    }
+    let committed = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    assert_eq!(committed.lines().count() as u64, digests::SEEDS, "{path}");
+    for (seed, expected) in (0..).zip(committed.split_inclusive('\n')).step_by(5) {
+        assert_eq!(digests::line::<P>(seed), expected, "{path}");
+    }
+}
+
 /// Every field of the setup dialog has a label, and the label is translated.
 pub fn options_have_labels<P: Portray>() {
     for id in scenarios::<P>() {
@@ -51,28 +65,25 @@ pub fn options_have_labels<P: Portray>() {
 
 /// Declares a module of conformance tests: `conformance!(raft, Raft, headlines: RaftHeard)`.
 ///
-/// `headlines` names a type that implements [`headlines::Reading`]. The optional `rarely_found` and `excused` lists
-/// are those of [`rules::every_broken_rule_is_found`].
+/// `headlines` names a type that implements [`headlines::Reading`]. The optional `excused` list is
+/// that of [`rules::every_broken_rule_is_found`].
 #[macro_export]
 macro_rules! conformance {
     (
         $module:ident, $protocol:ty, headlines: $reading:ty
-        $(, rarely_found: [$($hint:expr),* $(,)?])? $(, excused: [$($excuse:expr),* $(,)?])? $(,)?
+        $(, excused: [$($excuse:expr),* $(,)?])? $(,)?
     ) => {
         mod $module {
             use super::*;
 
             #[test]
             fn run_digests_are_unchanged() {
-                let name = <$protocol as ::lamplight_protocol::Participant>::NAME;
-                let digests = $crate::digests::lines::<$protocol>();
-                $crate::generated::assert_current(&format!("tests/digests/{name}.txt"), &digests);
+                $crate::digests_are_unchanged::<$protocol>();
             }
 
             #[test]
             fn every_broken_rule_is_found_and_narrated_truly() {
-                let (hints, excuses) = (&[$($($hint),*)?], &[$($($excuse),*)?]);
-                let runs = $crate::rules::every_broken_rule_is_found::<$protocol>(hints, excuses);
+                let runs = $crate::rules::every_broken_rule_is_found::<$protocol>(&[$($($excuse),*)?]);
                 $crate::narration::is_true_in::<$protocol, $reading>(&runs);
                 $crate::properties::name_the_violations_of::<$protocol>(&runs);
             }

@@ -15,11 +15,6 @@ use lamplight_protocol::RuleName;
 /// How many seeds may be needed, half of them with three nodes and half with five.
 const SEEDS: u64 = 2_000;
 
-/// Rules that few seeds find, each with the nodes and the first seed that do. They are tried first, so that a run of the
-/// tests need not go through all seeds before them; where one finds nothing any more, the search goes through all.
-/// `make check-rules` counts how many find each.
-pub type RarelyFound = [(&'static str, u16, u64)];
-
 /// A run that shows a broken rule.
 pub struct Counterexample<P: Checkable> {
     /// The name of the rule.
@@ -30,8 +25,17 @@ pub struct Counterexample<P: Checkable> {
     pub failure: Failure<P>,
 }
 
-/// The first run that finds a broken rule.
-fn first_found<P: Checkable>(rule: &RuleName, rarely_found: &RarelyFound) -> Option<Counterexample<P>>
+/// The nodes and the seed that a table of `rule`, `nodes` and `seed` has for a rule.
+fn known_run(table: &str, rule: &str) -> Option<(u16, u64)> {
+    let (nodes, seed) =
+        table.lines().find_map(|line| line.strip_prefix(rule)?.strip_prefix('\t'))?.split_once('\t')?;
+    let (nodes, seed) = (nodes.parse().unwrap(), seed.parse().unwrap());
+    assert!([3, 5].contains(&nodes) && seed < SEEDS / 2, "{rule}: its run is not among the first {SEEDS}");
+    Some((nodes, seed))
+}
+
+/// A run that finds a broken rule: the known one, or else the first.
+fn first_found<P: Checkable>(rule: &RuleName, known: Option<(u16, u64)>) -> Option<Counterexample<P>>
 where
     Subject<P>: Sync,
     Report<P>: Send,
@@ -45,13 +49,7 @@ where
             failure,
         })
     };
-    let known = rarely_found.iter().find(|(name, ..)| *name == rule.name);
-    assert!(
-        known.is_none_or(|(.., seed)| *seed < SEEDS / 2),
-        "{}: its seed is not among the first",
-        rule.name
-    );
-    let found = known.and_then(|(.., nodes, seed)| found_among(*nodes, *seed..seed + 1));
+    let found = known.and_then(|(nodes, seed)| found_among(nodes, seed..seed + 1));
     // Most rules are found within a few seeds with one of the two sizes, so they take turns.
     let mut slices = [0..20, 20..200, 200..SEEDS / 2].into_iter();
     found.or_else(|| {
@@ -60,14 +58,16 @@ where
 }
 
 /// Breaks each rule, prints what finds it, and wants all to be found but those in the list, which have a reason.
-pub fn every_broken_rule_is_found<P: Checkable>(
-    rarely_found: &RarelyFound,
-    excused: &[(&str, &str)],
-) -> Vec<Counterexample<P>>
+///
+/// `tests/rule_seeds/PROTOCOL.tsv` names a run that finds each rule, which saves the search for one. The search is still
+/// made where that run finds nothing, and `LAMPLIGHT_WRITE=1` records its results.
+pub fn every_broken_rule_is_found<P: Checkable>(excused: &[(&str, &str)]) -> Vec<Counterexample<P>>
 where
     Subject<P>: Sync,
     Report<P>: Send,
 {
+    let path = format!("tests/rule_seeds/{}.tsv", P::NAME);
+    let table = std::fs::read_to_string(&path).unwrap_or_default();
     let (mut runs, mut survivors) = (Vec::new(), Vec::new());
     for rule in P::RULES {
         if let Some((_, why)) = excused.iter().find(|(name, _)| *name == rule.name) {
@@ -75,7 +75,7 @@ where
             continue;
         }
         let started = Instant::now();
-        let found = first_found::<P>(rule, rarely_found);
+        let found = first_found::<P>(rule, known_run(&table, rule.name));
         let ms = started.elapsed().as_millis();
         match found {
             Some(run) => {
@@ -90,44 +90,66 @@ where
     for (name, _) in excused {
         assert!(P::RULES.iter().any(|rule| rule.name == *name), "{}: there is no rule {name}", P::NAME);
     }
+    if crate::generated::is_writing() {
+        let row =
+            |run: &Counterexample<P>| format!("{}\t{}\t{}\n", run.rule, run.failure.setup.nodes, run.seed);
+        crate::generated::assert_current(&path, &runs.iter().map(row).collect::<String>());
+    }
     runs
 }
 
 /// The guard of each rule decides something in some run: otherwise the faults do not reach what the rule is for.
 /// The same runs must draw every fault and every case that the protocol counts, and check every property.
-pub fn every_guard_is_reached<P: Checkable>(seeds: u64)
+///
+/// It makes at most `runs_max` runs, none of which may fail. Except in a soak, it stops once everything has been reached.
+pub fn every_guard_is_reached<P: Checkable>(runs_max: u64)
 where
     Subject<P>: Sync,
     Report<P>: Send,
 {
+    /// The seeds at each size between two looks at what has been reached.
+    const SLICE: u64 = 20;
+    const RUNS_MIN: u64 = 80;
+    let kinds = P::fault_model(&P::draw_setup(5, &mut lamplight_sim::random::Stream::new(0, 0))).kinds();
     let mut rules = lamplight_check::run::RuleCounts::default();
     let mut faults = lamplight_check::faults::Faults::default();
-    let mut kinds = Vec::new();
     let mut audit = Audit::default();
-    for nodes in [3, 5] {
-        let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: None };
-        let (report, audited) =
-            check_audited(&subject, 0..seeds / 2, Plan::of::<P>(), Scope::default(), 1, &|| true);
-        audit.add(&audited);
-        assert!(report.failures.is_empty(), "{nodes} nodes: {:?}", report.failures);
-        rules.add(&report.rules);
-        faults.add(&report.faults);
-        let setup = P::draw_setup(nodes, &mut lamplight_sim::random::Stream::new(0, 0));
-        kinds = P::fault_model(&setup).kinds();
+    let mut runs = 0;
+    loop {
+        for nodes in [3, 5] {
+            let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: None };
+            let seeds = runs / 2..runs / 2 + SLICE;
+            let (report, audited) =
+                check_audited(&subject, seeds, Plan::of::<P>(), Scope::default(), 1, &|| true);
+            audit.add(&audited);
+            assert!(report.failures.is_empty(), "{nodes} nodes: {:?}", report.failures);
+            rules.add(&report.rules);
+            faults.add(&report.faults);
+        }
+        runs += 2 * SLICE;
+        let guards = P::RULES
+            .iter()
+            .filter(|rule| rules.of(rule.index) == 0)
+            .map(|rule| format!("guard {}", rule.name));
+        let unused = kinds.iter().filter(|kind| faults.of(kind) == 0).map(|kind| format!("fault {kind}"));
+        let cases = audit.counters().chain(audit.hazards()).filter(|(_, amount)| *amount == 0);
+        // A protocol need not have a disk checker, or tolerate any failure.
+        let optional = [audit::DURABILITY, audit::LIVENESS_UNDER_FAILURES];
+        let unchecked =
+            audit.properties().filter(|(name, tally)| tally.checked == 0 && !optional.contains(name));
+        let missed: Vec<_> = guards
+            .chain(unused)
+            .chain(cases.map(|(name, _)| format!("case {name}")))
+            .chain(unchecked.map(|(name, _)| format!("property {name}")))
+            .collect();
+        if runs >= runs_max || runs >= RUNS_MIN && missed.is_empty() && !crate::soak::is_on() {
+            assert!(missed.is_empty(), "{}: no run reaches {missed:?}", P::NAME);
+            break;
+        }
     }
-    let missed: Vec<_> =
-        P::RULES.iter().filter(|rule| rules.of(rule.index) == 0).map(|rule| rule.name).collect();
-    assert!(missed.is_empty(), "{}: guards that no run reaches: {missed:?}", P::NAME);
-    let unused: Vec<_> = kinds.into_iter().filter(|kind| faults.of(kind) == 0).collect();
-    assert!(unused.is_empty(), "{}: faults that no run draws: {unused:?}", P::NAME);
-    let unseen: Vec<_> = audit.counters().chain(audit.hazards()).filter(|(_, amount)| *amount == 0).collect();
-    assert!(unseen.is_empty(), "{}: cases that no run exercises: {unseen:?}", P::NAME);
     for (property, tally) in audit.properties() {
         let recorded = tally.checked + tally.skipped.values().sum::<u64>();
-        assert_eq!(recorded, seeds / 2 * 2, "{}: {property} is not recorded once per run", P::NAME);
-        // A protocol need not have a disk checker, or tolerate any failure.
-        let is_optional = [audit::DURABILITY, audit::LIVENESS_UNDER_FAILURES].contains(&property);
-        assert!(is_optional || tally.checked > 0, "{}: {property} is never checked: {tally:?}", P::NAME);
+        assert_eq!(recorded, runs, "{}: {property} is not recorded once per run", P::NAME);
     }
 }
 

@@ -10,19 +10,19 @@ use lamplight_scene::scenario::schema::{document, part};
 use lamplight_sim::random::Stream;
 use serde_json::{Value, json};
 
-use crate::validator::faults;
+use crate::validator::Validator;
 use crate::{open, scenarios};
 
 /// Checks the schema of `P` against its built-in scenarios, mutations of them, and the bounds of its options.
 pub fn check<P: Portray + HasSchema>() {
     let schema = document(&[part::<P>()]);
-    let mut files = Vec::new();
+    let (validator, mut files) = (Validator::new(&schema), Vec::new());
     for id in scenarios::<P>() {
         let file = serde_json::from_str(&open::<P>(&id).json()).unwrap();
-        assert_eq!(faults(&schema, &schema, &file, ""), [""; 0], "{id}");
+        assert_eq!(validator.faults(&file), [""; 0], "{id}");
         files.push(file);
     }
-    let (allowed, refused) = agrees_on_mutations(&schema, &files, verdict_of::<P>, 300);
+    let (allowed, refused) = agrees_on_mutations(&validator, &files, verdict_of::<P>, 300);
     assert!(allowed > 20 && refused > 20, "{allowed} allowed, {refused} refused");
     option_bounds_agree::<P>(&schema);
 }
@@ -158,7 +158,7 @@ fn changed(file: &Value, stream: &mut Stream) -> Value {
 
 /// Compares schema and parser on `count` mutated files. Returns how many the schema allowed and refused.
 pub fn agrees_on_mutations(
-    schema: &Value,
+    validator: &Validator,
     files: &[Value],
     verdict: fn(&str) -> Verdict,
     count: u64,
@@ -171,7 +171,7 @@ pub fn agrees_on_mutations(
             file = changed(&file, &mut stream);
         }
         let text = file.to_string();
-        let faults = faults(schema, schema, &file, "");
+        let faults = validator.faults(&file);
         let verdict = verdict(&text);
         let shown = || text.chars().take(3_000).collect::<String>();
         if faults.is_empty() {

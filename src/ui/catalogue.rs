@@ -19,7 +19,7 @@ pub struct Card {
     pub protocol: AttrValue,
     /// What the protocol is called.
     pub protocol_title: AttrValue,
-    /// The protocol's topic; empty if it has none.
+    /// The heading that the protocol is listed under.
     pub topic: AttrValue,
     /// What the scenario is called.
     pub title: AttrValue,
@@ -49,7 +49,7 @@ pub(crate) fn cards(lang: Lang) -> Vec<Card> {
             id: text(&card, "id"),
             protocol: name.clone(),
             protocol_title: protocol_title.clone(),
-            topic: text(&get(&protocol, "topic"), tongue),
+            topic: text(&get(&get(&protocol, "topic"), "title"), tongue),
             title: text(&get(&card, "title"), tongue),
             seed: figure(&card, "seed") as u64,
             point: figure(&card, "point") as u32,

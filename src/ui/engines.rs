@@ -7,7 +7,6 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-use crate::scene::Lang;
 use crate::wire::{Answer, Carrier, Fault, Remote};
 
 #[wasm_bindgen(module = "/static/engines.js")]
@@ -20,10 +19,6 @@ extern "C" {
     /// Gives the bytes of the answer, or a promise of them.
     #[wasm_bindgen(method, catch)]
     fn ask(this: &Engine, request: &[u8]) -> Result<JsValue, JsValue>;
-
-    /// Answers like `ask`.
-    #[wasm_bindgen(method, catch)]
-    fn search(this: &Engine, condition: &str, steps_max: u32, lang: &str) -> Result<JsValue, JsValue>;
 
     #[wasm_bindgen(method, catch)]
     fn free(this: &Engine) -> Result<(), JsValue>;
@@ -47,10 +42,6 @@ fn answer_of(asked: Result<JsValue, JsValue>) -> Answer {
 impl Carrier for Held {
     fn carry(&self, request: Vec<u8>) -> Answer {
         answer_of(self.0.ask(&request))
-    }
-
-    fn search(&self, condition: &str, steps_max: u32, lang: Lang) -> Answer {
-        answer_of(self.0.search(condition, steps_max, lang.tag()))
     }
 
     fn stop(&self) {

@@ -1,8 +1,8 @@
 //! The page.
 //!
 //! Yew draws structure, and only when the step, the selection or a setting changes; one animation loop
-//! ([`stage::motion`]) writes what moves. All state is in [`app`]; every other component gets data and one callback,
-//! [`ask::Ui`], through which it says what the person wants.
+//! (`stage::motion`) writes what moves. All state is in `app`; every other component gets data and one callback,
+//! `ask::Ui`, through which it says what the person wants.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -11,6 +11,7 @@ use crate as ui;
 use lamplight_protocol as protocol;
 use lamplight_scene::{self as scene, lang, say, scenario, word};
 use lamplight_sim as sim;
+use lamplight_ui_support as support;
 use lamplight_wire as wire;
 
 mod actions;

@@ -12,9 +12,9 @@ use super::ask::{Ask, Ui};
 use super::export::Export;
 use crate::lang::time;
 use crate::scene::metrics::{Bucket, KindCount, Metrics};
-use crate::scene::sparkline::{SIDE, area, ranges, step};
 use crate::scene::viewport::horizon_us;
 use crate::scene::{Command, Lang};
+use crate::support::sparkline::{SIDE, area, ranges, step};
 use crate::{say, word};
 
 /// What the panel is drawn from.

@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use super::ask::Ui;
 use super::dom;
-use crate::scene::highlight::{Kind, line as highlight};
 use crate::scene::model::SourceSpot;
+use crate::support::highlight::{Kind, line as highlight};
 use crate::word;
 
 /// How many lines are shown around those that ran.

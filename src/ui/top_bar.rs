@@ -73,7 +73,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                 <span class="visually-hidden">{ word!(lang, "Protocol", "协议") }</span>
                 <select ref={list} onchange={choose_protocol}>
                     for group in protocols.chunk_by(|a, b| a.topic == b.topic) {
-                        <optgroup label={topic_of(group, lang)}>
+                        <optgroup label={group.first().map(|card| card.topic.clone())}>
                             for card in group {
                                 <option key={card.protocol.to_string()} value={card.protocol.clone()} selected={card.protocol == props.protocol}>
                                     { card.protocol_title.clone() }
@@ -124,11 +124,6 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
         if has_goal { <lamplight-goal lang={lang.tag()} role="region" aria-label={word!(lang, "Challenge", "练习")} /> }
         </>
     }
-}
-
-fn topic_of(group: &[&Card], lang: Lang) -> AttrValue {
-    let topic = group.first().map(|card| card.topic.clone()).filter(|topic| !topic.is_empty());
-    topic.unwrap_or(AttrValue::Static(word!(lang, "Other systems", "其他系统")))
 }
 
 /// The lesson step that first shows a scenario. The site build writes these links into the document.

@@ -98,7 +98,7 @@ macro_rules! engine_module {
                     self.0.milestone(forward).map_err(refused)
                 }
 
-                /// Goes on to the first step after the cursor at which a condition holds (`docs/CONDITIONS.md`), among
+                /// Goes on to the first step after the cursor at which a condition holds (`docs/reference/CONDITIONS.md`), among
                 /// the `steps_max` that follow, and says which; where there is none the cursor stays.
                 pub fn until(
                     &mut self,

@@ -2,8 +2,12 @@
 
 use std::rc::Rc;
 
+use lamplight_scenario::json::FileError;
+use lamplight_scenario::problems::refusal::bounds_text;
+use lamplight_scenario::problems::{cause_text, errors_text};
 use serde::Serialize;
 
+use super::call::Call;
 use super::circle::{Compared, Placements};
 use super::reply::{
     Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
@@ -11,10 +15,11 @@ use super::reply::{
 use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::draw::StageLayout;
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
-use crate::scene::problems::{invalid_text, problem_text};
-use crate::scene::registry::{self, OpenError, Progress, Protocol, begin_among, begin_file_among};
-use crate::scene::settings::{self, Setting, SettingsError};
-use crate::scene::{Lang, Player, Workbench, script, svg};
+use crate::scene::player::Change;
+use crate::scene::registry::{self, Progress, Protocol};
+use crate::scene::settings::{self, Setting};
+use crate::scene::source::{self, Rejected, SourceError, Variation};
+use crate::scene::{Command, Lang, Player, Workbench, script, svg};
 use crate::sim::Address;
 
 /// More steps than any cluster takes to start.
@@ -66,9 +71,32 @@ impl Host {
 
     /// Answers a request, whatever its bytes are.
     pub fn ask(&mut self, request: &[u8]) -> Vec<u8> {
-        match super::decode(request).and_then(|request| self.answer(request)) {
+        match Call::decode(request).and_then(|call| self.serve(call)) {
             Ok(reply) => reply,
             Err(wrong) => write(&Err::<(), Wrong>(wrong)),
+        }
+    }
+
+    fn serve(&mut self, call: Call) -> Result<Vec<u8>, Wrong> {
+        match call {
+            Call::Request(request) => self.answer(request),
+            Call::Find { condition, steps_max, lang } => {
+                let found = self.find(&condition, steps_max, lang);
+                Ok(self.reply(&found))
+            }
+            Call::OpenTimed { file, timed, seed, cursor, lang } => {
+                self.forget_opening();
+                let variation = Variation::Timed { timed: &timed, seed, cursor, lang };
+                let opened = self.begin(source::vary(self.protocols, &file, variation), None, None, lang);
+                Ok(self.reply(&opened))
+            }
+        }
+    }
+
+    pub(super) fn find(&mut self, condition: &str, steps_max: u32, lang: Lang) -> Result<bool, String> {
+        match steps_max {
+            0 => self.holds(condition, lang),
+            _ => self.until(condition, steps_max, lang).map(|step| step.is_some()),
         }
     }
 
@@ -94,7 +122,7 @@ impl Host {
                 let player = self.player()?;
                 player.set_glides(glides);
                 player.set_hurries(hurries);
-                let done = player.apply(command, lang).map_err(|refusal| refusal.text(lang));
+                let done = apply(player, command, lang);
                 let is_seen = done.as_ref().is_ok_and(|change| change.cursor) && !player.is_playing();
                 let frame = is_seen.then(|| player.bench().frame(lang));
                 let (stage, annotations) =
@@ -189,15 +217,29 @@ impl Host {
         slowdown: Option<u32>,
         lang: Lang,
     ) -> Result<Opening, Refused> {
-        (self.salvaged, self.opening) = (None, None);
-        self.openings = self.openings.wrapping_add(1);
+        self.forget_opening();
         if let Some(text) = script_of(&source) {
             return self.open_script(&text, seed, slowdown, lang);
         }
         let (begun, text) = match source {
-            Source::Text(text) => (begin_among(self.protocols, &text, seed), Some(text)),
-            Source::File(bytes, length) => (begin_file_among(self.protocols, &bytes, length, seed), None),
+            Source::Text(text) => (source::begin(self.protocols, &text, seed), Some(text)),
+            Source::File(bytes, length) => (source::begin_file(self.protocols, &bytes, length, seed), None),
         };
+        self.begin(begun, text, slowdown, lang)
+    }
+
+    fn forget_opening(&mut self) {
+        (self.salvaged, self.opening) = (None, None);
+        self.openings = self.openings.wrapping_add(1);
+    }
+
+    fn begin(
+        &mut self,
+        begun: source::Begun,
+        text: Option<String>,
+        slowdown: Option<u32>,
+        lang: Lang,
+    ) -> Result<Opening, Refused> {
         let run = begun.map_err(|error| self.refuse(error, lang))?;
         self.opening = Some(OnItsWay { run, text, slowdown });
         self.open_on(self.openings, lang)
@@ -243,7 +285,7 @@ impl Host {
                     };
                     return Ok(Opening::There(self.show(bench, slowdown)));
                 }
-                Progress::There(Err(error)) => return Err(self.refuse(error, lang)),
+                Progress::There(Err(error)) => return Err(self.refuse(error.into(), lang)),
                 Progress::OnItsWay(more) => run = more,
             }
             if (self.clock_ms)() >= end_ms {
@@ -254,7 +296,7 @@ impl Host {
     }
 
     /// Keeps what could be saved, and says what is wrong.
-    fn refuse(&mut self, OpenError { cause, salvaged }: OpenError, lang: Lang) -> Refused {
+    fn refuse(&mut self, Rejected { cause, salvaged }: Rejected, lang: Lang) -> Refused {
         self.salvaged = salvaged;
         Refused { text: cause.text(lang), can_be_salvaged: self.salvaged.is_some() }
     }
@@ -265,19 +307,19 @@ impl Host {
         lang: Lang,
     ) -> Result<Result<Opened, Rebuilt>, Wrong> {
         let file = self.bench()?.json();
-        Ok(match settings::open_with(self.protocols, &file, changes) {
+        Ok(match settings::rebuild(self.protocols, &file, changes) {
             Ok(bench) => Ok(self.show(begun(bench, "custom"), None)),
-            Err(SettingsError::Invalid(wrong)) => Err(Rebuilt::Settings(
+            Err(SourceError::File(FileError::Invalid(wrong))) => Err(Rebuilt::Settings(
                 wrong
                     .iter()
                     .map(|invalid| WrongSetting {
                         path: invalid.field.clone(),
-                        text: problem_text(&invalid.problem, lang),
-                        text_with_name: invalid_text(invalid, lang),
+                        text: cause_text(&invalid.cause, lang),
+                        text_with_name: errors_text(std::slice::from_ref(invalid), lang),
                     })
                     .collect(),
             )),
-            Err(SettingsError::Other(cause)) => Err(Rebuilt::Other(cause.text(lang))),
+            Err(cause) => Err(Rebuilt::Other(cause.text(lang))),
         })
     }
 
@@ -344,6 +386,14 @@ fn script_of(source: &Source) -> Option<String> {
         Source::File(bytes, length) => registry::text_of_file(bytes, *length)?,
     };
     script::protocol_of(&text).map(|_| text)
+}
+
+/// Applies a command. The error says why it was refused.
+pub(super) fn apply(player: &mut Player, command: Command, lang: Lang) -> Result<Change, String> {
+    if let Command::Act(action) = &command {
+        bounds_text(action, lang).map_or(Ok(()), Err)?;
+    }
+    player.apply(command, lang).map_err(|refusal| refusal.text(lang))
 }
 
 fn told(player: &mut Player, with_tape: bool, lang: Lang) -> Told {

@@ -15,7 +15,9 @@ use lamplight_protocol::{self as protocol, sorted};
 use lamplight_scene::{self as scene, lang};
 use lamplight_sim as sim;
 
+mod call;
 mod circle;
+mod compat;
 pub mod engine;
 pub mod experiment;
 mod host;
@@ -29,38 +31,17 @@ mod request;
 pub mod schema;
 
 pub use circle::CircleUpdate;
+pub use compat::{decode, encode};
 pub use host::Host;
 pub use manifest::{Card, Manifest, ProtocolCard, Words};
-pub use remote::{Answer, Carrier, Fault, Remote, at_once};
+pub use remote::{Answer, Carrier, Fault, Remote, SearchError, at_once};
 pub use reply::{
     Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
 };
 pub use request::{Export, PanelsWanted, Request, Source};
 
 /// The form of requests and replies; it rises with every change of either.
-pub const VERSION: u8 = 7;
+pub const VERSION: u8 = 8;
 
 /// The longest request, in bytes: the longest file with some room around it.
 pub const REQUEST_BYTES_MAX: usize = crate::scene::FILE_BYTES_READ + 1_024;
-
-/// Writes a request.
-pub fn encode(request: &Request) -> Vec<u8> {
-    // Writing into a vector fails only for what has no form, and every request has one.
-    postcard::to_extend(&(VERSION, request), Vec::new()).unwrap_or_default()
-}
-
-/// Reads a request.
-///
-/// # Errors
-/// If it is of another version, too long, or no request.
-pub fn decode(bytes: &[u8]) -> Result<Request, Wrong> {
-    match bytes.split_first() {
-        None => Err(Wrong::Malformed),
-        Some((version, _)) if *version != VERSION => Err(Wrong::Version(VERSION)),
-        Some(_) if bytes.len() > REQUEST_BYTES_MAX => Err(Wrong::TooLong),
-        Some((_, rest)) => match postcard::take_from_bytes(rest) {
-            Ok((request, [])) => Ok(request),
-            _ => Err(Wrong::Malformed),
-        },
-    }
-}

@@ -105,7 +105,7 @@ fn stage(
     view.acting = acting.filter(|_| view.highlighted.is_empty());
     view.known_revisions = request.revisions;
     let circle = bench.circle();
-    let mut list = layout.draw_with(bench.painters(), &frame, circle.as_deref(), &view);
+    let mut list = layout.redraw(&frame, circle.as_deref(), &view);
     list.label.clone_from(&frame.stage.headline);
     list
 }

@@ -76,7 +76,7 @@ impl Host {
         opened.map(drop).map_err(|refused| refused.text)
     }
 
-    /// Runs a script (`docs/SCRIPTS.md`) without changing the open run. Returns JSON with the link to its last step, the
+    /// Runs a script (`docs/reference/SCRIPTS.md`) without changing the open run. Returns JSON with the link to its last step, the
     /// result of each expectation, and the error if there is one.
     pub fn script_json(&self, text: &str, lang: Lang) -> String {
         let report = run_script(self.protocols, text, None, lang);
@@ -88,7 +88,7 @@ impl Host {
     fn command(&mut self, command: Command, lang: Lang) -> Result<u32, Why> {
         let player = self.player().map_err(|wrong| wrong.to_string())?;
         player.set_glides(false);
-        player.apply(command, lang).map_err(|refusal| refusal.text(lang))?;
+        super::host::apply(player, command, lang)?;
         // Nobody draws meanwhile.
         while player.is_moving() {
             player.tick(0);
@@ -229,7 +229,7 @@ impl Host {
     }
 
     /// The steps from one to another, both included and counted from 1, for another tool: `mermaid` or `shiviz`; or the run up
-    /// to the cursor as `trace` or `prometheus` (`docs/EXPORTS.md`).
+    /// to the cursor as `trace` or `prometheus` (`docs/reference/EXPORTS.md`).
     ///
     /// # Errors
     /// If no run is open, there is no such format, or the text would be too long.

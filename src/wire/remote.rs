@@ -9,6 +9,7 @@ use std::task::{Context, Poll, Waker};
 
 use serde::de::DeserializeOwned;
 
+use super::call::Call;
 use super::circle::{Compared, Placements};
 use super::host::Host;
 use super::reply::{Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong};
@@ -20,13 +21,25 @@ use crate::scene::metrics::Metrics;
 use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
 use crate::scene::player::Change;
 use crate::scene::settings::Setting;
-use crate::scene::{Command, Lang, Prompt, Selection};
-use crate::sim::Address;
+use crate::scene::{Action, Command, Lang, Prompt, Selection};
+use crate::sim::{Address, Scripted};
 
 /// The engine has stopped, or answers nonsense: whatever it held is gone.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[error("the engine has stopped: {0}")]
 pub struct Fault(pub String);
+
+/// Why a search for a condition has no result.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum SearchError {
+    /// The condition is invalid, for this reason.
+    #[error("{0}")]
+    Condition(String),
+    /// The engine has stopped; [`Remote::fault`] says why.
+    #[error("the engine has stopped")]
+    Stopped,
+}
 
 /// What an engine answers, as soon as it does; a fault if it has stopped.
 pub type Answer = Pin<Box<dyn Future<Output = Result<Vec<u8>, Fault>>>>;
@@ -39,8 +52,9 @@ pub trait Carrier {
     /// Ends the engine, also while it works, if that is possible. Whoever waits for an answer gets a fault.
     fn stop(&self) {}
 
-    /// Calls the engine's `until`, or `holds` if `steps_max` is 0, in order with the requests. The answer is empty if the
-    /// condition was not met, the byte 1 if it was, and otherwise the error in UTF-8.
+    /// Answers with nothing if a condition was not met, the byte 1 if it was, and otherwise the error in UTF-8. A
+    /// [`Remote`] never calls this: its searches travel through [`Carrier::carry`].
+    #[deprecated(since = "0.2.0", note = "use `Remote::find`")]
     fn search(&self, _condition: &str, _steps_max: u32, _lang: Lang) -> Answer {
         Box::pin(ready(Err(Fault("it cannot search for conditions".to_owned()))))
     }
@@ -54,12 +68,7 @@ impl Carrier for RefCell<Host> {
     }
 
     fn search(&self, condition: &str, steps_max: u32, lang: Lang) -> Answer {
-        let found = self.try_borrow_mut().map(|mut host| match steps_max {
-            0 => host.holds(condition, lang),
-            _ => host.until(condition, steps_max, lang).map(|step| step.is_some()),
-        });
-        let bytes = found.map(|found| found.map_or_else(String::into_bytes, |is_met| vec![1; is_met.into()]));
-        Box::pin(ready(bytes.map_err(|_| Fault("it is busy".to_owned()))))
+        Box::pin(ready(super::compat::search(self, condition, steps_max, lang)))
     }
 }
 
@@ -132,7 +141,11 @@ impl Remote {
 
     /// Asks, and notes how things stand then.
     async fn ask<T: DeserializeOwned>(&self, request: Request) -> Option<T> {
-        let bytes = self.carry(super::encode(&request)).await?;
+        self.call(Call::Request(request)).await
+    }
+
+    async fn call<T: DeserializeOwned>(&self, call: Call) -> Option<T> {
+        let bytes = self.carry(call.encode()).await?;
         match read(&bytes) {
             Ok((state, value)) => {
                 self.state.set(state);
@@ -200,7 +213,7 @@ impl Remote {
         slowdown: Option<u32>,
         lang: Lang,
     ) -> Result<Option<u32>, Refused> {
-        self.ask_to_open(Request::Open { source, seed, slowdown, lang }).await
+        self.ask_to_open(Call::Request(Request::Open { source, seed, slowdown, lang })).await
     }
 
     /// Goes on with an opening for about a frame, and returns the same.
@@ -208,11 +221,23 @@ impl Remote {
     /// # Errors
     /// As above; no text where another opening has begun.
     pub async fn open_on(&self, number: u32, lang: Lang) -> Result<Option<u32>, Refused> {
-        self.ask_to_open(Request::OpenOn { number, lang }).await
+        self.ask_to_open(Call::Request(Request::OpenOn { number, lang })).await
     }
 
-    async fn ask_to_open(&self, request: Request) -> Result<Option<u32>, Refused> {
-        let answer: Option<Result<Opening, Refused>> = self.ask(request).await;
+    /// Like [`Remote::open`], for the setup of a scenario file with more timed actions.
+    pub(crate) async fn open_timed(
+        &self,
+        file: String,
+        timed: Vec<Scripted<Action>>,
+        seed: u64,
+        cursor: u32,
+        lang: Lang,
+    ) -> Result<Option<u32>, Refused> {
+        self.ask_to_open(Call::OpenTimed { file, timed, seed, cursor, lang }).await
+    }
+
+    async fn ask_to_open(&self, call: Call) -> Result<Option<u32>, Refused> {
+        let answer: Option<Result<Opening, Refused>> = self.call(call).await;
         match answer.unwrap_or_else(|| Err(Refused::default()))? {
             Opening::There(opened) => self.opened(opened),
             Opening::OnItsWay(number) => return Ok(Some(number)),
@@ -270,23 +295,11 @@ impl Remote {
     /// 0, returns whether it holds at the cursor.
     ///
     /// # Errors
-    /// What is wrong with the condition. No text after a fault.
-    pub async fn search(&self, condition: &str, steps_max: u32, lang: Lang) -> Result<bool, String> {
-        if self.fault().is_some() {
-            return Err(String::new());
-        }
-        let answer = self.carrier.search(condition, steps_max, lang).await;
-        match answer.map_err(|fault| self.stop(fault)).as_deref() {
-            Ok([]) => Ok(false),
-            Ok([1]) if steps_max == 0 => Ok(true),
-            Ok([1]) => {
-                // The answer carries no state, so fetch the new cursor.
-                self.tick(0).await;
-                Ok(true)
-            }
-            Ok(text) => Err(std::str::from_utf8(text).unwrap_or_default().to_owned()),
-            Err(()) => Err(String::new()),
-        }
+    /// The condition is invalid, or the engine has stopped.
+    pub async fn find(&self, condition: &str, steps_max: u32, lang: Lang) -> Result<bool, SearchError> {
+        let call = Call::Find { condition: condition.to_owned(), steps_max, lang };
+        let found: Result<bool, String> = self.call(call).await.ok_or(SearchError::Stopped)?;
+        found.map_err(SearchError::Condition)
     }
 
     /// Whether the run plays.

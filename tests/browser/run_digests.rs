@@ -14,7 +14,7 @@ use wasm_bindgen_futures::JsFuture;
 const COMMITTED: &str = include_str!(concat!(env!("OUT_DIR"), "/digests.txt"));
 
 /// This build is unoptimized, so it samples the runs unless `SOAK` is set. `tests/engines.mjs` always checks all of them.
-const EVERY: usize = if option_env!("SOAK").is_some() { 1 } else { 10 };
+const EVERY: usize = if option_env!("SOAK").is_some() { 1 } else { 25 };
 
 fn name_and_line<P: Watched + Commands>() -> (&'static str, fn(u64) -> String) {
     (P::NAME, digests::line::<P>)

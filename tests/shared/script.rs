@@ -205,7 +205,7 @@ fn an_engine_opens_a_script_at_its_start_and_reports_to_an_editor() {
 
 #[test]
 fn every_script_of_the_manual_passes() {
-    let blocks = include_str!("../../docs/SCRIPTS.md").split("```lamp\n").skip(1);
+    let blocks = include_str!("../../docs/reference/SCRIPTS.md").split("```lamp\n").skip(1);
     assert!(blocks.clone().count() >= 2);
     for block in blocks {
         passed(block.split_once("```").unwrap().0);

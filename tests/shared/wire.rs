@@ -31,7 +31,7 @@ fn open_in(remote: &Remote, source: &str) {
 #[test]
 fn what_is_seen_through_the_wire_is_what_the_run_is() {
     let remote = remote();
-    for card in catalogue(Lang::En) {
+    for card in lamplight_testkit::soak::scenarios(catalogue(Lang::En), |card| &card.id) {
         open_in(&remote, &card.id);
         let mut player = Player::new(open(&card.id).ok().unwrap());
         for lang in Lang::ALL {

@@ -11,7 +11,7 @@ use crate::check::audit::{Audit, report_order};
 use crate::cli::progress::interrupted;
 use crate::cli::{CliError, shrink};
 
-/// The version of the JSON form (docs/CHECKING.md).
+/// The version of the JSON form (docs/internals/CHECKING.md).
 pub(super) const FORMAT: u32 = 1;
 
 type Counts = BTreeMap<String, u64>;

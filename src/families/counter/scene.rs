@@ -5,7 +5,7 @@ use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb};
 use lamplight_scene::model::{Field, Prompt, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::{Lang, meaning, say, word};
+use lamplight_scene::{Lang, Topic, meaning, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
@@ -27,6 +27,18 @@ impl Portray for Counter {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Counter", "计数器")
+    }
+
+    fn topic() -> Topic {
+        Topic::Other
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Counts increments on every node, and merges the counts by gossip.",
+            "各节点分别计数，并通过 gossip 合并计数。"
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -1,4 +1,4 @@
-//! Failure detection: fixed-timeout heartbeats, φ accrual, SWIM and Lifeguard. See `docs/protocols/swim.md`.
+//! Failure detection: fixed-timeout heartbeats, φ accrual, SWIM and Lifeguard. See `docs/reference/protocols/swim.md`.
 //!
 //! Without features, this crate is a protocol library with no I/O. `check` adds the checker, `scene` the scenarios and
 //! narration, `schema` the JSON Schema of the options, and `engine` the WebAssembly entry points.

@@ -1,6 +1,6 @@
-//! Maps and sets as sorted lists, and how lists are sorted.
+//! Maps and sets as sorted lists.
 //!
-//! They do what `BTreeMap`, `BTreeSet` and `slice::sort_by` do, in the same order, with a fraction of the code: those are
+//! They do what `BTreeMap` and `BTreeSet` do, in the same order, with a fraction of the code: those are
 //! compiled anew for each kind of element, an engine has dozens of kinds, and its size is what a reader of the page waits
 //! for. [`SortedMap`] and [`SortedSet`] are for what is as many as nodes, clients or transactions under way: a list takes longer
 //! for each key that is put into its middle. What grows with the keys of a store is in a [`LongMap`] or [`LongSet`], or,
@@ -12,10 +12,11 @@ mod long;
 mod map;
 mod set;
 mod shared;
-mod sort;
 
 pub use long::{LongMap, LongSet};
 pub use map::SortedMap;
 pub use set::SortedSet;
 pub use shared::{SharedMap, SharedSet};
-pub use sort::sort_by;
+
+#[allow(deprecated, reason = "a released path")]
+pub use crate::compat::sort_by;

@@ -5,8 +5,6 @@ use std::fmt::{self, Debug};
 
 use serde::Serialize;
 
-use super::sort_by;
-
 /// Values in order, each once.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct SortedSet<T>(Vec<T>);
@@ -106,7 +104,7 @@ impl<T: Ord> Extend<T> for SortedSet<T> {
 impl<T: Ord> FromIterator<T> for SortedSet<T> {
     fn from_iter<I: IntoIterator<Item = T>>(values: I) -> Self {
         let mut values: Vec<T> = values.into_iter().collect();
-        sort_by(&mut values, T::cmp);
+        values.sort_by(T::cmp);
         values.dedup();
         SortedSet(values)
     }

@@ -3,7 +3,7 @@
 //! * [`mermaid`]: a sequence diagram. [`shiviz`]: a log with vector clocks. [`prometheus`]: the metrics.
 //! * [`diagram`]: the space-time diagram as SVG; the stage's is [`super::svg`].
 //!
-//! The writers know no protocol and no recording: they work from [`super::account`] and from figures. `docs/EXPORTS.md` describes what they write.
+//! The writers know no protocol and no recording: they work from [`super::account`] and from figures. `docs/reference/EXPORTS.md` describes what they write.
 
 pub mod diagram;
 pub mod mermaid;

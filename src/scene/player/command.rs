@@ -43,7 +43,7 @@ pub enum Command {
     Faster,
     /// One speed down.
     Slower,
-    /// This slowdown, one of [`SLOWDOWNS`].
+    /// This slowdown, one of `SLOWDOWNS`.
     Slowdown(u32),
     /// Acts at the cursor.
     Act(#[serde(with = "super::super::as_json")] Action),

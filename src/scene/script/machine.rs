@@ -1,85 +1,77 @@
-//! The run that a script drives, with its protocol's type erased.
+//! The run of one protocol that a plan drives.
 //!
 //! An open run would not do: looking ahead and then acting opens a branch, and a history has only 64 of those.
 
 use std::sync::Arc;
 
+use lamplight_scenario::condition::{Names, holds_at_head};
+use lamplight_scenario::json::FileError;
+use lamplight_scenario::plan::{self, Machine, Pending, Position, STEPS_MAX};
+use lamplight_scenario::problems::errors_text;
+use lamplight_scenario::problems::refusal::{bounds_text, problem_text};
+use lamplight_scenario::script::Source;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::STEPS_MAX;
-use super::events::{self, Pending};
 use crate::condition::{self, Condition, Vocabulary};
 use crate::lang::Lang;
 use crate::open_run::OpenRun;
 use crate::portray::Portray;
-use crate::problems::invalid_texts;
 use crate::protocol::{ClientId, NodeId};
 use crate::scenario::Scenario;
-use crate::scenario::json::{self, JsonError};
 use crate::sim::{Cluster, Doer, EventId, InterventionOf, Problem, Recording, Scratch, Scripted};
-use crate::telling::problem_text;
 use crate::workbench::{Action, Workbench};
 
-/// About how many steps a return to an earlier step replays from its keyframe.
-pub(super) const REWIND_STEPS: u32 = 400;
-
-/// Starts a machine from the text of a scenario file.
-pub(crate) type Start = fn(&str) -> Result<Box<dyn Machine>, JsonError>;
-
-/// Where a run stands.
-#[derive(Clone, Copy)]
-pub(crate) struct Position {
-    pub steps: u32,
-    pub now_us: u64,
-    pub leader: Option<NodeId>,
-    /// The ID that the next event will get.
-    pub next_event: u32,
-}
-
-/// A run that only moves forward. Errors are sentences.
-pub(crate) trait Machine {
-    fn vocabulary(&self) -> Vocabulary;
-
-    fn timers(&self) -> &'static [&'static str];
-
-    /// The scenario file that it was started from, with every field.
-    fn file(&self) -> String;
-
-    fn position(&self) -> Position;
-
-    /// Takes one step, unless there is none up to this time.
-    fn step(&mut self, until_us: u64) -> Result<bool, Problem>;
-
-    /// Whether the protocol can read an action's command or operation.
-    fn check(&self, action: Action, lang: Lang) -> Result<(), String>;
-
-    /// Acts after the last step, or at a later time before which no step is due.
-    fn act(&mut self, action: Action, at_us: u64, lang: Lang) -> Result<(), String>;
-
-    /// The pending events from this ID on. An event keeps its ID here, although a timed action renumbers it in the run.
-    fn pending(&self, first: u32) -> Vec<Pending>;
-
-    /// An idle client whose next request goes to this node.
-    fn client_of(&self, node: NodeId) -> Option<ClientId>;
-
-    fn holds(&mut self, condition: &Condition) -> bool;
-
-    /// The current values of the facts that a condition mentions.
-    fn values(&self, condition: &Condition, lang: Lang) -> Vec<String>;
-
+/// A [`Machine`] whose run can be opened.
+trait Finish: Machine {
     /// The run, with its cursor at the last step and with these notices.
     fn finish(self: Box<Self>, notices: Vec<String>) -> Box<dyn Workbench>;
 }
 
-pub(crate) fn start<P: Portray>(file: &str) -> Result<Box<dyn Machine>, JsonError> {
-    let (scenario, _) = json::read_saved::<P>(file)?;
-    let recording = Recording::new(scenario.setup.clone(), scenario.seed);
-    Ok(Box::new(MachineOf { trail: recording.at(0), scenario, recording, timed: 0 }))
+/// A machine of any protocol.
+pub(crate) struct Started(Box<dyn Finish>);
+
+impl Started {
+    pub(super) fn finish(self, notices: Vec<String>) -> Box<dyn Workbench> {
+        self.0.finish(notices)
+    }
+}
+
+impl AsMut<dyn Machine> for Started {
+    fn as_mut(&mut self) -> &mut (dyn Machine + 'static) {
+        &mut *self.0
+    }
+}
+
+pub(crate) fn start<P: Portray>(source: &Source<'_>) -> Result<Started, FileError> {
+    Ok(Started(Box::new(MachineOf::<P>::new(source.scenario()?))))
+}
+
+/// Adds timed actions to a scenario's script. The caller checks the resulting setup.
+pub(crate) fn schedule<P: Portray>(
+    scenario: &mut Scenario<P>,
+    timed: &[Scripted<Action>],
+    lang: Lang,
+) -> Result<(), String> {
+    for Scripted { at_us, from_leader, act } in timed {
+        let line =
+            Scripted { at_us: *at_us, from_leader: *from_leader, act: parsed::<P>(act.clone(), lang)? };
+        Arc::make_mut(&mut scenario.setup).script.push(line);
+        scenario.preset = None;
+    }
+    Ok(())
+}
+
+fn parsed<P: Portray>(action: Action, lang: Lang) -> Result<InterventionOf<P>, String> {
+    action.try_map(
+        |command| read(&command, lang, P::parse_command),
+        |operation| read(&operation, lang, P::parse_operation),
+    )
 }
 
 struct MachineOf<P: Portray> {
     scenario: Scenario<P>,
+    vocabulary: Vocabulary,
     recording: Recording<P>,
     /// Follows the recording, to replay its last step for a condition about messages.
     trail: Cluster<P>,
@@ -108,12 +100,14 @@ fn renumbered<P: Portray>(act: InterventionOf<P>, nodes: u16, by: u32) -> Interv
 }
 
 impl<P: Portray> MachineOf<P> {
+    fn new(scenario: Scenario<P>) -> Self {
+        let recording = Recording::new(scenario.setup.clone(), scenario.seed);
+        let vocabulary = Vocabulary::of::<P>(scenario.setup.nodes, scenario.setup.clients);
+        MachineOf { trail: recording.at(0), scenario, vocabulary, recording, timed: 0 }
+    }
+
     fn typed(&self, action: Action, lang: Lang) -> Result<InterventionOf<P>, String> {
-        let act = action.try_map(
-            |command| read(&command, lang, P::parse_command),
-            |operation| read(&operation, lang, P::parse_operation),
-        )?;
-        Ok(renumbered::<P>(act, self.scenario.setup.nodes, self.timed))
+        Ok(renumbered::<P>(parsed::<P>(action, lang)?, self.scenario.setup.nodes, self.timed))
     }
 
     /// An intervention has the time of the step before it, so an action at a later time has to be part of the setup.
@@ -128,7 +122,7 @@ impl<P: Portray> MachineOf<P> {
         for line in &mut setup.script {
             line.act = renumbered::<P>(line.act.clone(), nodes, 1);
         }
-        setup.validate().map_err(|wrong| invalid_texts(&wrong, lang))?;
+        setup.check().map_err(|wrong| errors_text(&wrong, lang))?;
         let setup = Arc::new(setup);
         let mut recording = Recording::new(setup.clone(), self.scenario.seed);
         for (step, act) in self.recording.interventions() {
@@ -146,16 +140,20 @@ impl<P: Portray> MachineOf<P> {
 }
 
 impl<P: Portray> Machine for MachineOf<P> {
-    fn vocabulary(&self) -> Vocabulary {
-        Vocabulary::of::<P>(self.scenario.setup.nodes, self.scenario.setup.clients)
+    fn names(&self) -> Names<'_> {
+        self.vocabulary.names()
     }
 
     fn timers(&self) -> &'static [&'static str] {
         P::TIMERS
     }
 
-    fn file(&self) -> String {
-        json::write(&self.scenario)
+    fn schedule(&mut self, timed: &[Scripted<Action>], lang: Lang) -> Result<(), String> {
+        let mut scenario = Scenario::of_setup((*self.scenario.setup).clone(), self.scenario.seed);
+        schedule(&mut scenario, timed, lang)?;
+        scenario.setup.check().map_err(|wrong| errors_text(&wrong, lang))?;
+        *self = MachineOf::new(scenario);
+        Ok(())
     }
 
     fn position(&self) -> Position {
@@ -182,6 +180,7 @@ impl<P: Portray> Machine for MachineOf<P> {
     }
 
     fn act(&mut self, action: Action, at_us: u64, lang: Lang) -> Result<(), String> {
+        bounds_text(&action, lang).map_or(Ok(()), Err)?;
         let act = self.typed(action, lang)?;
         if at_us > self.recording.head().now_us() {
             return self.act_later(act, at_us, lang);
@@ -190,7 +189,7 @@ impl<P: Portray> Machine for MachineOf<P> {
     }
 
     fn pending(&self, first: u32) -> Vec<Pending> {
-        let mut all = events::pending(self.recording.head(), first + self.timed);
+        let mut all = plan::pending(self.recording.head(), first + self.timed);
         all.iter_mut().for_each(|event| event.id.0 -= self.timed);
         all
     }
@@ -207,7 +206,7 @@ impl<P: Portray> Machine for MachineOf<P> {
     }
 
     fn holds(&mut self, condition: &Condition) -> bool {
-        condition::holds_at_head(&self.recording, &mut self.trail, condition)
+        holds_at_head(&self.recording, &mut self.trail, condition, condition::tables())
     }
 
     fn values(&self, condition: &Condition, lang: Lang) -> Vec<String> {
@@ -216,7 +215,9 @@ impl<P: Portray> Machine for MachineOf<P> {
         let invariant = violation.map(|(_, violation)| P::violation_text(violation, lang).0);
         condition.values(&condition::facts(head), &condition::cluster_facts(head), invariant.as_deref())
     }
+}
 
+impl<P: Portray> Finish for MachineOf<P> {
     fn finish(mut self: Box<Self>, notices: Vec<String>) -> Box<dyn Workbench> {
         self.scenario.cursor = self.recording.steps();
         let mut run = OpenRun::new(&self.scenario, self.recording);

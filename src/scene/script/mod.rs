@@ -1,26 +1,72 @@
-//! Scripts: scenarios that people write, one statement per line (`docs/SCRIPTS.md`).
+//! Scripts: scenarios that people write, one statement per line (`docs/reference/SCRIPTS.md`).
 //!
 //! Running a script yields an ordinary run with explicit interventions. [`crate::registry::run_script`] runs one, and
-//! [`print()`] writes a scenario as one. Only `machine` and the outer part of the printer are generic over protocols.
+//! [`print()`] writes a scenario as one.
 
-mod events;
-mod header;
 mod machine;
-mod print;
-mod report;
-mod run;
-mod statement;
-mod words;
 
-pub use header::protocol_of;
-pub(crate) use machine::{Start, start};
-pub use print::print;
-pub use report::{Expectation, Report, ScriptError};
-pub(crate) use run::run;
+use std::convert::Infallible;
 
-/// The version of the language.
-pub const FORMAT: u64 = 1;
-/// The longest script, in bytes.
-pub const BYTES_MAX: usize = 1024 * 1024;
-/// The most steps of a script's run.
-pub const STEPS_MAX: u32 = 200_000;
+pub use lamplight_scenario::plan::STEPS_MAX;
+use lamplight_scenario::script::{self as language, Execution};
+pub use lamplight_scenario::script::{BYTES_MAX, Expectation, FORMAT, ScriptError, protocol_of};
+use serde::Serialize;
+
+pub(crate) use self::machine::{schedule, start};
+use crate::lang::Lang;
+use crate::portray::Portray;
+use crate::scenario::Scenario;
+use crate::scenario::json::text_of;
+use crate::workbench::Workbench;
+
+/// Starts a cluster of one protocol from a script's header.
+pub(crate) type Start = language::Start<machine::Started>;
+
+/// The result of running a script. Its sentences are in the language that was asked for.
+#[derive(Default)]
+#[non_exhaustive]
+pub struct Report {
+    /// The protocol that the script names, known or not.
+    pub protocol: String,
+    /// The run, with its cursor where the script ended. `None` if the script was refused before it started.
+    pub run: Option<Box<dyn Workbench>>,
+    /// The result of each `expect` line that was reached.
+    pub expectations: Vec<Expectation>,
+    /// Why the script did not run to its end.
+    pub error: Option<ScriptError>,
+}
+
+/// Runs a script for one of these protocols. A seed replaces the script's own.
+pub(crate) fn run(among: &[(&'static str, Start)], text: &str, seed: Option<u64>, lang: Lang) -> Report {
+    let Execution { protocol, machine, expectations, error } = language::run(among, text, seed, lang);
+    let failed = expectations.iter().filter(|expectation| !expectation.holds);
+    let run = machine.map(|machine| machine.finish(failed.map(|failed| failed.message.clone()).collect()));
+    let protocol = run.as_ref().map_or(protocol, |run| run.protocol().to_owned());
+    Report { protocol, run, expectations, error }
+}
+
+/// The script of a scenario: a header with what differs from the defaults, one `at step N:` line for each intervention,
+/// and a wait until the cursor. The text ends with a line break, so `expect` lines can be appended.
+///
+/// An intervention that is impossible is printed too, and the script then stops at its line with an error.
+pub fn print<P: Portray>(scenario: &Scenario<P>) -> String {
+    language::print(scenario, |act| {
+        let Ok(action) = act.try_map(
+            |command| Ok::<_, Infallible>(typed(&command, P::command_text, P::parse_command)),
+            |operation| Ok(typed(&operation, P::operation_text, P::parse_operation)),
+        );
+        action
+    })
+}
+
+/// A command or an operation as a person would type it, or as JSON if that text would not be read back the same.
+fn typed<T: Serialize>(
+    value: &T,
+    write: fn(&T) -> String,
+    read: fn(&str, Lang) -> Result<T, String>,
+) -> String {
+    let (text, json) = (write(value), text_of(value));
+    let is_plain = text.trim() == text
+        && text.bytes().all(|byte| matches!(byte, b' '..=b'~') && !matches!(byte, b'#' | b'"'));
+    if is_plain && read(&text, Lang::En).is_ok_and(|again| text_of(&again) == json) { text } else { json }
+}

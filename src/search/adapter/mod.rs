@@ -17,11 +17,11 @@ use crate::lang::Lang;
 use crate::meter::Meter;
 use crate::protocol::{RuleName, RuleSet};
 use crate::scene::condition::Vocabulary;
-use crate::scene::load::{link_of, load};
-use crate::scene::problems::invalid_texts;
+use crate::scene::load::link_of;
 use crate::scene::property::PropertyKind;
 use crate::scene::scenario::Scenario;
 use crate::scene::scenario::json::value_of;
+use crate::scene::source::load;
 use crate::scene::{Portray, Prompt};
 use crate::sim::Cluster;
 use crate::sim::random::Stream;
@@ -84,7 +84,7 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
     }
 
     fn invalid(&self, setup: &Setup, lang: Lang) -> Option<String> {
-        Some(invalid_texts(&typed_setup::<P>(setup)?.validate().err()?, lang))
+        Some(lamplight_scenario::problems::errors_text(&typed_setup::<P>(setup)?.check().err()?, lang))
     }
 
     fn start<'a>(
@@ -94,7 +94,7 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
         watching: Watching<'a>,
     ) -> Option<Box<dyn Simulation + 'a>> {
         let setup = typed_setup::<P>(setup)?;
-        setup.validate().ok()?;
+        setup.check().ok()?;
         Some(Box::new(Running::new(Cluster::new(Arc::new(setup), seed), watching)))
     }
 

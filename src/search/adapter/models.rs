@@ -52,7 +52,7 @@ pub(super) async fn explore<P: Checkable + Portray>(
         options: plan.options.clone(),
         ..ClusterSetup::default()
     };
-    setup.validate().ok()?;
+    setup.check().ok()?;
 
     let mut exploration = model.start();
     while !meter.is_stopped() && !exploration.advance(BATCH_STATES) {

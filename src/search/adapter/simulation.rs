@@ -19,7 +19,6 @@ use crate::sim::random::Stream;
 use crate::sim::recording::happening_code;
 use crate::sim::step::{Body, Event, Loss};
 use crate::sim::{Address, Cluster, Doer, EventId, Happening, Problem, Scratch, Step, Watcher, Workload};
-use crate::sorted::sort_by;
 use crate::subject::{
     Act, Contract, Finding, Kind, Label, LastStep, NodeState, Payload, Pending, Simulation, Text, Watching,
 };
@@ -112,7 +111,7 @@ fn lost_message(loss: Loss) -> Pending {
 }
 
 fn sort_by_due_time(pending: &mut [Pending]) {
-    sort_by(pending, |a, b| (a.due_us, a.id).cmp(&(b.due_us, b.id)));
+    pending.sort_unstable_by_key(|event| (event.due_us, event.id));
 }
 
 impl<P: Checkable + Portray> Observer<'_, P> {

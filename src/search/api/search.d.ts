@@ -1,4 +1,4 @@
-// The JSON that the search methods of a checker module take and return (docs/SEARCH.md).
+// The JSON that the search methods of a checker module take and return (docs/guides/SEARCH.md).
 // A method throws an Error with a sentence for the reader if its input is invalid.
 // A `source` is a link, the text of a JSON scenario, or the address of a built-in scenario ("raft/calm?seed=7").
 // A `link` is a fragment without "#". Steps count from 1.
@@ -40,7 +40,7 @@ export interface SearchRequest {
     source?: string;
     /** Names of rules to break. */
     rules?: string[];
-    /** What to search for (docs/CONDITIONS.md). Without it, any violation. */
+    /** What to search for (docs/reference/CONDITIONS.md). Without it, any violation. */
     condition?: string;
     /** The size of drawn setups. Without it, 3 and 5 take turns. */
     nodes?: number;

@@ -1,4 +1,4 @@
-//! The time until a condition holds, over many seeds and for several settings (`docs/PROPERTIES.md`).
+//! The time until a condition holds, over many seeds and for several settings (`docs/reference/PROPERTIES.md`).
 
 mod chart;
 mod request;

@@ -5,10 +5,9 @@ use serde_json::{Map, Value, json};
 
 use crate::lang::Lang;
 use crate::scene::Portray;
-use crate::scene::load::load;
-use crate::scene::problems::invalid_texts;
 use crate::scene::scenario::json;
-use crate::scene::settings::{self, Setting, SettingValue, SettingsError};
+use crate::scene::settings::{self, Setting, SettingValue};
+use crate::scene::source::load;
 use crate::sim::{ClusterSetup, Intervention, limits};
 use crate::{say, word};
 
@@ -107,7 +106,7 @@ impl SideRequest {
     }
 
     pub(super) fn setup<P: Portray>(&self, file: &str, lang: Lang) -> Result<ClusterSetup<P>, String> {
-        settings::setup_with(file, &self.settings(lang)?).map_err(|error| refusal(error, lang))
+        settings::changed_setup(file, &self.settings(lang)?).map_err(|error| error.text(lang))
     }
 
     fn settings(&self, lang: Lang) -> Result<Vec<Setting>, String> {
@@ -121,16 +120,6 @@ impl SideRequest {
             })
         };
         self.changes.iter().map(setting).collect()
-    }
-}
-
-fn refusal(error: SettingsError, lang: Lang) -> String {
-    match error {
-        SettingsError::Invalid(invalid) => {
-            let list = invalid_texts(&invalid, lang);
-            say!(lang, "Invalid settings: {list}.", "设置无效：{list}。")
-        }
-        SettingsError::Other(cause) => cause.text(lang),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The status of each property at one step of a run, and the clients' history up to there (`docs/PROPERTIES.md`).
+//! The status of each property at one step of a run, and the clients' history up to there (`docs/reference/PROPERTIES.md`).
 
 mod history;
 mod observer;
@@ -10,7 +10,7 @@ use self::observer::Observer;
 use crate::check::Checkable;
 use crate::lang::Lang;
 use crate::scene::Portray;
-use crate::scene::load::load;
+use crate::scene::source::load;
 use crate::sim::Recording;
 
 /// The most steps that are checked.

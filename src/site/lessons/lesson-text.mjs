@@ -1,5 +1,5 @@
 // Reads the notation of a lesson: prose in CommonMark, and lines that begin with `@` and bind it to places of a run
-// (`docs/LESSONS.md`). It knows neither engines nor HTML; what is wrong is an error with its file and line.
+// (`docs/guides/LESSONS.md`). It knows neither engines nor HTML; what is wrong is an error with its file and line.
 
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
@@ -32,7 +32,7 @@ function readHead(file, lines) {
   return { head: { ...head, scenario: readScenario(file, 1, head.scenario) }, next: at + 1 };
 }
 
-/** A script (`docs/SCRIPTS.md`), by its path from the lesson's folder. */
+/** A script (`docs/reference/SCRIPTS.md`), by its path from the lesson's folder. */
 function readScript(file, line, id, settings) {
   const path = resolve(dirname(file), id);
   if (settings.length) throw new LessonError(file, line, `Put the seed and settings in the header of ${id}`);

@@ -1,5 +1,5 @@
 // @ts-check
-// A lesson author's tools. They use the engines of a built site (`SITE`, by default dist). See docs/LESSONS.md.
+// A lesson author's tools. They use the engines of a built site (`SITE`, by default dist). See docs/guides/LESSONS.md.
 //
 //   scripts/lesson check COURSE[/LESSON] [--en]
 //   scripts/lesson story SCENARIO FROM TO [seed=7 nodes=3 …] ['until n1 leads | crash n1' …] [--panels]
@@ -77,7 +77,7 @@ try {
     const { folder, lessons } = await build(isChinese ? ["en", "zh"] : ["en"]);
     const pages = lessons.map((/** @type {{ course: string, slug: string }} */ { course, slug }) => `${course}/${slug}${isChinese ? ".zh" : ""}`);
     await contactSheets(folder, pages, { isPhone: flags.includes("--phone"), isDark: flags.includes("--dark") });
-  } else throw new Error("Usage: scripts/lesson check|story|shots …; see docs/LESSONS.md.");
+  } else throw new Error("Usage: scripts/lesson check|story|shots …; see docs/guides/LESSONS.md.");
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exit(1);

@@ -58,7 +58,7 @@ const commit = () => {
 };
 for (const name of ["LICENSE-APACHE", "LICENSE-MIT"]) copyFileSync(name, join(out, name));
 // Its links lead into the repository, which the package does not hold; tools for docs would call them dead.
-const guide = readFileSync("docs/EMBEDDING.md", "utf8").replace(/\[([^\]]+)\]\((?!https?:)[^)]*\)/g, "$1");
+const guide = readFileSync("docs/guides/EMBEDDING.md", "utf8").replace(/\[([^\]]+)\]\((?!https?:)[^)]*\)/g, "$1");
 writeFileSync(join(out, "README.md"), guide);
 for (const name of readdirSync("src/embed").filter((name) => name.endsWith(".d.ts"))) copyFileSync(join("src/embed", name), join(out, name));
 const json = (name, value) => writeFileSync(join(out, name), `${JSON.stringify(value, null, 2)}\n`);

@@ -1,13 +1,13 @@
 //! What the page does in a frame: it asks the run for what has changed, and draws what moves without Yew. When each
-//! part has its turn is decided in [`crate::scene::pacing`].
+//! part has its turn is decided in [`crate::support::pacing`].
 
 use std::rc::Rc;
 
 use super::Msg;
 use super::page::{Layout, Page};
 use crate::scene::Command;
-use crate::scene::pacing::{Columns, PanelsDue, Part};
 use crate::scene::player::{Change, Notice};
+use crate::support::pacing::{Columns, PanelsDue, Part};
 use crate::ui::ask::{Ask, Panel};
 use crate::ui::dom;
 use crate::ui::snapshot::InView;

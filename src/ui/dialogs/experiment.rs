@@ -43,7 +43,7 @@ impl Target {
         let mut steady_state = "";
         for &condition in SUGGESTED_CONDITIONS {
             steady_state = condition;
-            if run.search(condition, 0, lang).await.is_ok() {
+            if run.find(condition, 0, lang).await.is_ok() {
                 break;
             }
         }

@@ -1,7 +1,5 @@
 //! Figures as people type them: read with their bounds, and written back.
 
-use wasm_bindgen::JsValue;
-
 use crate::say;
 use crate::scene::Lang;
 
@@ -18,12 +16,9 @@ pub(crate) fn percent(ppm: u32) -> String {
     (f64::from(ppm) / 10_000.0).to_string()
 }
 
-/// A finite decimal number. The browser parses it, because Rust's parser would add 13 KB to the download.
+/// A finite decimal number.
 pub(crate) fn decimal(text: &str) -> Option<f64> {
-    let text = text.trim();
-    // JavaScript also accepts an empty text and other bases.
-    let is_decimal = !text.is_empty() && text.bytes().all(|byte| b"0123456789+-.eE".contains(&byte));
-    Some(JsValue::from_str(text).unchecked_into_f64()).filter(|number| is_decimal && number.is_finite())
+    text.trim().parse().ok().filter(|number: &f64| number.is_finite())
 }
 
 fn number(text: &str, least: f64, most: f64) -> Option<f64> {

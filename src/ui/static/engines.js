@@ -12,21 +12,7 @@ async function start({ script, module }) {
   fetched.catch(() => {});
   const glue = await import(script);
   await glue.default({ module_or_path: fetched });
-  const engine = new glue.Engine();
-  engine.search = (...query) => search(engine, ...query);
-  return engine;
-}
-
-/** Searches the run for a condition, and answers in the form that `Carrier::search` describes. */
-function search(engine, condition, stepsMax, lang) {
-  try {
-    const isMet = stepsMax ? engine.until(condition, stepsMax, lang) !== undefined : engine.holds(condition, lang);
-    return new Uint8Array(isMet ? [1] : []);
-  } catch (error) {
-    // An invalid condition throws a plain Error. Anything else, such as a trap, is a fault of the engine.
-    if (error.name !== "Error") throw error;
-    return new TextEncoder().encode(error.message);
-  }
+  return new glue.Engine();
 }
 
 /** The worker: answers requests in their order. */
@@ -35,8 +21,8 @@ function serve() {
   self.postMessage("here");
   self.onmessage = async ({ data }) => {
     try {
-      if (data instanceof Uint8Array || data.search) {
-        const answer = data.search ? engine.search(...data.search) : engine.ask(data);
+      if (data instanceof Uint8Array) {
+        const answer = engine.ask(data);
         self.postMessage(answer, [answer.buffer]);
       } else {
         engine = await start(data);
@@ -92,11 +78,6 @@ function inWorker(worker, heard = []) {
               // A copy, because the request lies in the page's memory.
               const copy = request.slice();
               worker.postMessage(copy, [copy.buffer]);
-            }),
-          search: (...search) =>
-            new Promise((resolve, reject) => {
-              waiting.push({ resolve, reject });
-              worker.postMessage({ search });
             }),
           free: () => stop("the engine was released"),
         });

@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
-use serde_json::Value;
+use lamplight_scenario::experiment::{ExperimentFile, KINDS};
+use serde_json::{Map, Value, json};
 
-use super::definition::{Experiment, ExperimentError, KINDS};
+use super::{Experiment, ExperimentError};
 use crate::lang::Lang;
 use crate::scene::word;
 
@@ -168,7 +169,23 @@ impl Form {
     /// # Errors
     /// The first invalid field.
     pub fn experiment(&self, scenario: &str, lang: Lang) -> Result<Experiment, ExperimentError> {
-        Experiment::from_value(&serde_json::from_str(&self.file(scenario)).unwrap_or_default(), lang)
+        let [mut fault, radius, hypothesis, mut file] = self.groups(lang).map(|(_, fields)| {
+            let member = |Field { path, value, .. }: Field| {
+                (path.rsplit('.').next().unwrap_or(path).to_owned(), Value::from(value))
+            };
+            fields.into_iter().map(member).collect::<Map<_, _>>()
+        });
+        fault.insert("kind".to_owned(), self.kind().into());
+        // As in a file, the scenario is an object or a name.
+        let scenario = scenario.parse().ok().filter(Value::is_object).unwrap_or_else(|| scenario.into());
+        let sections = [
+            ("scenario", scenario),
+            ("faults", json!([fault])),
+            ("blast_radius", radius.into()),
+            ("steady_state", hypothesis.into()),
+        ];
+        file.extend(sections.map(|(name, value)| (name.to_owned(), value)));
+        ExperimentFile::from_value(&file.into(), lang).map(Experiment::of)
     }
 }
 

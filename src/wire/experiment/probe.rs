@@ -3,10 +3,12 @@
 use std::future::Future;
 use std::pin::Pin;
 
-use super::definition::ExperimentError;
+use lamplight_scenario::plan::Plan;
+
+use super::ExperimentError;
 use crate::lang::Lang;
 use crate::scene::{Command, word};
-use crate::{Remote, Source};
+use crate::{Refused, Remote, Source};
 
 /// The most steps of one run. A run that needs more is inconclusive.
 const RUN_STEPS_MAX: u32 = 500_000;
@@ -61,7 +63,27 @@ impl Probe<'_> {
 
     /// Opens a run. `field` is blamed if it is invalid.
     pub(super) async fn open(&self, field: &str, source: String) -> Result<(), Halt> {
-        let mut opening = self.engine.open(Source::Text(source), None, None, self.lang).await;
+        self.finish_opening(field, self.engine.open(Source::Text(source), None, None, self.lang).await).await
+    }
+
+    /// Opens the setup of a scenario file with a plan's faults, and runs it for `cursor` steps.
+    pub(super) async fn open_planned(
+        &self,
+        field: &str,
+        file: &str,
+        plan: Plan,
+        seed: u64,
+        cursor: u32,
+    ) -> Result<(), Halt> {
+        let opening = self.engine.open_timed(file.to_owned(), plan.timed, seed, cursor, self.lang).await;
+        self.finish_opening(field, opening).await
+    }
+
+    async fn finish_opening(
+        &self,
+        field: &str,
+        mut opening: Result<Option<u32>, Refused>,
+    ) -> Result<(), Halt> {
         while let Some(number) = opening.map_err(|refused| self.error(field, &refused.text))? {
             self.proceed().await?;
             opening = self.engine.open_on(number, self.lang).await;
@@ -81,7 +103,10 @@ impl Probe<'_> {
 
     async fn search(&self, field: &str, condition: &str, steps_max: u32) -> Result<bool, Halt> {
         self.proceed().await?;
-        self.engine.search(condition, steps_max, self.lang).await.map_err(|text| self.error(field, &text))
+        self.engine
+            .find(condition, steps_max, self.lang)
+            .await
+            .map_err(|error| self.error(field, &error.to_string()))
     }
 
     /// Advances until a condition holds, an invariant is violated or the deadline comes.

@@ -1,15 +1,22 @@
 //! Runs an experiment: for each seed a warm-up, the faults, their rollback and the recovery.
 
-use super::definition::{Effect, Experiment, ExperimentError, THIS_NODE};
+use lamplight_scenario::experiment::{self as schedule, Effect, Strike, THIS_NODE, Topology};
+
 use super::probe::{Halt, Pace, Probe, Stop};
 use super::report::{Outcome, Report, Run};
-use super::schedule::{self, Strike};
-use super::script::{self, Template};
+use super::{Experiment, ExperimentError};
 use crate::Remote;
 use crate::lang::Lang;
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::{Command, say, word};
-use crate::sim::{Address, Intervention};
+use crate::sim::{Address, Intervention, limits};
+
+/// The scenario that every run starts from.
+struct Template {
+    /// Its scenario file.
+    file: String,
+    topology: Topology,
+}
 
 impl Experiment {
     /// Runs every seed in this engine, replacing whatever is open there. If `pace` cancels, the report covers the runs that
@@ -47,30 +54,30 @@ impl Experiment {
         let nodes = facts.nodes;
         let mut parties: Vec<Address> = (0..nodes).map(|node| Address::Node(NodeId(node))).collect();
         parties.extend((0..facts.clients).map(|client| Address::Client(ClientId(client))));
-        let template = Template::new(&engine.file().await, parties, engine.conditions().await.network);
-        let mut template = template.ok_or_else(|| probe.error("scenario", ""))?;
+        let topology = Topology { parties, network: engine.conditions().await.network };
+        let template = Template { file: engine.file().await, topology };
 
-        let filter = self.radius.filter.as_ref().map(|filter| about(NodeId(0), filter));
+        let filter = self.definition.radius.filter.as_ref().map(|filter| about(NodeId(0), filter));
         let conditions = [
-            ("steady_state.condition", Some(&self.steady_state)),
+            ("steady_state.condition", Some(&self.definition.steady_state)),
             ("blast_radius.where", filter.as_ref()),
-            ("abort", self.abort.as_ref()),
+            ("abort", self.definition.abort.as_ref()),
         ];
         for (field, condition) in conditions {
             let Some(condition) = condition else { continue };
             probe.holds(field, condition).await?;
         }
-        if self.radius.nodes.iter().any(|node| node.0 >= nodes) {
+        if self.definition.radius.nodes.iter().any(|node| node.0 >= nodes) {
             let text =
                 say!(lang, "The scenario's nodes are n1 to n{nodes}.", "此场景的节点是 n1 到 n{nodes}。");
             return Err(probe.error("blast_radius.nodes", &text));
         }
 
-        // Only the protocol can parse a command. Send it to n1, which starts in step 1, and read it from the saved run.
-        probe.open("scenario", template.file(&[], &[], 0, 1)).await?;
-        let listed = &self.radius.nodes;
+        // Only the protocol can parse a command. Send it to n1, which starts in step 1.
+        probe.open_planned("scenario", &template.file, Default::default(), 0, 1).await?;
+        let listed = &self.definition.radius.nodes;
         let may_hit_all = listed.is_empty() || (0..nodes).all(|node| listed.contains(&NodeId(node)));
-        for (index, fault) in self.faults.iter().enumerate() {
+        for (index, fault) in self.definition.faults.iter().enumerate() {
             if matches!(fault.effect, Effect::Partition) && may_hit_all && fault.count >= usize::from(nodes) {
                 let text = word!(
                     lang,
@@ -79,36 +86,42 @@ impl Experiment {
                 );
                 return Err(probe.error("blast_radius.max_at_once", text));
             }
-            let mut operations = [None, None];
             if let Effect::Command(texts) = &fault.effect {
-                for ((key, text), parsed) in ["do", "undo"].into_iter().zip(texts).zip(&mut operations) {
+                for (key, text) in ["do", "undo"].into_iter().zip(texts) {
                     let Some(operation) = text.clone() else { continue };
                     let act = Command::Act(Intervention::Operation { node: NodeId(0), operation });
                     probe.apply(&format!("faults[{index}].{key}"), act).await?;
-                    *parsed = script::last_operation(&engine.file().await);
                 }
             }
-            template.operations.push(operations);
         }
         Ok(template)
     }
 
     async fn run_seed(&self, probe: &Probe<'_>, template: &Template, seed: u64) -> Result<Run, Halt> {
         let engine = probe.engine;
-        let open = |strikes: &[Strike], cursor| {
-            probe.open("faults", template.file(&self.faults, strikes, seed, cursor))
+        let open = async |strikes: &[Strike], cursor| {
+            let plan = template.topology.plan(&self.definition.faults, strikes).ok_or_else(|| {
+                let most = limits::INTERVENTIONS_MAX;
+                let text = say!(
+                    probe.lang,
+                    "The faults need more than {most} actions in one run.",
+                    "这些故障在一次运行中需要超过 {most} 个操作。"
+                );
+                probe.error("faults", &text)
+            })?;
+            probe.open_planned("faults", &template.file, plan, seed, cursor).await
         };
         let mut run = Run::new(seed);
         let mut strikes = Vec::new();
         open(&[], 0).await?;
-        run.outcome = match probe.watch("violated", self.warmup_us - 1).await? {
+        run.outcome = match probe.watch("violated", self.definition.warmup_us - 1).await? {
             Stop::Violation => Outcome::Violation,
             Stop::Limit => Outcome::Limit,
-            _ if !probe.holds("", &self.steady_state).await? => Outcome::NoSteadyState,
+            _ if !probe.holds("", &self.definition.steady_state).await? => Outcome::NoSteadyState,
             _ => {
-                let (targets, most) = (self.targets(probe).await?, self.radius.max_at_once);
+                let (targets, most) = (self.targets(probe).await?, self.definition.radius.max_at_once);
                 (strikes, run.faults_skipped) =
-                    schedule::draw(&self.faults, &targets, most, self.warmup_us, seed);
+                    schedule::draw(&self.definition.faults, &targets, most, self.definition.warmup_us, seed);
                 Outcome::NoFault
             }
         };
@@ -155,8 +168,10 @@ impl Experiment {
         let Some(frame) = probe.engine.frame(probe.lang).await else { return Ok(targets) };
         for party in &frame.stage.parties {
             let Some(node) = party.address.node() else { continue };
-            if party.up && (self.radius.nodes.is_empty() || self.radius.nodes.contains(&node)) {
-                match &self.radius.filter {
+            if party.up
+                && (self.definition.radius.nodes.is_empty() || self.definition.radius.nodes.contains(&node))
+            {
+                match &self.definition.radius.filter {
                     Some(filter) if !probe.holds("blast_radius.where", &about(node, filter)).await? => {}
                     _ => targets.push(node),
                 }
@@ -168,16 +183,18 @@ impl Experiment {
     /// Follows the open run from a steady state until the end of the recovery period, or the step that decides it.
     /// Returns the outcome and the longest outage.
     async fn observe(&self, probe: &Probe<'_>, rollback_us: u64) -> Result<(Outcome, u64), Halt> {
-        let end_us = rollback_us + self.recovery_us;
-        let abort = self.abort.as_ref().map(|abort| format!("({abort}) and time < {rollback_us}us"));
+        let end_us = rollback_us + self.definition.recovery_us;
+        let abort =
+            self.definition.abort.as_ref().map(|abort| format!("({abort}) and time < {rollback_us}us"));
         let (mut outage_since_us, mut longest_us) = (None::<u64>, 0);
         loop {
             let negation = if outage_since_us.is_some() { "" } else { "not " };
-            let mut change = format!("{negation}({})", self.steady_state);
+            let mut change = format!("{negation}({})", self.definition.steady_state);
             if let Some(abort) = &abort {
                 change.extend([" or ", abort]);
             }
-            let tolerated_us = outage_since_us.zip(self.tolerance_us).map(|(since, most)| since + most);
+            let tolerated_us =
+                outage_since_us.zip(self.definition.tolerance_us).map(|(since, most)| since + most);
             let deadline_us = tolerated_us.map_or(end_us, |us| us.min(end_us));
             let stop = probe.watch(&change, deadline_us).await?;
             let now_us = if stop == Stop::Deadline { deadline_us } else { probe.engine.state().now_us };

@@ -17,7 +17,7 @@ use std::ops::Range;
 use balancer::Balancer;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, SyncId, Watched,
 };
 pub use message::{AttemptId, AttemptKind, Command, Failure, Message, Outcome, Request, Timer};
@@ -48,30 +48,26 @@ pub(crate) enum Role {
 }
 
 /// What a role needs to handle one input.
-pub(crate) struct Context<'a, 'b> {
-    id: NodeId,
-    nodes: u16,
-    options: &'a Options,
+pub(crate) type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Balancing, Own>;
+
+/// What the roles share during one input.
+pub(crate) struct Own {
     settings: Settings,
-    now_us: u64,
-    surroundings: &'a mut Surroundings<'b>,
-    effects: &'a mut Effects<Balancing>,
 }
 
-impl Context<'_, '_> {
-    /// Notes that a rule decides something here, and returns whether it is broken.
-    fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
-    }
+impl lamplight_protocol::HasRules for Options {
+    type Rule = Rule;
 
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
+    }
+}
+
+#[easy_ext::ext(ContextExt)]
+impl Context<'_, '_> {
     /// A random number in `0..bound`.
     fn below(&mut self, bound: u64) -> u64 {
         self.surroundings.random_between(0, bound.saturating_sub(1))
-    }
-
-    fn since_us(&self, then_us: u64) -> u64 {
-        self.now_us.saturating_sub(then_us)
     }
 }
 
@@ -96,14 +92,14 @@ impl Balancing {
         let why = Reason::Applies(operation);
         match (&mut self.role, operation) {
             (Role::Source(_), Operation::Rate(rate)) => {
-                cx.settings.rate = rate;
+                cx.own.settings.rate = rate;
                 source::schedule_arrival(why, cx);
             }
-            (Role::Balancer(_), Operation::Timeout(ms)) => cx.settings.timeout_us = u64::from(ms) * 1_000,
-            (Role::Balancer(_), Operation::Retries(retries)) => cx.settings.retries = retries,
-            (Role::Balancer(_), Operation::Budget(percent)) => cx.settings.budget_percent = percent,
+            (Role::Balancer(_), Operation::Timeout(ms)) => cx.own.settings.timeout_us = u64::from(ms) * 1_000,
+            (Role::Balancer(_), Operation::Retries(retries)) => cx.own.settings.retries = retries,
+            (Role::Balancer(_), Operation::Budget(percent)) => cx.own.settings.budget_percent = percent,
             (Role::Server(server), Operation::Slow(percent)) => {
-                cx.settings.slow_percent = percent;
+                cx.own.settings.slow_percent = percent;
                 server.station.set_slowdown(percent);
             }
             (Role::Server(server), Operation::Fail(percent)) => server.fail_percent = percent,
@@ -116,8 +112,8 @@ impl Balancing {
 
     /// Writes the settings to disk if they have changed.
     fn save(&mut self, why: Reason, cx: &mut Context) {
-        if self.settings != cx.settings {
-            self.settings = cx.settings;
+        if self.settings != cx.own.settings {
+            self.settings = cx.own.settings;
             self.syncs += 1;
             cx.effects.rewrite(vec![self.settings], why);
             cx.effects.sync(SyncId(self.syncs), why);
@@ -141,8 +137,8 @@ impl Participant for Balancing {
     const TIMERS: &'static [&'static str] = &message::TIMERS;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
@@ -156,14 +152,13 @@ impl Participant for Balancing {
 
     /// A node that lost its disk falls back to the options.
     fn start(
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { id, options, .. }: Setup<'_, Options>,
         disk: Recovered<Settings>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
         let settings = disk.records.last().copied().unwrap_or_else(|| Settings::of(options));
-        let cx =
-            &mut Context { id, nodes, options, settings, now_us: surroundings.now_us, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, Own { settings });
         let role = if id == SOURCE {
             Role::Source(Source::start(cx))
         } else if options.balancers().contains(&id.0) {
@@ -172,20 +167,20 @@ impl Participant for Balancing {
             Role::Server(Server::start(cx))
         };
         let mut node = Balancing { role, settings, syncs: 0 };
-        cx.settings.is_warm = false;
+        cx.own.settings.is_warm = false;
         node.save(Reason::ServerStarts { is_cold: false }, cx);
         node
     }
 
     fn handle(
         &mut self,
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        let (settings, now_us) = (self.settings, surroundings.now_us);
-        let cx = &mut Context { id, nodes, options, settings, now_us, surroundings, effects };
+        let settings = self.settings;
+        let cx = &mut Context::new(&setup, surroundings, effects, Own { settings });
         match (&mut self.role, input) {
             (_, Input::Operation(operation)) => self.operate(operation, cx),
             (_, Input::Synced(_)) => cx.effects.note(Reason::SettingsDurable),

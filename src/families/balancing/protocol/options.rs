@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use lamplight_protocol::load::{Discipline, Distribution};
-use lamplight_protocol::{Invalid, NodeId, Problem, rules};
+use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 /// The node that generates the traffic.
@@ -58,11 +58,11 @@ macro_rules! options {
         }
 
         impl Options {
-            fn out_of_range(&self) -> Vec<Invalid> {
+            fn out_of_range(&self) -> Vec<OptionError> {
                 let ranges: &[(&str, u64, u32, u32)] =
                     &[$($((stringify!($name), self.$name.into(), $min, $max),)?)+];
                 let check = |&(field, value, min, max): &(&str, u64, u32, u32)| {
-                    Some(Invalid::new(field, Problem::of_range(value, min.into(), max.into())?))
+                    Some(OptionError::new(field, Problem::of_range(value, min.into(), max.into())?))
                 };
                 ranges.iter().filter_map(check).collect()
             }
@@ -168,13 +168,13 @@ impl Options {
         self.weights.get(usize::from(index)).map_or(1, |weight| u32::from(*weight))
     }
 
-    pub(super) fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let mut invalid = self.out_of_range();
         if !invalid.is_empty() {
-            return Err(invalid);
+            return invalid;
         }
         let mut refuse = |field, english: &str, chinese: &str| {
-            invalid.push(Invalid::new(field, Problem::custom(english, chinese)));
+            invalid.push(OptionError::new(field, Cause::custom(english, chinese)));
         };
         let least = self.balancers + 2;
         if nodes < least {
@@ -197,8 +197,9 @@ impl Options {
             );
         }
         let weight = |weight: &u8| Problem::of_range((*weight).into(), 1, WEIGHT_MAX.into());
-        invalid.extend(self.weights.iter().find_map(weight).map(|problem| Invalid::new("weights", problem)));
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
+            .extend(self.weights.iter().find_map(weight).map(|problem| OptionError::new("weights", problem)));
+        invalid
     }
 }
 

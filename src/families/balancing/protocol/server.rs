@@ -3,7 +3,9 @@
 use lamplight_protocol::load::{Admission, Station};
 use lamplight_protocol::{Input, NodeId};
 
-use super::{AttemptId, AttemptKind, Balancing, Context, Failure, Message, Outcome, Reason, Timer};
+use super::{
+    AttemptId, AttemptKind, Balancing, Context, ContextExt, Failure, Message, Outcome, Reason, Timer,
+};
 
 /// The extra service time of a server that has just restarted, as a multiple of the normal one.
 const COLD_PENALTY: u64 = 4;
@@ -40,11 +42,11 @@ impl Work {
 
 impl Server {
     pub(super) fn start(cx: &mut Context) -> Server {
-        let warmup_us = if cx.settings.is_warm { 0 } else { cx.options.warmup_us };
+        let warmup_us = if cx.own.settings.is_warm { 0 } else { cx.options.warmup_us };
         cx.effects.note(Reason::ServerStarts { is_cold: warmup_us > 0 });
         let mut station = Station::new(cx.options.slots, cx.options.queue_capacity);
-        station.set_slowdown(cx.settings.slow_percent);
-        let warm_at_us = cx.now_us + warmup_us;
+        station.set_slowdown(cx.own.settings.slow_percent);
+        let warm_at_us = cx.now_us() + warmup_us;
         Server { station, fail_percent: 0, is_ready: true, received: 0, executed: 0, warm_at_us }
     }
 
@@ -76,7 +78,7 @@ impl Server {
         if self.fail_percent > 0 && cx.below(100) < self.fail_percent.into() {
             return work.refuse(Failure::Error, cx);
         }
-        match self.station.offer(work, cx.now_us) {
+        match self.station.offer(work, cx.now_us()) {
             Admission::Started(slot) => self.begin(slot, work, 0, cx),
             Admission::Queued => {
                 let length = self.station.queue().len() as u32;
@@ -87,7 +89,7 @@ impl Server {
     }
 
     fn begin(&self, slot: u16, work: Work, waited_us: u64, cx: &mut Context) {
-        let Context { options, now_us, .. } = *cx;
+        let (options, now_us) = (cx.options, cx.now_us());
         let cold_us = self.warm_at_us.saturating_sub(now_us);
         let mean_us =
             options.service_us + options.service_us * COLD_PENALTY * cold_us / options.warmup_us.max(1);

@@ -3,7 +3,7 @@
 use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{Input, NodeId};
 
-use super::{Balancing, Context, Message, Outcome, Reason, Request, Rule, Timer};
+use super::{Balancing, Context, ContextExt, Message, Outcome, Reason, Request, Rule, Timer};
 
 /// The interval between reports.
 pub(crate) const REPORT_US: u64 = 2_000_000;
@@ -31,7 +31,7 @@ struct Tally {
 
 #[track_caller]
 pub(super) fn schedule_arrival(why: Reason, cx: &mut Context) {
-    match cx.options.arrivals.gap_us(cx.settings.rate, cx.surroundings.random) {
+    match cx.options.arrivals.gap_us(cx.own.settings.rate, cx.surroundings.random) {
         Some(gap_us) => cx.effects.set_timer(Timer::Arrival, gap_us, why),
         None => cx.effects.cancel_timer(Timer::Arrival, why),
     }
@@ -39,7 +39,7 @@ pub(super) fn schedule_arrival(why: Reason, cx: &mut Context) {
 
 impl Source {
     pub(super) fn start(cx: &mut Context) -> Source {
-        let why = Reason::SourceStarts { rate: cx.settings.rate };
+        let why = Reason::SourceStarts { rate: cx.own.settings.rate };
         // Responses to an earlier incarnation can still arrive, and must not match new requests.
         let random = cx.surroundings.random.next_u32();
         let incarnation = if cx.breaks(Rule::ReuseRequestIds) { 0 } else { random };
@@ -50,7 +50,7 @@ impl Source {
             sent: 0,
             open: SortedMap::new(),
             reports: 0,
-            reported_us: cx.now_us,
+            reported_us: cx.now_us(),
             interval: Tally::default(),
         }
     }
@@ -76,7 +76,7 @@ impl Source {
         let why = Reason::Generates { request, balancer };
         cx.effects.send(balancer, Message::Request(request, key), why);
         schedule_arrival(why, cx);
-        self.open.insert(request, (key, cx.now_us));
+        self.open.insert(request, (key, cx.now_us()));
         if self.open.len() > OPEN_MAX {
             self.abandon_oldest(cx);
         } else if self.open.len() == 1 {
@@ -128,7 +128,7 @@ impl Source {
     fn report(&mut self, cx: &mut Context) {
         let Tally { sent, succeeded, failed, latency_sum_us } = std::mem::take(&mut self.interval);
         // A pause can delay the report.
-        let span_us = cx.since_us(std::mem::replace(&mut self.reported_us, cx.now_us));
+        let span_us = cx.since_us(std::mem::replace(&mut self.reported_us, cx.now_us()));
         let why = if sent + succeeded + failed == 0 {
             Reason::Idles
         } else {

@@ -3,13 +3,20 @@
 mod setups;
 
 use lamplight_scene::lang::Caption;
-use lamplight_scene::scenario::{Preset, Presets};
+use lamplight_scene::scenario::{FieldKind, Preset, Presets};
 use lamplight_scene::word;
 use setups::with;
 
 use crate::protocol::{Balancing, Policy};
 
 impl Presets for Balancing {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[
+        ("arrivals", FieldKind::Choice),
+        ("discipline", FieldKind::Choice),
+        ("policy", FieldKind::Choice),
+        ("service", FieldKind::Choice),
+    ];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("balancing/round-robin", "time >= 2s"),
         ("balancing/bunched", "violated"),

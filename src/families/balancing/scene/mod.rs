@@ -17,7 +17,7 @@ use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::tiers::Tier;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
@@ -36,6 +36,18 @@ impl Portray for Balancing {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Load balancing", "负载均衡")
+    }
+
+    fn topic() -> Topic {
+        Topic::Serving
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Picks a server for each request, and handles overload.",
+            "为每个请求选择服务器，并应对过载。"
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

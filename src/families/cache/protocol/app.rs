@@ -8,8 +8,8 @@ use super::options::KEYS_MAX;
 use super::router::Router;
 use super::settings::Settings;
 use super::{
-    Answer, Cache, Call, Command, Context, Invalidation, Key, Lookup, Message, Mode, Operation, Reason,
-    Record, Row, Rule, Timer,
+    Answer, Cache, Call, Command, Context, ContextExt, Invalidation, Key, Lookup, Message, Mode, Operation,
+    Reason, Record, Row, Rule, Timer,
 };
 
 const IN_FLIGHT_MAX: usize = 256;

@@ -25,7 +25,7 @@ use database::{Database, State};
 pub use keyspace::{Keyspace, Lookup, Status};
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, Watched,
 };
 pub use message::{Answer, Call, Command, Key, Message, Operation, Record, Row, Timer};
@@ -51,21 +51,18 @@ pub(crate) enum Role {
 }
 
 /// What a role needs to handle one input.
-pub(crate) struct Context<'a, 'b> {
-    id: NodeId,
-    nodes: u16,
-    options: &'a Options,
-    surroundings: &'a mut Surroundings<'b>,
-    effects: &'a mut Effects<Cache>,
+pub(crate) type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Cache>;
+
+impl lamplight_protocol::HasRules for Options {
+    type Rule = Rule;
+
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
+    }
 }
 
+#[easy_ext::ext(ContextExt)]
 impl Context<'_, '_> {
-    /// Notes that a rule decides something here, and returns whether it is broken.
-    fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
-    }
-
     fn database(&self) -> NodeId {
         options::database(self.nodes)
     }
@@ -113,8 +110,8 @@ impl Participant for Cache {
     const TIMERS: &'static [&'static str] = &message::TIMERS;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
@@ -126,12 +123,12 @@ impl Participant for Cache {
     }
 
     fn start(
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { id, options, .. }: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let cx = &mut Context { id, nodes, options, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
         let role = if id.0 < options.apps {
             Role::App(App::start(&disk.records, cx))
         } else if id == cx.database() {
@@ -144,12 +141,12 @@ impl Participant for Cache {
 
     fn handle(
         &mut self,
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        let cx = &mut Context { id, nodes, options, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
         match (&mut self.role, input) {
             (_, Input::Operation(operation)) if !operation.is_valid() => {
                 cx.effects.note(Reason::RefusesOperation)

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Invalid, NodeId, Problem, rules};
+use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 const APPS_MAX: u16 = 8;
@@ -195,7 +195,7 @@ impl Options {
         self.mode == Mode::CacheAside && self.invalidation == how
     }
 
-    pub(super) fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let count = |field, value: u16, low, high: u16| (field, u64::from(value), low, u64::from(high));
         let ranges = [
             count("apps", self.apps, 1, APPS_MAX),
@@ -216,29 +216,30 @@ impl Options {
         ];
         let mut invalid = Vec::new();
         for (field, value, low, high) in ranges {
-            invalid.extend(Problem::of_range(value, low, high).map(|problem| Invalid::new(field, problem)));
+            invalid
+                .extend(Problem::of_range(value, low, high).map(|problem| OptionError::new(field, problem)));
         }
         if !invalid.is_empty() {
-            return Err(invalid);
+            return invalid;
         }
         let (low, high) = (self.apps + 2, self.apps + 1 + CACHES_MAX);
         if !(low..=high).contains(&nodes) {
-            let problem = Problem::custom(
+            let problem = Cause::custom(
                 &format!(
                     "must be from {low} to {high}: the application servers, 1 to 16 cache nodes and a database"
                 ),
                 &format!("必须在 {low} 到 {high} 之间：应用服务器、1 到 16 个缓存节点和一个数据库"),
             );
-            invalid.push(Invalid::new("nodes", problem));
+            invalid.push(OptionError::new("nodes", problem));
         }
         if self.eject_us > 0 && self.mode != Mode::CacheAside {
-            let problem = Problem::custom(
+            let problem = Cause::custom(
                 "must be 0 unless mode is cache_aside: the other modes need one fixed owner per key",
                 "mode 不是 cache_aside 时必须为 0：其他模式要求每个键固定属于一个节点",
             );
-            invalid.push(Invalid::new("eject_us", problem));
+            invalid.push(OptionError::new("eject_us", problem));
         }
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
     }
 }
 

@@ -7,7 +7,9 @@ use super::message::UNTRACKED;
 use super::router::Router;
 use super::settings::Settings;
 use super::through::Through;
-use super::{Cache, Call, Context, Key, Lookup, Message, Operation, Reason, Record, Row, Rule, Timer};
+use super::{
+    Cache, Call, Context, ContextExt, Key, Lookup, Message, Operation, Reason, Record, Row, Rule, Timer,
+};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Server {

@@ -7,7 +7,7 @@ use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedMap;
 
 use super::server::Server;
-use super::{Call, Context, Key, Lookup, Message, Mode, Reason, Row, Rule, Timer};
+use super::{Call, Context, ContextExt, Key, Lookup, Message, Mode, Reason, Row, Rule, Timer};
 
 const WAITING_MAX: usize = 256;
 

@@ -3,12 +3,15 @@
 mod setups;
 
 use lamplight_scene::lang::Caption;
-use lamplight_scene::scenario::{Preset, Presets};
+use lamplight_scene::scenario::{FieldKind, Preset, Presets};
 use lamplight_scene::word;
 
 use crate::protocol::{Cache, Invalidation, Mode, Placement};
 
 impl Presets for Cache {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] =
+        &[("invalidation", FieldKind::Choice), ("mode", FieldKind::Choice), ("placement", FieldKind::Choice)];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("cache/calm", "c1 was answered and cluster.hit_percent >= 70"),
         ("cache/no-invalidation", "c1.answered = 2 and cluster.stale_reads = 2"),

@@ -17,7 +17,7 @@ use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::tiers::Tier;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
@@ -63,6 +63,14 @@ impl Portray for Cache {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Distributed cache", "分布式缓存")
+    }
+
+    fn topic() -> Topic {
+        Topic::Serving
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(lang, "Stale entries, stampedes and their fixes.", "过期数据、缓存击穿及其解决办法。")
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

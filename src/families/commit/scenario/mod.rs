@@ -21,7 +21,7 @@ mod three_phase;
 mod two_phase;
 
 use lamplight_protocol::{ClientId, NodeId};
-use lamplight_scene::scenario::{Preset, Presets};
+use lamplight_scene::scenario::{FieldKind, Preset, Presets};
 use lamplight_sim::{
     Address, ClientOptions, ClusterSetup, DiskOptions, Intervention, LinkOptions, Scripted, Unsynced,
 };
@@ -39,6 +39,9 @@ pub trait Staged: Variant {
 }
 
 impl<V: Staged> Presets for Node<V> {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] =
+        &[("presumption", FieldKind::Choice), ("deadlock", FieldKind::Choice), ("site", FieldKind::Nodes)];
+
     const POINTS: &'static [(&'static str, &'static str)] = V::POINTS;
 
     fn is_as_in_first_release(reason: &Self::Reason) -> bool {

@@ -14,7 +14,7 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::Caption;
-use lamplight_scene::scenario::{Preset, Presets};
+use lamplight_scene::scenario::{FieldKind, Preset, Presets};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::{ClientOptions, ClusterSetup, DiskOptions, LinkOptions, Scripted, Unsynced, Workload};
 
@@ -66,6 +66,8 @@ fn preset(
 }
 
 impl Presets for PaxosCommit {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[("site", FieldKind::Nodes)];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("paxos-commit/commit", "n1.decided = commit"),
         ("paxos-commit/where-two-phase-blocks", "n1 is down and n2 committed"),

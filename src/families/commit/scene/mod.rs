@@ -1,6 +1,6 @@
 //! Two-phase and three-phase commit, drawn and told.
 //!
-//! What is drawn is the same for both, so all of it works on a [`view::View`] that does not know which of the two
+//! What is drawn is the same for both, so all of it works on a `view::View` that does not know which of the two
 //! a node follows.
 
 mod causes;
@@ -26,7 +26,7 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Outline, Quorum, Table, Tone};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
-use lamplight_scene::{meaning, say, word};
+use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
@@ -278,6 +278,28 @@ impl<V: Staged> Portray for Node<V> {
         match V::NAME {
             "three-phase-commit" => word!(lang, "Three-phase commit", "三阶段提交"),
             _ => word!(lang, "Two-phase commit", "两阶段提交"),
+        }
+    }
+
+    fn topic() -> Topic {
+        match V::NAME {
+            "three-phase-commit" => Topic::Consensus,
+            _ => Topic::StartHere,
+        }
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        match V::NAME {
+            "three-phase-commit" => word!(
+                lang,
+                "Survives a coordinator crash, but not a partition.",
+                "能应对协调者崩溃，但不能应对网络分区。"
+            ),
+            _ => word!(
+                lang,
+                "Commits a transaction everywhere or nowhere.",
+                "事务要么全部提交，要么全部中止。"
+            ),
         }
     }
 

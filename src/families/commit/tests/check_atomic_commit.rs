@@ -8,6 +8,7 @@ use lamplight_protocol::Monitor;
 use lamplight_sim::ClusterSetup;
 use lamplight_sim::random::Stream;
 use lamplight_testkit::rules::rerun;
+use lamplight_testkit::soak;
 
 fn report<P: Checkable>(nodes: u16, seeds: u64, failures: u64, adjust: fn(&mut ClusterSetup<P>)) -> Report<P>
 where
@@ -35,8 +36,8 @@ where
 
 #[test]
 fn two_phase_commit_survives_every_kind_of_fault() {
-    expect_all_well::<TwoPhaseCommit>(5, 150);
-    expect_all_well::<TwoPhaseCommit>(3, 150);
+    expect_all_well::<TwoPhaseCommit>(5, soak::count(40, 150));
+    expect_all_well::<TwoPhaseCommit>(3, soak::count(40, 150));
 }
 
 /// A record of an abort survives one crash in the page cache, and not the next one. The site is in doubt again, and commits: what it
@@ -50,8 +51,8 @@ fn an_abort_that_a_second_crash_takes_back_may_become_a_commit() {
 
 #[test]
 fn three_phase_commit_survives_the_crashes_that_it_is_made_for() {
-    expect_all_well::<ThreePhaseCommit>(5, 150);
-    expect_all_well::<ThreePhaseCommit>(3, 150);
+    expect_all_well::<ThreePhaseCommit>(5, soak::count(40, 150));
+    expect_all_well::<ThreePhaseCommit>(3, soak::count(40, 150));
 }
 
 /// Twenty short runs with the non-blocking phase: the findings, and how many runs reached that phase.

@@ -8,8 +8,8 @@ mod types;
 
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
-    AfterSync, ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, Problem,
-    RequestId, RuleName, Setup, Standing, Surroundings, SyncId, Watched,
+    AfterSync, Cause, ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError,
+    Participant, Problem, RequestId, RuleName, Setup, Standing, Surroundings, SyncId, Watched,
 };
 pub use monitor::{Durability, LostIncrement};
 pub use types::{BreakRules, Command, Gossip, GossipTimer, Options, OwnCount, Reason, Reply, Rule};
@@ -88,15 +88,15 @@ impl Participant for Counter {
     const TIMERS: &'static [&'static str] = &["gossip"];
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
         let range = Problem::of_range(options.gossip_us, GOSSIP_US_MIN, GOSSIP_US_MAX);
-        let mut invalid = Vec::from_iter(range.map(|problem| Invalid::new("gossip_us", problem)));
+        let mut invalid = Vec::from_iter(range.map(|problem| OptionError::new("gossip_us", problem)));
         if nodes < 2 {
             let problem =
-                Problem::custom("must be at least 2: gossip needs a peer", "至少为 2：gossip 需要另一个节点");
-            invalid.push(Invalid::new("nodes", problem));
+                Cause::custom("must be at least 2: gossip needs a peer", "至少为 2：gossip 需要另一个节点");
+            invalid.push(OptionError::new("nodes", problem));
         }
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
     }
 
     fn break_rule(options: &mut Options, index: u8) {

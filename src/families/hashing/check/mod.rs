@@ -1,9 +1,9 @@
 //! How the store of consistent hashing is checked.
 //!
 //! It promises availability and not one copy, so a read may miss a write that was acknowledged (Dynamo §2.3), unless quorums are
-//! strict and R + W > N; see [`freshness`].
+//! strict and R + W > N; see `freshness`.
 //! What a client is told must all the same have been written by somebody, no acknowledged write may be lost,
-//! which the monitor sees, and all replicas must agree in the end. What the disks say of it is judged in [`judge`].
+//! which the monitor sees, and all replicas must agree in the end. What the disks say of it is judged in `judge`.
 
 mod commands;
 mod freshness;

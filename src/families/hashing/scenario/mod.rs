@@ -2,6 +2,7 @@
 
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::lang::{Caption, Lang};
+use lamplight_scene::scenario::FieldKind;
 use lamplight_scene::scenario::preset::{Preset, Presets};
 use lamplight_scene::word;
 use lamplight_sim::{ClusterSetup, Intervention, InterventionOf, Scripted, Unsynced, Workload};
@@ -13,6 +14,8 @@ type Setup = ClusterSetup<Dynamo>;
 type Act = InterventionOf<Dynamo>;
 
 impl Presets for Dynamo {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[("algorithm", FieldKind::HyphenatedChoice)];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("consistent-hashing/join", "n5 is a member"),
         ("consistent-hashing/dies-during-the-move", "n5 is a member"),

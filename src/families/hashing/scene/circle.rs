@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lamplight_protocol::NodeId;
-use lamplight_protocol::sorted::{SortedSet, sort_by};
+use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::circle::{Circle, Key, Members, Owners, Placed, Point, Range, turn_of};
 
 use crate::protocol::store::ring::build;
@@ -119,7 +119,7 @@ fn place(places: Vec<Place>, members: &Members, options: &Options) -> Option<Pla
     let algorithm = options.algorithm;
     let mut by_turn: Vec<(u64, Place)> =
         places.into_iter().map(|place| (position_of(&place, algorithm), place)).collect();
-    sort_by(&mut by_turn, Ord::cmp);
+    by_turn.sort();
     let replicas = usize::from(options.replicas).min(members.now.len());
     let coming_replicas = usize::from(options.replicas).min(members.then.len().max(1));
     let mut placed = Placed {
@@ -170,7 +170,7 @@ fn place(places: Vec<Place>, members: &Members, options: &Options) -> Option<Pla
     placed.by_position = (0..placed.keys.len() as u32).collect();
     let keys = &placed.keys;
     let position = |index: &u32| keys.get(*index as usize).map_or(0, |key| key.position);
-    sort_by(&mut placed.by_position, |a, b| position(a).cmp(&position(b)));
+    placed.by_position.sort_by_key(position);
     Some(placed)
 }
 

@@ -1,7 +1,6 @@
 //! How things stand in the store, as facts and as a line.
 
 use lamplight_protocol::NodeId;
-use lamplight_protocol::sorted::sort_by;
 use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
 use lamplight_scene::{say, word};
@@ -78,9 +77,9 @@ pub(super) fn of(cluster: &Cluster<Dynamo>) -> Headline {
     let mut requests: Vec<(NodeId, u64)> = requests.filter(|(_, count)| *count > 0).collect();
     let all: u64 = requests.iter().map(|(_, count)| count).sum();
     if all >= BUSY_REQUESTS {
-        sort_by(&mut requests, |(_, a), (_, b)| b.cmp(a));
+        requests.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
         requests.truncate(BUSIEST);
-        sort_by(&mut requests, |(a, _), (b, _)| a.cmp(b));
+        requests.sort_by_key(|(node, _)| *node);
         let named: u64 = requests.iter().map(|(_, count)| count).sum();
         return Headline::Serves { members, requests, others: all - named };
     }

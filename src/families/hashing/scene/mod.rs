@@ -22,7 +22,7 @@ use lamplight_scene::model::{Field, Inspection, Quorum, Table, Tone};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
-use lamplight_scene::{meaning, say, word};
+use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
@@ -102,6 +102,18 @@ impl Portray for Dynamo {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Consistent hashing", "一致性哈希")
+    }
+
+    fn topic() -> Topic {
+        Topic::StartHere
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Spreads keys over nodes, and moves few when one joins.",
+            "把键分散到各节点，节点加入时只迁移少量的键。"
+        )
     }
 
     fn layout(_: &Options) -> Layout {

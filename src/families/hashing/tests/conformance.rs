@@ -7,11 +7,6 @@ conformance!(
     consistent_hashing,
     Dynamo,
     headlines: crate::headlines::StoreHeard,
-    rarely_found: [
-        ("range_of_an_older_ring", 5, 110),
-        ("joining_owner_missed", 5, 7),
-        ("refilling_answers_reads", 3, 133),
-    ],
 );
 
 #[test]

@@ -21,7 +21,7 @@ use std::ops::Range;
 
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, Watched,
 };
 pub use message::{Answer, Command, Message, Operation, Record, Timer};
@@ -50,23 +50,24 @@ pub(crate) enum Role {
 }
 
 /// What a role needs to handle one input.
-pub(crate) struct Context<'a, 'b> {
-    id: NodeId,
-    nodes: u16,
-    options: &'a Options,
+pub(crate) type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Locks, Own>;
+
+/// What the roles share during one input.
+pub(crate) struct Own {
     /// The wall clock. It is not set at startup.
     wall_us: i64,
-    surroundings: &'a mut Surroundings<'b>,
-    effects: &'a mut Effects<Locks>,
 }
 
-impl Context<'_, '_> {
-    /// Notes that a rule decides something here, and returns whether it is broken.
-    fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
-    }
+impl lamplight_protocol::HasRules for Options {
+    type Rule = Rule;
 
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
+    }
+}
+
+#[easy_ext::ext(ContextExt)]
+impl Context<'_, '_> {
     fn servers(&self) -> Range<u16> {
         self.options.servers(self.nodes)
     }
@@ -136,8 +137,8 @@ impl Participant for Locks {
     const TIMERS: &'static [&'static str] = &message::TIMERS;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
@@ -155,12 +156,12 @@ impl Participant for Locks {
     }
 
     fn start(
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { id, options, .. }: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let cx = &mut Context { id, nodes, options, wall_us: 0, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, Own { wall_us: 0 });
         let role = match options.service {
             _ if options.is_worker(id) => Role::Worker(Box::new(Worker::start(cx))),
             _ if id == options.storage() => Role::Storage(Storage::start(disk, cx)),
@@ -177,12 +178,12 @@ impl Participant for Locks {
 
     fn handle(
         &mut self,
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        let cx = &mut Context { id, nodes, options, wall_us: self.wall_us, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, Own { wall_us: self.wall_us });
         match (&mut self.role, input) {
             (Role::Redis(server), input @ Input::Operation(_)) => server.handle(input, cx),
             (_, Input::Operation(_)) => cx.effects.note(Reason::NotPromotable),

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Invalid, NodeId, Problem, rules};
+use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 pub(crate) const WORKERS_MAX: u16 = 16;
@@ -113,7 +113,7 @@ impl Options {
         matches!(self.service, Service::Redis | Service::Redlock)
     }
 
-    pub(super) fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let ranges = [
             ("workers", u64::from(self.workers), 1, u64::from(WORKERS_MAX)),
             ("ttl_us", self.ttl_us, TTL_US_MIN, DURATION_US_MAX),
@@ -122,27 +122,28 @@ impl Options {
         ];
         let mut invalid = Vec::new();
         for (field, value, low, high) in ranges {
-            invalid.extend(Problem::of_range(value, low, high).map(|problem| Invalid::new(field, problem)));
+            invalid
+                .extend(Problem::of_range(value, low, high).map(|problem| OptionError::new(field, problem)));
         }
         if !invalid.is_empty() {
-            return Err(invalid);
+            return invalid;
         }
         let (low, high) = (self.workers + 2, self.workers + 1 + SERVERS_MAX);
         if !(low..=high).contains(&nodes) {
-            let problem = Problem::custom(
+            let problem = Cause::custom(
                 &format!("must be from {low} to {high}: the workers, a storage node and 1 to 9 lock servers"),
                 &format!("必须在 {low} 到 {high} 之间：工作节点、一个存储节点和 1 到 9 个锁服务器"),
             );
-            invalid.push(Invalid::new("nodes", problem));
+            invalid.push(OptionError::new("nodes", problem));
         }
         if self.uses_redis() && self.work_us >= self.validity_us() {
-            let problem = Problem::custom(
+            let problem = Cause::custom(
                 "must be less than 90% of ttl_us: workers do not extend a Redis lock",
                 "必须小于 ttl_us 的 90%：工作节点不会为 Redis 锁续期",
             );
-            invalid.push(Invalid::new("work_us", problem));
+            invalid.push(OptionError::new("work_us", problem));
         }
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
     }
 }
 

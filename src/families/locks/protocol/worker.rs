@@ -10,7 +10,7 @@ use lamplight_protocol::{ClientId, Input, RequestId};
 
 use super::lock::{Event, Lock};
 use super::storage::{Access, Outcome};
-use super::{Answer, Command, Context, Locks, Message, Owner, Reason, Rule, Timer};
+use super::{Answer, Command, Context, ContextExt, Locks, Message, Owner, Reason, Rule, Timer};
 
 /// The most commands that wait, and the most clients whose last response is kept.
 const CLIENTS_MAX: usize = 32;

@@ -10,7 +10,7 @@ use lamplight_protocol::{Effects, Input, NodeId, Setup, SyncId};
 use lamplight_zab::protocol::{self as zab, Error, Reply, Request, Session, Xid};
 
 use super::lock::Event;
-use super::{Context, Locks, Message, Options, Owner, Reason, Record, Timer};
+use super::{Context, ContextExt, Locks, Message, Options, Owner, Reason, Record, Timer};
 
 const SEQUENCE_DIGITS: usize = 10;
 

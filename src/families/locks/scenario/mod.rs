@@ -3,12 +3,15 @@
 mod setups;
 
 use lamplight_scene::lang::Caption;
-use lamplight_scene::scenario::{Preset, Presets};
+use lamplight_scene::scenario::{FieldKind, Preset, Presets};
 use lamplight_scene::word;
 
 use crate::protocol::{Locks, Persistence};
 
 impl Presets for Locks {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] =
+        &[("service", FieldKind::Choice), ("persistence", FieldKind::Choice)];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("locks/set-nx", "n3.counter = 2"),
         ("locks/released-early", "violated"),

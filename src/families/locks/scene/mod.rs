@@ -12,7 +12,7 @@ use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::timeline::Timeline;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
@@ -51,6 +51,18 @@ impl Portray for Locks {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Distributed locks", "分布式锁")
+    }
+
+    fn topic() -> Topic {
+        Topic::Coordination
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Locks on Redis, etcd and ZooKeeper, and why they need fencing.",
+            "基于 Redis、etcd 和 ZooKeeper 的锁，以及为何需要防护令牌。"
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

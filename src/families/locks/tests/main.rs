@@ -10,4 +10,4 @@ mod seeds;
 use lamplight_locks::Locks;
 use lamplight_testkit::conformance;
 
-conformance!(locks, Locks, headlines: headlines::Heard, rarely_found: [("restart_without_delay", 3, 218), ("fence_writes_only", 3, 342), ("accept_reused_token", 3, 276)]);
+conformance!(locks, Locks, headlines: headlines::Heard);

@@ -8,7 +8,7 @@ use lamplight_protocol::{AfterSync, Input, NodeId};
 
 use super::journal::Journal;
 use super::search::{self, BATCH_MAX, Line, Segment, Term};
-use super::{Answer, Command, Context, Message, Monitoring, Reason, Record, Rule};
+use super::{Answer, Command, Context, ContextExt, Message, Monitoring, Reason, Record, Rule};
 
 /// The retention. Older documents can no longer be found or deduplicated.
 const SEGMENTS_MAX: usize = 256;

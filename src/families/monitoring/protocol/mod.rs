@@ -30,7 +30,7 @@ pub use alerts::Name;
 pub use evaluate::Value;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, Watched,
 };
 pub use message::{Answer, Command, Message, Operation, Record, Timer};
@@ -62,23 +62,24 @@ pub(crate) enum Role {
 }
 
 /// What a role needs to handle one input.
-struct Context<'a, 'b> {
-    id: NodeId,
-    nodes: u16,
-    options: &'a Options,
+type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Monitoring, Own>;
+
+/// What the roles share during one input.
+pub(crate) struct Own {
     /// The wall clock. It is not set at startup.
     wall_us: i64,
-    surroundings: &'a mut Surroundings<'b>,
-    effects: &'a mut Effects<Monitoring>,
 }
 
-impl Context<'_, '_> {
-    /// Notes that a rule decides something here, and returns whether it is broken.
-    fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
-    }
+impl lamplight_protocol::HasRules for Options {
+    type Rule = Rule;
 
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
+    }
+}
+
+#[easy_ext::ext(ContextExt)]
+impl Context<'_, '_> {
     /// Handles an input that the node's role has no use for.
     fn decline(&mut self, input: Input<Monitoring>) {
         match input {
@@ -125,8 +126,8 @@ impl Participant for Monitoring {
     const TIMERS: &'static [&'static str] = &message::TIMERS;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
@@ -138,12 +139,12 @@ impl Participant for Monitoring {
     }
 
     fn start(
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { id, .. }: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let cx = &mut Context { id, nodes, options, wall_us: 0, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, Own { wall_us: 0 });
         let role = match id {
             SOURCE => Role::Source(source::Source::start(&disk, cx)),
             PROMETHEUS => Role::Prometheus(Box::new(prometheus::Prometheus::start(&disk, cx))),
@@ -160,12 +161,12 @@ impl Participant for Monitoring {
 
     fn handle(
         &mut self,
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        let cx = &mut Context { id, nodes, options, wall_us: self.wall_us, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, Own { wall_us: self.wall_us });
         match &mut self.role {
             Role::Source(source) => source.handle(input, cx),
             Role::Prometheus(prometheus) => prometheus.handle(input, cx),

@@ -3,7 +3,7 @@
 use lamplight_protocol::Input;
 
 use super::alerts::Name;
-use super::{Context, Message, Monitoring, Reason, Timer};
+use super::{Context, ContextExt, Message, Monitoring, Reason, Timer};
 
 /// After this many scrape intervals without a notification, alerts expire and the watchdog pages.
 const SILENT_INTERVALS: u64 = 4;

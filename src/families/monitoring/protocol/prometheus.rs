@@ -11,7 +11,7 @@ use super::metrics::Metrics;
 use super::options::{FIRST_SERVER, PAGER};
 use super::promql::Expr;
 use super::tsdb::{Round, Scrape, Tsdb};
-use super::{Answer, Command, Context, Message, Monitoring, Reason, Record, Rule, Timer};
+use super::{Answer, Command, Context, ContextExt, Message, Monitoring, Reason, Record, Rule, Timer};
 
 /// Scrapes are skipped while this many rounds wait for the disk.
 const WAITING_MAX: usize = 8;
@@ -69,10 +69,10 @@ impl Prometheus {
         self.close_round(cx);
         let interval_us = cx.options.scrape_interval_us.max(1) as i64;
         let tolerance_us = interval_us / 10;
-        let slot_us = (cx.wall_us + tolerance_us).div_euclid(interval_us) * interval_us;
+        let slot_us = (cx.own.wall_us + tolerance_us).div_euclid(interval_us) * interval_us;
         let at_ms = u64::try_from(slot_us / 1_000).ok();
         let why = match at_ms.filter(|at_ms| self.newest().is_none_or(|round| round.at_ms < *at_ms)) {
-            _ if cx.wall_us - slot_us > tolerance_us => Reason::AwaitsInterval,
+            _ if cx.own.wall_us - slot_us > tolerance_us => Reason::AwaitsInterval,
             None => Reason::ClockBehind,
             Some(_) if self.waiting.len() >= WAITING_MAX => Reason::DiskBehind,
             Some(at_ms) => {
@@ -88,7 +88,7 @@ impl Prometheus {
                 Reason::Scrapes
             }
         };
-        cx.effects.set_timer(Timer::Scrape, (slot_us + interval_us - cx.wall_us) as u64, why);
+        cx.effects.set_timer(Timer::Scrape, (slot_us + interval_us - cx.own.wall_us) as u64, why);
     }
 
     fn on_metrics(&mut self, target: NodeId, at_ms: u64, metrics: Metrics, cx: &mut Context) {

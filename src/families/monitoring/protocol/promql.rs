@@ -1,6 +1,6 @@
-//! The parser of a subset of PromQL. `docs/protocols/monitoring.md` has the grammar.
+//! The parser of a subset of PromQL. `docs/reference/protocols/monitoring.md` has the grammar.
 
-use lamplight_protocol::Problem;
+use lamplight_protocol::Cause;
 
 use super::metrics::{LABEL_NAMES, METRICS, label_text};
 
@@ -102,9 +102,9 @@ pub(crate) struct SyntaxError {
     pub(crate) chinese: String,
 }
 
-impl From<SyntaxError> for Problem {
-    fn from(error: SyntaxError) -> Problem {
-        Problem::custom(&error.english, &error.chinese)
+impl From<SyntaxError> for Cause {
+    fn from(error: SyntaxError) -> Cause {
+        Cause::custom(&error.english, &error.chinese)
     }
 }
 

@@ -7,7 +7,7 @@ use lamplight_protocol::wal::Recovered;
 use super::metrics::{Metrics, QUEUE, REJECTED};
 use super::options::SOURCE;
 use super::shipper::Shipper;
-use super::{Context, Message, Monitoring, Operation, Reason, Record, Rule, Timer};
+use super::{Context, ContextExt, Message, Monitoring, Operation, Reason, Record, Rule, Timer};
 
 /// A request in the tail takes this many mean service times in addition.
 const TAIL_FACTOR: u64 = 20;

@@ -8,7 +8,7 @@ use lamplight_protocol::{Input, NodeId};
 
 use super::journal::Journal;
 use super::options::FIRST_SERVER;
-use super::{Context, Message, Monitoring, Operation, Reason, Record, Timer};
+use super::{Context, ContextExt, Message, Monitoring, Operation, Reason, Record, Timer};
 
 /// The source gives up on the oldest request beyond this many.
 const IN_FLIGHT_MAX: usize = 1_024;

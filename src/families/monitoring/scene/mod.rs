@@ -16,7 +16,7 @@ use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::tiers::{Queue, Tier};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
@@ -64,6 +64,14 @@ impl Portray for Monitoring {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Monitoring", "监控")
+    }
+
+    fn topic() -> Topic {
+        Topic::Serving
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(lang, "Scrapes metrics, fires alerts and ships logs.", "抓取指标、触发告警并传送日志。")
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

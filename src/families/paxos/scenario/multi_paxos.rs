@@ -3,6 +3,7 @@
 use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::lang::{Caption, Lang};
+use lamplight_scene::scenario::FieldKind;
 use lamplight_scene::scenario::preset::{Preset, Presets};
 use lamplight_scene::word;
 use lamplight_sim::{
@@ -16,6 +17,9 @@ type Setup = ClusterSetup<MultiPaxos>;
 type Act = InterventionOf<MultiPaxos>;
 
 impl Presets for MultiPaxos {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] =
+        &[("proposers", FieldKind::Nodes), ("acceptors", FieldKind::Nodes)];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("multi-paxos/calm", "c1 was answered"),
         ("multi-paxos/gap", "n2 leads"),

@@ -2,6 +2,7 @@
 
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_scene::lang::{Caption, Lang};
+use lamplight_scene::scenario::FieldKind;
 use lamplight_scene::scenario::preset::{Preset, Presets};
 use lamplight_scene::word;
 use lamplight_sim::{
@@ -15,6 +16,9 @@ type Setup = ClusterSetup<Synod>;
 type Act = InterventionOf<Synod>;
 
 impl Presets for Synod {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] =
+        &[("proposers", FieldKind::Nodes), ("acceptors", FieldKind::Nodes), ("learners", FieldKind::Nodes)];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("paxos/calm", "any node.chosen != none"),
         ("paxos/duel", "any node.ballot >= 2.n1"),

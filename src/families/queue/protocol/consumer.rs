@@ -3,7 +3,9 @@
 use lamplight_protocol::{Input, NodeId};
 
 use super::uplink::Uplink;
-use super::{Context, Delivery, Entry, Fetch, Fetched, Message, OffsetCommit, Queue, Reason, Rule, Timer};
+use super::{
+    Context, ContextExt, Delivery, Entry, Fetch, Fetched, Message, OffsetCommit, Queue, Reason, Rule, Timer,
+};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Consumer {

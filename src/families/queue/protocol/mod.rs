@@ -1,7 +1,7 @@
 //! One topic of a Kafka-style queue: brokers, producers, a consumer group, and controllers on Raft.
 //!
 //! Replication follows the description of KIP-966 in Jack Vanlightly's `kafka-tlaplus`, and the rules in `Kip320.tla`
-//! of Jason Gustafson's `kafka-specification`. `docs/protocols/queue.md` lists where it differs from Kafka.
+//! of Jason Gustafson's `kafka-specification`. `docs/reference/protocols/queue.md` lists where it differs from Kafka.
 
 pub(crate) mod broker;
 pub(crate) mod consumer;
@@ -23,7 +23,7 @@ use consumer::Consumer;
 use controller::Controller;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, Watched,
 };
 pub use log::{Entry, Item};
@@ -51,25 +51,18 @@ pub(crate) enum Role {
 }
 
 /// What a role needs to handle one input.
-pub(crate) struct Context<'a, 'b> {
-    id: NodeId,
-    nodes: u16,
-    options: &'a Options,
-    surroundings: &'a mut Surroundings<'b>,
-    effects: &'a mut Effects<Queue>,
+pub(crate) type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Queue>;
+
+impl lamplight_protocol::HasRules for Options {
+    type Rule = Rule;
+
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
+    }
 }
 
+#[easy_ext::ext(ContextExt)]
 impl Context<'_, '_> {
-    /// Notes that a rule decides something here, and returns whether it is broken.
-    fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
-    }
-
-    fn now_us(&self) -> u64 {
-        self.surroundings.now_us
-    }
-
     /// An ID for this process. It is never 0.
     fn random_id(&mut self) -> u64 {
         self.surroundings.random.next_u64() | 1
@@ -113,8 +106,8 @@ impl Participant for Queue {
     const TIMERS: &'static [&'static str] = &message::TIMERS;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
@@ -130,12 +123,12 @@ impl Participant for Queue {
     }
 
     fn start(
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { id, options, .. }: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let cx = &mut Context { id, nodes, options, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
         cx.effects.note(Reason::Starts);
         Queue(match id.0 {
             id if id < options.brokers => Role::Broker(Broker::start(&disk, cx)),
@@ -147,12 +140,12 @@ impl Participant for Queue {
 
     fn handle(
         &mut self,
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        let cx = &mut Context { id, nodes, options, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
         match (&mut self.0, input) {
             (Role::Controller(controller), input @ Input::Operation(_)) => controller.handle(input, cx),
             (_, Input::Operation(_)) => cx.effects.note(Reason::NotAController),

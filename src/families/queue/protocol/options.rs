@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Invalid, NodeId, Problem, rules};
+use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::Assignor;
@@ -143,7 +143,7 @@ impl Options {
         (0..self.replication_factor).map(move |place| NodeId((u16::from(partition) + place) % brokers))
     }
 
-    pub(super) fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let count = |field, value: u16, low, high: u16| (field, u64::from(value), low, u64::from(high));
         let duration = |field, value| (field, value, DURATION_US_MIN, DURATION_US_MAX);
 
@@ -164,33 +164,34 @@ impl Options {
         ];
         let mut invalid = Vec::new();
         for (field, value, low, high) in ranges {
-            invalid.extend(Problem::of_range(value, low, high).map(|problem| Invalid::new(field, problem)));
+            invalid
+                .extend(Problem::of_range(value, low, high).map(|problem| OptionError::new(field, problem)));
         }
         if !invalid.is_empty() {
-            return Err(invalid);
+            return invalid;
         }
         let (low, high) = (self.first_controller() + 1, self.first_controller() + CONTROLLERS_MAX);
         if !(low..=high).contains(&nodes) {
-            let problem = Problem::custom(
+            let problem = Cause::custom(
                 &format!(
                     "must be from {low} to {high}: the brokers, producers, consumers and 1 to 5 controllers"
                 ),
                 &format!("必须在 {low} 到 {high} 之间：broker、生产者、消费者和 1 到 5 个控制器"),
             );
-            invalid.push(Invalid::new("nodes", problem));
+            invalid.push(OptionError::new("nodes", problem));
         }
         for (field, value) in [("session_us", self.session_us), ("replica_lag_us", self.replica_lag_us)] {
             if value < 2 * self.heartbeat_us {
                 let problem =
-                    Problem::custom("must be at least twice heartbeat_us", "至少为 heartbeat_us 的两倍");
-                invalid.push(Invalid::new(field, problem));
+                    Cause::custom("must be at least twice heartbeat_us", "至少为 heartbeat_us 的两倍");
+                invalid.push(OptionError::new(field, problem));
             }
         }
         if self.idempotent && self.acks != Acks::All {
-            let problem = Problem::custom("must be off unless acks is all", "acks 不是 all 时必须关闭");
-            invalid.push(Invalid::new("idempotent", problem));
+            let problem = Cause::custom("must be off unless acks is all", "acks 不是 all 时必须关闭");
+            invalid.push(OptionError::new("idempotent", problem));
         }
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
     }
 }
 

@@ -7,7 +7,7 @@ use lamplight_protocol::{ClientId, Input, RequestId};
 use super::message::COUNT_MAX;
 use super::uplink::Uplink;
 use super::{
-    Acks, Answer, Command, Context, Error, Item, Message, Produce, Queue, Reason, Receipt, Timer,
+    Acks, Answer, Command, Context, ContextExt, Error, Item, Message, Produce, Queue, Reason, Receipt, Timer,
     partition_of,
 };
 

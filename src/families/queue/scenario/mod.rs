@@ -3,12 +3,15 @@
 mod setups;
 
 use lamplight_scene::lang::Caption;
-use lamplight_scene::scenario::{Preset, Presets};
+use lamplight_scene::scenario::{FieldKind, Preset, Presets};
 use lamplight_scene::word;
 
 use crate::protocol::{Acks, Delivery, Queue};
 
 impl Presets for Queue {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] =
+        &[("acks", FieldKind::Choice), ("assignor", FieldKind::Choice), ("delivery", FieldKind::Choice)];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("queue/replication", "cluster.processed = 1"),
         ("queue/acks-1", "cluster.lost = 1"),

@@ -12,7 +12,7 @@ use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
@@ -50,6 +50,18 @@ impl Portray for Queue {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Message queue", "消息队列")
+    }
+
+    fn topic() -> Topic {
+        Topic::Storage
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "A Kafka-style log with producers and consumer groups.",
+            "Kafka 风格的日志，带有生产者和消费者组。"
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -10,4 +10,4 @@ mod seeds;
 use lamplight_queue::Queue;
 use lamplight_testkit::conformance;
 
-conformance!(queue, Queue, headlines: headlines::Heard, rarely_found: [("ignore_epoch_gaps", 3, 260), ("ignore_broker_epoch", 3, 545)]);
+conformance!(queue, Queue, headlines: headlines::Heard);

@@ -7,10 +7,6 @@ conformance!(
     raft,
     Server,
     headlines: crate::headlines::RaftHeard,
-    rarely_found: [
-        ("keep_log_behind_snapshot", 3, 115),
-        ("install_old_snapshot", 3, 108),
-    ],
 );
 
 #[test]

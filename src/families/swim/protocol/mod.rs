@@ -17,8 +17,8 @@ pub use belief::{Belief, State, Update};
 pub use heartbeats::ArrivalWindow;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, NodeSet, Participant, RuleName,
-    Setup, Standing, Surroundings, Watched,
+    ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, NodeSet, OptionError, Participant,
+    RuleName, Setup, Standing, Surroundings, Watched,
 };
 pub use member::SuspicionTimeout;
 pub use message::{Answer, Command, Kind, Message, Operation, Timer};
@@ -27,7 +27,7 @@ pub use options::{BreakRules, Detector, Options, Rule};
 pub use quality::Quality;
 pub use reason::Reason;
 
-use self::context::Context;
+use self::context::{Context, Own};
 use self::heartbeats::Heartbeats;
 use self::member::Member;
 use self::stall::Stall;
@@ -149,8 +149,8 @@ impl Participant for Swim {
     const TIMERS: &'static [&'static str] = Timer::NAMES;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
@@ -162,12 +162,12 @@ impl Participant for Swim {
     }
 
     fn start(
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { options, .. }: Setup<'_, Options>,
         disk: Recovered<Belief>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let cx = &mut Context { id, nodes, options, surroundings, effects, outbox: None };
+        let cx = &mut Context::new(&setup, surroundings, effects, Own { outbox: None });
         let machine = if options.detector.probes() {
             Machine::Member(Box::new(Member::start(&disk, cx)))
         } else {
@@ -178,13 +178,13 @@ impl Participant for Swim {
 
     fn handle(
         &mut self,
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { id, .. }: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
         self.now_us = surroundings.now_us;
-        let mut cx = Context { id, nodes, options, surroundings, effects, outbox: None };
+        let mut cx = Context::new(&setup, surroundings, effects, Own { outbox: None });
         match input {
             Input::Request { client, request, command: Command::Members } if self.is_active() => {
                 let members = self.listed(State::is_member);
@@ -208,7 +208,7 @@ impl Participant for Swim {
             }
             Input::Message { from, message } => self.machine.on_message(from, message, &mut cx),
             input => {
-                cx.outbox = (self.stall.ms > 0).then_some(&mut self.stall.outbox);
+                cx.own.outbox = (self.stall.ms > 0).then_some(&mut self.stall.outbox);
                 match (&mut self.machine, input) {
                     (Machine::Heartbeats(detector), Input::Timer(timer)) => detector.on_timer(timer, &mut cx),
                     (Machine::Member(member), Input::Timer(timer)) => member.on_timer(timer, &mut cx),

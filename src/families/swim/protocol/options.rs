@@ -1,6 +1,6 @@
 //! Options, and the rules that can be broken.
 
-use lamplight_protocol::{Invalid, Problem, rules};
+use lamplight_protocol::{Cause, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 const PERIOD_US_MIN: u64 = 10_000;
@@ -105,7 +105,7 @@ impl Default for Options {
 }
 
 impl Options {
-    pub(super) fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let count = |field, value: u16, min, max: u16| (field, value.into(), min, max.into());
         let ranges = [
             ("period_us", self.period_us, PERIOD_US_MIN, DURATION_US_MAX),
@@ -121,16 +121,16 @@ impl Options {
             count("gossip_fanout", self.gossip_fanout, 0, COUNT_MAX),
             count("push_pull_periods", self.push_pull_periods, 1, COUNT_MAX),
         ];
-        let mut invalid: Vec<Invalid> = ranges
+        let mut invalid: Vec<OptionError> = ranges
             .into_iter()
             .filter_map(|(field, value, min, max)| {
-                Some(Invalid::new(field, Problem::of_range(value, min, max)?))
+                Some(OptionError::new(field, Problem::of_range(value, min, max)?))
             })
             .collect();
         let in_range = invalid.is_empty();
         let mut refuse = |is_wrong: bool, field: &str, english: &str, chinese: &str| {
             if is_wrong {
-                invalid.push(Invalid::new(field, Problem::custom(english, chinese)));
+                invalid.push(OptionError::new(field, Cause::custom(english, chinese)));
             }
         };
         refuse(
@@ -157,7 +157,7 @@ impl Options {
             "must be at most a third of period_us: an indirect probe takes two more round trips",
             "至多为 period_us 的三分之一：间接探测还需要两次往返",
         );
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
     }
 }
 

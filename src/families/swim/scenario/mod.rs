@@ -3,12 +3,14 @@
 mod setups;
 
 use lamplight_scene::lang::Caption;
-use lamplight_scene::scenario::{Preset, Presets};
+use lamplight_scene::scenario::{FieldKind, Preset, Presets};
 use lamplight_scene::word;
 
 use crate::protocol::{Detector, Swim};
 
 impl Presets for Swim {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[("detector", FieldKind::Choice)];
+
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("swim/crash", "cluster.detection_ms >= 0"),
         ("swim/leave", "n4.state = left and no node.members has n4"),

@@ -16,7 +16,7 @@ use lamplight_scene::model::{Field, Prompt, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::slider::Slider;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
@@ -48,6 +48,18 @@ impl Portray for Swim {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Failure detection", "故障检测")
+    }
+
+    fn topic() -> Topic {
+        Topic::Coordination
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Detects failures with heartbeats, φ accrual or SWIM.",
+            "用心跳、φ 累积检测或 SWIM 发现故障。"
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

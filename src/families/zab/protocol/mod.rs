@@ -20,7 +20,7 @@ mod zxid;
 
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, Watched,
 };
 
@@ -92,8 +92,8 @@ impl Participant for Zab {
     const TIMERS: &'static [&'static str] = Timer::NAMES;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::{Invalid, NodeId, Problem, rules};
+use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::{Change, Txn, Zxid};
@@ -97,7 +97,11 @@ impl Options {
     ///
     /// # Errors
     /// Every invalid option, with the reason.
-    pub fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub fn validate(&self, nodes: u16) -> Result<(), Vec<lamplight_protocol::Invalid>> {
+        lamplight_protocol::compat::validated(self.errors(nodes))
+    }
+
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let mut invalid = Vec::new();
         let longest_log = self.initial_logs.iter().copied().max().unwrap_or(0);
         let ranges: [(&str, u64, u64, u64); 8] = [
@@ -111,11 +115,12 @@ impl Options {
             ("initial_logs", longest_log.into(), 0, INITIAL_LOG_MAX.into()),
         ];
         for (field, value, low, high) in ranges {
-            invalid.extend(Problem::of_range(value, low, high).map(|problem| Invalid::new(field, problem)));
+            invalid
+                .extend(Problem::of_range(value, low, high).map(|problem| OptionError::new(field, problem)));
         }
         let mut require = |holds: bool, field: &str, english: &str, chinese: &str| {
             if !holds && invalid.iter().all(|known| known.field != field) {
-                invalid.push(Invalid::new(field, Problem::custom(english, chinese)));
+                invalid.push(OptionError::new(field, Cause::custom(english, chinese)));
             }
         };
         require(
@@ -136,7 +141,7 @@ impl Options {
             "must be empty or have one entry for each server",
             "必须为空，或为每台服务器各给出一项",
         );
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
     }
 
     /// The size of a quorum: a majority of the servers.

@@ -16,7 +16,7 @@ use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::tree::TreeView;
-use lamplight_scene::{Lang, say, turn, word};
+use lamplight_scene::{Lang, Topic, say, turn, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
@@ -77,6 +77,18 @@ impl Portray for Zab {
 
     fn title(_: Lang) -> &'static str {
         "Zab (ZooKeeper)"
+    }
+
+    fn topic() -> Topic {
+        Topic::Coordination
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Orders the writes, sessions and watches of ZooKeeper.",
+            "为 ZooKeeper 的写入、会话和监听排序。"
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -1,7 +1,7 @@
 //! The znode tree with its watches.
 
 use lamplight_protocol::NodeId;
-use lamplight_protocol::sorted::{SortedSet, sort_by};
+use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::tree::{Marker, TreeRow, TreeView};
 use lamplight_scene::{Lang, say};
 
@@ -82,7 +82,7 @@ pub fn tree_view(servers: &[(NodeId, &Server)], lang: Lang) -> TreeView {
     let watched = watches.iter().flat_map(|(.., watch)| lineage(&*watch.path));
     let absent: SortedSet<&str> = watched.filter(|path| tree.get(path).is_none()).collect();
     let mut paths: Vec<&str> = tree.znodes().map(|(path, _)| &**path).chain(absent).collect();
-    sort_by(&mut paths, |a, b| a.split('/').cmp(b.split('/')));
+    paths.sort_by(|a, b| a.split('/').cmp(b.split('/')));
     view.omitted = paths.len().saturating_sub(ROWS_MAX) as u32;
 
     for path in paths.into_iter().take(ROWS_MAX) {

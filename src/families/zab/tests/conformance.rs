@@ -14,11 +14,6 @@ conformance!(
     zab,
     Zab,
     headlines: Heard,
-    rarely_found: [
-        ("epoch_before_history", 3, 852),
-        ("sync_without_quorum", 3, 82),
-        ("connect_without_zxid_check", 3, 75),
-    ],
 );
 
 /// What the packets of synchronization show.

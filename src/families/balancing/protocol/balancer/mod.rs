@@ -17,8 +17,8 @@ use pool::Pool;
 
 use super::options::DURATION_US_MAX;
 use super::{
-    AttemptId, AttemptKind, Balancing, Command, Context, Failure, Message, Outcome, Reason, Request, Rule,
-    SOURCE, Timer,
+    AttemptId, AttemptKind, Balancing, Command, Context, ContextExt, Failure, Message, Outcome, Reason,
+    Request, Rule, SOURCE, Timer,
 };
 
 /// How many recent picks are kept for display.
@@ -113,7 +113,7 @@ impl Balancer {
             return cx.effects.note(Reason::InProgress(request));
         }
         cx.effects.note(Reason::Accepts(request));
-        self.budget.deposit(cx.settings.budget_percent);
+        self.budget.deposit(cx.own.settings.budget_percent);
         if self.calls.len() >= cx.options.concurrency_max as usize {
             return self.reject(request, Failure::ConcurrencyLimit, cx);
         }
@@ -145,7 +145,7 @@ impl Balancer {
         let (server, basis) = self.pool.pick(call.key, kind, call.tried, cx)?;
         self.attempts_sent = self.attempts_sent.wrapping_add(1);
         let id = AttemptId { request, number: self.attempts_sent };
-        *free = Some(Attempt { number: id.number, server, sent_us: cx.now_us });
+        *free = Some(Attempt { number: id.number, server, sent_us: cx.now_us() });
         call.tried.insert(server);
         self.breaker.on_send(id);
         if self.picks.len() == PICKS_KEPT {
@@ -156,7 +156,7 @@ impl Balancer {
         let in_panic = self.pool.is_in_panic(cx.options.panic_percent);
         let why = Reason::Picks { request, kind, server, basis, in_panic };
         cx.effects.send(server, Message::Attempt(id, call.key, kind), why);
-        cx.effects.set_timer(Timer::Timeout(id), cx.settings.timeout_us, why);
+        cx.effects.set_timer(Timer::Timeout(id), cx.own.settings.timeout_us, why);
         if kind == AttemptKind::First && cx.options.hedge_us > 0 {
             cx.effects.set_timer(Timer::Hedge(request), cx.options.hedge_us, why);
         }
@@ -165,7 +165,7 @@ impl Balancer {
 
     /// A hedge is never a probe and a probe is never hedged, so nothing cancels the attempt that the breaker waits for.
     fn hedge(&mut self, request: Request, cx: &mut Context) {
-        let percent = cx.settings.budget_percent;
+        let percent = cx.own.settings.budget_percent;
         let is_allowed = self.breaker.is_closed() && self.budget.allows(percent);
         if is_allowed && self.send(request, AttemptKind::Hedge, cx).is_some() {
             self.budget.withdraw(percent);
@@ -223,11 +223,11 @@ impl Balancer {
         if self.other_attempt(request).is_some() {
             return Reason::AwaitsOther { request, server, failure };
         }
-        let why = match self.calls.get_mut(&request).filter(|call| call.retries < cx.settings.retries) {
+        let why = match self.calls.get_mut(&request).filter(|call| call.retries < cx.own.settings.retries) {
             None => Reason::GivesUp { request, server, failure },
             Some(call) => {
                 let is_free = failure == Failure::Timeout && cx.breaks(Rule::TimeoutsSkipBudget);
-                if is_free || self.budget.withdraw(cx.settings.budget_percent) {
+                if is_free || self.budget.withdraw(cx.own.settings.budget_percent) {
                     let nominal_us = (cx.options.backoff_us << call.retries).min(DURATION_US_MAX.into());
                     let delay_us =
                         if cx.options.backoff_jitter { cx.below(nominal_us + 1) } else { nominal_us };

@@ -3,7 +3,7 @@
 use lamplight_protocol::NodeId;
 
 use super::ewma::PeakEwma;
-use crate::protocol::{Context, Reason, Timer};
+use crate::protocol::{Context, ContextExt, Reason, Timer};
 
 /// The longest ejection, as a multiple of the first.
 const EJECTIONS_MAX: u64 = 10;
@@ -80,7 +80,7 @@ impl Peer {
 
     /// Draws whether slow start keeps it out of this pick.
     pub(super) fn sits_out(&self, cx: &mut Context) -> bool {
-        let left_us = self.slow_start_ends_us.saturating_sub(cx.now_us);
+        let left_us = self.slow_start_ends_us.saturating_sub(cx.now_us());
         left_us > 0
             && cx.below(100) < left_us * (100 - SLOW_START_PERCENT_MIN) / cx.options.slow_start_us.max(1)
     }
@@ -89,7 +89,7 @@ impl Peer {
         self.in_flight += 1;
         // A suspended server gets one trial attempt per `fail_timeout`.
         if cx.since_us(self.checked_us) > cx.options.fail_timeout_us {
-            self.checked_us = cx.now_us;
+            self.checked_us = cx.now_us();
         }
     }
 
@@ -101,7 +101,7 @@ impl Peer {
             }
         } else if let Some(penalty) = self.weight.checked_div(cx.options.max_fails) {
             self.fails = self.fails.saturating_add(1);
-            (self.accessed_us, self.checked_us) = (cx.now_us, cx.now_us);
+            (self.accessed_us, self.checked_us) = (cx.now_us(), cx.now_us());
             self.effective_weight = self.effective_weight.saturating_sub(penalty);
             if self.fails >= cx.options.max_fails {
                 let for_us = cx.options.fail_timeout_us;
@@ -118,7 +118,7 @@ impl Peer {
         }
         (self.is_healthy, self.streak) = (passed, 0);
         if passed {
-            self.slow_start_ends_us = cx.now_us + cx.options.slow_start_us;
+            self.slow_start_ends_us = cx.now_us() + cx.options.slow_start_us;
             cx.effects.note(Reason::MarksHealthy { server, checks });
         } else {
             cx.effects.note(Reason::MarksUnhealthy { server, checks });
@@ -136,8 +136,8 @@ impl Peer {
     }
 
     pub(super) fn readmit(&mut self, cx: &mut Context) {
-        (self.is_ejected, self.consecutive_failures, self.readmitted_us) = (false, 0, cx.now_us);
-        self.slow_start_ends_us = cx.now_us + cx.options.slow_start_us;
+        (self.is_ejected, self.consecutive_failures, self.readmitted_us) = (false, 0, cx.now_us());
+        self.slow_start_ends_us = cx.now_us() + cx.options.slow_start_us;
         cx.effects.note(Reason::EndsEjection(self.id));
     }
 }

@@ -6,7 +6,7 @@ use lamplight_hashing::protocol::{HashRing, Node, Placement, Roster, key_hash};
 use lamplight_protocol::NodeId;
 
 use super::peer::Peer;
-use crate::protocol::{Basis, Context, Policy, Rule};
+use crate::protocol::{Basis, Context, ContextExt, Policy, Rule};
 
 /// Virtual nodes per unit of weight.
 const VIRTUAL_NODES: u32 = 100;
@@ -127,7 +127,7 @@ fn least_connections(candidates: &mut [&mut Peer], cx: &Context) -> Pick {
 }
 
 fn cost_ms(peer: &mut Peer, cx: &Context) -> u32 {
-    let estimate_us = peer.latency.read_us(cx.now_us, cx.options.ewma_decay_us);
+    let estimate_us = peer.latency.read_us(cx.now_us(), cx.options.ewma_decay_us);
     u32::try_from(estimate_us.saturating_mul(u64::from(peer.load(cx)) + 1).div_ceil(1_000))
         .unwrap_or(u32::MAX)
 }

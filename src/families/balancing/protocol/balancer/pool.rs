@@ -72,7 +72,7 @@ impl Pool {
     pub(super) fn cancel(&mut self, server: NodeId, age_us: u64, cx: &Context) {
         self.release(server);
         if let Some(peer) = self.peer(server) {
-            peer.latency.observe(age_us, cx.now_us, cx.options.ewma_decay_us);
+            peer.latency.observe(age_us, cx.now_us(), cx.options.ewma_decay_us);
         }
     }
 
@@ -80,7 +80,7 @@ impl Pool {
         let servers = self.peers.len();
         let ejected = self.peers.iter().filter(|peer| peer.is_ejected).count();
         let Some(peer) = self.peer(server) else { return };
-        peer.latency.observe(latency_us, cx.now_us, cx.options.ewma_decay_us);
+        peer.latency.observe(latency_us, cx.now_us(), cx.options.ewma_decay_us);
         // Like nginx, never suspend the only server.
         if servers > 1 {
             peer.count_fails(failed, cx);

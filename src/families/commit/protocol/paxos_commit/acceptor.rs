@@ -10,7 +10,7 @@ use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{NodeId, NodeSet};
 use serde::Serialize;
 
-use super::context::{Context, Then, count};
+use super::context::{Context, ContextExt, Then, count};
 use super::message::{Accepted, Ballot, Message, Record, Timer, Txn, client_of, session_of};
 use super::options::Rule;
 use super::reason::Reason;

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use lamplight_protocol::{AfterSync, Effects, NodeId, NodeSet, Surroundings, SyncId};
+use lamplight_protocol::{AfterSync, NodeId, NodeSet, SyncId};
 use serde::Serialize;
 
 use super::message::{Accepted, Ballot, Message, Record, Txn};
@@ -42,40 +42,41 @@ pub(super) enum Local {
     Durable(Then),
 }
 
-pub(super) struct Context<'a, 'r> {
-    pub(super) id: NodeId,
-    pub(super) nodes: u16,
-    pub(super) options: &'a PaxosCommitOptions,
-    pub(super) surroundings: &'a mut Surroundings<'r>,
-    pub(super) effects: &'a mut Effects<PaxosCommit>,
+pub(super) type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, PaxosCommit, Own<'a>>;
+
+/// What the roles share during one input.
+pub(super) struct Own<'a> {
     pub(super) log: &'a mut Log,
     pub(super) local: VecDeque<Local>,
 }
 
-impl Context<'_, '_> {
-    /// Whether this rule is broken. Call it only where the rule makes a difference.
-    pub(super) fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
-    }
+impl lamplight_protocol::HasRules for PaxosCommitOptions {
+    type Rule = Rule;
 
-    pub(super) fn acceptors(&self) -> NodeSet {
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
+    }
+}
+
+#[easy_ext::ext(ContextExt)]
+pub(super) impl Context<'_, '_> {
+    fn acceptors(&self) -> NodeSet {
         self.options.acceptors(self.nodes)
     }
 
     /// A message to another role of the same node does not use the network.
     #[track_caller]
-    pub(super) fn send(&mut self, to: NodeId, message: Message, why: Reason) {
+    fn send(&mut self, to: NodeId, message: Message, why: Reason) {
         if to == self.id {
             self.effects.note(why);
-            self.local.push_back(Local::Message(message));
+            self.own.local.push_back(Local::Message(message));
         } else {
             self.effects.send(to, message, why);
         }
     }
 
     #[track_caller]
-    pub(super) fn send_all(&mut self, to: NodeSet, message: &Message, why: Reason) {
+    fn send_all(&mut self, to: NodeSet, message: &Message, why: Reason) {
         for node in to.iter() {
             self.send(node, message.clone(), why);
         }
@@ -83,30 +84,30 @@ impl Context<'_, '_> {
 
     /// Appends a record, which becomes durable with the next sync.
     #[track_caller]
-    pub(super) fn append(&mut self, record: Record, why: Reason) {
-        self.log.records += 1;
-        self.log.is_dirty = true;
+    fn append(&mut self, record: Record, why: Reason) {
+        self.own.log.records += 1;
+        self.own.log.is_dirty = true;
         self.effects.append(record, why);
     }
 
     #[track_caller]
-    pub(super) fn sync(&mut self, why: Reason) -> SyncId {
-        if self.log.is_dirty {
-            self.log.is_dirty = false;
-            self.log.requested += 1;
-            self.effects.sync(SyncId(self.log.requested), why);
+    fn sync(&mut self, why: Reason) -> SyncId {
+        if self.own.log.is_dirty {
+            self.own.log.is_dirty = false;
+            self.own.log.requested += 1;
+            self.effects.sync(SyncId(self.own.log.requested), why);
         }
-        SyncId(self.log.requested)
+        SyncId(self.own.log.requested)
     }
 
     /// Forces the log, and continues with `then` once it is durable. If `rule` is broken, it does not wait.
     #[track_caller]
-    pub(super) fn force(&mut self, then: Then, rule: Rule, why: Reason) {
+    fn force(&mut self, then: Then, rule: Rule, why: Reason) {
         let sync = self.sync(why);
-        if sync.0 <= self.log.completed || self.breaks(rule) {
-            self.local.push_back(Local::Durable(then));
+        if sync.0 <= self.own.log.completed || self.breaks(rule) {
+            self.own.local.push_back(Local::Durable(then));
         } else {
-            self.log.waiting.hold(sync, then);
+            self.own.log.waiting.hold(sync, then);
         }
     }
 }

@@ -10,7 +10,7 @@ use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId};
 use serde::Serialize;
 
 use super::acceptor::Acceptor;
-use super::context::{Context, count};
+use super::context::{Context, ContextExt, count};
 use super::message::{Accepted, Ballot, Message, Timer, Txn, Vote, client_of};
 use super::options::Rule;
 use super::reason::Reason;

@@ -11,7 +11,7 @@ use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{NodeId, NodeSet};
 use serde::Serialize;
 
-use super::context::{Context, Then};
+use super::context::{Context, ContextExt, Then};
 use super::message::{Accepted, Ballot, Message, Record, Timer, Txn, Vote, client_of, session_of};
 use super::options::{PaxosCommitOptions, Rule};
 use super::reason::Reason;

@@ -4,13 +4,13 @@ use std::collections::VecDeque;
 
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, Watched,
 };
 use serde::Serialize;
 
 use super::acceptor::Acceptor;
-use super::context::{Context, Local, Log, Then, count};
+use super::context::{Context, ContextExt, Local, Log, Own, Then, count};
 use super::leader::Leader;
 use super::manager::Manager;
 use super::message::{Ballot, MESSAGE_KINDS, Message, Record, TIMERS, Timer};
@@ -46,20 +46,22 @@ impl PaxosCommit {
         first: impl FnOnce(&mut Self, &mut Context),
     ) {
         let mut log = std::mem::take(&mut self.log);
-        let Setup { id, nodes, options } = setup;
         let cx =
-            &mut Context { id, nodes, options, surroundings, effects, log: &mut log, local: VecDeque::new() };
+            &mut Context::new(&setup, surroundings, effects, Own { log: &mut log, local: VecDeque::new() });
         first(self, cx);
         loop {
             self.manager.resume_granted(cx);
-            match cx.local.pop_front() {
-                Some(Local::Message(message)) => self.on_message(cx, id, message),
+            match cx.own.local.pop_front() {
+                Some(Local::Message(message)) => self.on_message(cx, setup.id, message),
                 Some(Local::Durable(then)) => self.on_durable(cx, then),
                 None => break,
             }
         }
-        let limit = options.checkpoint_records as usize;
-        if self.duty == Duty::TakesPart && limit > 0 && cx.log.records >= limit.max(2 * cx.log.checkpointed) {
+        let limit = setup.options.checkpoint_records as usize;
+        if self.duty == Duty::TakesPart
+            && limit > 0
+            && cx.own.log.records >= limit.max(2 * cx.own.log.checkpointed)
+        {
             self.checkpoint(cx);
         }
         self.log = log;
@@ -78,9 +80,9 @@ impl PaxosCommit {
                 cx.effects.reply(client, request, Answer::NotReady, Reason::Unavailable);
             }
             (_, Input::Synced(sync)) => {
-                cx.log.completed = cx.log.completed.max(sync.0);
-                while let Some(then) = cx.log.waiting.release(sync) {
-                    cx.local.push_back(Local::Durable(then));
+                cx.own.log.completed = cx.own.log.completed.max(sync.0);
+                while let Some(then) = cx.own.log.waiting.release(sync) {
+                    cx.own.local.push_back(Local::Durable(then));
                 }
             }
             (Duty::Starting | Duty::Out(_), _) => {}
@@ -95,7 +97,7 @@ impl PaxosCommit {
     }
 
     fn on_message(&mut self, cx: &mut Context, from: NodeId, message: Message) {
-        if cx.log.waiting.len() >= WAITING_MAX {
+        if cx.own.log.waiting.len() >= WAITING_MAX {
             return;
         }
         let Self { manager, acceptor, leader: own, .. } = self;
@@ -135,7 +137,7 @@ impl PaxosCommit {
 
     /// What was read at startup may have been only in the page cache, so the node syncs before it acts on it.
     fn recover(&mut self, cx: &mut Context, records: Vec<Record>) {
-        (cx.log.records, cx.log.is_dirty) = (records.len(), true);
+        (cx.own.log.records, cx.own.log.is_dirty) = (records.len(), true);
         for record in records {
             self.manager.replay(&record);
             self.acceptor.replay(record);
@@ -143,7 +145,7 @@ impl PaxosCommit {
         self.manager.relock(cx);
         self.acceptor.discard(cx);
         let sync = cx.sync(Reason::Starts);
-        cx.log.waiting.hold(sync, Then::Start);
+        cx.own.log.waiting.hold(sync, Then::Start);
     }
 
     fn resume(&mut self, cx: &mut Context) {
@@ -163,10 +165,11 @@ impl PaxosCommit {
         let mut records = vec![Record::Header];
         self.manager.checkpoint(&mut records);
         self.acceptor.checkpoint(&mut records);
-        (cx.log.records, cx.log.checkpointed, cx.log.is_dirty) = (records.len(), records.len(), true);
+        (cx.own.log.records, cx.own.log.checkpointed, cx.own.log.is_dirty) =
+            (records.len(), records.len(), true);
         cx.effects.rewrite(records, Reason::Checkpoints);
         let sync = cx.sync(Reason::Checkpoints);
-        cx.log.waiting.wait_for_new_log(sync);
+        cx.own.log.waiting.wait_for_new_log(sync);
     }
 }
 
@@ -186,8 +189,8 @@ impl Participant for PaxosCommit {
     const TIMERS: &'static [&'static str] = TIMERS;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &PaxosCommitOptions, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &PaxosCommitOptions, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut PaxosCommitOptions, index: u8) {

@@ -1,6 +1,6 @@
 //! The options of Paxos Commit, and the placement of its acceptors.
 
-use lamplight_protocol::{Invalid, NodeId, NodeSet, Problem, rules};
+use lamplight_protocol::{Cause, NodeId, NodeSet, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 #[cfg(feature = "schema")]
@@ -127,9 +127,10 @@ impl PaxosCommitOptions {
         }
     }
 
-    pub(super) fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let mut problems = Vec::new();
         self.resources().validate(nodes, &mut problems);
+        let mut problems: Vec<OptionError> = problems.into_iter().map(OptionError::from).collect();
         for invalid in &mut problems {
             invalid.field = invalid.field.trim_start_matches("resources.").to_owned();
         }
@@ -139,15 +140,16 @@ impl PaxosCommitOptions {
             ("decision_timeout_us", self.decision_timeout_us, 1, TIMEOUT_US_MAX),
             ("cleanup_us", self.cleanup_us, 1, TIMEOUT_US_MAX),
         ] {
-            problems.extend(Problem::of_range(value, min, max).map(|problem| Invalid::new(field, problem)));
+            problems
+                .extend(Problem::of_range(value, min, max).map(|problem| OptionError::new(field, problem)));
         }
         if self.faults <= FAULTS_MAX && nodes <= 2 * self.faults {
-            let problem = Problem::custom(
+            let problem = Cause::custom(
                 "is too large: the cluster needs at least 2F + 1 nodes for its acceptors",
                 "过大：集群至少需要 2F + 1 个节点来充当接受者",
             );
-            problems.push(Invalid::new("faults", problem));
+            problems.push(OptionError::new("faults", problem));
         }
-        if problems.is_empty() { Ok(()) } else { Err(problems) }
+        problems
     }
 }

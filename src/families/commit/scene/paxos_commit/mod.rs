@@ -14,7 +14,7 @@ use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
@@ -34,6 +34,18 @@ impl Portray for PaxosCommit {
 
     fn title(_: Lang) -> &'static str {
         "Paxos Commit"
+    }
+
+    fn topic() -> Topic {
+        Topic::Consensus
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Replicates the votes, so that no single crash blocks a commit.",
+            "复制每张选票，单个节点崩溃不会阻塞提交。"
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -19,7 +19,7 @@ use clients::{Healer, Mount};
 pub use hash::placement_hash;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, Watched,
 };
 pub use message::{Answer, Command, Error, Fop, Message, Operation, Reason, Record, Timer};
@@ -42,19 +42,13 @@ pub(crate) enum Role {
 }
 
 /// What a role needs to handle one input.
-struct Context<'a, 'b> {
-    id: NodeId,
-    nodes: u16,
-    options: &'a Options,
-    surroundings: &'a mut Surroundings<'b>,
-    effects: &'a mut Effects<Gluster>,
-}
+type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Gluster>;
 
-impl Context<'_, '_> {
-    /// Notes that a rule decides something here, and returns whether it is broken.
-    fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
+impl lamplight_protocol::HasRules for Options {
+    type Rule = Rule;
+
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
     }
 }
 
@@ -88,8 +82,8 @@ impl Participant for Gluster {
     const TIMERS: &'static [&'static str] = &["retry", "backoff", "crawl"];
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
@@ -101,12 +95,12 @@ impl Participant for Gluster {
     }
 
     fn start(
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { id, options, .. }: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let cx = &mut Context { id, nodes, options, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
         Gluster(match id.cmp(&options.healer()) {
             std::cmp::Ordering::Less => Role::Mount(Mount::start(cx)),
             std::cmp::Ordering::Equal => Role::Healer(Healer::start(cx)),
@@ -116,12 +110,12 @@ impl Participant for Gluster {
 
     fn handle(
         &mut self,
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        let cx = &mut Context { id, nodes, options, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
         let fallback =
             if matches!(input, Input::Operation(_)) { Reason::NotApplicable } else { Reason::Ignores };
         match (&mut self.0, input) {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Invalid, NodeId, NodeSet, Problem, rules};
+use lamplight_protocol::{Cause, NodeId, NodeSet, OptionError, rules};
 use serde::{Deserialize, Serialize};
 
 use super::hash::placement_hash;
@@ -100,7 +100,7 @@ impl Options {
         }
     }
 
-    pub(super) fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let mut invalid = out_of_range(&[
             ("mounts", self.mounts.into(), 1, MOUNTS_MAX.into()),
             ("replica", self.replica.into(), 2, REPLICA_MAX.into()),
@@ -108,23 +108,23 @@ impl Options {
             ("heal_us", self.heal_us, DURATION_US_MIN, DURATION_US_MAX),
         ]);
         if !invalid.is_empty() {
-            return Err(invalid);
+            return invalid;
         }
         let [a, b, c, d] = [1, 2, 3, SETS_MAX].map(|sets| self.mounts + 1 + sets * self.replica);
         if ![a, b, c, d].contains(&nodes) {
-            let problem = Problem::custom(
+            let problem = Cause::custom(
                 &format!(
                     "must be {a}, {b}, {c} or {d}: the mounts, the self-heal daemon and 1 to 4 replica sets"
                 ),
                 &format!("必须是 {a}、{b}、{c} 或 {d}：挂载点、自愈守护进程和 1 到 4 个副本集"),
             );
-            invalid.push(Invalid::new("nodes", problem));
+            invalid.push(OptionError::new("nodes", problem));
         }
         if self.arbiter && (self.replica != 3 || !self.quorum) {
-            let problem = Problem::custom("needs replica 3 and quorum", "需要 replica 为 3 并启用 quorum");
-            invalid.push(Invalid::new("arbiter", problem));
+            let problem = Cause::custom("needs replica 3 and quorum", "需要 replica 为 3 并启用 quorum");
+            invalid.push(OptionError::new("arbiter", problem));
         }
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
     }
 }
 

@@ -18,7 +18,7 @@ pub use block::{Block, BlockId, Chunk, Replica, ReplicaState};
 use data_node::DataNode;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, NodeId, Participant, RuleName, Setup,
+    ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant, RuleName, Setup,
     Standing, Surroundings, Watched,
 };
 pub use message::{
@@ -46,31 +46,20 @@ pub(crate) enum Role {
 }
 
 /// What a role needs to handle one input.
-struct Context<'a, 'b> {
-    id: NodeId,
-    nodes: u16,
-    options: &'a Options,
-    surroundings: &'a mut Surroundings<'b>,
-    effects: &'a mut Effects<Hdfs>,
+type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Hdfs>;
+
+impl lamplight_protocol::HasRules for Options {
+    type Rule = Rule;
+
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
+    }
 }
 
+#[easy_ext::ext(ContextExt)]
 impl Context<'_, '_> {
-    /// Notes that a rule decides something here, and returns whether it is broken.
-    fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
-    }
-
     fn rack(&self, node: NodeId) -> u16 {
         self.options.rack(node, self.nodes)
-    }
-
-    fn now_us(&self) -> u64 {
-        self.surroundings.now_us
-    }
-
-    fn since(&self, then_us: u64) -> u64 {
-        self.now_us().saturating_sub(then_us)
     }
 
     /// A random number with room to count up from.
@@ -114,8 +103,8 @@ impl Participant for Hdfs {
     const TIMERS: &'static [&'static str] = message::TIMERS;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
@@ -127,12 +116,12 @@ impl Participant for Hdfs {
     }
 
     fn start(
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup @ Setup { id, options, .. }: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let cx = &mut Context { id, nodes, options, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
         Hdfs(if id == NAME_NODE {
             NameNode::start(disk, cx).map_or(Role::Lost, |node| Role::NameNode(Box::new(node)))
         } else if id.0 <= options.writers {
@@ -144,12 +133,12 @@ impl Participant for Hdfs {
 
     fn handle(
         &mut self,
-        Setup { id, nodes, options }: Setup<'_, Options>,
+        setup: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        let cx = &mut Context { id, nodes, options, surroundings, effects };
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
         let fallback =
             if matches!(input, Input::Operation(_)) { Reason::NotApplicable } else { Reason::Ignores };
         match (&mut self.0, input) {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Invalid, NodeId, Problem, rules};
+use lamplight_protocol::{Cause, NodeId, OptionError, rules};
 use serde::{Deserialize, Serialize};
 
 use crate::protocol::out_of_range;
@@ -80,7 +80,7 @@ impl Options {
         node.0.saturating_sub(all.start) * self.racks.min(count) / count
     }
 
-    pub(super) fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let mut invalid = out_of_range(&[
             ("writers", self.writers.into(), 1, WRITERS_MAX.into()),
             ("racks", self.racks.into(), 1, RACKS_MAX.into()),
@@ -92,11 +92,11 @@ impl Options {
             ("lease_us", self.lease_us, DURATION_US_MIN, DURATION_US_MAX),
         ]);
         if !invalid.is_empty() {
-            return Err(invalid);
+            return invalid;
         }
         let (low, high) = (1 + self.writers + self.min_replication, 1 + self.writers + DATA_NODES_MAX);
         if !(low..=high).contains(&nodes) {
-            let problem = Problem::custom(
+            let problem = Cause::custom(
                 &format!(
                     "must be from {low} to {high}: the NameNode, the writers, and min_replication to 12 DataNodes"
                 ),
@@ -104,13 +104,13 @@ impl Options {
                     "必须在 {low} 到 {high} 之间：NameNode、写入者，以及 min_replication 到 12 个 DataNode"
                 ),
             );
-            invalid.push(Invalid::new("nodes", problem));
+            invalid.push(OptionError::new("nodes", problem));
         }
         if self.min_replication > self.replication {
-            let problem = Problem::custom("must not exceed replication", "不能超过 replication");
-            invalid.push(Invalid::new("min_replication", problem));
+            let problem = Cause::custom("must not exceed replication", "不能超过 replication");
+            invalid.push(OptionError::new("min_replication", problem));
         }
-        if invalid.is_empty() { Ok(()) } else { Err(invalid) }
+        invalid
     }
 }
 

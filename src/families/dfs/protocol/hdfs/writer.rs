@@ -5,7 +5,8 @@ use lamplight_protocol::{Input, NodeId};
 use super::block::{Block, Chunk};
 use super::message::{Caller, Envelope};
 use super::{
-    Answer, Call, Command, Context, Error, Hdfs, Message, NAME_NODE, Obstacle, Reason, Response, Stage, Timer,
+    Answer, Call, Command, Context, ContextExt, Error, Hdfs, Message, NAME_NODE, Obstacle, Reason, Response,
+    Stage, Timer,
 };
 use crate::protocol::Word;
 use crate::protocol::requests::{Admission, Requests};

@@ -12,7 +12,7 @@ use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::zone::Zone;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
@@ -79,6 +79,14 @@ impl Portray for Gluster {
 
     fn title(_: Lang) -> &'static str {
         "Gluster"
+    }
+
+    fn topic() -> Topic {
+        Topic::Storage
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(lang, "Replicates files without a metadata server.", "不依赖元数据服务器复制文件。")
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -14,7 +14,7 @@ use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::zone::Zone;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
@@ -50,6 +50,14 @@ impl Portray for Hdfs {
 
     fn title(_: Lang) -> &'static str {
         "HDFS"
+    }
+
+    fn topic() -> Topic {
+        Topic::Storage
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(lang, "Writes blocks through a pipeline across racks.", "通过跨机架的流水线写入数据块。")
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -25,7 +25,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
-use lamplight_protocol::sorted::{SharedMap, SharedSet, SortedMap, SortedSet, sort_by};
+use lamplight_protocol::sorted::{SharedMap, SharedSet, SortedMap, SortedSet};
 
 use super::deque::SharedDeque;
 use super::disk::Action;
@@ -615,7 +615,7 @@ impl Dynamo {
             let Some(held) = self.data.get(&place) else { continue };
             if !self.keeps(&place, cx.options) {
                 let mut due_to = self.due_to(&place, held, cx.options).unwrap_or_default();
-                sort_by(&mut due_to, Ord::cmp);
+                due_to.sort();
                 dropped.entry(due_to).or_default().push(place);
                 continue;
             }

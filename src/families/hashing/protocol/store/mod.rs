@@ -112,18 +112,13 @@ pub struct Dynamo {
 }
 
 /// What a rule needs besides the node's own state.
-struct Context<'a, 's, 'r> {
-    nodes: u16,
-    options: &'a Options,
-    surroundings: &'s mut Surroundings<'r>,
-    effects: &'s mut Effects<Dynamo>,
-}
+type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Dynamo>;
 
-impl Context<'_, '_, '_> {
-    /// Whether this rule is broken. Asked last, where keeping it makes a difference.
-    fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.reached(rule);
-        self.options.break_rules.breaks(rule)
+impl lamplight_protocol::HasRules for Options {
+    type Rule = Rule;
+
+    fn is_broken(&self, rule: Rule) -> bool {
+        self.break_rules.breaks(rule)
     }
 }
 
@@ -185,7 +180,7 @@ impl Participant for Dynamo {
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Dynamo>,
     ) {
-        let mut cx = Context { nodes: setup.nodes, options: setup.options, surroundings, effects };
+        let mut cx = Context::new(&setup, surroundings, effects, ());
         self.fresh.clear();
         self.look_at_the_clock(&cx);
         match input {
@@ -225,7 +220,7 @@ impl Dynamo {
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Dynamo>,
     ) -> Dynamo {
-        let mut cx = Context { nodes: setup.nodes, options: setup.options, surroundings, effects };
+        let mut cx = Context::new(&setup, surroundings, effects, ());
         let tail = disk.tail;
         let fence = fence::Fence::recover(&disk.records, setup.nodes);
         let mut node = match storage::recover(&setup, disk) {

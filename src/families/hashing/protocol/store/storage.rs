@@ -172,7 +172,7 @@ pub fn format(setup: Setup<'_, Options>) -> Vec<Record> {
     format_some(id..id.saturating_add(1), setup.nodes, setup.options).pop().unwrap_or_default()
 }
 
-/// The results of [`format`] for these nodes. The ring is built once, and each key is placed once.
+/// The results of [`format()`] for these nodes. The ring is built once, and each key is placed once.
 pub(super) fn format_some(ids: Range<u16>, nodes: u16, options: &Options) -> Vec<Vec<Record>> {
     let membership = Membership::initial(nodes, options);
     let ring = Ring::new(&membership.nodes_with(Entry::owns), options);

@@ -14,7 +14,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::sorted::{SortedSet, sort_by};
+use lamplight_protocol::sorted::SortedSet;
 use lamplight_protocol::{ClientId, NodeId, RequestId, shared};
 use serde::{Deserialize, Serialize};
 
@@ -132,7 +132,7 @@ impl VersionVector {
             .filter(|entry| !keep.contains(&entry.writer))
             .map(|entry| (entry.height, entry.writer))
             .collect();
-        sort_by(&mut oldest, Ord::cmp);
+        oldest.sort();
         oldest.truncate(excess);
         let gone: SortedSet<Writer> = oldest.into_iter().map(|(_, writer)| writer).collect();
         self.entries.retain(|entry| !gone.contains(&entry.writer));
@@ -293,7 +293,7 @@ impl Siblings {
             return other.clone();
         }
         let mut all: Vec<&Version> = self.versions.iter().chain(other.versions.iter()).collect();
-        sort_by(&mut all, |a, b| a.dot.cmp(&b.dot));
+        all.sort_by_key(|item| item.dot);
         all.dedup_by_key(|version| version.dot);
         let covered =
             |version: &Version, by: &[&Version]| by.iter().any(|later| later.context.covers(&version.dot));
@@ -306,7 +306,7 @@ impl Siblings {
             all = replaced;
             all.retain(|version| !last.is_empty() && !covered(version, &stay));
         }
-        sort_by(&mut stay, |a, b| a.dot.cmp(&b.dot));
+        stay.sort_by_key(|item| item.dot);
         Siblings { versions: stay.into_iter().cloned().collect() }
     }
 

@@ -4,7 +4,7 @@ use lamplight_protocol::{Input, NodeId};
 
 use super::{Call, Reply, Status, Watch};
 use crate::protocol::lock::Event;
-use crate::protocol::{Context, Locks, Message, Owner, Reason, Timer};
+use crate::protocol::{Context, ContextExt, Locks, Message, Owner, Reason, Timer};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Client {

@@ -6,7 +6,7 @@ use lamplight_protocol::{Input, NodeId, NodeSet};
 
 use super::{Command, Reply, Set};
 use crate::protocol::lock::Event;
-use crate::protocol::{Context, Locks, Message, Owner, Reason, Rule, Service, Timer};
+use crate::protocol::{Context, ContextExt, Locks, Message, Owner, Reason, Rule, Service, Timer};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Client {

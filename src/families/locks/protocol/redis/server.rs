@@ -8,7 +8,7 @@ use lamplight_protocol::{Input, NodeId};
 use super::{Command, Keyspace, Primary, Reply, Update};
 use crate::protocol::journal::Journal;
 use crate::protocol::{
-    Context, Locks, Message, Operation, Persistence, Reason, Record, Rule, Service, Timer,
+    Context, ContextExt, Locks, Message, Operation, Persistence, Reason, Record, Rule, Service, Timer,
 };
 
 /// The longest time between two checks for expiry, which notice a jump of the wall clock.
@@ -147,7 +147,7 @@ impl Server {
         }
         self.expire(cx);
         let (before, owner) = (self.keys, self.owner());
-        let reply = self.keys.execute(command, cx.wall_us);
+        let reply = self.keys.execute(command, cx.own.wall_us);
         let why = match (command, owner) {
             (Command::Get, _) => Reason::ReportsOwner { owner },
             (Command::Set(_), None) => Reason::Sets { worker },
@@ -164,7 +164,7 @@ impl Server {
     }
 
     fn expire(&mut self, cx: &mut Context) {
-        if let Some(owner) = self.keys.expire(cx.wall_us) {
+        if let Some(owner) = self.keys.expire(cx.own.wall_us) {
             let why = Reason::KeyExpires { owner: owner.node };
             cx.effects.note(why);
             self.propagate(why, cx);
@@ -175,7 +175,7 @@ impl Server {
         match self.keys.lock.and_then(|key| key.expires_us) {
             Some(at_us) => {
                 // A fast clock would round a very short wait down to nothing.
-                let left_us = at_us.saturating_sub(cx.wall_us).unsigned_abs().clamp(10, EXPIRY_CHECK_US);
+                let left_us = at_us.saturating_sub(cx.own.wall_us).unsigned_abs().clamp(10, EXPIRY_CHECK_US);
                 cx.effects.set_timer(Timer::Expiry, left_us, why);
             }
             None => cx.effects.cancel_timer(Timer::Expiry, why),

@@ -13,7 +13,7 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Field, Quorum, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
-use lamplight_scene::{Lang, key_value, trace};
+use lamplight_scene::{Lang, Topic, key_value, trace};
 use lamplight_scene::{meaning, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value as Json, json};
@@ -63,6 +63,14 @@ impl Portray for MultiPaxos {
 
     fn title(_: Lang) -> &'static str {
         "Multi-Paxos"
+    }
+
+    fn topic() -> Topic {
+        Topic::Consensus
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(lang, "Builds a replicated log from Paxos instances.", "用多个 Paxos 实例构建复制日志。")
     }
 
     fn elects_leaders() -> bool {

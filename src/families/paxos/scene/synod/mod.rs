@@ -16,7 +16,7 @@ use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::trace;
-use lamplight_scene::{meaning, say, word};
+use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
@@ -105,6 +105,14 @@ impl Portray for Synod {
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Single-decree Paxos", "Paxos（单次决议）")
+    }
+
+    fn topic() -> Topic {
+        Topic::StartHere
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(lang, "Agrees on one value, whoever proposes first.", "无论谁先提议，都就一个值达成一致。")
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -12,7 +12,7 @@ use lamplight_protocol::{Input, NodeId, SyncId};
 pub(crate) use replica::Replica;
 
 use super::uplink::Uplink;
-use super::{Context, Error, Fetched, Message, Queue, Reason, Record, Timer};
+use super::{Context, ContextExt, Error, Fetched, Message, Queue, Reason, Record, Timer};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Broker {

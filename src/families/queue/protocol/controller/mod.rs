@@ -12,7 +12,9 @@ use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{Input, NodeId, NodeSet, Setup};
 use lamplight_raft::group::{self, Embedded, Group};
 
-use super::{Context, Image, LogEnd, Message, Metadata, Operation, Options, Queue, Reason, Record, Timer};
+use super::{
+    Context, ContextExt, Image, LogEnd, Message, Metadata, Operation, Options, Queue, Reason, Record, Timer,
+};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Controller {

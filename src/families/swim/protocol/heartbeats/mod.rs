@@ -7,7 +7,7 @@ use std::sync::Arc;
 use lamplight_protocol::NodeId;
 pub use phi::ArrivalWindow;
 
-use super::context::Context;
+use super::context::{Context, ContextExt};
 use super::{Belief, Detector, Kind, Message, Options, Reason, Rule, State, Timer};
 
 #[derive(Clone, PartialEq, Debug)]

@@ -4,7 +4,7 @@ use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{NodeId, SyncId};
 
 use super::Member;
-use crate::protocol::context::Context;
+use crate::protocol::context::{Context, ContextExt};
 use crate::protocol::{Belief, Kind, Reason, Rule, State, Timer, Update};
 
 /// How many members hear of a new entry directly. The others learn of it by gossip.

@@ -15,7 +15,7 @@ use self::broadcasts::Broadcasts;
 use self::list::Suspicion;
 pub(super) use self::probe::HEALTH_MAX;
 use self::probe::{Probe, Relay};
-use super::context::Context;
+use super::context::{Context, ContextExt};
 use super::{Belief, Detector, Kind, Message, Reason, Rule, State, Timer, Update};
 
 #[derive(Clone, PartialEq, Debug, Default)]

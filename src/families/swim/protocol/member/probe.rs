@@ -3,7 +3,7 @@
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::Member;
-use crate::protocol::context::Context;
+use crate::protocol::context::{Context, ContextExt};
 use crate::protocol::{Belief, Detector, Kind, Reason, Rule, State, Timer, Update};
 
 /// An unhealthy node stretches its period and its Ack timeout to at most eight times their length.

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
-use lamplight_protocol::sorted::{SortedMap, sort_by};
+use lamplight_protocol::sorted::SortedMap;
 
 use super::leader::{Leader, Progress};
 use super::store::Durable;
@@ -160,7 +160,7 @@ impl Leader {
         }
         let everyone = self.learners.values().map(|learner| learner.progress).chain([self.own]);
         let mut acked: Vec<Zxid> = everyone.filter_map(Progress::acked).collect();
-        sort_by(&mut acked, |a, b| b.cmp(a));
+        acked.sort_by(|a, b| b.cmp(a));
         let Some(&zxid) =
             acked.get(cx.options.quorum() - 1).filter(|zxid| **zxid > replica.store.tree.last_zxid())
         else {

@@ -9,7 +9,7 @@ use lamplight_protocol::{Input, NodeId};
 
 use super::block::{Block, BlockId, Chunk, Replica, ReplicaState};
 use super::message::Version;
-use super::{Context, Hdfs, Message, NAME_NODE, Operation, Order, Reason, Record, Timer};
+use super::{Context, ContextExt, Hdfs, Message, NAME_NODE, Operation, Order, Reason, Record, Timer};
 use crate::protocol::journal::Journal;
 
 /// A DataNode with this many replicas is full.

@@ -50,7 +50,7 @@ impl DataNode {
         };
         // Nodes further upstream wait longer, so the node directly before the failure reports it first.
         let downstream = (route.len() - place - 1) as u64;
-        if cx.since(since_us) > downstream * cx.options.timeout_us + cx.options.timeout_us / 2 {
+        if cx.since_us(since_us) > downstream * cx.options.timeout_us + cx.options.timeout_us / 2 {
             return cx.effects.send(
                 upstream,
                 Message::Ack(block.id, sequence, Some(next)),

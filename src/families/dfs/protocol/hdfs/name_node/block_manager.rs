@@ -6,7 +6,7 @@ use lamplight_protocol::sorted::SortedMap;
 use super::NameNode;
 use crate::protocol::hdfs::block::{Block, BlockId, Inode, ReplicaState};
 use crate::protocol::hdfs::message::Version;
-use crate::protocol::hdfs::{Context, Message, Order, Reason, Rule, Surplus};
+use crate::protocol::hdfs::{Context, ContextExt, Message, Order, Reason, Rule, Surplus};
 
 /// In heartbeat intervals: when a silent DataNode is considered dead, and when an unconfirmed copy is ordered again.
 const DEAD_AFTER: u64 = 4;
@@ -88,13 +88,14 @@ impl NameNode {
 
     pub(super) fn remove_dead(&mut self, cx: &mut Context) {
         self.peers.retain(|node, peer| {
-            let is_dead = cx.since(peer.heard_us) > DEAD_AFTER * cx.options.heartbeat_us;
+            let is_dead = cx.since_us(peer.heard_us) > DEAD_AFTER * cx.options.heartbeat_us;
             if is_dead {
                 cx.effects.note(Reason::DeclaresDead(*node));
             }
             !is_dead
         });
-        self.transfers.retain(|_, since_us| cx.since(*since_us) < TRANSFER_TIMEOUT * cx.options.heartbeat_us);
+        self.transfers
+            .retain(|_, since_us| cx.since_us(*since_us) < TRANSFER_TIMEOUT * cx.options.heartbeat_us);
     }
 
     /// The NameNode never calls a DataNode. It derives the commands from its current state, so lost ones are repeated.

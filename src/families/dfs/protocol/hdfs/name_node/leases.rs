@@ -14,7 +14,7 @@ const ATTEMPT_TIMEOUTS: u64 = 4;
 
 impl NameNode {
     pub(super) fn idle_us(&self, name: Word, cx: &Context) -> u64 {
-        cx.since(self.touched_us.get(&name).copied().unwrap_or(0))
+        cx.since_us(self.touched_us.get(&name).copied().unwrap_or(0))
     }
 
     pub(super) fn renew(&mut self, from: NodeId, stream: u32, cx: &mut Context) {

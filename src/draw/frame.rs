@@ -1,0 +1,133 @@
+//! The input of the renderer: a [`Stage`] plus the state that only the drawing shows.
+
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use super::kit::chart::Chart;
+use super::kit::grid::Grid;
+use super::kit::slider::Slider;
+use super::kit::tiers::Tier;
+use super::kit::timeline::Timeline;
+use super::kit::tree::TreeView;
+use super::kit::zone::Zone;
+use super::model::{Cell, Stage};
+use crate::protocol::NodeId;
+use crate::sim::Address;
+
+/// Everything that is drawn of one moment, except the hash ring.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Frame {
+    /// Nodes, clients, links and messages.
+    pub stage: Rc<Stage>,
+    /// What is drawn in addition.
+    pub annotations: Annotations,
+}
+
+impl Frame {
+    /// Combines a stage with its annotations.
+    pub fn new(stage: impl Into<Rc<Stage>>, annotations: Annotations) -> Frame {
+        Frame { stage: stage.into(), annotations }
+    }
+}
+
+/// The first invariant violation, the current hazard, the durable state of crashed nodes, and the protocol's own views.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Annotations {
+    #[doc(hidden)]
+    pub violation: Option<Violation>,
+    /// The names of the quorums on the stage, by tone.
+    #[doc(hidden)]
+    pub quorum_names: Vec<(super::model::Tone, String)>,
+    #[doc(hidden)]
+    pub durable: Vec<Durable>,
+    #[doc(hidden)]
+    pub hazard: Option<String>,
+    #[doc(hidden)]
+    pub timeline: Option<Timeline>,
+    #[doc(hidden)]
+    pub tree: Option<TreeView>,
+    #[doc(hidden)]
+    pub load: Load,
+    #[doc(hidden)]
+    pub sliders: Vec<Slider>,
+    #[doc(hidden)]
+    pub grid: Option<Grid>,
+    #[doc(hidden)]
+    pub zones: Vec<Zone>,
+    #[doc(hidden)]
+    pub pipeline: Vec<Address>,
+}
+
+/// What a protocol with `Portray::SHOWS_LOAD` shows.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Load {
+    pub tiers: Vec<Tier>,
+    pub charts: Vec<Chart>,
+}
+
+impl Annotations {
+    /// The name of the invariant that has been violated, if any.
+    pub fn violated(&self) -> Option<&str> {
+        self.violation.as_ref().map(|violation| violation.invariant.as_str())
+    }
+
+    /// The name of the hazard that exists now, if any.
+    pub fn hazard(&self) -> Option<&str> {
+        self.hazard.as_deref()
+    }
+
+    /// The bars below the stage, if the protocol has them.
+    pub fn timeline(&self) -> Option<&Timeline> {
+        self.timeline.as_ref()
+    }
+
+    /// The cells below the stage, if the protocol has them.
+    pub fn grid(&self) -> Option<&Grid> {
+        self.grid.as_ref()
+    }
+
+    /// The hierarchy beside the nodes, if the protocol has one.
+    pub fn tree(&self) -> Option<&TreeView> {
+        self.tree.as_ref()
+    }
+
+    /// Whether there are tiers or charts.
+    pub fn shows_load(&self) -> bool {
+        self.load != Load::default()
+    }
+
+    /// The nodes in tiers; empty if the protocol has another layout.
+    pub fn tiers(&self) -> &[Tier] {
+        &self.load.tiers
+    }
+
+    /// The charts below the stage.
+    pub fn charts(&self) -> &[Chart] {
+        &self.load.charts
+    }
+
+    /// The parameters that the reader can change, with their values at this moment.
+    pub fn sliders(&self) -> &[Slider] {
+        &self.sliders
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Violation {
+    pub invariant: String,
+    /// The party whose step violated it.
+    pub party: Option<Address>,
+}
+
+/// What a crashed node would recover from its disk.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Durable {
+    pub node: NodeId,
+    pub figure: String,
+    pub tail: Vec<Cell>,
+    pub badge: Option<Cell>,
+    pub is_locked: bool,
+}

@@ -1,0 +1,47 @@
+//! One renderer: layouts produce a [`DisplayList`], and back ends draw its primitives. See `docs/internals/RENDERING.md`.
+//!
+//! The input is plain data: a [`model::Stage`], and the parts from the [`kit`] that a protocol adds to it. Nothing here
+//! depends on a protocol.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic))]
+
+// Modules name each layer as `crate::LAYER`.
+use lamplight_lang::{self as lang, Lang, say, word};
+use lamplight_protocol::{self as protocol, sorted};
+use lamplight_sim as sim;
+
+mod area;
+pub mod as_json;
+pub mod circle;
+pub mod circle_svg;
+mod compat;
+pub mod diagram;
+#[doc(hidden)]
+pub mod frame;
+pub mod ink;
+pub mod kit;
+mod list;
+pub mod model;
+mod motion;
+pub mod palette;
+mod path;
+mod selection;
+mod stage;
+pub mod svg;
+mod text;
+pub mod turn;
+mod view;
+pub mod viewport;
+
+#[allow(deprecated, reason = "a released path")]
+pub use compat::Painters;
+pub use frame::{Annotations, Frame};
+pub use list::{Anchor, DisplayList, Font, Item, Layer, Shape, Style, Target};
+pub use motion::{Effect, Motion};
+pub use palette::Paint;
+pub use path::{Path, Point, Segment};
+pub use selection::Selection;
+#[doc(hidden)]
+pub use stage::hash_ring::{KEYS as KEYS_CLASS, circle_alone};
+pub use stage::{StageLayout, stage};
+pub use view::View;

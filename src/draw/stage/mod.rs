@@ -1,0 +1,92 @@
+//! Lays out the stage: the ring, the coordinator above its participants, the hash ring, tiers, or a family's own positions.
+
+mod annex;
+mod arrangement;
+mod cards;
+mod charts;
+mod glyphs;
+mod grid;
+pub(crate) mod hash_ring;
+mod layout;
+mod legend;
+mod links;
+mod messages;
+mod parties;
+mod queues;
+mod routes;
+mod tiers;
+mod timeline;
+mod tree;
+mod wires;
+mod zones;
+
+pub use layout::StageLayout;
+
+use super::list::{DisplayList, Layer};
+use super::view::View;
+use crate::circle::Circle;
+use crate::frame::Frame;
+use crate::word;
+
+/// Draws one moment of a cluster.
+pub fn stage(frame: &Frame, circle: Option<&Circle>, view: &View) -> DisplayList {
+    StageLayout::default().redraw(frame, circle, view)
+}
+
+impl StageLayout {
+    /// Lays out a frame and draws it. Message routes are kept from the previous frame where the layout is the same.
+    pub fn redraw(&mut self, frame: &Frame, circle: Option<&Circle>, view: &View) -> DisplayList {
+        self.update_for(frame, circle.is_some(), view);
+        self.draw(frame, circle, view)
+    }
+
+    /// Draws the frame that this layout was computed for.
+    pub fn draw(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> DisplayList {
+        let stage = &frame.stage;
+        let (mut layers, mut labels) = match (self.ring, circle, &self.arrangement) {
+            (_, _, Some(arrangement)) => (Vec::new(), arrangement.labels()),
+            (Some(ring), Some(circle), _) => {
+                let occupied: Vec<_> = self.occupied().collect();
+                (ring.layers(circle, &view.known_revisions), ring.labels(circle, view, &occupied))
+            }
+            _ => Default::default(),
+        };
+        if !frame.annotations.zones.is_empty() {
+            let (behind, names) = zones::zones(self, frame);
+            layers.push(Layer::new("zones", behind));
+            labels.extend(names);
+        }
+        let messages = self.messages(&stage.messages, view);
+        let timers = Layer::new("timers", parties::timers(self, stage, circle));
+        labels.extend(view.partition_line.map(links::partition_line));
+        // Messages are behind all text, so they cannot hide a label even where no free route exists.
+        layers.extend([
+            Layer::new("links", links::links(self, stage)),
+            Layer::new("quorums", links::quorums(self, stage, &frame.annotations.quorum_names)),
+            Layer { animated: true, dense: messages.dense, ..timers },
+            messages,
+            Layer::new("parties", parties::parties(self, frame, circle, view)),
+            Layer::new("labels", labels),
+            Layer::new("legend", legend::legend(self, frame, view.lang)),
+        ]);
+        if let Some(bars) = frame.annotations.timeline() {
+            layers.push(Layer::new("timeline", timeline::timeline(self, bars, view.lang)));
+        }
+        if let Some(cells) = frame.annotations.grid() {
+            layers.push(Layer::new("grid", grid::grid(self, cells)));
+        }
+        if let Some(tree) = frame.annotations.tree() {
+            layers.push(Layer::new("tree", tree::tree(self, tree)));
+        }
+        if !frame.annotations.charts().is_empty() {
+            layers.push(Layer::new("charts", charts::charts(self, frame.annotations.charts(), view.lang)));
+        }
+        let label = word!(view.lang, "Cluster: nodes, clients and messages", "集群：节点、客户端与消息");
+        DisplayList {
+            scale: self.scale,
+            now_us: stage.now_us,
+            layers,
+            ..DisplayList::new(self.size.0, self.size.1, label)
+        }
+    }
+}

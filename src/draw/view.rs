@@ -1,0 +1,38 @@
+//! The viewport and interaction state that a stage is drawn for.
+
+use super::path::Point;
+use crate::sim::Address;
+use crate::{Lang, Selection};
+
+/// How a stage is viewed.
+#[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct View {
+    /// The width in CSS pixels.
+    pub width: f64,
+    /// The height in CSS pixels.
+    pub height: f64,
+    /// The language of labels.
+    pub lang: Lang,
+    /// Whether the legend is drawn.
+    pub legend: bool,
+    /// What is selected.
+    pub selection: Option<Selection>,
+    /// The party that took the current step.
+    pub acting: Option<Address>,
+    /// Parties that a lesson points at.
+    pub highlighted: Vec<Address>,
+    /// The position of the key under the pointer.
+    pub hovered_key: Option<u64>,
+    /// The ends of a partition line that the user is dragging, in units.
+    pub partition_line: Option<(Point, Point)>,
+    /// Revisions of layers that the caller has already drawn. Those layers come back without items.
+    pub known_revisions: Vec<u32>,
+}
+
+impl View {
+    /// A viewport of this size with a legend and no selection.
+    pub fn new(width: f64, height: f64, lang: Lang) -> View {
+        View { width, height, lang, legend: true, ..View::default() }
+    }
+}

@@ -1,0 +1,74 @@
+//! The current values of the facts in a condition, to say why it does not hold.
+
+use super::{Condition, Tree, Who, Whom};
+use crate::facts::Fact;
+use crate::protocol::{ClientId, NodeId};
+use crate::sim::Address;
+
+/// How many values are listed.
+const VALUES_MAX: usize = 10;
+
+/// The facts of one moment.
+struct Moment<'m> {
+    parties: &'m [(Address, Vec<Fact>)],
+    cluster: &'m [Fact],
+    /// The name of the first invariant that was violated.
+    violated: Option<&'m str>,
+}
+
+impl Condition {
+    /// The facts that it mentions, in the syntax of conditions: `n1.term = 2`, `n3 is down`.
+    #[doc(hidden)]
+    pub fn values(
+        &self,
+        parties: &[(Address, Vec<Fact>)],
+        cluster: &[Fact],
+        violated: Option<&str>,
+    ) -> Vec<String> {
+        let mut values = Vec::new();
+        self.collect(&self.tree, &Moment { parties, cluster, violated }, &mut |value| {
+            if values.len() < VALUES_MAX && !values.contains(&value) {
+                values.push(value);
+            }
+        });
+        values
+    }
+
+    fn collect(&self, tree: &Tree, moment: &Moment<'_>, add: &mut dyn FnMut(String)) {
+        let value = |name: &str, facts: &[Fact], key: &str| match facts.iter().find(|fact| fact.key == key) {
+            Some(fact) => format!("{name}.{key} = {}", fact.value),
+            None => format!("{name} is down"),
+        };
+        let mut of_parties = |of: Whom, who: Who, key: &str| {
+            if of == Whom::Cluster {
+                return add(value("cluster", moment.cluster, key));
+            }
+            for (party, facts) in moment.parties {
+                let (kind, index) = match *party {
+                    Address::Node(NodeId(index)) => (Whom::Nodes, index),
+                    Address::Client(ClientId(index)) => (Whom::Clients, index),
+                };
+                if kind == of && !matches!(who, Who::One(one) if one != index) {
+                    add(value(&party.to_string(), facts, key));
+                }
+            }
+        };
+        match tree {
+            Tree::All(parts) | Tree::Any(parts) => {
+                parts.iter().for_each(|part| self.collect(part, moment, add))
+            }
+            Tree::Not(part) => self.collect(part, moment, add),
+            Tree::Parties { who, test } => {
+                if let Some(test) = self.tests.get(*test) {
+                    of_parties(test.of, *who, test.fact);
+                }
+            }
+            Tree::Answers(..) => of_parties(Whom::Clients, Who::Every, "answered"),
+            Tree::Violated => add(match moment.violated {
+                Some(invariant) => format!("violated ({invariant})"),
+                None => "not violated".to_owned(),
+            }),
+            _ => {}
+        }
+    }
+}

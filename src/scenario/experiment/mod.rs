@@ -1,0 +1,10 @@
+//! The definition of a chaos experiment, and the fault plan that it draws for each seed (`docs/guides/EXPERIMENTS.md`).
+
+mod definition;
+mod faults;
+mod file;
+mod schedule;
+
+pub use definition::{Definition, Effect, ExperimentError, ExperimentFile, KINDS, SEEDS_MAX, THIS_NODE};
+pub use faults::Topology;
+pub use schedule::{Strike, draw};

@@ -1,0 +1,49 @@
+//! The run that a plan drives, with its protocol's type erased, so that the interpreter is compiled once.
+
+use super::{Action, Pending};
+use crate::condition::{Condition, Names};
+use crate::lang::Lang;
+use crate::protocol::{ClientId, NodeId};
+use crate::sim::{Problem, Scripted};
+
+/// Where a run stands.
+#[derive(Clone, Copy)]
+pub struct Position {
+    pub steps: u32,
+    pub now_us: u64,
+    pub leader: Option<NodeId>,
+    /// The ID that the next event will get.
+    pub next_event: u32,
+}
+
+/// A run that only moves forward. Errors are sentences.
+pub trait Machine {
+    fn names(&self) -> Names<'_>;
+
+    fn timers(&self) -> &'static [&'static str];
+
+    /// Adds timed actions to the setup, and starts again.
+    fn schedule(&mut self, timed: &[Scripted<Action>], lang: Lang) -> Result<(), String>;
+
+    fn position(&self) -> Position;
+
+    /// Takes one step, unless there is none up to this time.
+    fn step(&mut self, until_us: u64) -> Result<bool, Problem>;
+
+    /// Whether the protocol can read an action's command or operation.
+    fn check(&self, action: Action, lang: Lang) -> Result<(), String>;
+
+    /// Acts after the last step, or at a later time before which no step is due.
+    fn act(&mut self, action: Action, at_us: u64, lang: Lang) -> Result<(), String>;
+
+    /// The pending events from this ID on. An event keeps its ID here, although a timed action renumbers it in the run.
+    fn pending(&self, first: u32) -> Vec<Pending>;
+
+    /// An idle client whose next request goes to this node.
+    fn client_of(&self, node: NodeId) -> Option<ClientId>;
+
+    fn holds(&mut self, condition: &Condition) -> bool;
+
+    /// The current values of the facts that a condition mentions.
+    fn values(&self, condition: &Condition, lang: Lang) -> Vec<String>;
+}

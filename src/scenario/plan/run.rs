@@ -1,0 +1,278 @@
+//! Executes a plan.
+
+use super::{Action, Machine, Party, Pattern, Plan, Statement, Treatment};
+use crate::condition::Condition;
+use crate::lang::Lang;
+use crate::protocol::NodeId;
+use crate::sim::{Address, Problem, limits};
+
+/// How long [`Statement::Once`] waits for its event, in µs.
+const EVENT_WAIT_US: u64 = 5_000_000;
+/// The most standing rules.
+const RULES_MAX: usize = 256;
+/// The most steps that a plan may replay, to act at an exact time or to return to the end of a wait.
+const REPLAYED_MAX: u32 = 2_000_000;
+/// About how many steps a return to an earlier step replays from its keyframe.
+const REWIND_STEPS: u32 = 400;
+
+/// What happened when a plan ran.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Outcome {
+    /// The result of each [`Statement::Expect`] that was reached.
+    pub observations: Vec<Observation>,
+    /// Why the plan did not run to its end.
+    pub halt: Option<Halt>,
+}
+
+/// The result of one expectation.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Observation {
+    /// Its index in the sequence.
+    pub statement: usize,
+    pub is_met: bool,
+    /// The step and the time at which it was decided.
+    pub step: u32,
+    pub time_us: u64,
+    /// If it is not met, the values of the facts that it mentions.
+    pub found: Vec<String>,
+}
+
+/// A statement that could not be executed.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Halt {
+    /// Its index in the sequence.
+    pub statement: usize,
+    pub step: u32,
+    pub time_us: u64,
+    pub cause: HaltCause,
+}
+
+/// Why a statement could not be executed.
+#[derive(Clone, PartialEq, Debug)]
+pub enum HaltCause {
+    /// It names the leader, and there is none.
+    NoLeader,
+    /// The run is past its step or time.
+    TooLate,
+    /// The run ends before its step.
+    RunEnds,
+    /// Its condition did not hold in time. These are the values of the facts that it mentions.
+    NeverHeld(Vec<String>),
+    /// No idle client would send its next request to this node.
+    NoClient(NodeId),
+    /// No matching event was pending in time.
+    NoEvent,
+    /// The protocol or the cluster refuses the action, for this reason.
+    Impossible(String),
+    /// The run has reached a limit.
+    Limit(Problem),
+    TooManyRules,
+    TooManyReplays,
+}
+
+type Executed<T> = Result<T, HaltCause>;
+
+impl Plan {
+    /// Runs the plan on a machine that has taken no step. `lang` is for the protocol's own sentences.
+    pub fn run(&self, machine: &mut dyn Machine, lang: Lang) -> Outcome {
+        let mut runner = Runner {
+            machine,
+            lang,
+            statement: 0,
+            rules: Vec::new(),
+            unseen: 0,
+            clock_us: 0,
+            replayed: 0,
+            observations: Vec::new(),
+        };
+        let halt = runner.run(self).err().map(|cause| Halt {
+            statement: runner.statement,
+            step: runner.machine.position().steps,
+            time_us: runner.now_us(),
+            cause,
+        });
+        Outcome { observations: runner.observations, halt }
+    }
+}
+
+struct Runner<'m> {
+    machine: &'m mut dyn Machine,
+    lang: Lang,
+    /// The index of the current statement.
+    statement: usize,
+    /// Of several rules that match a message, the last one applies.
+    rules: Vec<(Treatment, Pattern)>,
+    /// The ID of the first event that the rules have not seen.
+    unseen: u32,
+    /// The end of the last timed wait, in µs. It can be later than the last step.
+    clock_us: u64,
+    replayed: u32,
+    observations: Vec<Observation>,
+}
+
+impl Runner<'_> {
+    fn run(&mut self, plan: &Plan) -> Executed<()> {
+        if !plan.timed.is_empty() {
+            self.machine.schedule(&plan.timed, self.lang).map_err(HaltCause::Impossible)?;
+        }
+        for (index, statement) in plan.sequence.iter().enumerate() {
+            self.statement = index;
+            let statement = statement.resolved(self.machine.position().leader).ok_or(HaltCause::NoLeader)?;
+            // The nodes start first, unless the plan counts the steps itself.
+            if index == 0 && !matches!(statement, Statement::UntilStep(_)) {
+                self.execute(Statement::UntilStep(self.machine.names().nodes.into()))?;
+            }
+            self.execute(statement)?;
+            if self.replayed > REPLAYED_MAX {
+                return Err(HaltCause::TooManyReplays);
+            }
+        }
+        self.enforce().map(drop)
+    }
+
+    fn now_us(&self) -> u64 {
+        self.clock_us.max(self.machine.position().now_us)
+    }
+
+    fn execute(&mut self, statement: Statement) -> Executed<()> {
+        let now_us = self.now_us();
+        let after = |us: u64| now_us.saturating_add(us).min(limits::TIME_US_MAX);
+        match statement {
+            Statement::UntilStep(step) => {
+                if u64::from(self.machine.position().steps) > step {
+                    return Err(HaltCause::TooLate);
+                }
+                if !self.advance(u64::MAX, &mut |machine| u64::from(machine.position().steps) >= step)? {
+                    return Err(HaltCause::RunEnds);
+                }
+            }
+            Statement::UntilTime(us) if us < now_us => return Err(HaltCause::TooLate),
+            Statement::UntilTime(us) => drop(self.advance(after(us - now_us), &mut |_| false)?),
+            Statement::Wait(us) => drop(self.advance(after(us), &mut |_| false)?),
+            Statement::Until { condition, within_us } => {
+                if !self.reach(&condition, Some(after(within_us)))? {
+                    return Err(HaltCause::NeverHeld(self.machine.values(&condition, self.lang)));
+                }
+            }
+            Statement::Expect { condition, is_wanted, within_us } => {
+                let is_met = self.reach(&condition, within_us.map(after))? == is_wanted;
+                self.observations.push(Observation {
+                    statement: self.statement,
+                    is_met,
+                    step: self.machine.position().steps,
+                    time_us: self.now_us(),
+                    found: if is_met { Vec::new() } else { self.machine.values(&condition, self.lang) },
+                });
+            }
+            Statement::Act { action, .. } => {
+                self.enforce()?;
+                self.act(action, self.clock_us)?;
+            }
+            Statement::Request { node, command } => {
+                self.enforce()?;
+                let client = match node {
+                    Party::Fixed(Address::Node(node)) => {
+                        self.machine.client_of(node).ok_or(HaltCause::NoClient(node))?
+                    }
+                    Party::Fixed(Address::Client(client)) => client,
+                    Party::Leader => return Err(HaltCause::NoLeader),
+                };
+                self.act(Action::Command { client, command }, self.clock_us)?;
+            }
+            Statement::Once { treatment, pattern, position } => {
+                self.treat_one(treatment, &pattern, position, after(EVENT_WAIT_US))?;
+            }
+            Statement::Rule { treatment, pattern } => {
+                self.enforce()?;
+                if self.rules.len() >= RULES_MAX {
+                    return Err(HaltCause::TooManyRules);
+                }
+                self.rules.push((treatment, pattern));
+                self.apply_rules(self.rules.len() - 1, 0)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs until `is_done`, and says whether that happened by the deadline.
+    fn advance(
+        &mut self,
+        deadline_us: u64,
+        is_done: &mut dyn FnMut(&mut dyn Machine) -> bool,
+    ) -> Executed<bool> {
+        while !is_done(self.machine) {
+            if self.enforce()? {
+                continue;
+            }
+            if !self.machine.step(deadline_us).map_err(HaltCause::Limit)? {
+                self.clock_us = deadline_us.min(limits::TIME_US_MAX);
+                self.replayed += REWIND_STEPS;
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Whether a condition holds now, or comes to hold by the deadline.
+    fn reach(&mut self, condition: &Condition, deadline_us: Option<u64>) -> Executed<bool> {
+        self.replayed += REWIND_STEPS;
+        match deadline_us {
+            Some(deadline_us) => self.advance(deadline_us, &mut |machine| machine.holds(condition)),
+            None => Ok(self.machine.holds(condition)),
+        }
+    }
+
+    fn act(&mut self, action: Action, at_us: u64) -> Executed<()> {
+        let position = self.machine.position();
+        if at_us > position.now_us {
+            self.replayed = self.replayed.saturating_add(position.steps);
+        }
+        self.machine.act(action, at_us, self.lang).map_err(HaltCause::Impossible)
+    }
+
+    fn treat_one(
+        &mut self,
+        treatment: Treatment,
+        pattern: &Pattern,
+        position: usize,
+        deadline_us: u64,
+    ) -> Executed<()> {
+        self.enforce()?;
+        let mut found = None;
+        self.advance(deadline_us, &mut |machine| {
+            let events = machine.pending(0);
+            let mut matching = events.iter().filter(|event| pattern.matches(event) && treatment.suits(event));
+            found = matching.nth(position).map(|event| (event.id, event.is_held, event.due_us));
+            found.is_some()
+        })?;
+        let (id, is_held, due_us) = found.ok_or(HaltCause::NoEvent)?;
+        self.act(treatment.action(id).ok_or(HaltCause::NoEvent)?, self.time_for(is_held, due_us))
+    }
+
+    /// When to act on an event. One that the queue would drop or renumber before the plan's time is treated at once.
+    fn time_for(&self, is_held: bool, due_us: u64) -> u64 {
+        if is_held || due_us > self.clock_us { self.clock_us } else { 0 }
+    }
+
+    /// Applies the standing rules to new messages, and says whether that took any step.
+    fn enforce(&mut self) -> Executed<bool> {
+        if self.rules.is_empty() { Ok(false) } else { self.apply_rules(0, self.unseen) }
+    }
+
+    fn apply_rules(&mut self, first_rule: usize, first_event: u32) -> Executed<bool> {
+        let mut has_acted = false;
+        for event in self.machine.pending(first_event) {
+            let rule = self.rules.iter().skip(first_rule).rfind(|(_, pattern)| pattern.matches(&event));
+            let treatment = rule.map(|(treatment, _)| *treatment).filter(|treatment| treatment.suits(&event));
+            if let Some(action) = treatment.and_then(|treatment| treatment.action(event.id)) {
+                // Only the moment of a release or a copy affects the run.
+                let is_timed = matches!(treatment, Some(Treatment::Release | Treatment::Duplicate(_)));
+                self.act(action, if is_timed { self.time_for(event.is_held, event.due_us) } else { 0 })?;
+                has_acted = true;
+            }
+        }
+        // This skips the copies that were just made, which would otherwise be copied without end.
+        self.unseen = self.machine.position().next_event;
+        Ok(has_acted)
+    }
+}

@@ -1,0 +1,57 @@
+//! The built-in scenarios.
+
+use super::spelling::same_name;
+use crate::lang::{Caption, Lang};
+use crate::protocol::{Commands, Participant, Watched};
+use crate::sim::ClusterSetup;
+
+/// A built-in scenario.
+pub struct Preset<P: Participant> {
+    /// Its name behind the protocol's: `calm` of `raft/calm`.
+    pub name: &'static str,
+    /// What people call it.
+    pub title: Caption,
+    /// One line that says what to look for.
+    pub look_for: fn(Lang) -> &'static str,
+    /// The seed that shows it well.
+    pub seed: u64,
+    /// What the cluster starts from.
+    pub setup: fn() -> ClusterSetup<P>,
+}
+
+/// What a field of a scenario file holds, where that decides which other spellings are accepted.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum FieldKind {
+    /// One of a few words in snake case. `Read Index` is read as `read_index`.
+    Choice,
+    /// One of a few words joined by hyphens. `BoundedLoads` is read as `bounded-loads`.
+    HyphenatedChoice,
+    /// A node or a list of nodes. `n1` is read as 0.
+    Nodes,
+}
+
+/// A protocol that comes with built-in scenarios.
+pub trait Presets: Watched + Commands {
+    /// For each scenario, in order: its full name (`raft/calm`), and a condition that first holds at the moment the
+    /// scenario is meant to show.
+    const POINTS: &'static [(&'static str, &'static str)] = &[];
+
+    /// The fields of its options, commands and operations that hold choices or nodes, by name.
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[];
+
+    /// The scenarios, the calmest first. There is at least one.
+    fn presets() -> Vec<Preset<Self>>;
+
+    /// Whether release 5588e95 had the same effects for this reason, so that its event numbers still hold afterwards.
+    /// A newer protocol has no use for this.
+    #[doc(hidden)]
+    fn is_as_in_first_release(_reason: &Self::Reason) -> bool {
+        false
+    }
+
+    /// The scenario of this name.
+    fn preset(name: &str) -> Option<Preset<Self>> {
+        Self::presets().into_iter().find(|preset| same_name(preset.name, name))
+    }
+}

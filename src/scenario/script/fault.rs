@@ -1,0 +1,144 @@
+//! Parses the statements that inject a fault or change a setting.
+
+use serde_json::Value;
+
+use super::header::sentence;
+use super::report::Parsed;
+use super::statement::Parser;
+use super::words::{Words, echo};
+use crate::form_error::{FormCause, FormError};
+use crate::json::{set, value_of};
+use crate::plan::{Action, Party, Statement};
+use crate::protocol::NodeId;
+use crate::sim::Address;
+use crate::word;
+
+/// The parties that one action names, in order.
+#[derive(Default)]
+pub(super) struct NamedParties {
+    count: usize,
+    leader_at: Vec<usize>,
+}
+
+impl NamedParties {
+    /// The address to put into the action. That of the leader is replaced when the plan runs.
+    pub(super) fn add(&mut self, party: Party) -> Address {
+        self.count += 1;
+        match party {
+            Party::Fixed(address) => address,
+            Party::Leader => {
+                self.leader_at.push(self.count - 1);
+                Address::Node(NodeId(0))
+            }
+        }
+    }
+
+    pub(super) fn statement(self, action: Action) -> Statement {
+        Statement::Act { action, leader_at: self.leader_at }
+    }
+}
+
+impl<'t> Parser<'_, 't> {
+    /// What follows the verb of a fault.
+    pub(super) fn fault(&self, verb: &str, words: &mut Words<'t>) -> Parsed<Statement> {
+        let mut named = NamedParties::default();
+        let action = self.required_part(verb, words, &mut named)?;
+        // Where a scenario file has the fields that can follow as `name=value`.
+        let holder = match &action {
+            Action::Crash { .. } | Action::Clock { .. } => verb.to_owned(),
+            Action::Network { .. } | Action::Disk { .. } | Action::Link { options: Some(_), .. } => {
+                format!("{verb}.options")
+            }
+            Action::Workload { workload: Some(_) } | Action::Chaos { chaos: Some(_) } => {
+                format!("{verb}.{verb}")
+            }
+            _ => return Ok(named.statement(action)),
+        };
+        Ok(named.statement(with_fields(action, &holder, words)?))
+    }
+
+    /// The action with its parties, and with defaults for everything else.
+    fn required_part(&self, verb: &str, words: &mut Words<'t>, named: &mut NamedParties) -> Parsed<Action> {
+        fn unless_off<T: Default>(words: &mut Words<'_>) -> Option<T> {
+            (!words.takes("off")).then(T::default)
+        }
+        Ok(match verb {
+            "heal" => Action::Heal,
+            "partition" => {
+                let (mut groups, mut group) = (Vec::new(), Vec::new());
+                // A group can be empty, as in a scenario file.
+                while groups.is_empty() && group.is_empty() || !words.rest.is_empty() {
+                    match words.takes("|") {
+                        true => groups.push(std::mem::take(&mut group)),
+                        false => group.push(self.node(words, named)?),
+                    }
+                }
+                groups.push(group);
+                Action::Partition { groups }
+            }
+            "cut" | "mend" | "link" => {
+                words.takes("from");
+                let from = named.add(self.required_party(words)?);
+                let is_one_way = verb != "mend" && words.takes("to");
+                if !is_one_way && verb == "link" {
+                    return Err(words.expected("`to`"));
+                }
+                words.takes("and");
+                let to = named.add(self.required_party(words)?);
+                match verb {
+                    "cut" => Action::Cut { from, to, both_ways: !is_one_way },
+                    "mend" => Action::Mend { from, to },
+                    _ => Action::Link { from, to, options: unless_off(words) },
+                }
+            }
+            "network" => Action::Network { options: Default::default() },
+            "workload" => Action::Workload { workload: unless_off(words) },
+            "chaos" => Action::Chaos { chaos: unless_off(words) },
+            "disk" if words.takes("all") => Action::Disk { node: None, options: Default::default() },
+            _ => {
+                let node = self.node(words, named)?;
+                match verb {
+                    "crash" => Action::Crash { node, unsynced: Default::default(), unsent: 0 },
+                    "restart" => Action::Restart { node },
+                    "pause" => Action::Pause { node },
+                    "resume" => Action::Resume { node },
+                    "wipe" => Action::LoseDisk { node },
+                    "corrupt" => Action::CorruptTail { node },
+                    "clock" => Action::Clock { node, skew_us: 0, drift_ppm: 0 },
+                    "disk" => Action::Disk { node: Some(node), options: Default::default() },
+                    _ => return Err(words.expected(word!(words.lang, "a statement", "语句"))),
+                }
+            }
+        })
+    }
+
+    fn node(&self, words: &mut Words<'t>, named: &mut NamedParties) -> Parsed<NodeId> {
+        let start = *words;
+        let node = self.party(words)?.and_then(|party| named.add(party).node());
+        node.ok_or_else(|| start.expected(word!(start.lang, "a node", "节点")))
+    }
+}
+
+/// Reads `name=value` to the end of the line. Each field is checked as it is set, so that an error has its column.
+fn with_fields(mut action: Action, holder: &str, words: &mut Words<'_>) -> Parsed<Action> {
+    while !words.rest.is_empty() {
+        let at = *words;
+        if !words.rest.contains('=') {
+            words.end()?;
+        }
+        let (name, given) = words.field()?;
+        if name.contains('.') {
+            return Err(at.expected(word!(at.lang, "a name", "名称")));
+        }
+        let path = format!("{holder}.{name}");
+        let changed = |value: Value| {
+            let mut fields = value_of(&action);
+            set(&mut fields, &path, value);
+            serde_json::from_value(fields)
+                .map_err(|error| FormError::new(echo(name), FormCause::Data(error.to_string())))
+        };
+        let changed = given.as_given(&path, &[]).and_then(changed);
+        action = changed.map_err(|error| at.invalid(sentence(at, &error.text(at.lang))))?;
+    }
+    Ok(action)
+}

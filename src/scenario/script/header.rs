@@ -1,0 +1,240 @@
+//! The header of a script: protocol or scenario, seed and settings.
+
+use super::report::Parsed;
+use super::words::{Line, Words, echo, raw_lines};
+use super::{BYTES_MAX, FORMAT};
+use crate::form_error::FormError;
+use crate::json::{FileError, JsonError, preset_of, value_of};
+use crate::lang::Lang;
+use crate::overrides::{self, Given, Override};
+use crate::problems::errors_text;
+use crate::spelling::{join_words, unquote};
+use crate::{Presets, Scenario, say, word};
+
+/// The most settings and broken rules of a header.
+const SETTINGS_MAX: usize = 256;
+
+/// The words that start a header line, each with an example.
+pub(super) const KEYWORDS: [(&str, &str); 8] = [
+    ("protocol", "protocol raft"),
+    ("scenario", "scenario raft/calm"),
+    ("format", "format 1"),
+    ("seed", "seed 7"),
+    ("nodes", "nodes 3"),
+    ("clients", "clients 2"),
+    ("break", "break RULE"),
+    ("set", "set network.latency_us_min = 5ms"),
+];
+
+/// The protocol that a script names. `None` if the text does not start like a script, with `protocol NAME` or
+/// `scenario PROTOCOL/NAME`.
+pub fn protocol_of(text: &str) -> Option<String> {
+    for (number, raw) in raw_lines(text).take(2) {
+        let line = Line::new(number, raw);
+        let mut words = line.words(Lang::En).rest.split([' ', ':', '=', '"']).filter(|word| !word.is_empty());
+        match (words.next()?.to_ascii_lowercase().as_str(), words.next()?, words.next()) {
+            ("format", ..) => {}
+            ("protocol" | "scenario", name, None) => return name.split('/').next().map(str::to_owned),
+            _ => break,
+        }
+    }
+    None
+}
+
+/// What a header says, without its positions.
+pub struct Source<'a> {
+    /// The built-in scenario to start from, such as `raft/calm`.
+    pub preset: Option<&'a str>,
+    pub seed: Option<u64>,
+    pub changes: &'a [Override],
+}
+
+impl Source<'_> {
+    /// The scenario that it describes.
+    ///
+    /// # Errors
+    /// The built-in scenario is unknown, or a change is refused.
+    pub fn scenario<P: Presets>(&self) -> Result<Scenario<P>, FileError> {
+        let Some(name) = self.preset else {
+            return Ok(Scenario::of_setup(overrides::apply(None, self.changes)?, self.seed.unwrap_or(1)));
+        };
+        let preset = preset_of::<P>(name).ok_or_else(|| JsonError::Preset(name.to_owned()))?;
+        let (setup, seed) = ((preset.setup)(), self.seed.unwrap_or(preset.seed));
+        Ok(match self.changes {
+            [] => Scenario { preset: Some(preset.name), ..Scenario::of_setup(setup, seed) },
+            changes => Scenario::of_setup(overrides::apply(Some(&value_of(&setup)), changes)?, seed),
+        })
+    }
+}
+
+/// Starts a machine of one protocol.
+pub type Start<M> = fn(&Source<'_>) -> Result<M, FileError>;
+
+pub(super) struct Header<'t, M> {
+    start: Option<Start<M>>,
+    /// The built-in scenario's name.
+    preset: Option<Words<'t>>,
+    pub seed: Option<u64>,
+    changes: Vec<Override>,
+    /// Where the script makes each change.
+    places: Vec<Words<'t>>,
+    /// The number of lines.
+    pub length: usize,
+}
+
+impl<'t, M> Header<'t, M> {
+    /// Reads the lines up to the first statement. The protocol may be left out if there is only one.
+    pub(super) fn read(
+        lines: &'t [Line<'t>],
+        among: &[(&'static str, Start<M>)],
+        lang: Lang,
+    ) -> Parsed<Self> {
+        let mut header = Header {
+            start: None,
+            preset: None,
+            seed: None,
+            changes: Vec::new(),
+            places: Vec::new(),
+            length: 0,
+        };
+        let mut is_first = true;
+        for line in lines {
+            let mut words = line.words(lang);
+            let start = words;
+            let Some((keyword, example)) = KEYWORDS.iter().find(|(keyword, _)| words.takes(keyword)) else {
+                break;
+            };
+            words.example = example;
+            let _ = words.takes(":") || words.takes("=");
+            match *keyword {
+                "protocol" | "scenario" if !is_first => {
+                    let message = say!(
+                        lang,
+                        "Only the first line can name the protocol or scenario.",
+                        "只有第一行可以指定协议或场景。",
+                    );
+                    let remedy = say!(words.lang, "Move or remove this line.", "请移动或删除这一行。");
+                    return Err(start.error(message, remedy));
+                }
+                "protocol" | "scenario" => header.read_source(&mut words, *keyword == "scenario", among)?,
+                "format" => {
+                    let at = words;
+                    if words.number()? != FORMAT {
+                        return Err(at.expected(word!(
+                            at.lang,
+                            "a format that this version supports",
+                            "此版本支持的格式"
+                        )));
+                    }
+                }
+                "seed" => header.seed = Some(words.number()?),
+                "nodes" | "clients" => header.push_number(words, keyword, words.number()?)?,
+                _ => header.read_settings(&mut words, *keyword == "break")?,
+            }
+            words.end()?;
+            is_first &= *keyword == "format";
+            header.length += 1;
+        }
+        if let (None, [(_, only)]) = (header.start, among) {
+            header.start = Some(*only);
+        }
+        Ok(header)
+    }
+
+    fn read_source(
+        &mut self,
+        words: &mut Words<'t>,
+        is_preset: bool,
+        among: &[(&'static str, Start<M>)],
+    ) -> Parsed<()> {
+        let start = *words;
+        let id = unquote(words.take());
+        let name = id.split('/').next().unwrap_or(id);
+        let found = among.iter().find(|(known, _)| crate::spelling::same_name(known, name));
+        if found.is_none() {
+            let known: Vec<&str> = among.iter().map(|(name, _)| *name).collect();
+            let message = say!(start.lang, "Unknown protocol `{}`.", "未知协议 `{}`。", echo(name));
+            return Err(start.error(message, start.suggest(name, &known)));
+        }
+        self.start = found.map(|(_, start)| *start);
+        self.preset = (is_preset || name != id).then_some(start);
+        Ok(())
+    }
+
+    fn read_settings(&mut self, words: &mut Words<'t>, are_rules: bool) -> Parsed<()> {
+        loop {
+            let at = *words;
+            if words.rest.is_empty() {
+                return Err(words.expected(word!(words.lang, "a name", "名称")));
+            } else if are_rules {
+                self.push(at, &["options.break_rules.", words.take()].concat(), Given::Value(true.into()))?;
+            } else {
+                let (path, value) = words.field()?;
+                self.push(at, path, value)?;
+            }
+            if words.rest.is_empty() {
+                return Ok(());
+            }
+        }
+    }
+
+    pub(super) fn push_number(&mut self, at: Words<'t>, path: &str, number: u64) -> Parsed<()> {
+        self.push(at, path, Given::Value(number.into()))
+    }
+
+    /// Adds a setting. Of several for one field, the last counts.
+    fn push(&mut self, at: Words<'t>, path: &str, value: Given) -> Parsed<()> {
+        if self.changes.len() >= SETTINGS_MAX || path.split('.').count() > 8 {
+            return Err(at.expected(word!(at.lang, "fewer or shorter settings", "更少或更短的设置")));
+        }
+        self.places.push(at);
+        self.changes.push(Override { path: path.trim_start_matches("setup.").to_owned(), value });
+        Ok(())
+    }
+
+    pub(super) fn sets_clients(&self) -> bool {
+        self.changes.iter().any(|setting| join_words(&setting.path, '_') == "clients")
+    }
+
+    /// A cluster in which nothing has happened yet. `first` is the start of the script.
+    pub(super) fn start(&self, first: Words<'t>) -> Parsed<M> {
+        let lang = first.lang;
+        let Some(start) = self.start else {
+            let first = first.with_example("protocol raft");
+            return Err(first.expected(word!(lang, "`protocol` or `scenario`", "`protocol` 或 `scenario`")));
+        };
+        let preset = self.preset.map(|at| unquote(at.peek()));
+        let with = |changes| start(&Source { preset, seed: self.seed, changes });
+        with(&self.changes).map_err(|error| {
+            if let (FileError::Other(JsonError::Preset(id)), Some(at)) = (&error, self.preset) {
+                return at.invalid(say!(lang, "Unknown scenario `{}`.", "未知场景 `{}`。", echo(id)));
+            }
+            // The first setting that leads to this very error is the one to correct.
+            let is_cause =
+                |index| with(self.changes.get(..=index).unwrap_or_default()).err().as_ref() == Some(&error);
+            // Each attempt reads the setup again, so a large one gets fewer attempts.
+            let bytes =
+                |change: &Override| if let Given::Text(text) = &change.value { text.len() } else { 1 };
+            let attempts = 2 * BYTES_MAX / self.changes.iter().map(bytes).sum::<usize>().max(1);
+            let place = self.places.iter().enumerate().take(attempts).find(|(index, _)| is_cause(*index));
+            let at = place.map_or(first, |(_, at)| *at);
+            at.invalid(sentence(at, &cause(error, lang)))
+        })
+    }
+}
+
+fn cause(error: FileError, lang: Lang) -> String {
+    match error {
+        FileError::Invalid(wrong) => errors_text(&wrong, lang),
+        FileError::Form(error) => FormError::within_setup(error).text(lang),
+        FileError::Other(other) => other.to_string(),
+    }
+}
+
+/// The sentence for a setting that is refused. Its cause may end in a question: did you mean `x`?
+pub(super) fn sentence(at: Words<'_>, cause: &str) -> String {
+    match cause.ends_with(['?', '？']) {
+        true => say!(at.lang, "Invalid setting: {}", "设置无效：{}", cause),
+        false => say!(at.lang, "Invalid setting: {}.", "设置无效：{}。", cause),
+    }
+}

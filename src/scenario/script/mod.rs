@@ -1,0 +1,21 @@
+//! Scripts: scenarios that people write, one statement per line (`docs/reference/SCRIPTS.md`).
+//!
+//! A script is a header, which describes a setup, and the text of a [`Plan`](crate::plan::Plan).
+
+mod fault;
+mod header;
+mod print;
+mod report;
+mod run;
+mod statement;
+mod words;
+
+pub use header::{Source, Start, protocol_of};
+pub use print::print;
+pub use report::{Expectation, ScriptError};
+pub use run::{Execution, run};
+
+/// The version of the language.
+pub const FORMAT: u64 = 1;
+/// The longest script, in bytes.
+pub const BYTES_MAX: usize = 1024 * 1024;

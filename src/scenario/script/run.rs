@@ -1,0 +1,169 @@
+//! Runs a script: parses all of it into a plan, runs the plan, and words the outcome.
+
+use super::BYTES_MAX;
+use super::header::{Header, Start, protocol_of};
+use super::report::{Expectation, Parsed, ScriptError};
+use super::statement::{Origin, parse};
+use super::words::{Line, raw_lines};
+use crate::condition::Names;
+use crate::lang::{Lang, time};
+use crate::plan::{Action, Halt, HaltCause, Machine, Observation, Party, Plan, STEPS_MAX, Statement};
+use crate::problems::refusal::problem_text;
+use crate::protocol::NodeId;
+use crate::say;
+use crate::sim::{Address, Problem, limits};
+
+/// The result of running a script on a machine of type `M`.
+pub struct Execution<M> {
+    /// The protocol that the script names, known or not.
+    pub protocol: String,
+    /// Where the script ended. `None` if it was refused before it started.
+    pub machine: Option<M>,
+    pub expectations: Vec<Expectation>,
+    pub error: Option<ScriptError>,
+}
+
+/// Runs a script for one of these protocols. A seed replaces the script's own.
+pub fn run<M: AsMut<dyn Machine>>(
+    among: &[(&'static str, Start<M>)],
+    text: &str,
+    seed: Option<u64>,
+    lang: Lang,
+) -> Execution<M> {
+    let only = among.first().filter(|_| among.len() == 1).map(|(name, _)| (*name).to_owned());
+    let protocol = protocol_of(text).or(only).unwrap_or_default();
+    let mut execution = Execution { protocol, machine: None, expectations: Vec::new(), error: None };
+    execution.error = run_into(&mut execution, among, text, seed, lang).err().map(|error| *error);
+    execution
+}
+
+fn run_into<M: AsMut<dyn Machine>>(
+    execution: &mut Execution<M>,
+    among: &[(&'static str, Start<M>)],
+    text: &str,
+    seed: Option<u64>,
+    lang: Lang,
+) -> Parsed<()> {
+    let blank = Line::new(1, "");
+    if text.len() > BYTES_MAX {
+        let message = say!(lang, "The script is larger than 1 MiB.", "脚本超过 1 MiB。");
+        return Err(blank.words(lang).error(message, String::new()));
+    }
+    let lines: Vec<Line<'_>> = raw_lines(text).map(|(number, raw)| Line::new(number, raw)).collect();
+    let first = lines.first().unwrap_or(&blank).words(lang);
+    let mut header = Header::read(&lines, among, lang)?;
+    header.seed = seed.or(header.seed);
+    let body = lines.get(header.length..).unwrap_or_default();
+    let mut started = header.start(first)?;
+    if !header.sets_clients() {
+        let machine = started.as_mut();
+        let names = Names { clients: limits::CLIENTS_MAX, ..machine.names() };
+        let clients = clients_needed(&parse(body, machine, names, lang)?.0, machine);
+        if clients > machine.names().clients {
+            header.push_number(first, "clients", clients.into())?;
+            started = header.start(first)?;
+        }
+    }
+    let machine = started.as_mut();
+    let (plan, origins) = parse(body, machine, machine.names(), lang)?;
+    let outcome = plan.run(machine, lang);
+    let origin =
+        |statement: usize| origins.get(statement).copied().unwrap_or(Origin { start: first, leader: None });
+    execution.machine = Some(started);
+    execution.expectations =
+        outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();
+    outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement))))
+}
+
+/// How many clients a plan's commands need. Client i sends its first request to node i.
+fn clients_needed(plan: &Plan, machine: &dyn Machine) -> u16 {
+    let needed = |statement: &Statement| match statement {
+        Statement::Act { action: Action::Command { client, .. }, .. } => client.0 + 1,
+        Statement::Request { node, .. } => {
+            let node = if let Party::Fixed(Address::Node(node)) = node { *node } else { NodeId(0) };
+            if machine.client_of(node).is_some() { 0 } else { node.0 + 1 }
+        }
+        _ => 0,
+    };
+    plan.sequence.iter().map(needed).max().unwrap_or(0).min(limits::CLIENTS_MAX)
+}
+
+fn moment(step: u32, time_us: u64, lang: Lang) -> String {
+    say!(lang, "step {step} ({})", "步骤 {step}（{}）", time(time_us, lang))
+}
+
+/// A further sentence with the values of the facts in a condition, if it has any.
+fn found(values: &[String], lang: Lang) -> String {
+    if values.is_empty() {
+        String::new()
+    } else {
+        say!(lang, " Found: {}.", "实际情况：{}。", values.join(", "))
+    }
+}
+
+fn expectation(seen: &Observation, origin: Origin<'_>) -> Expectation {
+    let mut at = origin.start;
+    at.take();
+    let (line, text, lang) = (at.line(), at.rest, at.lang);
+    let now = moment(seen.step, seen.time_us, lang);
+    let outcome = match seen.is_met {
+        true => say!(lang, "is met at {now}.", "在{now}得到满足。"),
+        false => say!(lang, "fails at {now}.", "在{now}未能满足。") + &found(&seen.found, lang),
+    };
+    let message =
+        say!(lang, "Line {line}: `expect {text}` {outcome}", "第 {line} 行：`expect {text}` {outcome}");
+    Expectation { line, text: text.to_owned(), holds: seen.is_met, step: seen.step, message }
+}
+
+fn error(halt: &Halt, Origin { start: at, leader }: Origin<'_>) -> Box<ScriptError> {
+    let lang = at.lang;
+    let now = moment(halt.step, halt.time_us, lang);
+    match &halt.cause {
+        HaltCause::NoLeader => leader
+            .unwrap_or(at)
+            .with_example("wait until cluster.leader != none")
+            .invalid(say!(lang, "There is no leader at this point.", "此时没有领导者。")),
+        HaltCause::TooLate => at.error(
+            say!(lang, "The run has already reached {now}.", "运行已经到达{now}。"),
+            say!(lang, "Lines run in order: move this one up.", "各行按顺序执行，请将这一行上移。"),
+        ),
+        HaltCause::RunEnds => at.error(
+            say!(lang, "The run ends at {now}.", "运行在{now}结束。"),
+            say!(lang, "Use an earlier step.", "请使用更早的步骤。"),
+        ),
+        HaltCause::NeverHeld(values) => at.error(
+            say!(lang, "The condition has not held by {now}.", "直到{now}，条件仍未成立。")
+                + &found(values, lang),
+            say!(
+                lang,
+                "Correct it, or wait longer with `within 30s`.",
+                "请修改条件，或用 `within 30s` 延长等待。"
+            ),
+        ),
+        HaltCause::NoClient(node) => at.with_example("c1 COMMAND").invalid(say!(
+            lang,
+            "No idle client would send its next request to {node}.",
+            "没有空闲客户端会把下一个请求发往 {node}。"
+        )),
+        HaltCause::NoEvent => at.error(
+            say!(lang, "No such event has been pending by {now}.", "直到{now}，仍没有这样的待处理事件。"),
+            say!(lang, "Check its kind, sender and receiver.", "请检查其类型、发送方和接收方。"),
+        ),
+        HaltCause::Impossible(why) => at
+            .error(say!(lang, "This action is impossible at {now}.", "此操作在{now}无法执行。"), why.clone()),
+        HaltCause::Limit(Problem::Full { limit, .. }) if *limit == u64::from(STEPS_MAX) => at.error(
+            say!(lang, "The script has reached its limit of {limit} steps.", "脚本已达到 {limit} 步的上限。"),
+            say!(lang, "Wait for a shorter time.", "请缩短等待时间。"),
+        ),
+        HaltCause::Limit(problem) => at.error(problem_text(problem, lang), String::new()),
+        HaltCause::TooManyRules => at.with_example("drop next any from n1").invalid(say!(
+            lang,
+            "The script has too many standing rules.",
+            "脚本的持续规则过多。"
+        )),
+        HaltCause::TooManyReplays => at.error(
+            say!(lang, "The script takes too long to run.", "脚本运行时间过长。"),
+            say!(lang, "Use fewer waits.", "请减少等待语句。"),
+        ),
+    }
+}

@@ -1,0 +1,347 @@
+//! Parses the statements that follow a script's header.
+
+use std::cell::Cell;
+
+use super::fault::NamedParties;
+use super::header::KEYWORDS;
+use super::report::Parsed;
+use super::words::{Line, Words, echo};
+use crate::condition::{self, Condition, ConditionProblem, Names};
+use crate::lang::Lang;
+use crate::plan::{Action, CLIENT_KINDS, Machine, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
+use crate::protocol::{ClientId, NodeId};
+use crate::sim::{Address, EventId, limits};
+use crate::spelling::{same_name, whole_number};
+use crate::{say, word};
+
+/// How long a statement waits unless it says `within`, in µs.
+const WITHIN_US_DEFAULT: u64 = 5_000_000;
+
+/// The verbs, each with an example.
+const VERBS: [(&str, &str); 30] = [
+    ("when", "when n1 leads: crash n1"),
+    ("at", "at 500ms: crash n1"),
+    ("wait", "wait 500ms"),
+    ("expect", "expect n1 is up"),
+    ("crash", "crash n1 unsynced=lost"),
+    ("restart", "restart n1"),
+    ("pause", "pause n1"),
+    ("resume", "resume n1"),
+    ("wipe", "wipe n1"),
+    ("corrupt", "corrupt n1"),
+    ("partition", "partition n1 n2 | n3"),
+    ("cut", "cut n1 and n2"),
+    ("mend", "mend n1 and n2"),
+    ("heal", "heal"),
+    ("network", "network loss_ppm=10%"),
+    ("link", "link n1 to n2 latency_us_min=50ms"),
+    ("clock", "clock n1 skew_us=50ms"),
+    ("disk", "disk n1 sync_us_max=20ms"),
+    ("workload", "workload keys=2"),
+    ("chaos", "chaos off"),
+    ("allow", "allow any from n1"),
+    ("drop", "drop any from n1 to n2"),
+    ("hold", "hold any from n1 to n2"),
+    ("release", "release any to n2"),
+    ("delay", "delay any from n1 by 50ms"),
+    ("duplicate", "duplicate any from n1 after 50ms"),
+    ("deliver", "deliver any from n1 to n2"),
+    ("fire", "fire NAME timer of n1"),
+    ("choose", "choose any from n1 to n2"),
+    ("c1", "c1 COMMAND"),
+];
+
+/// Where a statement is in its script.
+#[derive(Clone, Copy)]
+pub(super) struct Origin<'t> {
+    pub start: Words<'t>,
+    /// Where it first says `leader`.
+    pub leader: Option<Words<'t>>,
+}
+
+/// Parses the lines after the header. The origins correspond to the plan's sequence.
+pub(super) fn parse<'t>(
+    body: &'t [Line<'t>],
+    machine: &dyn Machine,
+    names: Names<'_>,
+    lang: Lang,
+) -> Parsed<(Plan, Vec<Origin<'t>>)> {
+    let parser = Parser { machine, vocabulary: names, leader: Cell::new(None) };
+    let (mut plan, mut origins) = (Plan::default(), Vec::new());
+    for line in body {
+        let mut words = line.words(lang);
+        while !words.rest.is_empty() {
+            let start = words;
+            plan.sequence.push(parser.statement(&mut words)?);
+            origins.push(Origin { start, leader: parser.leader.take() });
+        }
+    }
+    Ok((plan, origins))
+}
+
+pub(super) struct Parser<'m, 't> {
+    machine: &'m dyn Machine,
+    vocabulary: Names<'m>,
+    /// Where the current statement first says `leader`.
+    leader: Cell<Option<Words<'t>>>,
+}
+
+/// The position of a party by its name: 0 for `n1`.
+fn index_of(name: &str, letter: char) -> Option<u64> {
+    whole_number(name.strip_prefix([letter, letter.to_ascii_uppercase()])?)
+        .map(|number| number.wrapping_sub(1))
+}
+
+impl<'t> Parser<'_, 't> {
+    /// Reads one statement. After `when …:` and `at …:`, the rest of the line is left for the next call.
+    fn statement(&self, words: &mut Words<'t>) -> Parsed<Statement> {
+        let start = *words;
+        if let Some(party) = self.party(words)? {
+            return self.command(party, words);
+        }
+        if KEYWORDS.iter().any(|(keyword, _)| words.takes(keyword)) {
+            let message = say!(start.lang, "This line belongs to the header.", "这一行属于脚本头部。");
+            return Err(start.error(
+                message,
+                say!(start.lang, "Move it above the first action.", "请将它移到第一个操作之前。"),
+            ));
+        }
+        let index = words.choose(&VERBS.map(|(verb, _)| verb), word!(words.lang, "a statement", "语句"))?;
+        let (verb, example) = VERBS.get(index).copied().unwrap_or_default();
+        words.example = example;
+        let statement = match verb {
+            "when" | "at" => {
+                let statement = match verb {
+                    "at" if words.takes("step") => Statement::UntilStep(words.number()?),
+                    "at" => Statement::UntilTime(words.duration_us()?),
+                    _ => self.until(words)?,
+                };
+                return if words.takes(":") { Ok(statement) } else { Err(words.expected("`:`")) };
+            }
+            "wait" if words.takes("until") => {
+                let mut ahead = *words;
+                match ahead.takes("step") && whole_number(ahead.peek()).is_some() {
+                    true => {
+                        *words = ahead;
+                        Statement::UntilStep(words.number()?)
+                    }
+                    false => self.until(words)?,
+                }
+            }
+            "wait" => Statement::Wait(words.duration_us()?),
+            "expect" => {
+                let is_now = words.takes("now");
+                let is_wanted = is_now || !words.takes("never");
+                let condition = self.condition(words)?;
+                let within_us = if is_now { None } else { Some(within_us(words)?) };
+                Statement::Expect { condition, is_wanted, within_us }
+            }
+            "allow" => self.events(Treatment::Allow, words)?,
+            "drop" => self.events(Treatment::Drop, words)?,
+            "hold" => self.events(Treatment::Hold, words)?,
+            "release" => self.events(Treatment::Release, words)?,
+            "delay" => self.events(Treatment::Delay(0), words)?,
+            "duplicate" => self.events(Treatment::Duplicate(0), words)?,
+            "fire" if !words.rest.to_ascii_lowercase().contains(" timer") => {
+                return Err(words.expected(word!(words.lang, "a name and `timer`", "名称加 `timer`")));
+            }
+            "deliver" | "fire" => self.events(Treatment::Deliver, words)?,
+            "choose" => self.events(Treatment::Choose, words)?,
+            _ => self.fault(verb, words)?,
+        };
+        words.end()?;
+        Ok(statement)
+    }
+
+    fn until(&self, words: &mut Words<'t>) -> Parsed<Statement> {
+        Ok(Statement::Until { condition: self.condition(words)?, within_us: within_us(words)? })
+    }
+
+    fn condition(&self, words: &mut Words<'t>) -> Parsed<Condition> {
+        let mut at = *words;
+        let text = words.take_until(|mut words| words.takes(":") || words.takes("within"));
+        condition::parse(text, self.vocabulary).map_err(|error| {
+            let mut letters = at.rest.chars();
+            letters.by_ref().take(error.at.saturating_sub(1)).for_each(drop);
+            at.rest = letters.as_str();
+            // The position within the condition is replaced by the column.
+            let sentence = error.text(at.lang);
+            let message = match sentence.split_once([':', '：']) {
+                Some((_, cause)) => say!(at.lang, "Invalid condition:{}", "条件有误：{}", cause),
+                None => sentence,
+            };
+            use ConditionProblem as P;
+            let meant = match &error.problem {
+                P::UnknownFact { name, known }
+                | P::UnknownKind { name, known }
+                | P::UnknownWord { name, known, .. } => at.nearest(name, known),
+                P::UnknownVerb { known, .. } => at.nearest(at.peek(), known),
+                _ => None,
+            };
+            match meant {
+                Some(meant) => at.error(message, meant),
+                None => at.invalid(message),
+            }
+        })
+    }
+
+    /// Takes the next word if it is a node or a client.
+    pub(super) fn party(&self, words: &mut Words<'t>) -> Parsed<Option<Party>> {
+        let (name, Names { nodes, clients, named, .. }) = (words.peek(), self.vocabulary);
+        let checked = |index: u64, count: u16| {
+            u16::try_from(index).ok().filter(|index| *index < count).ok_or_else(|| {
+                let message = say!(words.lang, "`{}` does not exist.", "`{}` 不存在。", echo(name));
+                words.error(
+                    message,
+                    say!(
+                        words.lang,
+                        "The header has `nodes {}` and `clients {}`.",
+                        "脚本头部为 `nodes {}` 和 `clients {}`。",
+                        nodes,
+                        clients
+                    ),
+                )
+            })
+        };
+        let party = if let Some(index) = index_of(name, 'n') {
+            Party::Fixed(Address::Node(NodeId(checked(index, nodes)?)))
+        } else if let Some(index) = index_of(name, 'c') {
+            Party::Fixed(Address::Client(ClientId(checked(index, clients)?)))
+        } else if let Some((_, node)) = named.iter().find(|(other, _)| same_name(other, name)) {
+            Party::Fixed(Address::Node(*node))
+        } else if same_name(name, "leader") {
+            self.leader.set(self.leader.get().or(Some(*words)));
+            Party::Leader
+        } else {
+            return Ok(None);
+        };
+        words.take();
+        Ok(Some(party))
+    }
+
+    pub(super) fn required_party(&self, words: &mut Words<'t>) -> Parsed<Party> {
+        self.party(words)?
+            .ok_or_else(|| words.expected(word!(words.lang, "a node or a client", "节点或客户端")))
+    }
+
+    /// What follows the name of a party: an operation for a node, or else a client command.
+    fn command(&self, party: Party, words: &mut Words<'t>) -> Parsed<Statement> {
+        words.takes(":");
+        let at = *words;
+        let typed = words.take_raw();
+        let (verb, arguments) = typed.split_once(char::is_whitespace).unwrap_or((&typed, ""));
+        // `n1 proposes X` is `propose X`.
+        let plain = [verb.strip_suffix('s').unwrap_or(verb), " ", arguments].concat();
+        let mut named = NamedParties::default();
+        let address = named.add(party);
+        let mut hint = String::new();
+        for text in [typed, plain] {
+            hint.clear();
+            if let Address::Node(node) = address {
+                let operation = || Action::Operation { node, operation: text.clone() };
+                match self.machine.check(operation(), at.lang) {
+                    Ok(()) => return Ok(named.statement(operation())),
+                    Err(why) => hint = why + word!(at.lang, " ", ""),
+                }
+            }
+            let command = |client| Action::Command { client, command: text.clone() };
+            match (self.machine.check(command(ClientId(0)), at.lang), address) {
+                (Ok(()), Address::Node(_)) => return Ok(Statement::Request { node: party, command: text }),
+                (Ok(()), Address::Client(client)) => return Ok(Statement::act(command(client))),
+                (Err(why), _) => hint += &why,
+            }
+        }
+        Err(at.error(say!(at.lang, "Invalid command `{}`.", "命令 `{}` 无效。", echo(at.rest)), hint))
+    }
+
+    /// `[next | 2nd] KIND [timer] [from …] [to …]`, or `event ID`.
+    fn events(&self, mut treatment: Treatment, words: &mut Words<'t>) -> Parsed<Statement> {
+        let is_rule_only = treatment == Treatment::Allow;
+        let id = if !is_rule_only && words.takes("event") { Some(words.number()?) } else { None };
+        let mut position = None;
+        let mut pattern = Pattern { is_message: true, ..Pattern::default() };
+        if id.is_none() {
+            if !is_rule_only {
+                position = ordinal(words);
+            }
+            self.pattern(&mut pattern, treatment, words)?;
+        }
+        match &mut treatment {
+            Treatment::Delay(us) => {
+                words.takes("by");
+                *us = words.delay_us()?;
+            }
+            Treatment::Duplicate(us) if words.takes("after") => *us = words.delay_us()?,
+            Treatment::Deliver | Treatment::Choose => position = position.or(Some(0)),
+            _ => {}
+        }
+        if let Some(action) = id.and_then(|id| treatment.action(EventId(id.try_into().unwrap_or(u32::MAX)))) {
+            return Ok(Statement::act(action));
+        }
+        Ok(match position {
+            None if pattern.is_message => Statement::Rule { treatment, pattern },
+            position => Statement::Once { treatment, pattern, position: position.unwrap_or(0) },
+        })
+    }
+
+    fn pattern(&self, pattern: &mut Pattern, treatment: Treatment, words: &mut Words<'t>) -> Parsed<()> {
+        let mut ahead = *words;
+        let is_any = ahead.takes("from") || ahead.takes("to") || words.takes("any") || words.takes("all");
+        if !is_any {
+            let takes_timers =
+                matches!(treatment, Treatment::Delay(_) | Treatment::Deliver | Treatment::Choose);
+            ahead.take();
+            let is_timer = takes_timers && ahead.takes("timer");
+            let messages = [self.vocabulary.kinds, &CLIENT_KINDS].concat();
+            let others: &[&str] = if takes_timers { &OTHER_KINDS } else { &[] };
+            let known = if is_timer { self.machine.timers().to_vec() } else { [&messages, others].concat() };
+            let index = match is_timer {
+                true => words.choose(&known, word!(words.lang, "a timer", "定时器"))?,
+                false => {
+                    words.choose(&known, word!(words.lang, "a message kind or `any`", "消息类型或 `any`"))?
+                }
+            };
+            pattern.kind = known.get(index).copied().unwrap_or_default();
+            pattern.is_message = !is_timer && index < messages.len();
+            if is_timer {
+                *words = ahead;
+            }
+        }
+        loop {
+            let list = if pattern.is_message && words.takes("from") {
+                &mut pattern.from
+            } else if words.takes(if pattern.is_message { "to" } else { "of" }) {
+                &mut pattern.to
+            } else {
+                return Ok(());
+            };
+            let mut party = Some(self.required_party(words)?);
+            while let Some(address) = party {
+                if !list.contains(&address) {
+                    list.push(address);
+                }
+                party = self.party(words)?;
+            }
+        }
+    }
+}
+
+fn within_us(words: &mut Words<'_>) -> Parsed<u64> {
+    if words.takes("within") {
+        Ok(words.duration_us()?.min(limits::TIME_US_MAX))
+    } else {
+        Ok(WITHIN_US_DEFAULT)
+    }
+}
+
+/// Takes `next`, `1st`, `2nd` and so on, and returns the position from 0.
+fn ordinal(words: &mut Words<'_>) -> Option<usize> {
+    if words.takes("next") {
+        return Some(0);
+    }
+    let word = words.peek();
+    let number = ["st", "nd", "rd", "th"].iter().find_map(|ending| word.strip_suffix(ending))?;
+    let position = usize::try_from(whole_number(number)?.checked_sub(1)?).ok()?;
+    words.take();
+    Some(position)
+}

@@ -1,0 +1,259 @@
+//! Opens any source: the name of a built-in scenario, a link, a scenario file, a script or a trace.
+
+use std::sync::Arc;
+
+use lamplight_scenario::json::FileError;
+use lamplight_scenario::overrides::{self, Override};
+use lamplight_scenario::saved::Evidence;
+use lamplight_scenario::{SavedReplay, starts_with_object};
+
+use super::open_error::OpenCause;
+pub use super::open_error::{Rejected, SourceError};
+use super::open_run::OpenRun;
+use super::portray::Portray;
+use super::registry::{OpenError, Opening, Progress, Protocol, run_script};
+use super::workbench::{Action, Workbench};
+use super::{Lang, script, trace};
+use crate::scenario::json::{self, JsonError};
+use crate::scenario::link::{self, LinkError, Unpacked};
+use crate::scenario::{Scenario, spelling, text};
+use crate::sim::{Recording, Scripted, limits};
+
+/// A run that has yet to be recorded up to its cursor, or why there is none.
+pub type Begun = Result<Box<dyn Opening>, Rejected>;
+
+/// How a run differs from the scenario file that it is opened from.
+#[derive(Clone, Copy)]
+pub enum Variation<'a> {
+    /// The same interventions under another seed.
+    Seed(u64),
+    /// A changed setup, from the start and without the interventions.
+    Setup(&'a [Override]),
+    /// The timed actions of a fault plan in place of the interventions.
+    Timed { timed: &'a [Scripted<Action>], seed: u64, cursor: u32, lang: Lang },
+}
+
+/// Records all of a run at once.
+pub fn finish(begun: Begun) -> Result<Box<dyn Workbench>, Rejected> {
+    Ok(super::registry::finish(Ok(begun?))?)
+}
+
+/// Begins to open a file. `bytes` is its start, and `length` its whole length.
+///
+/// # Errors
+/// What is wrong with it.
+pub fn begin_file(among: &[Protocol], bytes: &[u8], length: u64, seed: Option<u64>) -> Begun {
+    let is_cut = length > bytes.len() as u64;
+    let text = text::decode(bytes, is_cut).map_err(|error| refused(JsonError::from(error)))?;
+    let is_ours = starts_with_object(&text)
+        || link::fragment_of(&text).is_some()
+        || script::protocol_of(&text).is_some();
+    if !is_ours {
+        return Err(refused(JsonError::NotAScenario));
+    }
+    if is_cut && trace::link_of(&text).is_none() {
+        return Err(refused(JsonError::TooLong(usize::try_from(length).unwrap_or(usize::MAX))));
+    }
+    begin(among, &text, seed)
+}
+
+/// Begins to open a text. `seed` replaces that of a built-in scenario or a script.
+///
+/// # Errors
+/// What is wrong with it.
+pub fn begin(among: &[Protocol], source: &str, seed: Option<u64>) -> Begun {
+    if script::protocol_of(source).is_some() {
+        return begin_script(run_script(among, source, seed, Lang::En));
+    }
+    let source = source.trim_start_matches('\u{feff}').trim();
+    if link::fragment_of(source).is_some() {
+        let unpacked = link::unpack(source).map_err(refused)?;
+        return match find(among, &unpacked.protocol) {
+            Some(protocol) => (protocol.open_link)(&unpacked),
+            None => Err(refused(LinkError::Protocol(unpacked.protocol))),
+        };
+    }
+    if let Some(link) = trace::link_of(source) {
+        return begin(among, &link, seed);
+    }
+    if starts_with_object(source) {
+        return begin_json(among, source, None);
+    }
+    let (protocol, preset) = source.split_once('/').unwrap_or((source, ""));
+    match find(among, protocol) {
+        Some(protocol) => (protocol.open_preset)(preset, seed),
+        None => Err(refused(OpenCause::Unknown(source.chars().take(80).collect()))),
+    }
+}
+
+/// Begins to open a variation of a scenario file.
+pub fn vary(among: &[Protocol], file: &str, variation: Variation<'_>) -> Begun {
+    begin_json(among, file, Some(variation))
+}
+
+fn begin_json(among: &[Protocol], file: &str, variation: Option<Variation<'_>>) -> Begun {
+    let name = json::read_protocol(file).map_err(refused)?;
+    match find(among, &name) {
+        Some(protocol) => (protocol.open_json)(file, variation),
+        None => {
+            let known: Vec<&str> = among.iter().map(|protocol| protocol.name).collect();
+            Err(refused(JsonError::Protocol(name, known.join(", "))))
+        }
+    }
+}
+
+fn find<'a>(among: &'a [Protocol], name: &str) -> Option<&'a Protocol> {
+    among.iter().find(|protocol| spelling::same_name(protocol.name, name))
+}
+
+/// A built-in scenario of this protocol, by the part of its name behind `raft/`; with this seed instead of its own.
+fn built_in<P: Portray>(name: &str, seed: Option<u64>) -> Option<Scenario<P>> {
+    let preset = P::preset(name)?;
+    let mut scenario = Scenario::of_setup((preset.setup)(), seed.unwrap_or(preset.seed));
+    scenario.preset = Some(preset.name);
+    Some(scenario)
+}
+
+pub(crate) fn open_preset<P: Portray>(name: &str, seed: Option<u64>) -> Begun {
+    open_scenario::<P>(preset_at(name, seed).map_err(refused)?, Evidence::default(), None)
+}
+
+/// A built-in scenario from the part of its address after `raft/`, such as `calm?seed=7&step=40`.
+fn preset_at<P: Portray>(name: &str, seed: Option<u64>) -> Result<Scenario<P>, OpenCause> {
+    let (name, place) = name.split_once('?').unwrap_or((name, ""));
+    let figure = |key: &str| {
+        let parts = place.split('&').filter_map(|part| part.split_once('='));
+        parts.filter(|(name, _)| *name == key).find_map(|(_, figure)| figure.parse::<u64>().ok())
+    };
+    let Some(mut scenario) = built_in::<P>(name, seed.or_else(|| figure("seed"))) else {
+        return Err(OpenCause::Unknown(format!("{}/{name}", P::NAME)));
+    };
+    let step = figure("step").unwrap_or(0).min(limits::STEPS_MAX.into());
+    scenario.cursor = u32::try_from(step).unwrap_or(0);
+    Ok(scenario)
+}
+
+pub(crate) fn open_json<P: Portray>(text: &str, variation: Option<Variation<'_>>) -> Begun {
+    let (mut scenario, mut evidence) = json::read_saved::<P>(text).map_err(refused)?;
+    match variation {
+        None => {}
+        Some(Variation::Seed(seed)) => (scenario.seed, evidence.fingerprint) = (seed, None),
+        Some(Variation::Setup(changes)) => {
+            let setup =
+                overrides::apply(Some(&json::value_of(&*scenario.setup)), changes).map_err(refused)?;
+            scenario = Scenario { about: scenario.about, ..Scenario::of_setup(setup, scenario.seed) };
+            evidence = Evidence::default();
+        }
+        Some(Variation::Timed { timed, seed, cursor, lang }) => {
+            scenario = Scenario { cursor, ..Scenario::of_setup(Arc::unwrap_or_clone(scenario.setup), seed) };
+            script::schedule(&mut scenario, timed, lang).map_err(|why| refused(SourceError::Command(why)))?;
+            evidence = Evidence::default();
+        }
+    }
+    open_scenario(scenario, evidence, None)
+}
+
+pub(crate) fn open_link<P: Portray>(unpacked: &Unpacked) -> Begun {
+    let mut evidence = Evidence::default();
+    let read = link::read_saved::<P>(unpacked, &mut evidence)
+        .map_err(|errors| refused(SourceError::LinkSetup(errors)))?;
+    // An earlier version is a notice of the open run, not an error.
+    let cause = read.error.filter(|error| *error != LinkError::Earlier).map(OpenCause::Link);
+    match (read.scenario, cause) {
+        (Some(scenario), cause) => open_scenario(scenario, evidence, cause),
+        (None, cause) => Err(refused(cause.unwrap_or(OpenCause::Link(LinkError::Damaged)))),
+    }
+}
+
+fn refused(cause: impl Into<SourceError>) -> Rejected {
+    Rejected { cause: cause.into(), salvaged: None }
+}
+
+/// Begins to record a scenario up to its cursor.
+fn open_scenario<P: Portray>(scenario: Scenario<P>, evidence: Evidence, wrong: Option<OpenCause>) -> Begun {
+    if let Err(invalid) = scenario.setup.check() {
+        return Err(refused(FileError::Invalid(invalid)));
+    }
+    let replay = SavedReplay::new(&scenario, evidence);
+    Ok(Box::new(OpeningOf { scenario, replay, wrong }))
+}
+
+/// The opening of a run of one protocol.
+struct OpeningOf<P: Portray> {
+    scenario: Scenario<P>,
+    replay: SavedReplay<P>,
+    /// What is known to be wrong with it already. It is reported together with the run that could be saved.
+    wrong: Option<OpenCause>,
+}
+
+impl<P: Portray> Opening for OpeningOf<P> {
+    fn go_on(mut self: Box<Self>, steps: u32) -> Progress {
+        let stopped = match self.replay.go_on(steps) {
+            Ok(false) => return Progress::OnItsWay(self),
+            Ok(true) => None,
+            Err((step, problem)) => Some(OpenCause::Run { step, problem }),
+        };
+        let (recording, differences) = self.replay.finish();
+        let mut run = OpenRun::new(&self.scenario, recording);
+        run.differences = differences;
+        let run: Box<dyn Workbench> = Box::new(run);
+        Progress::There(match self.wrong.or(stopped) {
+            None => Ok(run),
+            Some(cause) => Err(OpenError { cause, salvaged: Some(run) }),
+        })
+    }
+}
+
+fn begin_script(report: script::Report) -> Begun {
+    match (report.run, report.error) {
+        (salvaged, Some(error)) => Err(Rejected { cause: SourceError::Script(Box::new(error)), salvaged }),
+        (Some(run), None) => Ok(Box::new(Finished(run))),
+        (None, None) => Err(refused(JsonError::NotAScenario)),
+    }
+}
+
+/// The opening of a run that is already recorded.
+struct Finished(Box<dyn Workbench>);
+
+impl Opening for Finished {
+    fn go_on(self: Box<Self>, _: u32) -> Progress {
+        Progress::There(Ok(self.0))
+    }
+}
+
+/// Reads a link, a JSON scenario or the address of a built-in scenario, and records it up to its cursor or its last
+/// intervention, whichever is later. The scenario has the interventions as they were recorded. Nothing is salvaged from
+/// a damaged source.
+pub fn load<P: Portray>(source: &str) -> Result<(Scenario<P>, Recording<P>), SourceError> {
+    let (mut scenario, evidence) = read::<P>(source.trim_start_matches('\u{feff}').trim())?;
+    let mut replay = SavedReplay::new(&scenario, evidence);
+    while !replay.go_on(u32::MAX).map_err(|(step, problem)| OpenCause::Run { step, problem })? {}
+    let (recording, _) = replay.finish();
+    scenario.interventions.clone_from(recording.interventions());
+    scenario.cursor = scenario.cursor.min(recording.steps());
+    Ok((scenario, recording))
+}
+
+fn read<P: Portray>(source: &str) -> Result<(Scenario<P>, Evidence), SourceError> {
+    let mut evidence = Evidence::default();
+    if link::fragment_of(source).is_some() {
+        let unpacked = link::unpack(source)?;
+        if !spelling::same_name(&unpacked.protocol, P::NAME) {
+            return Err(LinkError::Protocol(unpacked.protocol).into());
+        }
+        let read = link::read_saved::<P>(&unpacked, &mut evidence).map_err(SourceError::LinkSetup)?;
+        return match (read.scenario, read.error) {
+            (Some(scenario), None | Some(LinkError::Earlier)) => Ok((scenario, evidence)),
+            (_, error) => Err(error.unwrap_or(LinkError::Damaged).into()),
+        };
+    }
+    if starts_with_object(source) {
+        return Ok(json::read_saved(source)?);
+    }
+    match source.trim_start_matches('#').split_once('/') {
+        Some((protocol, name)) if spelling::same_name(protocol, P::NAME) => {
+            Ok((preset_at(name, None)?, evidence))
+        }
+        _ => Err(OpenCause::Unknown(source.chars().take(80).collect()).into()),
+    }
+}

@@ -1,0 +1,48 @@
+//! What travels to an engine.
+
+use serde::{Deserialize, Serialize};
+
+use super::{REQUEST_BYTES_MAX, Request, VERSION, Wrong};
+use crate::scene::{Action, Lang};
+use crate::sim::Scripted;
+
+/// A call of an engine. [`Request`] is released as exhaustive, so new calls are added here.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) enum Call {
+    Request(Request),
+    /// See [`Remote::find`](super::Remote::find). The reply is a [`Result`] of whether the condition was met, and what is
+    /// wrong with it.
+    Find {
+        condition: String,
+        steps_max: u32,
+        lang: Lang,
+    },
+    /// Opens the setup of a scenario file with more timed actions. The reply is that of [`Request::Open`].
+    OpenTimed {
+        file: String,
+        #[serde(with = "crate::scene::as_json")]
+        timed: Vec<Scripted<Action>>,
+        seed: u64,
+        cursor: u32,
+        lang: Lang,
+    },
+}
+
+impl Call {
+    pub(crate) fn encode(&self) -> Vec<u8> {
+        // Writing into a vector fails only for a value that cannot be serialized, and every call can.
+        postcard::to_extend(&(VERSION, self), Vec::new()).unwrap_or_default()
+    }
+
+    pub(crate) fn decode(bytes: &[u8]) -> Result<Call, Wrong> {
+        match bytes.split_first() {
+            None => Err(Wrong::Malformed),
+            Some((version, _)) if *version != VERSION => Err(Wrong::Version(VERSION)),
+            Some(_) if bytes.len() > REQUEST_BYTES_MAX => Err(Wrong::TooLong),
+            Some((_, rest)) => match postcard::take_from_bytes(rest) {
+                Ok((call, [])) => Ok(call),
+                _ => Err(Wrong::Malformed),
+            },
+        }
+    }
+}
