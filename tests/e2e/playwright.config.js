@@ -8,6 +8,11 @@ export default defineConfig({
   fullyParallel: true,
   // A page waits now and then; three keep two processors busy.
   workers: 3,
+  projects: [
+    // One worker, so that these tests share one Firefox.
+    { name: "firefox", grep: /\bFirefox\b/, workers: 1 },
+    { name: "chromium", grepInvert: /\bFirefox\b/ },
+  ],
   forbidOnly: Boolean(process.env.CI),
   // A test that passes only sometimes has found a race, in itself or in the product.
   retries: 0,

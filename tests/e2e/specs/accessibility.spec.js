@@ -1,8 +1,9 @@
 // axe finds nothing in either theme, at three widths, for every protocol, in the panels, menus and dialogs; in the dark one it
 // looks at colours only. And nothing overflows, at 320 pixels either. The two languages alternate, so that each is seen
-// with each theme and width. All of that takes long: `make test` looks at each theme once, and `make soak` at everything.
+// with each theme and width. All of that takes long: `make test` looks at each theme once, with one protocol of each
+// family, and `make soak` at everything.
 
-import { chooseScenario, expect, expectContrast, expectNoAxeViolations, goOn, isSoak, openMenu, openPage, protocols, stepBy, test } from "../support/lamplight.js";
+import { chooseScenario, drawn, expect, expectContrast, expectNoAxeViolations, goOn, isSoak, openMenu, openPage, sampleProtocols, settled, stepBy, test } from "../support/lamplight.js";
 
 const themes = ["light", "dark"];
 const widths = [1280, 768, 375, 320];
@@ -12,7 +13,9 @@ const usual = ["1280 light", "375 dark", "320 light"];
 async function someWay(page) {
   await page.evaluate(() => document.activeElement?.blur());
   for (let milestones = 0; milestones < 3; milestones += 1) await page.keyboard.press("Shift+ArrowRight");
-  await page.locator(".toast .quiet").first().click({ timeout: 500 }).catch(() => {});
+  await drawn(page);
+  await page.evaluate(() => document.querySelector(".toast .quiet")?.click());
+  await settled(page);
 }
 
 /** Opens a run in which the leader crashes, a step before its end, so that acting leaves a branch. */
@@ -42,7 +45,7 @@ for (const [at, width] of widths.entries()) {
       test("every protocol, some way into its run", async ({ page }) => {
         test.setTimeout(300_000);
         await openPage(page, "./");
-        for (const protocol of protocols) {
+        for (const protocol of sampleProtocols(usual.indexOf(`${width} ${colorScheme}`))) {
           await chooseScenario(page, protocol);
           await someWay(page);
           await expect(page.locator(".narration p")).not.toBeEmpty();
@@ -67,7 +70,9 @@ for (const [at, width] of widths.entries()) {
           await tab.click();
           await expect(tab).toHaveAttribute("aria-selected", "true");
           await expectNothingOverflows(page, await tab.innerText());
-          if (width > 320) await expectAccessible(page, "main");
+          // The whole page was scanned above, and a tab changes only its own section.
+          const section = `section:has(> * > #${await tab.getAttribute("id")})`;
+          if (width > 320) await expectAccessible(page, isSoak ? "main" : section);
         }
       });
 

@@ -6,7 +6,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { resolveAction } from "../../../src/site/lessons/lesson-actions.mjs";
 import { checkChallenge } from "../../../src/site/lessons/lesson-challenges.mjs";
 import { readLesson } from "../../../src/site/lessons/lesson-text.mjs";
-import { expect, expectNoAxeViolations, folder, isSoak, openPage, settled, test } from "../support/lamplight.js";
+import { expect, expectNoAxeViolations, folder, openPage, sample, settled, test } from "../support/lamplight.js";
 
 const FAMILIES = fileURLToPath(new URL("../../../src/families/", import.meta.url));
 const LESSON = "./learn/raft/1-an-election.html";
@@ -60,22 +60,32 @@ async function click(page, text) {
 }
 
 const ids = new Set(JSON.parse(readFileSync(join(FAMILIES, "../../static/challenges.json"), "utf8")).map(({ id }) => id));
-for (const course of new Set([...ids].map((id) => id.split("/")[0]))) {
+const courses = [...new Set([...ids].map((id) => id.split("/")[0]))];
+const allChallenges = courses.flatMap((course) => {
+  const lessons = join(FAMILIES, course, "lessons");
+  const names = readdirSync(lessons).filter((name) => ids.has(`${course}/${name.replace(".en.md", "")}`));
+  return names.flatMap((name) => {
+    const { parts } = readLesson(name, readFileSync(join(lessons, name), "utf8"));
+    return parts.filter(({ is }) => is === "challenge").map((challenge) => ({ ...challenge, course, name }));
+  });
+});
+
+// The build plays every solution in the engine. These tests are about the controls, which all courses share, so `make test`
+// clicks the first solution of each course, and any other that needs a kind of control not used yet. `make soak` clicks all.
+const controlsOf = ({ chosen, solution }) => [...solution.map(({ action }) => action.split(" ")[0]), ...(Object.keys(chosen).length ? ["option"] : [])];
+const usual = courses.map((course) => allChallenges.find((challenge) => challenge.course === course));
+for (const challenge of allChallenges) {
+  const used = usual.flatMap(controlsOf);
+  if (controlsOf(challenge).some((control) => !used.includes(control))) usual.push(challenge);
+}
+
+for (const course of courses) {
   test(`the reference solutions of the ${course} course can be clicked`, async ({ page }) => {
     test.slow();
-    const lessons = join(FAMILIES, course, "lessons");
-    const used = new Set();
-    for (const name of readdirSync(lessons).filter((name) => ids.has(`${course}/${name.replace(".en.md", "")}`))) {
-      const { parts } = readLesson(name, readFileSync(join(lessons, name), "utf8"));
-      // The build plays every solution in the engine. This test is about the controls, so it skips a solution whose kinds of
-      // control were all used earlier in the course. `make soak` skips none.
-      const challenges = parts.filter(({ is }) => is === "challenge").filter(({ chosen, solution }) => {
-        const before = used.size;
-        for (const { action } of solution) used.add(action.split(" ")[0]);
-        if (Object.keys(chosen).length) used.add("option");
-        return isSoak || used.size > before;
-      });
-      if (challenges.length) await openPage(page, `./learn/${course}/${name.replace(".en.md", ".html")}`);
+    const clicked = sample(allChallenges, (challenge) => usual.includes(challenge)).filter((challenge) => challenge.course === course);
+    for (const name of new Set(clicked.map((challenge) => challenge.name))) {
+      const challenges = clicked.filter((challenge) => challenge.name === name);
+      await openPage(page, `./learn/${course}/${name.replace(".en.md", ".html")}`);
       for (const { number, chosen, solution } of challenges) {
         const challenge = await start(page, number);
         for (const [path, value] of Object.entries(chosen)) await challenge.locator(`input[name="${path}"]`).fill(String(value));
@@ -89,7 +99,7 @@ for (const course of new Set([...ids].map((id) => id.split("/")[0]))) {
         await expect(challenge.locator(".verdict"), `${name} #${number}`).toContainText("Solved");
       }
     }
-    expect(used.size).toBeGreaterThan(0);
+    expect(clicked.flatMap(controlsOf).length).toBeGreaterThan(0);
   });
 }
 

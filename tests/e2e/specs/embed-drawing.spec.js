@@ -1,11 +1,8 @@
 // @ts-check
 // The widget draws the engine's display lists, so it shows what the workbench shows.
 
-import { readFileSync } from "node:fs";
 import { serveDocs } from "../support/docs.js";
-import { expect, test as base } from "../support/lamplight.js";
-
-const { protocols } = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
+import { expect, sampleProtocols, test as base } from "../support/lamplight.js";
 
 const test = base.extend({
   /** Opens a page with one widget under the strictest policy that the docs allow, and returns the widget. */
@@ -65,7 +62,7 @@ async function expectLegible(widget) {
   await expect.poll(() => widget.locator(".stage text").evaluateAll(illegible)).toEqual([]);
 }
 
-for (const { name } of protocols) {
+for (const name of sampleProtocols(2)) {
   test(`${name}: on a phone, poster and stage are legible and no message covers a label`, async ({ page, embed }) => {
     await page.setViewportSize({ width: 356, height: 700 });
     const release = await holdEngines(page);

@@ -1,12 +1,11 @@
 // The element for other pages: one tag, a live figure, and never a broken page around it.
 
-import AxeBuilder from "@axe-core/playwright";
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { serve } from "../../../src/site/serve.mjs";
-import { openInFirefox, startFirefox } from "../support/firefox.js";
+import { openInFirefox } from "../support/firefox.js";
 import { FIGURES, figures, serveDocs, stepAll } from "../support/docs.js";
-import { expect, expectNoAxeViolations, folder, frames, test } from "../support/lamplight.js";
+import { axeFor, expect, expectNoAxeViolations, folder, frames, isSoak, test } from "../support/lamplight.js";
 
 /** Every figure runs its own scenario, and none moves another. */
 function expectAll(seen) {
@@ -29,23 +28,18 @@ test("five figures with four protocols run side by side in a page of another ori
   expectAll(await page.evaluate(stepAll));
   const wasm = requests.filter((url) => url.endsWith(".wasm"));
   expect(wasm.length, "each engine is fetched once, whoever uses it").toBe(4);
-  const results = await new AxeBuilder({ page }).analyze();
+  const results = await (await axeFor(page)).analyze();
   expect(results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
   await docs.close();
 });
 
-test("the same in Firefox", async ({ site }) => {
+test("the same in Firefox", async ({ firefox, site }) => {
   const docs = await serveDocs({ body: figures(), script: script(site) });
-  const firefox = await startFirefox();
-  try {
-    const problems = [];
-    const page = await openInFirefox(firefox, docs.url, problems);
-    expectAll(await page.evaluate(stepAll));
-    expect(problems).toEqual([]);
-  } finally {
-    await firefox.close();
-    await docs.close();
-  }
+  const problems = [];
+  const page = await openInFirefox(firefox, docs.url, problems);
+  expectAll(await page.evaluate(stepAll));
+  expect(problems).toEqual([]);
+  await docs.close();
 });
 
 test("a figure fetches its engine once, whatever its reader does", async ({ page, site }) => {
@@ -170,7 +164,7 @@ test("another language, a later autoplay or loading is no other run, and a refus
   await expect(figure.getByRole("button", { name: "播放", exact: true })).toBeVisible();
   await expect(figure.getByRole("button", { name: "重启 n2" })).toBeVisible();
   expect((await place()).step).toBe(61);
-  const axe = await new AxeBuilder({ page }).include("lamplight-cluster").analyze();
+  const axe = await (await axeFor(page)).include("lamplight-cluster").analyze();
   expect(axe.violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
 
   await figure.evaluate((one) => one.toggleAttribute("autoplay", true));
@@ -413,12 +407,14 @@ for (const [width, height] of [[320, 640], [640, 360]]) {
 }
 
 test("a worker carries the engine where one is allowed, with the same bytes", async ({ page }) => {
-  await page.goto("./gallery.html");
-  const seen = await page.evaluate(async () => {
-    const { Cluster, protocols } = await import(new URL("./embed/cluster.js", document.baseURI));
+  // Any page of the site will do, and this one runs no figures of its own.
+  await page.goto("./learn/index.html");
+  const seeds = isSoak ? 20 : 2;
+  const seen = await page.evaluate(async (seeds) => {
+    const { Cluster, protocols } = await import(new URL("../embed/cluster.js", document.baseURI));
     const found = [];
     for (const protocol of protocols()) {
-      for (let seed = 1; seed <= 20; seed += 1) {
+      for (let seed = 1; seed <= seeds; seed += 1) {
         const digests = [];
         for (const carrier of ["auto", "thread"]) {
           const cluster = await Cluster.open({ protocol, seed, carrier });
@@ -430,8 +426,8 @@ test("a worker carries the engine where one is allowed, with the same bytes", as
       }
     }
     return found;
-  });
-  expect(seen.length).toBe(320);
+  }, seeds);
+  expect(seen.length).toBe(16 * seeds);
   for (const [protocol, seed, worker, thread] of seen) {
     expect(worker.split(" ")[0]).toBe("worker");
     expect(thread.split(" ")[0]).toBe("thread");
@@ -612,7 +608,7 @@ test.describe("the single file", () => {
     return found;
   };
 
-  test("works where a page is opened from a disk, in Chromium and in Firefox", async ({ page }, info) => {
+  test("works where a page is opened from a disk, in Chromium and in Firefox", async ({ firefox, page }, info) => {
     test.skip(!existsSync(built), "the stage before it writes the package");
     const root = info.outputPath("site");
     cpSync(built, root, { recursive: true });
@@ -626,15 +622,10 @@ test.describe("the single file", () => {
     expect(await page.evaluate(step)).toEqual(["raft", "paxos"]);
     expect(await page.evaluate(async () => (await window.lamplight.Cluster.open({ protocol: "raft" })).carrier)).toBe("worker");
     await site.close();
-    const firefox = await startFirefox();
-    try {
-      const problems = [];
-      const other = await openInFirefox(firefox, address, problems);
-      expect(await other.evaluate(step)).toEqual(["raft", "paxos"]);
-      expect(problems).toEqual([]);
-    } finally {
-      await firefox.close();
-    }
+    const problems = [];
+    const other = await openInFirefox(firefox, address, problems);
+    expect(await other.evaluate(step)).toEqual(["raft", "paxos"]);
+    expect(problems).toEqual([]);
   });
 });
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expectedDigests } from "../../digests/scenario.mjs";
-import { addressWritten, chooseScenario, expect, expectNoAxeViolations, frames, goOn, isSoak, openPage, press, settled, stepBy, stepNow, test } from "../support/lamplight.js";
+import { addressWritten, chooseScenario, expect, expectNoAxeViolations, frames, goOn, isSoak, openPage, press, sample, settled, stepBy, stepNow, test } from "../support/lamplight.js";
 
 /** The worker that holds the page's engine. */
 const engineWorker = (page) => page.workers().find((worker) => worker.url().endsWith("/engines.js"));
@@ -17,10 +17,10 @@ const failure = (page) => page.locator(".failure");
 const again = (page) => page.getByRole("button", { name: /^(Try again|再试一次)$/ });
 
 test.describe("an engine that stops", () => {
-  for (const [lang, sentence] of [
+  for (const [lang, sentence] of sample([
     ["en-GB", "stopped because of an internal error"],
     ["zh-CN", "因内部错误而停止"],
-  ]) {
+  ], ([lang]) => lang === "zh-CN")) {
     test(`${lang}: is replaced, and what the reader did is not lost`, async ({ browser, site, problems }) => {
       const context = await browser.newContext({ locale: lang, baseURL: site.url });
       const page = await context.newPage();
@@ -283,9 +283,10 @@ test.describe("below a policy that forbids workers", () => {
 });
 
 const { protocols } = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
-for (const { name: protocol, scenarios: [first] } of protocols) {
-  test(`${protocol}: the same runs in a worker and in the page's thread as natively`, async ({ page }) => {
-    await openPage(page, `./#${first.id}`);
+// Opening the workbench costs more than the runs do, so `make test` loads all engines into one page.
+for (const group of isSoak ? protocols.map((protocol) => [protocol]) : [protocols]) {
+  test(`${isSoak ? group[0].name : "every protocol"}: the same runs in a worker and in the page's thread as natively`, async ({ page }) => {
+    await openPage(page, `./#${group[0].scenarios[0].id}`);
     const digests = async ([script, scenarios]) => {
       const { default: init, Engine } = await import(script);
       await init();
@@ -295,13 +296,15 @@ for (const { name: protocol, scenarios: [first] } of protocols) {
         return engine.digest();
       });
     };
-    const script = await page.locator(`#engine-${protocol}`).evaluate((place) => place.href);
-    // All of them run in Node (`tests/engines.mjs`), and here with `make soak`.
-    const expected = expectedDigests(protocol).slice(0, isSoak ? undefined : 100);
-    const scenarios = expected.map(([scenario]) => scenario);
-    const wanted = expected.map(([, digest]) => digest);
-    expect(await engineWorker(page).evaluate(digests, [script, scenarios])).toEqual(wanted);
-    expect(await page.evaluate(digests, [script, scenarios])).toEqual(wanted);
+    for (const { name: protocol } of group) {
+      const script = await page.locator(`#engine-${protocol}`).evaluate((place) => place.href);
+      // All of them run in Node (`tests/engines.mjs`), and here with `make soak`.
+      const expected = expectedDigests(protocol).slice(0, isSoak ? undefined : 20);
+      const scenarios = expected.map(([scenario]) => scenario);
+      const wanted = expected.map(([, digest]) => digest);
+      expect(await engineWorker(page).evaluate(digests, [script, scenarios]), protocol).toEqual(wanted);
+      expect(await page.evaluate(digests, [script, scenarios]), protocol).toEqual(wanted);
+    }
   });
 }
 

@@ -1,7 +1,7 @@
 // The same stories in Chromium and in a real Firefox: both tell and show the same, step by step, and both move what moves.
 
-import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { expect, settled, test } from "../support/lamplight.js";
+import { openInFirefox } from "../support/firefox.js";
+import { expect, isSoak, settled, test } from "../support/lamplight.js";
 import { expectAnimated, nextMilestone, openScenario, picture, started, told } from "../support/reader.js";
 
 const stories = [
@@ -21,7 +21,7 @@ async function read(page, problems) {
   for (const [scenario, milestones] of stories) {
     await openScenario(page, scenario);
     account.push([scenario, await told(page)]);
-    for (let done = 0; done < milestones; done += 1) {
+    for (let done = 0; done < (isSoak ? milestones : 2); done += 1) {
       await nextMilestone(page);
       account.push([scenario, await told(page)]);
     }
@@ -41,18 +41,13 @@ async function read(page, problems) {
   return account;
 }
 
-test("Chromium and Firefox tell the same stories of every protocol", async ({ page, problems, site }) => {
+test("Chromium and Firefox tell the same stories of every protocol", async ({ firefox, page, problems, site }) => {
   test.setTimeout(400_000);
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(site.url);
   const inChromium = await read(page, problems);
 
-  const firefox = await startFirefox();
-  try {
-    const itsProblems = [];
-    const inFirefox = await read(await openInFirefox(firefox, site.url, itsProblems), itsProblems);
-    for (const [at, [scenario, there]] of inChromium.entries()) expect(inFirefox[at][1], scenario).toEqual(there);
-  } finally {
-    await firefox.close();
-  }
+  const itsProblems = [];
+  const inFirefox = await read(await openInFirefox(firefox, site.url, itsProblems), itsProblems);
+  for (const [at, [scenario, there]] of inChromium.entries()) expect(inFirefox[at][1], scenario).toEqual(there);
 });

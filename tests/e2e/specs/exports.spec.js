@@ -204,7 +204,7 @@ test("Mermaid's own parser reads the sequence diagrams of scenarios, in both lan
   const { protocols } = JSON.parse(await readFile(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
   let lost = 0;
   // `make soak` reads all of them.
-  for (const { id } of protocols.flatMap(({ scenarios }) => (isSoak ? scenarios : scenarios.slice(0, 2)))) {
+  for (const { id } of protocols.flatMap(({ scenarios }) => (isSoak ? scenarios : [scenarios[1]]))) {
     const texts = await page.evaluate(
       async ([address, scenario]) => {
         const { Cluster } = await import(address);

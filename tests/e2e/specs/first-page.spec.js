@@ -1,9 +1,8 @@
 // The first page: who comes for the first time and by no link is asked what for, beside a cluster that lives.
 
-import AxeBuilder from "@axe-core/playwright";
 import { readFileSync } from "node:fs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { expect, expectContrast, frames, openPage, test } from "../support/lamplight.js";
+import { axeFor, expect, expectContrast, frames, openPage, sample, test } from "../support/lamplight.js";
 
 const figure = (page) => page.locator("lamplight-cluster");
 const step = (page) => figure(page).evaluate((one) => one.state()?.place.step ?? 0);
@@ -11,11 +10,11 @@ const step = (page) => figure(page).evaluate((one) => one.state()?.place.step ??
 test.describe("for the first time", () => {
   test.use({ isNew: true });
 
-  for (const [name, size, locale, colorScheme, ask, names] of [
+  for (const [name, size, locale, colorScheme, ask, names] of sample([
     ["phone", [375, 667], "en-GB", "light", "What would you like to do?", [/^Learn/, /^Look something up/, /^Break something/, /^Embed it in your page/]],
     ["desk", [1280, 800], "zh-CN", "dark", "你想做什么？", [/^学习/, /^查阅/, /^动手破坏/, /^嵌入你的页面/]],
     ["projector", [1920, 1080], "en-GB", "dark", "What would you like to do?", [/^Learn/, /^Look something up/, /^Break something/, /^Embed it in your page/]],
-  ]) {
+  ], ([name]) => name !== "projector")) {
     test.describe(`on a ${name}, ${locale}, ${colorScheme}`, () => {
       test.use({ viewport: { width: size[0], height: size[1] }, locale, colorScheme });
 
@@ -35,7 +34,7 @@ test.describe("for the first time", () => {
         await expect.poll(() => step(page)).not.toBe(begun);
         expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
         await figure(page).evaluate((one) => one.pause());
-        const results = await new AxeBuilder({ page }).analyze();
+        const results = await (await axeFor(page)).analyze();
         expect(results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
         await expectContrast(page);
       });

@@ -1,6 +1,6 @@
 // Keys count by what they say, however a keyboard makes that: French and German ones, Caps Lock, other scripts.
 
-import { openInFirefox, startFirefox } from "../support/firefox.js";
+import { openInFirefox } from "../support/firefox.js";
 import { expect, settled, test } from "../support/lamplight.js";
 import { started, waitFor } from "../support/reader.js";
 
@@ -91,7 +91,7 @@ async function press(page) {
   return outcomes;
 }
 
-test("every keyboard reaches every key, in Chromium and in Firefox", async ({ page, site }) => {
+test("every keyboard reaches every key, in Chromium and in Firefox", async ({ firefox, page, site }) => {
   test.setTimeout(240_000);
   const expected = presses.map(([keyboard, key, , , outcome]) => `${keyboard} ${key}: ${outcome}`);
   const named = (outcomes) => outcomes.map((outcome, at) => `${presses[at][0]} ${presses[at][1]}: ${outcome}`);
@@ -107,16 +107,11 @@ test("every keyboard reaches every key, in Chromium and in Firefox", async ({ pa
       await settled(its);
     }
   };
-  const firefox = await startFirefox();
-  try {
-    // Both at once, because most of the time is waiting.
-    const outcomes = async (its) => {
-      await prepare(its);
-      return named(await press(its));
-    };
-    const both = await Promise.all([outcomes(page), openInFirefox(firefox, address).then(outcomes)]);
-    expect(both).toEqual([expected, expected]);
-  } finally {
-    await firefox.close();
-  }
+  // Both at once, because most of the time is waiting.
+  const outcomes = async (its) => {
+    await prepare(its);
+    return named(await press(its));
+  };
+  const both = await Promise.all([outcomes(page), openInFirefox(firefox, address).then(outcomes)]);
+  expect(both).toEqual([expected, expected]);
 });

@@ -1,11 +1,10 @@
 // The lessons: text beside a living cluster, in two languages, in which the way on and the way back are exact.
 
-import AxeBuilder from "@axe-core/playwright";
 import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { readLesson, skeleton } from "../../../src/site/lessons/lesson-text.mjs";
-import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { expect, expectNoAxeViolations, folder, frames, openPage, test } from "../support/lamplight.js";
+import { openInFirefox } from "../support/firefox.js";
+import { axeFor, expect, expectNoAxeViolations, folder, frames, isSoak, openPage, test } from "../support/lamplight.js";
 
 const LESSON = "./learn/raft/1-an-election.html";
 
@@ -298,7 +297,7 @@ test("a term says what it means to whoever points at it, comes to it by keyboard
   await page.keyboard.press("Tab");
   await expect(term).toBeFocused();
   await expect(meaning).toBeVisible();
-  const results = await new AxeBuilder({ page }).analyze();
+  const results = await (await axeFor(page)).analyze();
   expect(results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(meaning).toBeHidden();
@@ -369,7 +368,9 @@ test("the sheet for a class holds every challenge, as the command-line tool know
     const asked = challenges.map(({ id, number }) => `lamplight grade ${id}${number > 1 ? `#${number}` : ""} `);
     const commands = await page.locator(".sheet dd code").allTextContents();
     expect(commands.map((text) => text.replace(/\S+$/, "")).sort(byId)).toEqual(asked.sort(byId));
-    const results = await new AxeBuilder({ page }).analyze();
+    // Both languages have the same markup, and the sheet is long.
+    if (lang && !isSoak) continue;
+    const results = await (await axeFor(page)).analyze();
     expect(results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
   }
   // On paper addresses are whole, and each course begins a page.
@@ -452,23 +453,7 @@ test("without a script the text is there to be read", async ({ browser, site }) 
   await context.close();
 });
 
-test("every lesson has its other language, and every link of it leads somewhere", async ({ page, site }) => {
-  const learn = join(folder, "learn");
-  const files = (await readdir(learn, { recursive: true })).filter((name) => name.endsWith(".html"));
-  expect(files.filter((name) => name.endsWith(".zh.html")).length * 2).toBe(files.length);
-  const known = new Set(files.map((name) => new URL(`learn/${name}`, site.url).pathname));
-  for (const name of files) {
-    const text = await readFile(join(learn, name), "utf8");
-    const address = new URL(`learn/${name}`, site.url);
-    for (const [, href] of text.matchAll(/<a [^>]*href="([^"]+)"/g)) {
-      const to = new URL(href, address);
-      if (to.pathname === new URL(site.url).pathname) continue;
-      expect(known.has(to.pathname), `${name} links to ${href}`).toBe(true);
-      if (!to.hash) continue;
-      const aimed = await readFile(join(learn, to.pathname.slice(new URL("learn/", site.url).pathname.length)), "utf8");
-      expect(aimed.includes(`id="${to.hash.slice(1)}"`), `${name} links to ${href}`).toBe(true);
-    }
-  }
+test("the workbench links to the lessons, and they link to their other language", async ({ page }) => {
   await openPage(page, "./");
   await page.getByRole("link", { name: "Learn" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Lessons");
@@ -490,7 +475,7 @@ for (const [name, size] of Object.entries({ phone: [375, 667], desk: [1280, 800]
     await expect(text.locator("p").first()).toBeInViewport();
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(wide).toBeLessThanOrEqual(0);
-    const results = await new AxeBuilder({ page }).analyze();
+    const results = await (await axeFor(page)).analyze();
     expect(results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
   });
 }
@@ -508,28 +493,23 @@ test("a link to a challenge shows it below the cluster on a phone", async ({ pag
   await expect.poll(isSeen).toBe(true);
 });
 
-test("a lesson in Firefox, in Chinese, on a phone, by keyboard", async ({ site }) => {
-  const firefox = await startFirefox();
-  try {
-    const problems = [];
-    const page = await openInFirefox(firefox, new URL("learn/raft/1-an-election.zh.html", site.url).href, problems, { width: 375, height: 667 });
-    const stands = () =>
-      page.evaluate(() => {
-        const { step: wanted } = document.querySelector(".place.current").dataset;
-        return !document.querySelector("aside[data-moving]") && document.querySelector("lamplight-cluster").state()?.place.step === Number(wanted);
-      });
+test("a lesson in Firefox, in Chinese, on a phone, by keyboard", async ({ firefox, site }) => {
+  const problems = [];
+  const page = await openInFirefox(firefox, new URL("learn/raft/1-an-election.zh.html", site.url).href, problems, { width: 375, height: 667 });
+  const stands = () =>
+    page.evaluate(() => {
+      const { step: wanted } = document.querySelector(".place.current").dataset;
+      return !document.querySelector("aside[data-moving]") && document.querySelector("lamplight-cluster").state()?.place.step === Number(wanted);
+    });
+  await expect.poll(stands).toBe(true);
+  for (let at = 0; at < 4; at += 1) {
+    await page.focus('[data-walk="next"]');
+    await page.keyboard.press("Enter");
     await expect.poll(stands).toBe(true);
-    for (let at = 0; at < 4; at += 1) {
-      await page.focus('[data-walk="next"]');
-      await page.keyboard.press("Enter");
-      await expect.poll(stands).toBe(true);
-    }
-    const told = await page.evaluate(() => document.querySelector("lamplight-cluster").shadowRoot.querySelector(".sentence").textContent);
-    expect(told).toMatch(/[\u4e00-\u9fff]/);
-    expect(problems).toEqual([]);
-  } finally {
-    await firefox.close();
   }
+  const told = await page.evaluate(() => document.querySelector("lamplight-cluster").shadowRoot.querySelector(".sentence").textContent);
+  expect(told).toMatch(/[\u4e00-\u9fff]/);
+  expect(problems).toEqual([]);
 });
 
 test("on paper a lesson is a text: what was not opened is read, and nothing is there to be pressed", async ({ page }) => {

@@ -1,7 +1,10 @@
 // By hand: the person chooses which pending message or timer is next, for every protocol, by pointer and by key, in
 // both languages.
 
-import { chooseScenario, drawn, expect, openPage, press, protocols, stepNow, test } from "../support/lamplight.js";
+import { readFileSync } from "node:fs";
+import { drawn, expect, openPage, press, sampleProtocols, stepNow, test } from "../support/lamplight.js";
+
+const catalogue = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
 
 const words = {
   "en-GB": { byHand: "Manual", pending: "Pending", decide: "choose the next event", seed: "The seed determines" },
@@ -16,11 +19,12 @@ for (const [locale, say] of Object.entries(words)) {
   test.describe(locale, () => {
     test.use({ locale });
 
-    for (const protocol of protocols) {
+    for (const protocol of sampleProtocols(1)) {
       test(`${protocol}: what is chosen happens next, and the seed can take over again`, async ({ page }) => {
-        await openPage(page, "./");
         // An idle Redis has no pending event to choose from.
-        await chooseScenario(page, protocol, protocol === "locks" ? "locks/etcd-failover" : undefined);
+        const scenario = protocol === "locks" ? "locks/etcd-failover" : catalogue.protocols.find(({ name }) => name === protocol).scenarios[0].id;
+        await openPage(page, `./#${scenario}`);
+        await expect(page.locator(".scenario select")).toHaveValue(scenario);
         const byHand = page.getByRole("button", { name: say.byHand });
         for (const by of ["pointer", "key"]) {
           await press(byHand, by);

@@ -1,7 +1,7 @@
 // What an operator would chart, by pointer and by key, in both languages.
 
 import { readFile } from "node:fs/promises";
-import { expect, expectNoAxeViolations, openPage, stepNow, test } from "../support/lamplight.js";
+import { expect, expectNoAxeViolations, openPage, sample, stepNow, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": { tab: "Metrics", before: "Inspector", save: "Save for Prometheus", share: "Share run",
@@ -95,7 +95,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
     });
 
     for (const colorScheme of ["light", "dark"]) {
-      for (const width of [1280, 375]) {
+      for (const width of sample([1280, 375], (width) => width === (colorScheme === "light" ? 375 : 1280))) {
         test(`axe finds nothing, and nothing overflows: ${colorScheme}, ${width} pixels`, async ({ page }) => {
           await page.setViewportSize({ width, height: 812 });
           await page.emulateMedia({ colorScheme });

@@ -1,6 +1,6 @@
 // What fits where, in both languages and both themes.
 
-import { addressWritten, expect, goOn, openPage, stepBy, stepNow, test } from "../support/lamplight.js";
+import { addressWritten, expect, goOn, openPage, sample, stepBy, stepNow, test } from "../support/lamplight.js";
 
 const sizes = [
   { width: 1280, height: 800 },
@@ -10,7 +10,8 @@ const sizes = [
 ];
 
 for (const locale of ["en-GB", "zh-CN"]) {
-  for (const size of sizes) {
+  // The languages alternate; the narrowest page gets English, whose words are longer.
+  for (const size of sample(sizes, (_, at) => at % 2 === (locale === "en-GB" ? 1 : 0))) {
     test.describe(`${size.width} pixels, ${locale}`, () => {
       test.use({ viewport: size, locale });
 

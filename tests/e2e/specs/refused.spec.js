@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { chromium } from "@playwright/test";
 import { serve } from "../../../src/site/serve.mjs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { addressWritten, expect, expectNoAxeViolations, folder, openPage, stepBy, test } from "../support/lamplight.js";
+import { addressWritten, expect, expectNoAxeViolations, folder, openPage, sample, stepBy, test } from "../support/lamplight.js";
 import { expectAnimated, nextMilestone, openScenario, picture, started, told, waitFor } from "../support/reader.js";
 
 const forgets = "Browser storage is blocked";
@@ -62,7 +62,8 @@ test("Chromium where sites cannot save data", async ({ site }) => {
   }
 });
 
-for (const preferences of [{ "dom.storage.enabled": false }, { "network.cookie.cookieBehavior": 2 }]) {
+// Blocked cookies make `localStorage` throw, which the test above covers in Chromium.
+for (const preferences of sample([{ "dom.storage.enabled": false }, { "network.cookie.cookieBehavior": 2 }], (_, at) => at === 0)) {
   test(`Firefox with ${JSON.stringify(preferences)}`, async ({ site }) => {
     const firefox = await startFirefox(preferences);
     try {
@@ -132,6 +133,8 @@ test.describe("where the host or something on the way refuses", () => {
     await page.route("**/*.wasm", (route) => route.abort());
     await page.goto("./");
     await expect(page.getByText("is still loading")).toBeHidden();
+    // The delay is a CSS animation: move it on by 15 seconds instead of waiting.
+    await page.locator(".skeleton-late").evaluate((late) => late.getAnimations().forEach((delay) => (delay.currentTime += 15_000)));
     await expect(page.getByText("is still loading")).toBeVisible();
   });
 

@@ -1,7 +1,7 @@
 // A grid of sizes, from a small telephone to a large screen: stage, sentence and Play are in view, everything that can be
 // pressed can be pressed, nothing overflows; and type and stage grow with the room.
 
-import { expect, frames, goOn, openMenu, openPage, settled, test } from "../support/lamplight.js";
+import { expect, frames, goOn, openMenu, openPage, sample, settled, test } from "../support/lamplight.js";
 
 const grid = [
   [320, 480], [320, 640], [360, 740], [375, 667], [375, 812], [412, 915], [480, 640], [568, 320], [600, 600], [640, 360],
@@ -103,14 +103,14 @@ for (const locale of ["en-GB", "zh-CN"]) {
           if (found.length > 0) wrong[`${size.join(" × ")} ${what}`] = found;
         }
       };
-      await look("with a remark", grid);
+      await look("with a remark", sample(grid, (_, at) => at % 2 === 0));
       await page.evaluate(() => document.querySelector("#copy").remove());
       await page.setViewportSize({ width: 1280, height: 800 });
       await goOn(page, 4);
       await openMenu(page, "n3");
       await page.keyboard.press("Enter");
       await expect(page.locator("[data-key=n3]")).toHaveClass(/is-down/);
-      await look("a crash", grid);
+      await look("a crash", sample(grid, (_, at) => at % 2 === 1));
       for (const scenario of ["consistent-hashing/ring", "two-phase-commit/everyone-in-doubt", "multi-paxos/gap"]) {
         await page.evaluate((to) => void (location.hash = to), scenario);
         await expect(page.locator(".scenario select")).toHaveValue(scenario);

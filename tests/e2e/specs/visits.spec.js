@@ -4,7 +4,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serve } from "../../../src/site/serve.mjs";
-import { openInFirefox, startFirefox } from "../support/firefox.js";
+import { openInFirefox } from "../support/firefox.js";
 import { expect, folder, goOn, openPage, stepNow, test } from "../support/lamplight.js";
 import { nextMilestone, openScenario, started, told, waitFor } from "../support/reader.js";
 
@@ -57,16 +57,11 @@ async function goesBack(page, goBack, goForward) {
   await becomes("raft/split-vote");
 }
 
-test("Back undoes a change of scenario, in Chromium and in Firefox", async ({ page, site }) => {
+test("Back undoes a change of scenario, in Chromium and in Firefox", async ({ firefox, page, site }) => {
   await page.goto(site.url);
   await goesBack(page, () => page.goBack(), () => page.goForward());
-  const firefox = await startFirefox();
-  try {
-    const its = await openInFirefox(firefox, site.url);
-    await goesBack(its, () => its.evaluate(() => history.back()), () => its.evaluate(() => history.forward()));
-  } finally {
-    await firefox.close();
-  }
+  const its = await openInFirefox(firefox, site.url);
+  await goesBack(its, () => its.evaluate(() => history.back()), () => its.evaluate(() => history.forward()));
 });
 
 test("Back leads to the run before, also from one that takes a while to open", async ({ page }) => {

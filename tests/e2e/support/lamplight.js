@@ -6,10 +6,12 @@
 // when the page logs an error, throws one, breaks its content security policy or asks for a missing file, even
 // if everything that the test looks for is there.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { createRequire } from "node:module";
 import AxeBuilder from "@axe-core/playwright";
 import { test as base, expect } from "@playwright/test";
 import { serve } from "../../../src/site/serve.mjs";
+import { startFirefox } from "./firefox.js";
 import { beenHere, frames, settled } from "./reader.js";
 
 /** The built page; `PAGE=target/dev-page` tries another build. */
@@ -23,7 +25,35 @@ export { expect, frames, settled };
 /** Whether everything runs, as `make soak` wants it: in each language, way and size, and with every seed. */
 export const isSoak = Boolean(process.env.SOAK);
 
+/** All variants in `make soak`; in `make test`, those that `isUsual` accepts. */
+export const sample = (variants, isUsual) => (isSoak ? variants : variants.filter(isUsual));
+
+/** All protocols in `make soak`; in `make test`, one of each family. Callers with different `turn`s get different members. */
+export function sampleProtocols(turn) {
+  const root = new URL("../../../src/families/", import.meta.url);
+  const families = readdirSync(root).map((family) => protocols.filter((name) => existsSync(new URL(`${family}/tests/digests/${name}.txt`, root))));
+  const omitted = families.flatMap((members) => members.filter((_, at) => at !== turn % members.length));
+  return sample(protocols, (name) => !omitted.includes(name));
+}
+
 export const test = base.extend({
+  /** Firefox is slow to start, so tests share one. The configuration gives one worker all tests with "Firefox" in their title. */
+  sharedFirefox: [
+    async ({}, use) => {
+      const browser = await startFirefox();
+      await use(browser);
+      await browser.close();
+    },
+    { scope: "worker", timeout: 150_000 },
+  ],
+
+  /** A context of that Firefox with its own storage, for `openInFirefox`. */
+  firefox: async ({ sharedFirefox }, use) => {
+    const context = await sharedFirefox.createBrowserContext();
+    await use(context);
+    await context.close();
+  },
+
   /**
    * Of a test in both languages, by pointer and by key, `make test` runs one, always the same; which one differs from test to test.
    * `complete-reporter.js` sees to it that each has run.
@@ -124,15 +154,22 @@ export async function addressWritten(page) {
   await expect(page).toHaveURL(/#run=/);
 }
 
+const axeScript = createRequire(import.meta.resolve("@axe-core/playwright")).resolve("axe-core/axe.min.js");
+
+/** An axe scan that reports only violations, for a page without frames. */
+export async function axeFor(page, options = {}) {
+  // By default, every scan sends and compiles axe's unminified source twice. Once for each document is enough.
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(`${readFileSync(axeScript, "utf8")}\n;undefined`);
+  // Without frames, axe needs no second page to put its findings together.
+  return new AxeBuilder({ page, axeSource: "undefined" }).setLegacyMode(true).options({ resultTypes: ["violations"], ...options });
+}
+
 /**
  * Fails with the rule, the elements and what to do about it for each accessibility violation that axe finds, in the
  * whole page or within one part of it, which is quicker; of these rules only, if some are named.
  */
 export async function expectNoAxeViolations(page, within, rules) {
-  // The page has no frames, so that axe needs no second page to put its findings together; and only violations are
-  // looked at. Both make it three times as fast.
-  const axe = new AxeBuilder({ page }).setLegacyMode(true).options({
-    resultTypes: ["violations"],
+  const axe = await axeFor(page, {
     // What is written on a control is part of its name, so that it can be spoken to; axe does not ask by itself.
     rules: { "label-content-name-mismatch": { enabled: true } },
   });

@@ -1,0 +1,27 @@
+// Checks the built lessons without a browser. `PAGE=target/dev-page` selects another build.
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { test } from "node:test";
+
+const learn = new URL(`../../${process.env.PAGE || "dist"}/learn/`, import.meta.url);
+// A sub-path, so that a link that assumes the root of the host fails.
+const site = new URL("https://example.org/some/sub-path/");
+const names = readdirSync(learn, { recursive: true }).filter((name) => name.endsWith(".html"));
+const pages = new Map(names.map((name) => [`${site.pathname}learn/${name}`, readFileSync(new URL(name, learn), "utf8")]));
+
+test("every lesson exists in both languages", () => {
+  assert.notEqual(names.length, 0);
+  assert.equal(names.filter((name) => name.endsWith(".zh.html")).length * 2, names.length);
+});
+
+test("every link in a lesson leads to an existing page and anchor", () => {
+  for (const [path, text] of pages) {
+    for (const [, href] of text.matchAll(/<a [^>]*href="([^"]+)"/g)) {
+      const { pathname, hash } = new URL(href, new URL(path, site));
+      if (pathname === site.pathname) continue;
+      assert.ok(pages.has(pathname), `${path} links to ${href}`);
+      if (hash) assert.ok(pages.get(pathname).includes(`id="${hash.slice(1)}"`), `${path} links to ${href}`);
+    }
+  }
+});
