@@ -65,11 +65,11 @@ const parts = [
     budget: MODULE_ALARM,
     holds: (name) => engineOf(name) === engine,
   })),
-  { part: "analysis tools, without a checker", budget: 20_000, holds: isAnalysis },
+  { part: "analysis tools, without a checker", budget: MODULE_ALARM, holds: isAnalysis },
   ...engines.map((engine) => ({ part: `checker: ${engine}`, budget: MODULE_ALARM, holds: (name) => checkerOf(name) === engine })),
   { part: "loader of the element for other pages", budget: LOADER_ALARM, holds: (name) => loader.has(name), lists: true },
-  { part: "element: loader and view, without an engine", budget: 40_000, holds: (name) => isEmbed(name) && !others.has(name) },
-  { part: "script and style of a lesson", budget: 20_000, holds: (name) => name.startsWith("learn/") },
+  { part: "element: loader and view, without an engine", budget: MODULE_ALARM, holds: (name) => isEmbed(name) && !others.has(name) },
+  { part: "script and style of a lesson", budget: MODULE_ALARM, holds: (name) => name.startsWith("learn/") },
 ];
 
 const kilobytes = (bytes) => `${(bytes / 1000).toFixed(1)} KB`;

@@ -332,13 +332,14 @@ fn refused<P: Presets + Checkable, S: Specification>(
     adjust: fn(&mut P::Options),
     broken: Option<&str>,
 ) -> Vec<String> {
-    // One run is enough to show that a broken rule is noticed; some take a few more to find.
-    let (seeds, enough) =
-        if broken.is_some() { (0..250, 1) } else { (0..lamplight_testkit::soak::count(8, 25), usize::MAX) };
-    let verdicts = seeds.map(|seed| {
-        follow(&run::<P>(seed, adjust, broken), &mut specification())
-            .inspect_err(|_| eprintln!("FOUND {broken:?} {seed}"))
-    });
+    // One run is enough to show that a broken rule is noticed; the search for a rare one starts at its seed.
+    let first = if broken == Some("commit_on_majority") { 30 } else { 0 };
+    let (seeds, enough) = if broken.is_some() {
+        (first..250, 1)
+    } else {
+        (0..lamplight_testkit::soak::count(8, 25), usize::MAX)
+    };
+    let verdicts = seeds.map(|seed| follow(&run::<P>(seed, adjust, broken), &mut specification()));
     verdicts.filter_map(Result::err).take(enough).collect()
 }
 

@@ -60,16 +60,15 @@ test("build compiles the engines and checkers of the catalogue, and FAMILY narro
   const { run } = project(t);
   const { calls } = run("build");
   assert.match(calls, /--profile web .* --bin engine-paxos --bin checker-paxos --bin engine-chain --bin checker-chain$/m);
-  assert.equal(calls.match(/^wasm-opt -O/gm).length, 2);
-  assert.equal(calls.match(/--remove-name-section .* --out-name checker-/g).length, 2);
-  assert.match(run("build --dev", { FAMILY: "two" }).calls, / engine,lamplight-checkers\/two --bin lamplight-page --bin engine-chain --bin checker-chain$/m);
+  assert.equal(calls.match(/--remove-name-section .* --out-name (engine|checker)-/g).length, 4);
+  assert.match(run("build --dev", { FAMILY: "two" }).calls, / engine,checker --bin lamplight-page --bin engine-chain --bin checker-chain$/m);
   assert.match(run("build --dev", { FAMILY: "three" }, 1).stderr, /Unknown family "three". The families: example one two/);
   assert.match(run("build --dev", { FAMILY: "example" }, 1).stderr, /not in the catalogue/);
 });
 
 test("a preview never passes for a release, and only changed inputs are rebuilt", (t) => {
   const { run, write } = project(t);
-  assert.doesNotMatch(run("build --preview").calls, /wasm-opt/);
+  assert.doesNotMatch(run("build --preview").calls, /--remove-name-section/);
   assert.match(run("build").calls, /trunk build --release=true/);
   assert.equal(run("build --preview").calls, "");
   write("src/families/two/lessons/1-intro.en.md", "text");
