@@ -6,8 +6,8 @@ use std::process::Command;
 use serde_json::Value;
 
 /// Licences that ask for no more than to be named, in the words of SPDX.
-const LICENCES: [&str; 8] =
-    ["0BSD", "Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "Unicode-3.0", "Zlib"];
+const LICENCES: [&str; 9] =
+    ["0BSD", "Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "MIT-0", "Unicode-3.0", "Zlib"];
 
 /// Two versions of these ship, because crates that we depend on have not agreed yet.
 const TWICE: [&str; 1] = ["thiserror"];

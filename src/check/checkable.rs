@@ -43,6 +43,8 @@ impl Tolerance {
 }
 
 /// A protocol that can be checked with faults drawn from seeds.
+///
+#[doc = include_str!("doc/checkable.md")]
 pub trait Checkable: Watched + Commands {
     /// Who looks at the disks; `()` for nobody.
     type Judge: Judge<Self> + Clone + PartialEq + std::fmt::Debug;

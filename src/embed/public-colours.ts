@@ -1,4 +1,4 @@
-/* Generated from src/scene/draw/palette.rs by `LAMPLIGHT_WRITE=1 cargo test -p lamplight-scene palette`. */
+/* Generated from src/draw/palette.rs by `LAMPLIGHT_WRITE=1 cargo test -p lamplight-draw palette`. */
 
 export const PUBLIC_COLOURS = `
 :host {

@@ -21,7 +21,7 @@ const letters = (name) => String(name).toLowerCase().replace(/[-_ ]/g, "");
 /** The protocol of this name, whatever its case and word separators; undefined if there is none. */
 export const knownProtocol = (name) => protocols().find((protocol) => letters(protocol) === letters(name));
 
-/** How many times a link may have been percent-encoded, as in `src/scene/scenario/link.rs`. */
+/** How many times a link may have been percent-encoded, as in `src/scenario/link.rs`. */
 const ENCODINGS_MAX = 4;
 
 /** The first link version whose protocol name is not compressed. */

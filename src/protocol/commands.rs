@@ -5,6 +5,8 @@ use std::ops::Range;
 use super::{ClientId, NodeId, Participant};
 
 /// A participant that can be given work. No node of the protocol asks for any of this.
+///
+#[doc = include_str!("doc/commands.md")]
 pub trait Commands: Participant {
     /// A client's next command, drawn at random: what a steady workload consists of. `keys` says over how
     /// many keys it spreads.

@@ -57,6 +57,9 @@ pub use participant::{
     ClientId, Disposition, Effect, EffectBody, Effects, Input, Monitor, NODES_MAX, NodeId, Observation,
     Participant, RequestId, Setup, Surroundings, SyncId,
 };
+// `Commands` names its traits.
+#[doc(hidden)]
+pub use rand;
 pub use rules::{RuleName, RuleSet};
 #[cfg(feature = "schema")]
 pub use schema::HasSchema;

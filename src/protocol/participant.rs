@@ -313,6 +313,8 @@ pub enum Disposition {
 /// One node's part of a protocol: a state machine without I/O.
 ///
 /// It is cheap to clone (what is large is shared), compares by value, and never panics, whatever arrives.
+///
+#[doc = include_str!("doc/participant.md")]
 pub trait Participant: Clone + PartialEq + Debug + Sized + 'static {
     /// What an operator configures, the same for all nodes of a cluster.
     type Options: Clone + PartialEq + Debug + Default + Serialize + DeserializeOwned;
@@ -436,6 +438,8 @@ impl<P: Participant> Observation<'_, P> {
 /// The invariants of a protocol, evaluated incrementally.
 ///
 /// Its state is part of a keyframe, so it has to be small and cheap to clone.
+///
+#[doc = include_str!("doc/monitor.md")]
 pub trait Monitor<P: Participant>: Clone + PartialEq + Debug {
     /// What contradicts what: the invariant by the name that the paper gives it, and the two facts.
     type Violation: Clone + PartialEq + Debug + Serialize;

@@ -29,6 +29,8 @@ pub struct Lane {
 }
 
 /// A participant that can be watched. No node of the protocol asks for any of this.
+///
+#[doc = include_str!("doc/watched.md")]
 pub trait Watched: Participant {
     /// The colour of the node's lane. Called after every step, so it must be cheap.
     fn lane(&self) -> Lane;

@@ -134,8 +134,7 @@ impl FormError {
 
     /// The same error with a path that starts inside `setup`, for a user who never saw a file.
     pub fn within_setup(self) -> Self {
-        let path = if self.path == "setup" { "" } else { self.path.trim_start_matches("setup.") };
-        FormError::new(path, self.cause.clone())
+        FormError::new(self.path.trim_start_matches("setup."), self.cause)
     }
 
     /// The names that would be valid, if the error is an unknown choice: `` `a` or `b` ``.

@@ -32,6 +32,8 @@ pub enum FieldKind {
 }
 
 /// A protocol that comes with built-in scenarios.
+///
+#[doc = include_str!("doc/presets.md")]
 pub trait Presets: Watched + Commands {
     /// For each scenario, in order: its full name (`raft/calm`), and a condition that first holds at the moment the
     /// scenario is meant to show.

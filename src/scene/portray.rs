@@ -60,6 +60,8 @@ pub enum Layout {
 }
 
 /// A protocol that can be drawn, told and traced.
+///
+#[doc = include_str!("doc/portray.md")]
 pub trait Portray: Presets {
     /// How things stand in a cluster, as facts; a line says the same.
     type Headline: Clone + PartialEq + Debug;

@@ -120,7 +120,7 @@ fn cards<P: Portray>(lang: Lang) -> Vec<ScenarioCard> {
     P::presets().into_iter().map(card).collect()
 }
 
-/// Runs a [script](crate::script) for one of these protocols. A seed replaces the script's own. If there is only one
+/// Runs a [script] for one of these protocols. A seed replaces the script's own. If there is only one
 /// protocol, the script need not name it.
 pub fn run_script(among: &[Protocol], text: &str, seed: Option<u64>, lang: Lang) -> script::Report {
     let among: Vec<_> = among.iter().map(|protocol| (protocol.name, protocol.start_script)).collect();

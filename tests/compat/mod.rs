@@ -3,6 +3,7 @@
 /// The example of release d06d5f3, byte for byte.
 #[path = "adding_a_protocol/main.rs"]
 mod adding_a_protocol;
+mod bounds;
 mod cli;
 #[macro_use]
 mod rust_api;

@@ -7,6 +7,7 @@ mod find;
 mod inspect;
 mod link;
 mod open_run;
+mod plan;
 mod player;
 mod rendering;
 mod replay;

@@ -6,8 +6,8 @@ use lamplight::protocol::raft::Raft;
 use lamplight::scene::condition::{Vocabulary, parse};
 use lamplight::scene::registry::{PROTOCOLS, protocol_of};
 use lamplight::scene::settings::{Setting, SettingValue, SettingsError, open_with};
-use lamplight::scene::{Action, Workbench, catalogue, open};
-use lamplight::sim::Workload;
+use lamplight::scene::{Workbench, catalogue, open, source};
+use lamplight::wire::Host;
 use serde_json::{Value, json};
 
 fn opened(text: &str) -> Box<dyn Workbench> {
@@ -185,8 +185,15 @@ fn an_error_names_the_field_and_the_cause_in_both_languages() {
     ];
     let mut failures = Vec::new();
     for (setup, expected) in cases {
-        let cause = open(&raft_file(setup)).err().unwrap_or_else(|| panic!("{setup} opens")).cause;
+        let file = raft_file(setup);
+        let cause =
+            source::begin(PROTOCOLS, &file, None).err().unwrap_or_else(|| panic!("{setup} opens")).cause;
         let (english, chinese) = (cause.to_string(), cause.text(Lang::Zh));
+        // The released type has room for one bound only, and otherwise says the same.
+        let released = open(&file).err().unwrap().cause;
+        if !format!("{cause:?}").contains("BoundError") {
+            assert_eq!((released.to_string(), released.text(Lang::Zh)), (english.clone(), chinese.clone()));
+        }
         let is_internal =
             ["u16", "u32", "u64", "struct", "variant", "invalid type"].map(|word| english.contains(word));
         let is_english = ["expected", "found", "field", "invalid", " is "].map(|word| chinese.contains(word));
@@ -217,11 +224,14 @@ fn unclosed_comments_and_long_keys_are_refused() {
 
 #[test]
 fn a_refused_intervention_names_the_bound_that_it_crossed() {
-    let workload = Some(Workload { keys: 0, ..Workload::default() });
-    let refusal = opened("raft/calm").act(Action::Workload { workload }, Lang::En).unwrap_err();
-    assert_eq!(refusal.text(Lang::En), "keys is too small (at least 1).");
-    assert_eq!(refusal.text(Lang::Zh), "keys 太小（最小为 1）。");
-    assert_eq!(refusal.to_string(), "keys is too small (at least 1)");
+    let mut engine = Host::new(PROTOCOLS, || 0.0);
+    engine.open_text("raft/calm", None, Lang::En).unwrap();
+    let action = r#"{"workload": {"workload": {"keys": 0}}}"#;
+    assert_eq!(engine.act(action, Lang::En).unwrap_err(), "keys is too small (at least 1).");
+    assert_eq!(engine.act(action, Lang::Zh).unwrap_err(), "keys 太小（最小为 1）。");
+    let script =
+        lamplight::scene::registry::run_script(PROTOCOLS, "protocol raft\nworkload keys=0", None, Lang::En);
+    assert_eq!(script.error.unwrap().suggestion.unwrap(), "keys is too small (at least 1).");
 }
 
 #[test]

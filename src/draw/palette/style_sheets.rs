@@ -4,7 +4,8 @@ use std::path::Path;
 
 use super::{CYCLE, Paint, Tone};
 
-const HEADER: &str = "/* Generated from src/scene/draw/palette.rs by `LAMPLIGHT_WRITE=1 cargo test -p lamplight-scene palette`. */";
+const HEADER: &str =
+    "/* Generated from src/draw/palette.rs by `LAMPLIGHT_WRITE=1 cargo test -p lamplight-draw palette`. */";
 
 /// The colours that an embedding page can override, as `--lamplight-NAME`.
 const PUBLIC: [(&str, Paint); 8] = [

@@ -11,7 +11,7 @@ mod statement;
 mod words;
 
 pub use header::{Source, Start, protocol_of};
-pub use print::print;
+pub use print::{lines, print};
 pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};
 

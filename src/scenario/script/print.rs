@@ -19,7 +19,7 @@ pub fn print<P: Presets>(scenario: &Scenario<P>, written: fn(InterventionOf<P>) 
 }
 
 /// The lines of a sequence. A wait for a step shares its line with the statement that follows.
-fn lines(sequence: &[Statement]) -> String {
+pub fn lines(sequence: &[Statement]) -> String {
     let mut text = String::new();
     for (index, statement) in sequence.iter().enumerate() {
         text += &match statement {

@@ -19,6 +19,8 @@ pub struct Execution<M> {
     pub protocol: String,
     /// Where the script ended. `None` if it was refused before it started.
     pub machine: Option<M>,
+    /// What follows its header.
+    pub plan: Plan,
     pub expectations: Vec<Expectation>,
     pub error: Option<ScriptError>,
 }
@@ -32,7 +34,8 @@ pub fn run<M: AsMut<dyn Machine>>(
 ) -> Execution<M> {
     let only = among.first().filter(|_| among.len() == 1).map(|(name, _)| (*name).to_owned());
     let protocol = protocol_of(text).or(only).unwrap_or_default();
-    let mut execution = Execution { protocol, machine: None, expectations: Vec::new(), error: None };
+    let mut execution =
+        Execution { protocol, machine: None, plan: Plan::default(), expectations: Vec::new(), error: None };
     execution.error = run_into(&mut execution, among, text, seed, lang).err().map(|error| *error);
     execution
 }
@@ -69,7 +72,7 @@ fn run_into<M: AsMut<dyn Machine>>(
     let outcome = plan.run(machine, lang);
     let origin =
         |statement: usize| origins.get(statement).copied().unwrap_or(Origin { start: first, leader: None });
-    execution.machine = Some(started);
+    (execution.machine, execution.plan) = (Some(started), plan);
     execution.expectations =
         outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();
     outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement))))

@@ -32,6 +32,10 @@ trait Finish: Machine {
 pub(crate) struct Started(Box<dyn Finish>);
 
 impl Started {
+    pub(super) fn new<P: Portray>(scenario: Scenario<P>) -> Self {
+        Started(Box::new(MachineOf::new(scenario)))
+    }
+
     pub(super) fn finish(self, notices: Vec<String>) -> Box<dyn Workbench> {
         self.0.finish(notices)
     }
@@ -44,7 +48,7 @@ impl AsMut<dyn Machine> for Started {
 }
 
 pub(crate) fn start<P: Portray>(source: &Source<'_>) -> Result<Started, FileError> {
-    Ok(Started(Box::new(MachineOf::<P>::new(source.scenario()?))))
+    Ok(Started::new(source.scenario::<P>()?))
 }
 
 /// Adds timed actions to a scenario's script. The caller checks the resulting setup.

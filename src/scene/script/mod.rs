@@ -8,6 +8,7 @@ mod machine;
 use std::convert::Infallible;
 
 pub use lamplight_scenario::plan::STEPS_MAX;
+use lamplight_scenario::plan::{Outcome, Plan};
 use lamplight_scenario::script::{self as language, Execution};
 pub use lamplight_scenario::script::{BYTES_MAX, Expectation, FORMAT, ScriptError, protocol_of};
 use serde::Serialize;
@@ -17,6 +18,7 @@ use crate::lang::Lang;
 use crate::portray::Portray;
 use crate::scenario::Scenario;
 use crate::scenario::json::text_of;
+use crate::sim::ClusterSetup;
 use crate::workbench::Workbench;
 
 /// Starts a cluster of one protocol from a script's header.
@@ -34,15 +36,31 @@ pub struct Report {
     pub expectations: Vec<Expectation>,
     /// Why the script did not run to its end.
     pub error: Option<ScriptError>,
+    /// Its statements, which `run_plan` can run under another seed.
+    #[doc(hidden)]
+    pub plan: Plan,
 }
 
 /// Runs a script for one of these protocols. A seed replaces the script's own.
 pub(crate) fn run(among: &[(&'static str, Start)], text: &str, seed: Option<u64>, lang: Lang) -> Report {
-    let Execution { protocol, machine, expectations, error } = language::run(among, text, seed, lang);
+    let Execution { protocol, machine, plan, expectations, error } = language::run(among, text, seed, lang);
     let failed = expectations.iter().filter(|expectation| !expectation.holds);
     let run = machine.map(|machine| machine.finish(failed.map(|failed| failed.message.clone()).collect()));
     let protocol = run.as_ref().map_or(protocol, |run| run.protocol().to_owned());
-    Report { protocol, run, expectations, error }
+    Report { protocol, run, expectations, error, plan }
+}
+
+/// Runs a fault plan on a valid setup, and returns the run with its cursor at the last step.
+#[doc(hidden)]
+pub fn run_plan<P: Portray>(
+    setup: ClusterSetup<P>,
+    seed: u64,
+    plan: &Plan,
+    lang: Lang,
+) -> (Box<dyn Workbench>, Outcome) {
+    let mut machine = machine::Started::new(Scenario::of_setup(setup, seed));
+    let outcome = plan.run(machine.as_mut(), lang);
+    (machine.finish(Vec::new()), outcome)
 }
 
 /// The script of a scenario: a header with what differs from the defaults, one `at step N:` line for each intervention,
