@@ -33,7 +33,7 @@ jobs:
           key: tools-${{ runner.os }}-${{ hashFiles('scripts/env.sh', 'Cargo.lock', 'scripts/node-tools/package-lock.json') }}
           restore-keys: tools-${{ runner.os }}-
       - name: Build and check the site and the package
-        run: make test STAGES="page engines package compat sizes"
+        run: make build test STAGES="page engines site package compat sizes"
       - name: Pack the tarball
         run: npm pack --pack-destination ..
         working-directory: target/package

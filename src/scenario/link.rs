@@ -297,7 +297,7 @@ fn leave_out_defaults(setup: &mut Value, default: &Value) {
 }
 
 /// Writes a run as a fragment, without the `#`. It has no fingerprint and no targets, because those need a recording:
-/// prefer [`Workbench::link`](crate::Workbench::link).
+/// prefer `Workbench::link`.
 pub fn write<P: Presets>(scenario: &Scenario<P>) -> String {
     write_saved(scenario, &Evidence::default())
 }

@@ -19,6 +19,8 @@ const SEEDS: u64 = 2_000;
 pub struct Counterexample<P: Checkable> {
     /// The name of the rule.
     pub rule: &'static str,
+    /// The cluster size that the run was drawn for. A protocol may add nodes to it.
+    pub nodes: u16,
     /// The seed of the run.
     pub seed: u64,
     /// The run up to the finding.
@@ -45,6 +47,7 @@ where
         let report = check(&subject, seeds, Plan::of::<P>(), 1);
         report.failures.into_iter().next().map(|(seed, failure)| Counterexample {
             rule: rule.name,
+            nodes,
             seed,
             failure,
         })
@@ -79,7 +82,7 @@ where
         let ms = started.elapsed().as_millis();
         match found {
             Some(run) => {
-                let (nodes, seed) = (run.failure.setup.nodes, run.seed);
+                let (nodes, seed) = (run.nodes, run.seed);
                 println!("{:20} {:45} {nodes} nodes, seed {seed}, {ms} ms", P::NAME, rule.name);
                 runs.push(run);
             }
@@ -91,8 +94,7 @@ where
         assert!(P::RULES.iter().any(|rule| rule.name == *name), "{}: there is no rule {name}", P::NAME);
     }
     if crate::generated::is_writing() {
-        let row =
-            |run: &Counterexample<P>| format!("{}\t{}\t{}\n", run.rule, run.failure.setup.nodes, run.seed);
+        let row = |run: &Counterexample<P>| format!("{}\t{}\t{}\n", run.rule, run.nodes, run.seed);
         crate::generated::assert_current(&path, &runs.iter().map(row).collect::<String>());
     }
     runs

@@ -30,7 +30,7 @@ function project(t) {
   write("src/protocol/lib.rs", "mod wal;\n");
   for (const [family, protocol] of [["one", "paxos"], ["two", "chain"], ["example", "unregistered"]]) {
     for (const file of ["Cargo.toml", "protocol/mod.rs", `bin/engine-${protocol}.rs`]) write(`src/families/${family}/${file}`);
-    for (const profile of ["debug", "preview", "web"]) {
+    for (const profile of ["debug", "web"]) {
       for (const kind of ["engine", "checker"]) write(`target/wasm32-unknown-unknown/${profile}/${kind}-${protocol}.wasm`);
     }
   }
@@ -67,9 +67,10 @@ test("build compiles the engines and checkers of the catalogue, and FAMILY narro
 });
 
 test("a preview never passes for a release, and only changed inputs are rebuilt", (t) => {
-  const { run, write } = project(t);
-  assert.doesNotMatch(run("build --preview").calls, /--remove-name-section/);
-  assert.match(run("build").calls, /trunk build --release=true/);
+  const { run, write, fake } = project(t);
+  fake("cargo", 'echo "lto $CARGO_PROFILE_WEB_LTO" >> "$HOME/target/calls"');
+  assert.match(run("build --preview").calls, /^lto off$/m);
+  assert.match(run("build").calls, /^lto $[^]*trunk build --release=true/m);
   assert.equal(run("build --preview").calls, "");
   write("src/families/two/lessons/1-intro.en.md", "text");
   write("target/wasm32-unknown-unknown/web/engine-chain.wasm", "changed");

@@ -104,7 +104,7 @@ impl<T: Ord> Extend<T> for SortedSet<T> {
 impl<T: Ord> FromIterator<T> for SortedSet<T> {
     fn from_iter<I: IntoIterator<Item = T>>(values: I) -> Self {
         let mut values: Vec<T> = values.into_iter().collect();
-        values.sort_by(T::cmp);
+        values.sort_unstable();
         values.dedup();
         SortedSet(values)
     }

@@ -40,8 +40,7 @@ pub(super) fn typed_setup<P: Participant>(setup: &Setup) -> Option<ClusterSetup<
     for Scripted { at_us, from_leader, act } in &setup.script {
         script.push(Scripted { at_us: *at_us, from_leader: *from_leader, act: typed_act::<P>(act)? });
     }
-    // Through text, because links are read that way and a second deserializer is large.
-    let options = serde_json::from_str(&setup.options.to_string()).ok()?;
+    let options = serde::Deserialize::deserialize(&*setup.options).ok()?;
     Some(ClusterSetup { nodes, clients, options, network, disk, client, workload, chaos, script })
 }
 
