@@ -2,8 +2,6 @@
 
 use std::fmt;
 
-use serde_json::Value;
-
 use super::normalize::has_word;
 use super::scanner::{Kind, Scanner};
 use super::slips;
@@ -101,29 +99,6 @@ fn locate(text: &str, error: &serde_json::Error) -> String {
     String::new()
 }
 
-/// The members of an object, with their names, or of an array.
-fn members(value: &Value) -> Vec<(Option<&str>, &Value)> {
-    match value {
-        Value::Object(fields) => fields.iter().map(|(name, field)| (Some(name.as_str()), field)).collect(),
-        Value::Array(items) => items.iter().map(|item| (None, item)).collect(),
-        _ => Vec::new(),
-    }
-}
-
-/// A copy in which the object or array that these member indices lead to has only its first `length` members.
-fn truncated(value: &Value, indices: &[usize], length: usize) -> Value {
-    let kept = members(value).into_iter().enumerate().filter_map(|(index, (name, member))| match indices {
-        [] => (index < length).then(|| (name, member.clone())),
-        [first, rest @ ..] if index == *first => Some((name, truncated(member, rest, length))),
-        _ => Some((name, member.clone())),
-    });
-    match value {
-        Value::Object(_) => kept.map(|(name, member)| (name.unwrap_or_default(), member)).collect(),
-        Value::Array(_) => kept.map(|(_, member)| member).collect(),
-        other => other.clone(),
-    }
-}
-
 /// The value and the expected type in a message such as ``invalid type: integer `3`, expected a string``.
 fn mismatch(message: &str) -> Option<(&str, &str)> {
     let rest = message.strip_prefix("invalid type: ").or_else(|| message.strip_prefix("invalid value: "))?;
@@ -155,40 +130,6 @@ impl FormError {
             false => FormError::new("", FormCause::Syntax(message)),
         };
         FormError { line: Some(line).filter(|line| *line > 0), column: Some(column), ..unplaced }
-    }
-
-    /// Serde's error about a value that is the field `root`. `read` reads another value as the same type.
-    ///
-    /// Such an error has no position. Serde reads the members of an object or array in order, so the culprit is the last
-    /// member of the shortest prefix that gives the same error. `serde_path_to_error` would compile every reader a second
-    /// time, which adds a twelfth to the build.
-    pub(super) fn in_value(
-        value: &Value,
-        root: &str,
-        error: &serde_json::Error,
-        read: fn(&Value) -> Option<serde_json::Error>,
-    ) -> Self {
-        let message = error.to_string();
-        let (mut path, mut indices, mut holder) = (root.to_owned(), Vec::new(), value);
-        loop {
-            let lengths: Vec<usize> = (0..=members(holder).len()).collect();
-            let differs = |length: &usize| {
-                read(&truncated(value, &indices, *length)).is_none_or(|other| other.to_string() != message)
-            };
-            let Some(index) = lengths.partition_point(differs).checked_sub(1) else { break };
-            let Some(&(name, member)) = members(holder).get(index) else { break };
-            match name {
-                // As in a file, an unknown name is an error of the object that holds it.
-                Some(name) if message.starts_with("unknown ") && message.split('`').nth(1) == Some(name) => {
-                    break;
-                }
-                Some(name) => path += &format!(".{name}"),
-                None => path += &format!("[{index}]"),
-            }
-            indices.push(index);
-            holder = member;
-        }
-        FormError::new(path, FormCause::Data(message))
     }
 
     /// The same error with a path that starts inside `setup`, for a user who never saw a file.

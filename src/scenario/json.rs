@@ -207,10 +207,23 @@ pub fn read_saved<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), Fil
 
 /// Reads the `setup` of a scenario file from a value. It does not check the setup's bounds.
 pub(crate) fn read_setup_value<P: Participant>(given: &Value) -> Result<ClusterSetup<P>, FormError> {
-    let setup = ClusterSetup::<P>::deserialize(given).map_err(|error| {
-        FormError::in_value(given, "setup", &error, |part| ClusterSetup::<P>::deserialize(part).err())
-    })?;
+    let setup: ClusterSetup<P> = serde_path_to_error::deserialize(given).map_err(error_in_setup)?;
     misread(given, &value_of(&setup), "setup").map_or(Ok(setup), Err)
+}
+
+fn error_in_setup(error: serde_path_to_error::Error<serde_json::Error>) -> FormError {
+    use serde_path_to_error::Segment;
+    let message = error.inner().to_string();
+    // As in a file, an unknown name is an error of the object that holds it.
+    let length = error.path().iter().len().saturating_sub(message.starts_with("unknown field").into());
+    let mut path = String::from("setup");
+    for segment in error.path().iter().take(length) {
+        path += &match segment {
+            Segment::Seq { index } => format!("[{index}]"),
+            name => format!(".{name}"),
+        };
+    }
+    FormError::new(path, FormCause::Data(message))
 }
 
 /// Reads a canonical text in which whole numbers are written as digits.

@@ -78,7 +78,7 @@ impl<P: Portray, H: Reading<P>> Watcher<P> for Proofreader<H> {
 /// Checks the narration of each run.
 pub fn is_true_in<P: Portray + Checkable, H: Reading<P>>(runs: &[Counterexample<P>]) {
     let mut wrong = Vec::new();
-    for Counterexample { rule, seed, failure } in runs {
+    for Counterexample { rule, seed, failure, .. } in runs {
         let reader = Reader { heard: H::default(), false_ones: Vec::new() };
         let mut watcher = Proofreader { reader, from_step: failure.steps.saturating_sub(STEPS_BEFORE) };
         let (mut cluster, mut scratch) = (Cluster::new(failure.setup.clone(), *seed), Scratch::default());
