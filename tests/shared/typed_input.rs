@@ -204,6 +204,24 @@ fn an_error_names_the_field_and_the_cause_in_both_languages() {
     assert_eq!(failures, [""; 0]);
 }
 
+/// The protocol is found before its own fields are known.
+#[test]
+fn a_protocols_own_choices_and_nodes_need_no_quotes() {
+    for (protocol, typed, canonical) in [
+        ("raft", "{reads: Read Index, voters: [n1, n2]}", json!({"reads": "read_index", "voters": [0, 1]})),
+        ("queue", "{acks: All}", json!({"acks": "all"})),
+        ("consistent-hashing", "{algorithm: Multi Probe}", json!({"algorithm": "multi-probe"})),
+    ] {
+        let file = |options: &str| {
+            format!(
+                r#"{{"format": 1, "protocol": "{protocol}", "setup": {{"nodes": 7, "options": {options}}}}}"#
+            )
+        };
+        assert_eq!(protocol_of(&file(typed)).as_deref(), Some(protocol));
+        assert_eq!(opened(&file(typed)).json(), opened(&file(&canonical.to_string())).json());
+    }
+}
+
 #[test]
 fn a_range_that_another_problem_left_empty_is_not_reported() {
     let file = r#"{"format": 1, "protocol": "consistent-hashing", "setup": {"options": {"replicas": 0}}}"#;

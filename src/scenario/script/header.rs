@@ -3,7 +3,6 @@
 use super::report::Parsed;
 use super::words::{Line, Words, echo, raw_lines};
 use super::{BYTES_MAX, FORMAT};
-use crate::form_error::FormError;
 use crate::json::{FileError, JsonError, preset_of, value_of};
 use crate::lang::Lang;
 use crate::overrides::{self, Given, Override};
@@ -226,7 +225,7 @@ impl<'t, M> Header<'t, M> {
 fn cause(error: FileError, lang: Lang) -> String {
     match error {
         FileError::Invalid(wrong) => errors_text(&wrong, lang),
-        FileError::Form(error) => FormError::within_setup(error).text(lang),
+        FileError::Form(error) => error.text(lang).trim_start_matches("setup.").to_owned(),
         FileError::Other(other) => other.to_string(),
     }
 }
