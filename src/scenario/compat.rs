@@ -22,7 +22,7 @@ pub fn read<P: Presets>(text: &str) -> Result<Scenario<P>, JsonError> {
 /// # Errors
 /// The text is too long, not of this form, or of a later version.
 pub fn protocol_of(text: &str) -> Result<String, JsonError> {
-    Ok(json::read_protocol(text)?)
+    Ok(json::read_protocol_with(text, RELEASED_FIELDS)?)
 }
 
 /// Rewrites JSON as people type it (`docs/reference/SCENARIOS.md`) into strict JSON, for a file that may contain a scenario.

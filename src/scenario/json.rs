@@ -6,9 +6,10 @@ use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 
 use super::form_error::{FormCause, FormError};
+use super::normalize::{self, FieldKinds};
 use super::saved::{Evidence, Fingerprint};
 use super::text::NotText;
-use super::{About, Preset, Presets, Scenario, first_release, normalize, numbers, slips, spelling};
+use super::{About, Preset, Presets, Scenario, first_release, numbers, slips, spelling};
 use crate::protocol::{Invalid, OptionError, Participant, Problem};
 use crate::sim::{ClusterSetup, InterventionOf, Target, limits};
 use crate::sorted::SortedMap;
@@ -79,13 +80,23 @@ struct Head {
 /// The protocol that a scenario file is about.
 #[doc(hidden)]
 pub fn read_protocol(text: &str) -> Result<String, FileError> {
-    leniently(text, normalize::canonical_for_any_protocol, protocol_of_plain)
+    match read_protocol_with(text, &[]) {
+        // An unquoted word may be one of the protocol's own choices or nodes, so only its reader can find a real error.
+        Err(FileError::Form(error)) if matches!(error.cause, FormCause::Syntax(_)) => {
+            super::scanner::top_level_word(text, "protocol").map(str::to_owned).ok_or(error.into())
+        }
+        other => other,
+    }
+}
+
+pub(crate) fn read_protocol_with(text: &str, kinds: FieldKinds) -> Result<String, FileError> {
+    leniently(text, kinds, protocol_of_plain)
 }
 
 /// Reads a text as it is or, if its form is wrong, after [`normalize`] has rewritten it.
 fn leniently<T>(
     text: &str,
-    rewrite: fn(&str) -> Result<String, FormError>,
+    kinds: FieldKinds,
     mut read: impl FnMut(&str) -> Result<T, FileError>,
 ) -> Result<T, FileError> {
     if text.len() > JSON_BYTES_MAX {
@@ -95,7 +106,7 @@ fn leniently<T>(
         Err(FileError::Form(error)) => error,
         other => return other,
     };
-    let canonical = rewrite(text)?;
+    let canonical = normalize::canonical(text, kinds)?;
     if canonical == text.trim_end() {
         return Err(error.into());
     }
@@ -201,7 +212,7 @@ struct Done<I> {
 /// Reads a scenario of this protocol, with what the file says about the run that was saved.
 #[doc(hidden)]
 pub fn read_saved<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileError> {
-    leniently(text, |text| normalize::canonical(text, P::FIELD_KINDS), read_plain::<P>)
+    leniently(text, P::FIELD_KINDS, read_plain::<P>)
 }
 
 /// Reads the `setup` of a scenario file from a value. It does not check the setup's bounds.

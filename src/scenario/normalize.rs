@@ -37,31 +37,15 @@ fn kind_of(field: &str, own: FieldKinds) -> Option<FieldKind> {
 /// # Errors
 /// A scripted action names a node although it counts nodes from the leader.
 pub(super) fn canonical(text: &str, kinds: FieldKinds) -> Result<String, FormError> {
-    rewrite(Scanner::new(text), text, kinds, literal)
-}
-
-/// [`canonical`] for a file whose protocol is not yet known. Any bare word may be one of its choices or nodes, so all are
-/// quoted.
-pub(super) fn canonical_for_any_protocol(text: &str) -> Result<String, FormError> {
-    let quote = |token: Token<'_>| match token.text.parse::<serde_json::Value>() {
-        Ok(_) => token.text.to_owned(),
-        Err(_) => quoted(unquote(token.text)),
-    };
-    rewrite(Scanner::new(text), text, &[], quote)
+    rewrite(Scanner::new(text), text, kinds)
 }
 
 /// [`canonical`] for the value of one field, such as `setup.network.loss_ppm`.
 pub(super) fn canonical_at(path: &str, text: &str, kinds: FieldKinds) -> Result<String, FormError> {
-    rewrite(Scanner::at(path, text), text, kinds, literal)
+    rewrite(Scanner::at(path, text), text, kinds)
 }
 
-/// `other` writes a value that no rule covers.
-fn rewrite(
-    mut scanner: Scanner<'_>,
-    text: &str,
-    kinds: FieldKinds,
-    other: fn(Token<'_>) -> String,
-) -> Result<String, FormError> {
+fn rewrite(mut scanner: Scanner<'_>, text: &str, kinds: FieldKinds) -> Result<String, FormError> {
     let mut output = String::with_capacity(text.len());
     let (mut copied, mut follows_value) = (0, false);
     // Both describe the current scripted action.
@@ -79,7 +63,7 @@ fn rewrite(
             Kind::Value => {
                 let party = party(&scanner, unquote(token.text).trim(), kinds);
                 names_node |= party.is_some() && scanner.field(0) != "client" && is_in_action(&scanner);
-                let value = party.or_else(|| value(&scanner, token, kinds)).unwrap_or_else(|| other(token));
+                let value = party.or_else(|| value(&scanner, token, kinds)).unwrap_or_else(|| literal(token));
                 from_leader |= scanner.field(0) == "from_leader" && value == "true";
                 output.push_str(&value);
             }

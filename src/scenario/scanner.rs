@@ -79,6 +79,19 @@ pub fn starts_with_object(text: &str) -> bool {
     skip_blanks(text).starts_with('{')
 }
 
+/// The value of a field of the outermost object, if it is a name, whatever the rest of the text is.
+pub(super) fn top_level_word<'t>(text: &'t str, field: &str) -> Option<&'t str> {
+    let mut scanner = Scanner::new(text);
+    while let Some(token) = scanner.next_token() {
+        if token.kind == Kind::Value && scanner.levels.len() == 1 && scanner.field(0) == field {
+            let word = super::spelling::unquote(token.text).trim();
+            let is_name = word.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_ ".contains(letter));
+            return Some(word).filter(|word| is_name && (1..=KEY_CHARS_MAX).contains(&word.len()));
+        }
+    }
+    None
+}
+
 /// The length in bytes of the quotation or bare word that `text` starts with. A bare word may hold spaces: `500 ms`.
 fn word_length(text: &str, first: char) -> usize {
     let closing = closing_quotes(first);
