@@ -5,17 +5,52 @@ use lamplight_check::history::OperationOf;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
-use lamplight_sim::{Cluster, ClusterSetup, Workload};
+use lamplight_sim::{Address, Cluster, ClusterSetup, Intervention, Scripted, Unsynced, Workload};
 
 use crate::protocol::message::COUNT_MAX;
 use crate::protocol::{
-    Acks, Answer, Assignor, Command, Delivery, Operation, Options, Queue, Role, partition_of,
+    Acks, Answer, Assignor, Command, Delivery, OffsetReset, Operation, Options, Queue, Role, partition_of,
 };
 
 const LOG_INVARIANTS: &str = "log invariants across every election";
 
 fn has_controller_quorum(setup: &ClusterSetup<Queue>) -> bool {
     setup.nodes >= setup.options.first_controller() + 3
+}
+
+/// Whether the partition's owner is at the end of the committed log, and has nothing left to commit. After a reset,
+/// the group's committed offset does not show this.
+fn owner_is_at_end(cluster: &Cluster<Queue>, partition: u8, end: u64, last_epoch: Option<u32>) -> bool {
+    let generation = cluster.monitor().metadata.group.generation;
+    cluster.nodes().iter().flatten().any(|node| {
+        let Role::Consumer(consumer) = &node.0 else { return false };
+        consumer.generation == Some(generation)
+            && consumer.batch.is_none()
+            && consumer.claims.iter().any(|claim| {
+                (claim.partition, claim.position) == (partition, end)
+                    && claim.epochs.is_some_and(|epochs| epochs.last_fetched == last_epoch)
+            })
+    })
+}
+
+/// Restarts a follower while the leader's request to add it to the ISR cannot reach the controller. Random faults
+/// rarely do this without also getting the leader fenced.
+fn restart_joining_follower(setup: &mut ClusterSetup<Queue>) {
+    let options = &mut setup.options;
+    (options.heartbeat_us, options.session_us, options.flush_us) = (50_000, 400_000, 400_000);
+    let (leader, follower) = (NodeId(0), NodeId(1));
+    let to = Address::Node(NodeId(options.first_controller()));
+    let mute = |node| Intervention::Cut { from: Address::Node(node), to, both_ways: false };
+    let script = [
+        // The controller takes over within 300 ms, and fences the follower one session later.
+        (1, mute(follower)),
+        (800, Intervention::Heal),
+        (800, mute(leader)),
+        (960, Intervention::Crash { node: follower, unsynced: Unsynced::Lost, unsent: 0 }),
+        (961, Intervention::Restart { node: follower }),
+        (1_020, Intervention::Heal),
+    ];
+    setup.script = script.map(|(ms, act)| Scripted { at_us: ms * 1_000, from_leader: false, act }).into();
 }
 
 impl Checkable for Queue {
@@ -52,6 +87,12 @@ impl Checkable for Queue {
             flush_us: stream.between(5_000, 400_000),
             retry_us: stream.between(40_000, 150_000),
             work_us: stream.between(1_000, 8_000),
+            auto_offset_reset: match stream.between(0, 9) {
+                0..=2 => None,
+                3..=4 => Some(OffsetReset::Latest),
+                _ => Some(OffsetReset::Earliest),
+            },
+            elect_last_known_leader: stream.chance(300_000),
             ..Options::default()
         };
         let workload =
@@ -67,6 +108,16 @@ impl Checkable for Queue {
         model
     }
 
+    fn harden(setup: &mut ClusterSetup<Self>, _: &mut FaultModel, stream: &mut Stream) {
+        let options = &mut setup.options;
+        // Consumers rewind only if records that they have read are lost, which the safer options make rare.
+        if options.auto_offset_reset.is_some() && stream.chance(200_000) {
+            (options.min_insync_replicas, options.unclean_election, options.flush_us) = (1, true, 400_000);
+        } else if options.brokers > 1 && !has_controller_quorum(setup) && stream.chance(200_000) {
+            restart_joining_follower(setup);
+        }
+    }
+
     fn draw_command(
         _: &Cluster<Self>,
         _: ClientId,
@@ -78,11 +129,14 @@ impl Checkable for Queue {
         stream.chance(200_000).then_some(Command::Send { key, count: count as u8 })
     }
 
-    /// A broker counts as impaired until it is in all its ISRs.
+    /// A broker counts as impaired until it is in all its ISRs. Its own view of them can be stale, so the active
+    /// controller counts as impaired until it agrees, and so does a leader that is changing an ISR.
     fn is_out(&self) -> bool {
         match &self.0 {
-            Role::Broker(broker) => broker.replicas.iter().any(|replica| !replica.is_in_sync),
-            Role::Controller(controller) => controller.raft.is_out(),
+            Role::Broker(broker) => {
+                broker.replicas.iter().any(|replica| !replica.is_in_sync || replica.is_changing_isr())
+            }
+            Role::Controller(controller) => controller.raft.is_out() || controller.sees_degradation(),
             _ => false,
         }
     }
@@ -112,7 +166,8 @@ impl Checkable for Queue {
 
     fn is_crippled(cluster: &Cluster<Self>) -> bool {
         let controllers = cluster.setup().options.first_controller()..cluster.setup().nodes;
-        let out = controllers.clone().filter(|node| cluster.node(NodeId(*node)).is_some_and(Queue::is_out));
+        let is_quarantined = |node: &Queue| matches!(&node.0, Role::Controller(it) if it.raft.is_out());
+        let out = controllers.clone().filter(|node| cluster.node(NodeId(*node)).is_some_and(is_quarantined));
         2 * out.count() >= controllers.len()
     }
 
@@ -154,7 +209,7 @@ impl Checkable for Queue {
                 return Some(format!("{id} has unacknowledged records"));
             }
         }
-        for (partition, (ledger, _)) in (0..).zip(&monitor.partitions) {
+        for (partition, (ledger, deliveries)) in (0..).zip(&monitor.partitions) {
             let committed = &ledger.committed;
             for id in options.replicas(partition) {
                 let replica =
@@ -167,7 +222,14 @@ impl Checkable for Queue {
                     return Some(format!("{id} is not in sync with partition {partition}"));
                 }
             }
-            if options.consumers > 0 && monitor.metadata.group.offset(partition) < committed.end() {
+            let end = committed.end();
+            let is_consumed = if options.auto_offset_reset.is_some() {
+                owner_is_at_end(cluster, partition, end, committed.last().map(|entry| entry.epoch))
+                    && (deliveries.complete == end || !options.delivers_every_record())
+            } else {
+                monitor.metadata.group.offset(partition) >= end
+            };
+            if options.consumers > 0 && !is_consumed {
                 return Some(format!("the group has not consumed all of partition {partition}"));
             }
         }
@@ -189,5 +251,6 @@ impl Checkable for Queue {
         audit.count("log truncations", monitor.truncations);
         audit.count("retries recognized as duplicates", monitor.deduplications);
         audit.count("offset commits fenced", monitor.fenced_commits);
+        audit.count("truncations detected by consumers", monitor.rewinds);
     }
 }

@@ -2,9 +2,12 @@
 
 use lamplight_protocol::{Input, NodeId};
 
+use super::message::ConsumerEpochs;
+use super::metadata::Position;
 use super::uplink::Uplink;
 use super::{
-    Context, ContextExt, Delivery, Entry, Fetch, Fetched, Message, OffsetCommit, Queue, Reason, Rule, Timer,
+    Context, ContextExt, Delivery, Entry, Fetch, Fetched, Message, OffsetCommit, OffsetReset, Queue, Reason,
+    Rule, Timer,
 };
 
 #[derive(Clone, PartialEq, Debug)]
@@ -29,12 +32,18 @@ pub(crate) struct Claim {
     /// The broker that it last fetched from, and whether the next tick repeats that fetch.
     source: Option<NodeId>,
     is_overdue: bool,
+    /// Present with `auto_offset_reset`.
+    pub epochs: Option<ConsumerEpochs>,
+    /// The epoch of the leader that served `records`.
+    served_in: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Batch {
-    /// The offset to commit.
-    end: u64,
+    /// The position to commit.
+    end: Position,
+    /// The number of its records that have not been processed.
+    left: usize,
     /// Whether it is processing a record. Otherwise it waits for the commit.
     pub is_working: bool,
 }
@@ -96,8 +105,21 @@ impl Consumer {
         }
         if let Some(member) = member.filter(|_| self.generation.is_none() && !group.is_rebalancing) {
             let claim = |&partition: &u8| {
-                let position = group.offset(partition);
-                Claim { partition, position, records: Vec::new(), source: None, is_overdue: false }
+                let Position { offset, last_epoch, .. } = group.position(partition);
+                let epochs = cx.options.auto_offset_reset.map(|reset| ConsumerEpochs {
+                    leader: 0,
+                    last_fetched: last_epoch,
+                    wants_latest: reset == OffsetReset::Latest && offset == 0,
+                });
+                Claim {
+                    partition,
+                    position: offset,
+                    records: Vec::new(),
+                    source: None,
+                    is_overdue: false,
+                    epochs,
+                    served_in: 0,
+                }
             };
             (self.generation, self.claims) =
                 (Some(group.generation), member.partitions.iter().map(claim).collect());
@@ -106,7 +128,10 @@ impl Consumer {
         }
         self.join(cx);
         for claim in &mut self.claims {
-            if claim.source != metadata.partition(claim.partition).leader {
+            let state = metadata.partition(claim.partition);
+            if claim.source != state.leader
+                || claim.epochs.is_some_and(|epochs| epochs.leader != state.leader_epoch)
+            {
                 claim.fetch(&self.uplink, cx);
             }
         }
@@ -123,6 +148,24 @@ impl Consumer {
             Fetched::Records(records, _) if !records.is_empty() => {
                 cx.effects.note(Reason::Receives { partition: claim.partition, count: records.len() as u8 });
                 claim.records = records;
+                claim.served_in = claim.epochs.map_or(0, |epochs| epochs.leader);
+            }
+            Fetched::Diverged(epoch, end) => {
+                // Kafka continues at the end of the epoch that the leader found (`SubscriptionState.java`). If that is
+                // not the consumer's epoch, the logs may diverge earlier, and only offset 0 is sure to skip nothing.
+                let is_exact = claim.epochs.is_some_and(|epochs| epochs.last_fetched == epoch);
+                if is_exact || !cx.options.delivers_every_record() {
+                    claim.seek(end.min(claim.position), epoch);
+                } else {
+                    claim.seek(0, None);
+                }
+                cx.effects.note(Reason::Rewinds { partition: claim.partition, offset: claim.position });
+                claim.fetch(&self.uplink, cx);
+            }
+            Fetched::Latest(epoch, offset) => {
+                claim.seek(offset, epoch);
+                cx.effects.note(Reason::StartsAtEnd { partition: claim.partition, offset });
+                claim.fetch(&self.uplink, cx);
             }
             Fetched::Refused(error) => {
                 claim.is_overdue = true;
@@ -146,7 +189,13 @@ impl Consumer {
         else {
             return;
         };
-        self.batch = Some(Batch { end: claim.position + claim.records.len() as u64, is_working: false });
+        let left = claim.records.len();
+        let end = Position {
+            leader_epoch: claim.served_in,
+            offset: claim.position + left as u64,
+            last_epoch: claim.records.last().map(|entry| entry.epoch),
+        };
+        self.batch = Some(Batch { end, left, is_working: false });
         self.claims.rotate_left(place);
         let (commits, works) = match cx.options.delivery {
             Delivery::AtMostOnce => (true, cx.breaks(Rule::SkipCommitWait)),
@@ -165,7 +214,7 @@ impl Consumer {
         let is_committed = self.is_committed();
         let Some((batch, claim)) = self.batch.as_mut().zip(self.claims.first()) else { return };
         // The next batch may have been fetched already.
-        batch.is_working = claim.position < batch.end;
+        batch.is_working = batch.left > 0;
         match claim.records.first().filter(|_| batch.is_working) {
             Some(entry) => cx.effects.set_timer(Timer::Work, cx.options.work_us, Reason::Works(entry.item)),
             None if is_committed => {
@@ -177,21 +226,21 @@ impl Consumer {
     }
 
     fn on_processed(&mut self, cx: &mut Context) {
-        let is_working = self.batch.is_some_and(|batch| batch.is_working);
-        let Some(claim) = self.claims.first_mut().filter(|claim| is_working && !claim.records.is_empty())
-        else {
-            return;
-        };
-        let item = claim.records.remove(0).item;
+        let Some(batch) = self.batch.as_mut().filter(|batch| batch.is_working) else { return };
+        let Some(claim) = self.claims.first_mut().filter(|claim| !claim.records.is_empty()) else { return };
+        let Entry { epoch, item } = claim.records.remove(0);
+        batch.left = batch.left.saturating_sub(1);
         cx.effects.note(Reason::Processes { partition: claim.partition, offset: claim.position, item });
-        claim.position += 1;
+        claim.seek(claim.position + 1, Some(epoch));
         claim.fetch(&self.uplink, cx);
         self.work(cx);
     }
 
     fn is_committed(&self) -> bool {
         let batch = self.batch.zip(self.claims.first());
-        batch.is_some_and(|(batch, claim)| self.uplink.metadata.group.offset(claim.partition) >= batch.end)
+        batch.is_some_and(|(batch, claim)| {
+            !self.uplink.metadata.group.position(claim.partition).is_before(batch.end)
+        })
     }
 
     #[track_caller]
@@ -199,24 +248,37 @@ impl Consumer {
         if let (Some(generation), Some(batch), Some(claim)) =
             (self.generation, self.batch, self.claims.first())
         {
-            let (partition, offset) = (claim.partition, batch.end);
-            let commit = OffsetCommit { member: self.id, generation, partition, offset };
+            let (partition, offset) = (claim.partition, batch.end.offset);
+            let epochs = claim.epochs.map(|_| (batch.end.leader_epoch, batch.end.last_epoch));
+            let commit = OffsetCommit { member: self.id, generation, partition, offset, epochs };
             self.uplink.send(Message::OffsetCommit(commit), Reason::CommitsOffset { partition, offset }, cx);
         }
     }
 }
 
 impl Claim {
+    fn seek(&mut self, offset: u64, last_epoch: Option<u32>) {
+        self.position = offset;
+        if let Some(epochs) = &mut self.epochs {
+            (epochs.last_fetched, epochs.wants_latest) = (last_epoch, false);
+        }
+    }
+
     fn next_fetch(&self) -> Option<Fetch> {
         self.records.is_empty().then_some(Fetch {
             partition: self.partition,
             offset: self.position,
             follower: None,
+            consumer: self.epochs,
         })
     }
 
     fn fetch(&mut self, uplink: &Uplink, cx: &mut Context) {
-        (self.source, self.is_overdue) = (uplink.metadata.partition(self.partition).leader, false);
+        let state = uplink.metadata.partition(self.partition);
+        (self.source, self.is_overdue) = (state.leader, false);
+        if let Some(epochs) = &mut self.epochs {
+            epochs.leader = state.leader_epoch;
+        }
         if let Some((leader, fetch)) = self.source.zip(self.next_fetch()) {
             let why = Reason::Fetches { partition: self.partition, offset: self.position };
             cx.effects.send(leader, Message::Fetch(fetch), why);

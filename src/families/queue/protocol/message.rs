@@ -6,6 +6,7 @@ use lamplight_protocol::NodeId;
 use lamplight_raft::group;
 use serde::{Deserialize, Serialize};
 
+use super::metadata::Position;
 use super::{Entry, Image, Item, Metadata};
 
 /// A producer's request to append one record.
@@ -38,7 +39,7 @@ pub struct Receipt {
 pub enum Error {
     /// The broker does not lead the partition.
     NotLeader,
-    /// The follower and the leader are in different leader epochs.
+    /// The sender and the leader are in different leader epochs.
     WrongLeaderEpoch,
     /// The ISR is smaller than `min_insync_replicas`.
     NotEnoughReplicas,
@@ -55,6 +56,18 @@ pub struct Fetch {
     /// The first offset that it wants. A follower thereby reports that it has all earlier records.
     pub(crate) offset: u64,
     pub(crate) follower: Option<FollowerEpochs>,
+    /// Present in a consumer's request if `auto_offset_reset` is set.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) consumer: Option<ConsumerEpochs>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+pub(crate) struct ConsumerEpochs {
+    pub leader: u32,
+    /// The epoch of the record before the fetch offset.
+    pub last_fetched: Option<u32>,
+    /// Whether it has no position yet, and asks for the high watermark instead of records.
+    pub wants_latest: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -71,10 +84,12 @@ pub(crate) struct FollowerEpochs {
 pub enum Fetched {
     /// The records from the fetch offset on, and the leader's high watermark.
     Records(Vec<Entry>, u64),
-    /// The logs differ. These are the leader's last epoch that is not after the follower's, and its end offset.
+    /// The logs differ. These are the leader's last epoch that is not after the sender's, and its end offset.
     Diverged(Option<u32>, u64),
     /// The broker refuses.
     Refused(Error),
+    /// For a consumer without a position: the epoch of the last committed record, and the high watermark.
+    Latest(Option<u32>, u64),
 }
 
 /// A leader's request to change the ISR.
@@ -104,6 +119,16 @@ pub struct OffsetCommit {
     pub(crate) generation: u32,
     pub(crate) partition: u8,
     pub(crate) offset: u64,
+    /// The epochs of the [`Position`], if `auto_offset_reset` is set.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) epochs: Option<(u32, Option<u32>)>,
+}
+
+impl OffsetCommit {
+    pub(crate) fn position(&self) -> Position {
+        let (leader_epoch, last_epoch) = self.epochs.unwrap_or_default();
+        Position { leader_epoch, offset: self.offset, last_epoch }
+    }
 }
 
 /// A message between nodes.

@@ -1,5 +1,6 @@
 //! What the controllers replicate, and every other node has a possibly stale copy of.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId};
@@ -7,6 +8,7 @@ use lamplight_raft::group::StateMachine;
 use serde::{Deserialize, Serialize};
 
 use super::Options;
+use super::options::PARTITIONS_MAX;
 
 /// The state of the brokers, the partitions and the consumer group.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -37,7 +39,8 @@ pub(crate) struct Partition {
     pub isr: NodeSet,
     /// Eligible leader replicas: they left an ISR that was then too small to commit, so they are still complete.
     pub elr: NodeSet,
-    /// Former eligible replicas that have restarted, and may or may not be complete.
+    /// Former eligible replicas that have restarted, and may or may not be complete. With `elect_last_known_leader`,
+    /// it holds the last leader of a leaderless partition instead, as in Kafka's `PartitionChangeBuilder.java`.
     pub last_known_elr: NodeSet,
 }
 
@@ -48,7 +51,27 @@ pub(crate) struct ConsumerGroup {
     /// Sorted by node.
     pub members: Vec<Member>,
     /// The committed offset of each partition: the next record to process.
-    pub offsets: Vec<u64>,
+    ///
+    /// With `auto_offset_reset`, two epochs per partition follow from index `PARTITIONS_MAX` on. A separate field would
+    /// change the size of the controllers' disk records, and with it the torn writes of saved runs.
+    offsets: Vec<u64>,
+}
+
+/// A place in a partition's log. Its epochs are used only with `auto_offset_reset`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Position {
+    /// The epoch of the leader that served the record before `offset`.
+    pub leader_epoch: u32,
+    pub offset: u64,
+    /// The epoch in which that record was appended.
+    pub last_epoch: Option<u32>,
+}
+
+impl Position {
+    /// A consumer rewinds only when the leader changes, so a lower offset is later if it is from a later leader.
+    pub(crate) fn is_before(self, other: Position) -> bool {
+        (self.leader_epoch, self.offset) < (other.leader_epoch, other.offset)
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -69,11 +92,12 @@ impl Metadata {
             isr: options.replicas(number).collect(),
             ..Partition::default()
         };
+        let slots = if options.auto_offset_reset.is_some() { 3 * PARTITIONS_MAX } else { options.partitions };
         Arc::new(Metadata {
             version: 0,
             brokers: vec![Registration::default(); options.brokers.into()],
             partitions: (0..options.partitions).map(partition).collect(),
-            group: ConsumerGroup { offsets: vec![0; options.partitions.into()], ..ConsumerGroup::default() },
+            group: ConsumerGroup { offsets: vec![0; slots.into()], ..ConsumerGroup::default() },
         })
     }
 
@@ -93,6 +117,31 @@ impl ConsumerGroup {
 
     pub(crate) fn offset(&self, partition: u8) -> u64 {
         self.offsets.get(usize::from(partition)).copied().unwrap_or_default()
+    }
+
+    fn epoch_slots(partition: u8) -> Range<usize> {
+        let first = usize::from(PARTITIONS_MAX) + 2 * usize::from(partition);
+        first..first + 2
+    }
+
+    /// The committed position. Its offset is 0 if the group has never committed.
+    pub(crate) fn position(&self, partition: u8) -> Position {
+        let offset = self.offset(partition);
+        match self.offsets.get(Self::epoch_slots(partition)) {
+            Some(&[leader, last]) if offset > 0 => {
+                Position { leader_epoch: leader as u32, offset, last_epoch: Some(last as u32) }
+            }
+            _ => Position { leader_epoch: 0, offset, last_epoch: None },
+        }
+    }
+
+    pub(crate) fn set_position(&mut self, partition: u8, position: Position) {
+        if let Some(offset) = self.offsets.get_mut(usize::from(partition)) {
+            *offset = position.offset;
+        }
+        if let Some([leader, last]) = self.offsets.get_mut(Self::epoch_slots(partition)) {
+            (*leader, *last) = (position.leader_epoch.into(), position.last_epoch.unwrap_or(0).into());
+        }
     }
 }
 

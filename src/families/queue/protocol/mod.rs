@@ -33,7 +33,7 @@ pub use message::{
 };
 pub use metadata::{Image, Metadata};
 pub use monitor::{Anomalies, QueueMonitor, Violation};
-pub use options::{Acks, BreakRules, Delivery, Options, Rule};
+pub use options::{Acks, BreakRules, Delivery, OffsetReset, Options, Rule};
 pub use placement::{Assignor, murmur2, partition_of};
 use producer::Producer;
 pub use reason::{Election, Reason};
@@ -221,6 +221,7 @@ impl Watched for Queue {
                 | R::Assigned { partitions: 1.., .. }
                 | R::Processes { .. }
                 | R::RefusesOffset { .. }
+                | R::Rewinds { .. }
         )
     }
 

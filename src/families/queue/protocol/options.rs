@@ -11,7 +11,7 @@ const BROKERS_MAX: u16 = 7;
 const PRODUCERS_MAX: u16 = 3;
 const CONSUMERS_MAX: u16 = 4;
 const CONTROLLERS_MAX: u16 = 5;
-const PARTITIONS_MAX: u8 = 4;
+pub(super) const PARTITIONS_MAX: u8 = 4;
 /// A leader recognizes this many of a producer's latest records, so no more may be in flight.
 pub(crate) const IN_FLIGHT_MAX: u8 = 5;
 const DURATION_US_MIN: u64 = 1_000;
@@ -41,6 +41,18 @@ pub enum Delivery {
     AtMostOnce,
     /// After it has processed the batch. A crash can repeat records.
     AtLeastOnce,
+}
+
+/// Where a consumer starts if its group has no committed offset (Kafka's `auto.offset.reset`).
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "QueueOffsetReset"))]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum OffsetReset {
+    /// At the start of the log.
+    Earliest,
+    /// At the leader's high watermark. The group never processes earlier records.
+    Latest,
 }
 
 /// The options of a cluster. Its nodes are the brokers, then the producers, then the consumers. The rest are controllers.
@@ -98,6 +110,14 @@ pub struct Options {
     /// How long a consumer takes to process one record, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub work_us: u64,
+    /// Where a consumer starts without a committed offset. If it is set, consumers also detect that the log was
+    /// truncated below their position, and rewind (KIP-320). Otherwise they start at offset 0 and never rewind.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub auto_offset_reset: Option<OffsetReset>,
+    /// Whether the controller elects the last leader once every eligible replica has restarted, as Kafka does. That
+    /// broker may have lost committed records. Otherwise the controller waits for all of them, and compares their logs.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub elect_last_known_leader: bool,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
 }
@@ -123,6 +143,8 @@ impl Default for Options {
             flush_us: 200_000,
             retry_us: 150_000,
             work_us: 10_000,
+            auto_offset_reset: None,
+            elect_last_known_leader: false,
             break_rules: BreakRules::default(),
         }
     }
@@ -135,6 +157,11 @@ impl Options {
 
     pub(crate) fn first_controller(&self) -> u16 {
         self.producer_nodes().end.saturating_add(self.consumers)
+    }
+
+    /// Whether the group must process every committed record, even one that replaces a lost record.
+    pub(crate) fn delivers_every_record(&self) -> bool {
+        self.auto_offset_reset == Some(OffsetReset::Earliest) && self.delivery == Delivery::AtLeastOnce
     }
 
     /// The brokers that hold a partition, the preferred leader first.
@@ -224,4 +251,6 @@ rules! {
     commit_on_fetch => CommitOnFetch,
     /// An at-most-once consumer processes a batch without waiting for its offset commit to succeed.
     skip_commit_wait => SkipCommitWait,
+    /// With auto_offset_reset, a consumer's position is not validated against the leader's epochs, as before KIP-320.
+    ignore_truncation => IgnoreTruncation,
 }

@@ -18,6 +18,8 @@ pub enum Election {
     Recovery(NodeSet),
     /// Among all replicas that are not fenced.
     Unclean,
+    /// It was the last leader, and every eligible replica has restarted.
+    LastKnownLeader,
 }
 
 /// The reason for an effect.
@@ -91,6 +93,13 @@ pub enum Reason {
     StoresOffset { from: NodeId, partition: u8, offset: u64 },
     RefusesOffset { from: NodeId, generation: u32 },
     Raft(group::Reason),
+
+    // Run digests hold the positions of the variants, so new ones go here.
+    RefusesRegistration(NodeId),
+    RefusesPosition(NodeId),
+    ReportsEnd(NodeId),
+    Rewinds { partition: u8, offset: u64 },
+    StartsAtEnd { partition: u8, offset: u64 },
 }
 
 impl From<group::Reason> for Reason {

@@ -9,8 +9,12 @@ use lamplight_scene::word;
 use crate::protocol::{Acks, Delivery, Queue};
 
 impl Presets for Queue {
-    const FIELD_KINDS: &'static [(&'static str, FieldKind)] =
-        &[("acks", FieldKind::Choice), ("assignor", FieldKind::Choice), ("delivery", FieldKind::Choice)];
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[
+        ("acks", FieldKind::Choice),
+        ("assignor", FieldKind::Choice),
+        ("auto_offset_reset", FieldKind::Choice),
+        ("delivery", FieldKind::Choice),
+    ];
 
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("queue/replication", "cluster.processed = 1"),

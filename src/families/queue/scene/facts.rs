@@ -164,8 +164,8 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Queue>] = &[
     ),
     count!(
         "lost",
-        "acknowledged or committed records that the latest leader lacks",
-        "最新的领导者缺少的已确认或已提交记录数",
+        "records that the latest leader lacks, although they were acknowledged, committed or sent with acks=0",
+        "已确认、已提交或按 acks=0 发出，而最新的领导者却缺少的记录数",
         |it| it.anomalies().lost
     ),
     count!(
@@ -182,11 +182,11 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Queue>] = &[
     ),
     count!(
         "skipped",
-        "unprocessed offsets below a processed one",
-        "位于已处理位移之前却未被处理的位移数",
+        "unprocessed records at offsets that the group has moved past",
+        "消费者组已越过其位移却未处理的记录数",
         |it| it.anomalies().skipped
     ),
-    count!("reprocessed", "how often an offset was processed again", "位移被再次处理的次数", |it| {
+    count!("reprocessed", "how often a record was processed again", "记录被再次处理的次数", |it| {
         it.anomalies().reprocessed
     }),
     count!(
@@ -206,6 +206,12 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Queue>] = &[
         "how many offset commits the coordinator has refused",
         "协调者拒绝过的位移提交次数",
         |it| it.fenced_commits
+    ),
+    count!(
+        "rewinds",
+        "how often a consumer has detected a truncation",
+        "消费者发现日志被截断的次数",
+        |it| it.rewinds
     ),
 ];
 

@@ -56,10 +56,17 @@ pub(super) fn content(message: &Message, lang: Lang) -> String {
         Message::ProduceResponse(_, Err(error)) | Message::FetchResponse(_, Fetched::Refused(error)) => {
             error_text(*error, lang).to_owned()
         }
+        Message::Fetch(fetch) if fetch.consumer.is_some_and(|epochs| epochs.wants_latest) => {
+            say!(lang, "the latest offset of p{}", "p{} 的最新位移", fetch.partition)
+        }
+        Message::FetchResponse(_, Fetched::Latest(_, offset)) => {
+            say!(lang, "the latest offset is {offset}", "最新位移为 {offset}")
+        }
         Message::Fetch(fetch) => {
             let mut text =
                 say!(lang, "p{} from offset {}", "p{}，从位移 {} 起", fetch.partition, fetch.offset);
-            if let Some(epoch) = fetch.follower.and_then(|epochs| epochs.last_fetched) {
+            let of_consumer = fetch.consumer.and_then(|epochs| epochs.last_fetched);
+            if let Some(epoch) = fetch.follower.and_then(|epochs| epochs.last_fetched).or(of_consumer) {
                 text += &say!(lang, ", last epoch {epoch}", "，末条纪元 {epoch}");
             }
             text

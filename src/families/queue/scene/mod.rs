@@ -84,6 +84,10 @@ impl Portray for Queue {
             "flush_us" => word!(lang, "Flush delay, µs", "刷盘延迟（µs）"),
             "retry_us" => word!(lang, "Producer timeout, µs", "生产者超时（µs）"),
             "work_us" => word!(lang, "Work per record, µs", "每条记录的处理时长（µs）"),
+            "auto_offset_reset" => {
+                word!(lang, "Offset reset (auto.offset.reset)", "位移重置（auto.offset.reset）")
+            }
+            "elect_last_known_leader" => word!(lang, "Elect the last known leader", "选举最后已知的领导者"),
             _ => return None,
         })
     }

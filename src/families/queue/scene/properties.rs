@@ -3,7 +3,7 @@
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{Acks, Delivery, Options, Rule, Violation as V};
+use crate::protocol::{Acks, Delivery, OffsetReset, Options, Rule, Violation as V};
 
 /// In the order of the variants of `Violation`.
 fn names(lang: Lang) -> [&'static str; 10] {
@@ -34,15 +34,57 @@ pub(super) fn properties(options: &Options, lang: Lang) -> Vec<Property> {
     };
     let not_idempotent = word!(lang, "The producers are not idempotent.", "生产者不是幂等的。");
     let is_serial = options.acks == Acks::All && options.max_in_flight == 1;
-    vec![
-        of_log(
-            leader,
+    let completeness = if options.elect_last_known_leader {
+        word!(
+            lang,
+            "The leader has every committed record, unless it lost unflushed records and is elected as the last known leader.",
+            "领导者拥有全部已提交的记录，除非它丢失了未刷盘的记录，又作为最后已知的领导者当选。"
+        )
+    } else {
+        word!(
+            lang,
+            "The leader has every committed record, unless min_insync_replicas brokers lose unflushed records.",
+            "领导者拥有全部已提交的记录，除非有 min_insync_replicas 个 broker 丢失了未刷盘的记录。"
+        )
+    };
+    let (monotonic, once) = if options.auto_offset_reset.is_some() {
+        (
             word!(
                 lang,
-                "The leader has every committed record, unless min_insync_replicas brokers lose unflushed records.",
-                "领导者拥有全部已提交的记录，除非有 min_insync_replicas 个 broker 丢失了未刷盘的记录。"
+                "A committed offset decreases only after a truncation.",
+                "已提交的位移只在日志截断之后才会减小。"
             ),
+            word!(
+                lang,
+                "An offset is processed twice only after a truncation.",
+                "位移只在日志截断之后才会被处理两次。"
+            ),
+        )
+    } else {
+        (
+            word!(lang, "A committed offset never decreases.", "已提交的位移从不减小。"),
+            word!(lang, "No offset is processed twice.", "没有位移被处理两次。"),
+        )
+    };
+    let delivered = match options.auto_offset_reset {
+        None => word!(
+            lang,
+            "Every offset below the committed one has been processed.",
+            "已提交位移之前的每个位移都被处理过。"
         ),
+        Some(OffsetReset::Earliest) => word!(
+            lang,
+            "Every record before the committed position has been processed, even if it replaced a lost record.",
+            "已提交位置之前的每条记录都被处理过，即使它取代了丢失的记录。"
+        ),
+        Some(OffsetReset::Latest) => word!(
+            lang,
+            "Every offset from where the group started up to the committed one has been processed.",
+            "从消费者组的起点到已提交位移之间的每个位移都被处理过。"
+        ),
+    };
+    vec![
+        of_log(leader, completeness),
         of_log(
             candidate,
             word!(
@@ -82,27 +124,15 @@ pub(super) fn properties(options: &Options, lang: Lang) -> Vec<Property> {
             ),
         )
         .unless(!options.idempotent && !is_serial, not_idempotent),
-        Property::invariant(
-            offsets,
-            word!(lang, "A committed offset never decreases.", "已提交的位移从不减小。"),
-        ),
-        Property::invariant(
-            at_least,
-            word!(
-                lang,
-                "Every offset below the committed one has been processed.",
-                "已提交位移之前的每个位移都被处理过。"
-            ),
-        )
-        .unless(
+        Property::invariant(offsets, monotonic),
+        Property::invariant(at_least, delivered).unless(
             options.delivery != Delivery::AtLeastOnce,
             word!(lang, "Consumers commit before they process.", "消费者先提交后处理。"),
         ),
-        Property::invariant(at_most, word!(lang, "No offset is processed twice.", "没有位移被处理两次。"))
-            .unless(
-                options.delivery != Delivery::AtMostOnce,
-                word!(lang, "Consumers process before they commit.", "消费者先处理后提交。"),
-            ),
+        Property::invariant(at_most, once).unless(
+            options.delivery != Delivery::AtMostOnce,
+            word!(lang, "Consumers process before they commit.", "消费者先处理后提交。"),
+        ),
         Property::client_history(
             word!(lang, "Offset Order", "位移顺序"),
             word!(
@@ -186,8 +216,8 @@ pub(super) fn violation_text(violation: &V, lang: Lang) -> (String, String) {
             at_least,
             say!(
                 lang,
-                "the group has committed past offset {offset} of p{partition}, which no consumer has processed.",
-                "消费者组的提交越过了 p{partition} 的位移 {offset}，却没有消费者处理过它。"
+                "the group has committed past offset {offset} of p{partition}, whose record no consumer has processed.",
+                "消费者组的提交越过了 p{partition} 的位移 {offset}，却没有消费者处理过那里的记录。"
             ),
         ),
         V::AtMostOnce { partition, offset } => (
@@ -222,6 +252,9 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "ignore_generation" => "协调者接受已不再持有该分区的消费者提交的位移。",
         "commit_on_fetch" => "至少一次的消费者一开始处理一批记录，就在后台提交它。",
         "skip_commit_wait" => "至多一次的消费者不等位移提交成功就处理这批记录。",
+        "ignore_truncation" => {
+            "设置了 auto_offset_reset，却不用领导者的纪元校验消费位置，如同 KIP-320 之前。"
+        }
         _ => return None,
     };
     let english = Rule::NAMES.iter().find(|rule| rule.name == name)?.meaning.trim();

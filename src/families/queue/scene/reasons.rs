@@ -174,6 +174,11 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
                     "All eligible replicas have restarted, and its log is the most advanced",
                     "合格的副本都重启过，而它的日志最新"
                 ),
+                Election::LastKnownLeader => word!(
+                    lang,
+                    "All eligible replicas have restarted. It was the last leader, but may lack committed records",
+                    "合格的副本都重启过。它是上一任领导者，但可能缺少已提交的记录"
+                ),
                 Election::Unclean => word!(
                     lang,
                     "The election is unclean: it may lack committed records",
@@ -215,6 +220,25 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             "refuses {from}'s offset commit: its assignment of generation {generation} has ended.",
             "拒绝 {from} 的位移提交：它在第 {generation} 代的分配已经失效。"
         ),
+        R::RefusesRegistration(broker) => it!(
+            "refuses to register {broker}, because another process of that broker still has a session.",
+            "拒绝注册 {broker}：该 broker 的另一个进程仍有会话。"
+        ),
+        R::RefusesPosition(consumer) => it!(
+            "tells {consumer} that the last record it read is not in the log.",
+            "告知 {consumer}：它最后读到的记录不在日志中。"
+        ),
+        R::ReportsEnd(consumer) => {
+            it!("sends its high watermark to {consumer}.", "把高水位发给 {consumer}。")
+        }
+        R::Rewinds { partition, offset } => it!(
+            "detects that p{partition} was truncated, and continues at offset {offset}.",
+            "发现 p{partition} 被截断，从位移 {offset} 继续。"
+        ),
+        R::StartsAtEnd { partition, offset } => it!(
+            "has no committed offset for p{partition}, and starts at the latest offset, {offset}.",
+            "没有 p{partition} 的已提交位移，从最新位移 {offset} 开始。"
+        ),
         R::Raft(_) => it!(
             "takes a step of Raft, which replicates the metadata.",
             "执行 Raft 的一步；元数据由 Raft 复制。"
@@ -248,6 +272,8 @@ pub(super) fn source(why: &R) -> &'static str {
         R::Diverges(_) | R::Truncates { to_high_watermark: false, .. } => "KIP-101, KIP-279",
         R::ProposesIsr { joins: true, .. } => "Kip320.tla",
         R::Elects { election: Election::Elr | Election::Recovery(_), .. } => "KIP-966",
+        R::Elects { election: Election::LastKnownLeader, .. } => "PartitionChangeBuilder.java",
+        R::RefusesPosition(_) | R::Rewinds { .. } => "KIP-320",
         R::Raft(reason) => reason.section(),
         _ => "",
     }

@@ -37,7 +37,12 @@ impl Replica {
             leader: self.state.leader_epoch,
             last_fetched: self.last_epoch(),
         };
-        let fetch = Fetch { partition: self.partition, offset: self.log.end(), follower: Some(epochs) };
+        let fetch = Fetch {
+            partition: self.partition,
+            offset: self.log.end(),
+            follower: Some(epochs),
+            consumer: None,
+        };
         (self.truncation == Truncation::Durable).then_some(fetch)
     }
 
@@ -80,6 +85,7 @@ impl Replica {
                 self.mark_overdue();
                 cx.effects.note(Reason::FetchRefused(error));
             }
+            Fetched::Latest(..) => {}
         }
     }
 }

@@ -4,7 +4,7 @@ use lamplight_protocol::NodeId;
 
 use super::replica::{Duty, Replica};
 use crate::protocol::log::{end_of_epoch, latest_of};
-use crate::protocol::message::FollowerEpochs;
+use crate::protocol::message::{ConsumerEpochs, FollowerEpochs};
 use crate::protocol::options::IN_FLIGHT_MAX;
 use crate::protocol::uplink::Uplink;
 use crate::protocol::{
@@ -47,6 +47,12 @@ struct Progress {
 impl Replica {
     fn leader(&mut self) -> Option<&mut Leader> {
         if let Duty::Leader(leader) = &mut self.duty { Some(leader) } else { None }
+    }
+
+    /// Whether it leads, and waits for the outcome of a change to the ISR.
+    #[cfg(feature = "check")]
+    pub(crate) fn is_changing_isr(&self) -> bool {
+        matches!(&self.duty, Duty::Leader(leader) if leader.pending.is_some())
     }
 
     pub(super) fn lead(&mut self, cx: &mut Context) {
@@ -153,6 +159,11 @@ impl Replica {
     }
 
     pub(super) fn on_fetch(&mut self, from: NodeId, fetch: Fetch, uplink: &Uplink, cx: &mut Context) {
+        if let Some(epochs) = fetch.consumer
+            && let Some((fetched, why)) = self.validate_position(from, fetch.offset, epochs, cx)
+        {
+            return cx.effects.send(from, Message::FetchResponse(fetch, fetched), why);
+        }
         if let Some(epochs) = fetch.follower {
             if epochs.leader != self.state.leader_epoch {
                 let error = Error::WrongLeaderEpoch;
@@ -174,6 +185,29 @@ impl Replica {
             leader.parked.push((from, fetch));
             cx.effects.note(Reason::Parks(from));
         }
+    }
+
+    /// The response to a consumer that cannot read from this offset. The leader epoch fences a stale leader or consumer,
+    /// and the epoch of the consumer's last record reveals a truncation (KIP-320).
+    fn validate_position(
+        &self,
+        from: NodeId,
+        offset: u64,
+        epochs: ConsumerEpochs,
+        cx: &mut Context,
+    ) -> Option<(Fetched, Reason)> {
+        if epochs.leader != self.state.leader_epoch {
+            let error = Error::WrongLeaderEpoch;
+            return Some((Fetched::Refused(error), Reason::Refuses { to: from, error }));
+        }
+        if epochs.wants_latest {
+            let last = self.high_watermark.checked_sub(1).and_then(|last| self.log.get(last));
+            let latest = Fetched::Latest(last.map(|entry| entry.epoch), self.high_watermark);
+            return Some((latest, Reason::ReportsEnd(from)));
+        }
+        let (epoch, end) = end_of_epoch(&self.log, epochs.last_fetched);
+        ((end < offset || epoch != epochs.last_fetched) && !cx.breaks(Rule::IgnoreTruncation))
+            .then_some((Fetched::Diverged(epoch, end), Reason::RefusesPosition(from)))
     }
 
     /// Notes how far a follower is, and proposes it for the ISR once it has every record that may be committed.

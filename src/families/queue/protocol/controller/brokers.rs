@@ -9,14 +9,17 @@ use crate::protocol::{AlterPartition, Context, Election, LogEnd, Reason, Rule};
 impl Partition {
     /// Nothing is committed while the ISR is below the minimum, so the replicas that leave it then stay eligible.
     fn set_isr(&mut self, isr: NodeSet, cx: &Context) {
-        if isr.len() >= cx.options.min_insync_replicas {
-            (self.elr, self.last_known_elr) = (NodeSet::EMPTY, NodeSet::EMPTY);
-        } else {
-            self.elr = self.elr.union(self.isr).without(isr);
-            self.last_known_elr = self.last_known_elr.without(isr);
-        }
+        let can_commit = isr.len() >= cx.options.min_insync_replicas;
+        self.elr = if can_commit { NodeSet::EMPTY } else { self.elr.union(self.isr).without(isr) };
         self.isr = isr;
-        self.leader.take_if(|leader| !isr.contains(*leader));
+        let deposed = self.leader.take_if(|leader| !isr.contains(*leader));
+        self.last_known_elr = if cx.options.elect_last_known_leader {
+            deposed.map_or(self.last_known_elr, NodeSet::of)
+        } else if can_commit {
+            NodeSet::EMPTY
+        } else {
+            self.last_known_elr.without(isr)
+        };
         self.epoch += 1;
     }
 
@@ -34,6 +37,14 @@ impl Active {
         if registration.incarnation == incarnation {
             return;
         }
+        // The request may be a late one from a dead process, so it must not evict a process that still has a session
+        // (DUPLICATE_BROKER_REGISTRATION in Kafka). The first process has no predecessor, so any other ID is newer.
+        let heard_us = self.brokers.get(broker.index()).map_or(0, |(heard_us, _)| *heard_us);
+        let has_session =
+            !registration.is_fenced && cx.now_us().saturating_sub(heard_us) < cx.options.session_us;
+        if has_session && registration.incarnation != 0 {
+            return cx.effects.note(Reason::RefusesRegistration(broker));
+        }
         *registration = Registration { incarnation, epoch: registration.epoch + 1, is_fenced: false };
         cx.effects.note(Reason::RegistersBroker(broker));
         for partition in &mut self.draft.partitions {
@@ -41,7 +52,9 @@ impl Active {
                 partition.remove_from_isr(broker, cx);
                 if partition.elr.contains(broker) {
                     partition.elr.remove(broker);
-                    partition.last_known_elr.insert(broker);
+                    if !cx.options.elect_last_known_leader {
+                        partition.last_known_elr.insert(broker);
+                    }
                     partition.epoch += 1;
                 }
             }
@@ -113,6 +126,13 @@ impl Active {
         cx.effects.note(Reason::ChangesIsr { partition: number, isr });
     }
 
+    /// Whether every ISR is full, and no broker's session can expire before its next heartbeat is due.
+    pub(super) fn is_fully_replicated(&self, cx: &Context) -> bool {
+        let silence_us_max = cx.options.session_us.saturating_sub(cx.options.heartbeat_us);
+        self.draft.partitions.iter().all(|partition| partition.isr.len() == cx.options.replication_factor)
+            && self.brokers.iter().all(|(heard_us, _)| cx.now_us().saturating_sub(*heard_us) < silence_us_max)
+    }
+
     fn elect_leaders(&mut self, cx: &mut Context) {
         for number in 0..cx.options.partitions {
             if self.draft.partition(number).leader.is_none()
@@ -148,10 +168,17 @@ impl Active {
         if clean.is_some() {
             return clean;
         }
+        // Kafka tries the last known leader before any other replica (`electAnyLeader` in `PartitionChangeBuilder.java`).
+        if cx.options.elect_last_known_leader
+            && partition.elr.is_empty()
+            && let Some(last) = first_of(partition.last_known_elr, Election::LastKnownLeader)
+        {
+            return Some(last);
+        }
         if cx.options.unclean_election {
             return first_of(NodeSet::all(cx.options.brokers), Election::Unclean);
         }
-        if !partition.elr.is_empty() {
+        if !partition.elr.is_empty() || cx.options.elect_last_known_leader {
             return None;
         }
         // Every eligible replica has restarted. If any of them is still complete, the most advanced one is.

@@ -69,7 +69,7 @@ impl Active {
 
     /// Returns whether it stored the offset.
     pub(super) fn commit_offset(&mut self, from: NodeId, commit: OffsetCommit, cx: &mut Context) -> bool {
-        let OffsetCommit { member, generation, partition, offset } = commit;
+        let OffsetCommit { member, generation, partition, offset, .. } = commit;
         let group = &mut self.draft.group;
         let is_owner = generation == group.generation
             && group.member(member).is_some_and(|member| member.partitions.contains(&partition));
@@ -77,10 +77,11 @@ impl Active {
             cx.effects.note(Reason::RefusesOffset { from, generation });
             return false;
         }
-        // An owner only moves forward, so a lower offset from it is a delayed request.
-        let stored = group.offsets.get_mut(usize::from(partition)).filter(|old| !is_owner || **old < offset);
-        let Some(stored) = stored else { return false };
-        *stored = offset;
+        // An owner only moves forward, so an earlier position from it is a delayed request.
+        if is_owner && !group.position(partition).is_before(commit.position()) {
+            return false;
+        }
+        group.set_position(partition, commit.position());
         cx.effects.note(Reason::StoresOffset { from, partition, offset });
         true
     }

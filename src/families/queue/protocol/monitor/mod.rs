@@ -6,11 +6,11 @@ mod replication;
 use std::sync::Arc;
 
 use delivery::Deliveries;
-use lamplight_protocol::{Effect, EffectBody, Monitor, NodeId, Observation};
+use lamplight_protocol::{Effect, EffectBody, Fault, Input, Monitor, NodeId, NodeSet, Observation};
 use replication::Ledger;
 use serde::Serialize;
 
-use super::{Fetched, Item, Message, Metadata, Options, Queue, Reason};
+use super::{Acks, Fetch, Fetched, Item, Message, Metadata, Options, Queue, Reason};
 
 /// A violated invariant.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -43,15 +43,15 @@ pub enum Violation {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Anomalies {
-    /// Acknowledged or committed records that the latest leader lacks.
+    /// Records that the latest leader lacks, although they were acknowledged, committed or sent with `acks=0`.
     pub lost: u64,
     /// Extra copies of records in the committed logs.
     pub duplicated: u64,
     /// Records that were committed after a later one of the same producer.
     pub reordered: u64,
-    /// Offsets that no consumer has processed, although one has processed a later offset.
+    /// Records that no consumer has processed, although the group has moved past their offsets.
     pub skipped: u64,
-    /// How often an offset was processed again.
+    /// How often a record was processed again.
     pub reprocessed: u64,
 }
 
@@ -64,6 +64,11 @@ pub struct QueueMonitor {
     pub(crate) truncations: u64,
     pub(crate) deduplications: u64,
     pub(crate) fenced_commits: u64,
+    pub(crate) rewinds: u64,
+    /// The true time of the latest input.
+    now_us: u64,
+    /// The nodes that have had a power loss or a disk fault since they last started.
+    harmed: NodeSet,
     /// The kinds of violation that have been reported. Most would otherwise repeat at every step.
     reported: Vec<std::mem::Discriminant<Violation>>,
 }
@@ -92,12 +97,33 @@ impl QueueMonitor {
         self.partitions.iter().map(|(_, deliveries)| deliveries.processed()).sum()
     }
 
+    /// Records where a leader's response lets a consumer move its position.
+    fn observe_reset(&mut self, fetch: &Fetch, fetched: &Fetched, options: &Options) -> Option<()> {
+        let (ledger, deliveries) = self.partitions.get_mut(usize::from(fetch.partition))?;
+        let last_fetched = fetch.consumer?.last_fetched;
+        match *fetched {
+            // Without an election that may have lost records, nothing excuses a rewind.
+            Fetched::Diverged(epoch, end) if ledger.baseline > 0 => {
+                let starts_over = epoch != last_fetched && options.delivers_every_record();
+                deliveries.allow_rewind_to(if starts_over { 0 } else { end.min(fetch.offset) });
+            }
+            Fetched::Latest(_, offset) if self.metadata.group.offset(fetch.partition) == 0 => {
+                deliveries.allow_start_at(offset);
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
     fn observe_effect(
         &mut self,
         node: &Queue,
         effect: &Effect<Queue>,
         options: &Options,
     ) -> Option<Violation> {
+        if let EffectBody::Send { message: Message::FetchResponse(fetch, fetched), .. } = &effect.body {
+            self.observe_reset(fetch, fetched, options);
+        }
         let partitions = &mut self.partitions;
         if let EffectBody::Send {
             message: Message::FetchResponse(fetch, Fetched::Records(entries, _)), ..
@@ -115,21 +141,27 @@ impl QueueMonitor {
                     options,
                 );
             }
+            // The monitor does not see the network drop a message, so it gives up on one after a session.
+            (EffectBody::Send { message: Message::Produce(produce), .. }, _)
+                if options.acks == Acks::Zero =>
+            {
+                let (ledger, _) = partitions.get_mut(usize::from(produce.partition))?;
+                ledger.put_at_risk(produce.item, self.now_us.saturating_add(options.session_us));
+            }
             (EffectBody::Note, Reason::Acknowledged { partition, offset, item }) => {
                 partitions.get_mut(usize::from(partition))?.0.on_acknowledged(offset, item);
             }
-            (EffectBody::Note, Reason::Processes { partition, offset, .. }) => {
-                return partitions
-                    .get_mut(usize::from(partition))?
-                    .1
-                    .on_processed(partition, offset, options);
+            (EffectBody::Note, Reason::Processes { partition, offset, item }) => {
+                let (ledger, deliveries) = partitions.get_mut(usize::from(partition))?;
+                return deliveries.on_processed(offset, item, &ledger.committed, options);
             }
-            (EffectBody::Note, Reason::Elects { partition, election, epoch, .. }) => {
-                partitions.get_mut(usize::from(partition))?.0.on_election(election, epoch);
+            (EffectBody::Note, Reason::Elects { partition, election, leader, epoch }) => {
+                partitions.get_mut(usize::from(partition))?.0.on_election(election, leader, epoch);
             }
             (EffectBody::Append { .. }, Reason::Truncates { .. }) => self.truncations += 1,
             (EffectBody::Note, Reason::Deduplicates { .. }) => self.deduplications += 1,
             (EffectBody::Note, Reason::RefusesOffset { .. }) => self.fenced_commits += 1,
+            (EffectBody::Note, Reason::Rewinds { .. }) => self.rewinds += 1,
             _ => {}
         }
         None
@@ -140,14 +172,32 @@ impl Monitor<Queue> for QueueMonitor {
     type Violation = Violation;
 
     fn new(_: u16, options: &Options) -> Self {
-        let partition = |number| (Ledger::new(number, options), Deliveries::new());
+        let partition = |number| (Ledger::new(number, options), Deliveries::new(number));
         QueueMonitor {
             metadata: Metadata::initial(options),
             partitions: (0..options.partitions).map(partition).collect(),
             truncations: 0,
             deduplications: 0,
             fenced_commits: 0,
+            rewinds: 0,
+            now_us: 0,
+            harmed: NodeSet::EMPTY,
             reported: Vec::new(),
+        }
+    }
+
+    fn observe_input(&mut self, _: NodeId, now_us: u64, input: &Input<Queue>) {
+        self.now_us = now_us;
+        if let Input::Message { message: Message::Produce(produce), .. } = input
+            && let Some((ledger, _)) = self.partitions.get_mut(usize::from(produce.partition))
+        {
+            ledger.on_arrived(produce.item);
+        }
+    }
+
+    fn observe_fault(&mut self, _: u64, fault: Fault) {
+        if let Fault::PowerLoss(node) | Fault::DiskLost(node) | Fault::DiskCorrupted(node) = fault {
+            self.harmed.insert(node);
         }
     }
 
@@ -156,17 +206,26 @@ impl Monitor<Queue> for QueueMonitor {
         let has_new_metadata = node.metadata().version > self.metadata.version;
         if has_new_metadata {
             let old = std::mem::replace(&mut self.metadata, node.metadata().clone());
-            for (partition, (_, deliveries)) in (0..).zip(&self.partitions) {
-                let (from, to) = (old.group.offset(partition), self.metadata.group.offset(partition));
-                found.extend(deliveries.on_offset_committed(partition, from, to, step.options));
+            for (partition, (ledger, deliveries)) in (0..).zip(&self.partitions) {
+                let (from, to) = (old.group.position(partition), self.metadata.group.position(partition));
+                if from != to {
+                    found.extend(deliveries.on_offset_committed(from, to, &ledger.committed, step.options));
+                }
             }
         }
         if let Some(broker) = node.broker() {
             let has_started = step.effects.first().is_some_and(|effect| effect.why == Reason::Starts);
+            let may_have_lost = has_started && self.harmed.contains(step.node);
+            if has_started {
+                self.harmed.remove(step.node);
+            }
             for replica in &broker.replicas {
-                if let Some((ledger, _)) = self.partitions.get_mut(usize::from(replica.partition)) {
-                    ledger.track_losses(step.node, replica, has_started);
-                    ledger.observe(step.node, replica, step.options, &mut found);
+                if let Some((ledger, deliveries)) = self.partitions.get_mut(usize::from(replica.partition)) {
+                    ledger.track_losses(step.node, replica, may_have_lost);
+                    let changed = ledger.observe(step.node, replica, step.options, self.now_us, &mut found);
+                    if !changed.is_empty() {
+                        deliveries.on_log_changed(changed, &ledger.committed, step.options);
+                    }
                 }
             }
         }

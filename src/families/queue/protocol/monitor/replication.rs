@@ -1,5 +1,7 @@
 //! The committed log of a partition, and everything that must agree with it.
 
+use std::ops::Range;
+
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::Violation;
@@ -22,7 +24,7 @@ pub(crate) struct Ledger {
     lossy: NodeSet,
     /// The epoch of the last election that may have lost committed records, or 0. The log invariants start over there.
     pub baseline: u32,
-    /// Records that were acknowledged or committed, but are not in the committed log now.
+    /// Records that were acknowledged, committed or sent with `acks=0`, but are not in the committed log now.
     at_risk: Vec<AtRisk>,
     forgotten_losses: u64,
     /// The next sequence number of each producer.
@@ -35,6 +37,8 @@ pub(crate) struct Ledger {
 struct AtRisk {
     item: Item,
     is_lost: bool,
+    /// Until this true time, the record may still be on its way to the leader.
+    in_flight_until_us: u64,
 }
 
 impl Ledger {
@@ -58,10 +62,11 @@ impl Ledger {
         self.forgotten_losses + self.at_risk.iter().filter(|record| record.is_lost).count() as u64
     }
 
-    pub(super) fn on_election(&mut self, election: Election, epoch: u32) {
+    pub(super) fn on_election(&mut self, election: Election, leader: NodeId, epoch: u32) {
         let may_lose = match election {
             Election::Isr | Election::Elr => false,
             Election::Recovery(among) => among.without(self.lossy).is_empty(),
+            Election::LastKnownLeader => self.lossy.contains(leader),
             Election::Unclean => true,
         };
         if may_lose {
@@ -74,9 +79,10 @@ impl Ledger {
         epoch.min(self.leader_epoch) >= self.baseline
     }
 
-    pub(super) fn track_losses(&mut self, broker: NodeId, replica: &Replica, has_started: bool) {
+    /// `may_have_lost` says whether the broker has just started after an injected power loss or disk fault.
+    pub(super) fn track_losses(&mut self, broker: NodeId, replica: &Replica, may_have_lost: bool) {
         let Some((end, compared)) = self.replicas.get_mut(broker.index()) else { return };
-        if has_started && replica.log.end() < *end {
+        if may_have_lost && replica.log.end() < *end {
             self.lossy.insert(broker);
         } else if replica.is_in_sync {
             self.lossy.remove(broker);
@@ -84,14 +90,16 @@ impl Ledger {
         (*end, *compared) = (replica.log.end(), replica.high_watermark.min(*compared));
     }
 
+    /// Returns the offsets at which the committed log has changed.
     pub(super) fn observe(
         &mut self,
         broker: NodeId,
         replica: &Replica,
         options: &Options,
+        now_us: u64,
         found: &mut Vec<Violation>,
-    ) {
-        let (partition, log) = (self.partition, &replica.log);
+    ) -> Range<u64> {
+        let (partition, log, old_end) = (self.partition, &replica.log, self.committed.end());
         let is_latest_leader = replica.is_leader() && replica.state.leader_epoch >= self.leader_epoch;
         if is_latest_leader && replica.state.leader_epoch > self.leader_epoch {
             let must_be_complete = self.binds(replica.state.leader_epoch);
@@ -102,7 +110,7 @@ impl Ledger {
                     found.push(Violation::LeaderCompleteness { partition, broker, offset, item });
                 }
                 self.committed.truncate(offset);
-                self.put_at_risk(item);
+                self.put_at_risk(item, 0);
                 for (_, next) in self.sequences.iter_mut().filter(|(producer, _)| *producer == item.producer)
                 {
                     let kept = latest_of(&self.committed, item.producer).take(TRACKED_MAX);
@@ -114,9 +122,10 @@ impl Ledger {
                 *compared = self.committed.end().min(*compared);
             }
         }
+        let kept = self.committed.end();
         // Outside the ISR, a replica may not have truncated the records that such an election lost.
         let is_bound = self.binds(replica.state.leader_epoch) && (self.baseline == 0 || replica.is_in_sync);
-        let Some((_, compared)) = self.replicas.get_mut(broker.index()) else { return };
+        let Some((_, compared)) = self.replicas.get_mut(broker.index()) else { return kept..old_end };
         for offset in std::mem::replace(compared, replica.high_watermark)..replica.high_watermark {
             let Some(&entry) = log.get(offset) else { break };
             match self.committed.get(offset) {
@@ -131,9 +140,11 @@ impl Ledger {
         }
         if is_latest_leader {
             for record in &mut self.at_risk {
-                record.is_lost = log.iter_from(self.committed.end()).all(|entry| entry.item != record.item);
+                record.is_lost = now_us >= record.in_flight_until_us
+                    && log.iter_from(self.committed.end()).all(|entry| entry.item != record.item);
             }
         }
+        kept..old_end.max(self.committed.end())
     }
 
     /// Logs that have the same entry at an offset agree up to there, so the last committed entry stands for all.
@@ -146,14 +157,14 @@ impl Ledger {
         latest_of(&self.committed, item.producer).take(TRACKED_MAX).any(|(_, other)| other == item)
     }
 
-    fn put_at_risk(&mut self, item: Item) {
+    pub(super) fn put_at_risk(&mut self, item: Item, in_flight_until_us: u64) {
         if self.is_committed(item) || self.at_risk.iter().any(|record| record.item == item) {
             return;
         }
         if self.at_risk.len() == TRACKED_MAX {
             self.forgotten_losses += u64::from(self.at_risk.remove(0).is_lost);
         }
-        self.at_risk.push(AtRisk { item, is_lost: false });
+        self.at_risk.push(AtRisk { item, is_lost: false, in_flight_until_us });
     }
 
     fn commit(&mut self, entry: Entry, options: &Options) -> Option<Violation> {
@@ -195,7 +206,14 @@ impl Ledger {
     /// A producer has received an acknowledgment.
     pub(super) fn on_acknowledged(&mut self, offset: u64, item: Item) {
         if !self.has(offset, item) {
-            self.put_at_risk(item);
+            self.put_at_risk(item, 0);
+        }
+    }
+
+    /// A broker has received a record.
+    pub(super) fn on_arrived(&mut self, item: Item) {
+        for record in self.at_risk.iter_mut().filter(|record| record.item == item) {
+            record.in_flight_until_us = 0;
         }
     }
 
