@@ -43,10 +43,12 @@ impl Checkable for Balancing {
         let check_us = sometimes(100_000, 400_000, stream);
         let policy =
             POLICIES.get(stream.between(0, 6) as usize).map_or(Policy::RoundRobin, |(policy, _)| *policy);
+        // Scaling keeps the shares, so progress does not depend on one server. It would make a hash ring slow to build.
+        let scale = if policy != Policy::ConsistentHash && stream.chance(250_000) { 51 } else { 1 };
         let options = Options {
             balancers: BALANCERS,
             policy,
-            weights: (0..servers).map(|_| stream.between(1, 5) as u8).collect(),
+            weights: (0..servers).map(|_| scale * stream.between(1, 5) as u8).collect(),
             load_reports: check_us > 0 && stream.chance(250_000),
             ewma_decay_us: stream.between(100_000, 2_000_000),
             rate: stream.between(10, 60) as u32,
@@ -76,6 +78,7 @@ impl Checkable for Balancing {
             eject_after: sometimes(1, 4, stream) as u32,
             ejection_us: stream.between(20_000, 200_000),
             ejected_percent_max: stream.between(10, 100) as u32,
+            check_ends_ejection: stream.chance(500_000),
             panic_percent: sometimes(10, 60, stream) as u32,
             slow_start_us: sometimes(50_000, 500_000, stream),
             ..Options::default()

@@ -3,6 +3,7 @@
 use lamplight_protocol::gauges::{Aggregate, Gauge};
 use lamplight_protocol::{Effect, EffectBody, NodeId};
 
+use super::latencies::Latencies;
 use super::source::REPORT_US;
 use super::{AttemptKind, Balancing, Message, Options, Reason};
 
@@ -67,6 +68,7 @@ pub struct Metrics {
     latency_sum_us: Gauge,
     pub(crate) latency_ms: Gauge,
     pub(crate) latency_max_ms: Gauge,
+    pub(crate) latencies: Latencies,
     /// The queue length of each node.
     pub(crate) queues: Vec<u32>,
     pub(crate) total_queue: Gauge,
@@ -96,6 +98,7 @@ impl Metrics {
             latency_sum_us: rate(),
             latency_ms: Gauge::new(Aggregate::Mean, SECOND_US),
             latency_max_ms: Gauge::new(Aggregate::Max, SECOND_US),
+            latencies: Latencies::new(),
             queues: vec![0; nodes.into()],
             total_queue: level(),
             server_queues: gauged.unwrap_or_default().map(|server| (NodeId(server), level())).collect(),
@@ -109,6 +112,7 @@ impl Metrics {
             let recent = self.summary(now_us);
             self.hazards += u64::from(recent.is_mostly_wasted() && !self.recent.is_mostly_wasted());
             self.recent = recent;
+            self.latencies.close_window((now_us - now_us % SECOND_US).saturating_sub(REPORT_US));
         }
     }
 
@@ -160,6 +164,7 @@ impl Metrics {
                 self.succeeded += 1;
                 self.worst_latency_ms = self.worst_latency_ms.max(latency_ms);
                 self.goodput.record(now_us, 1);
+                self.latencies.record(now_us, latency_us);
                 self.latency_sum_us.record(now_us, latency_us as i64);
                 self.latency_ms.record(now_us, latency_ms as i64);
                 self.latency_max_ms.record(now_us, latency_ms as i64);

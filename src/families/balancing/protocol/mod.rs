@@ -3,6 +3,7 @@
 //! Arrivals are open-loop: they do not slow down when the servers do. Balancers share no state.
 
 pub(crate) mod balancer;
+mod latencies;
 mod message;
 mod metrics;
 mod monitor;
@@ -237,6 +238,7 @@ impl Watched for Balancing {
                 | R::MarksHealthy { .. }
                 | R::Suspends { .. }
                 | R::Ejects { .. }
+                | R::CheckEndsEjection(_)
                 | R::Sheds { .. }
         )
     }

@@ -1,6 +1,6 @@
 //! The invariants. The monitor follows each balancer through its effects, and compares them with what it may do.
 
-use lamplight_protocol::sorted::SortedSet;
+use lamplight_protocol::sorted::SharedSet;
 use lamplight_protocol::{Effect, EffectBody, Monitor, NodeId, NodeSet, Observation};
 use serde::Serialize;
 
@@ -20,7 +20,7 @@ pub enum Violation {
     WrongCount { balancer: NodeId, counted: u32, actual: u32 },
     /// Outside panic mode, a balancer picked an unhealthy or ejected server.
     UnavailablePick { balancer: NodeId, server: NodeId },
-    /// A balancer ejected a server although it had reached its limit.
+    /// A balancer ejected a larger share of the servers than its limit allows.
     TooManyEjected { balancer: NodeId, ejected: u16, servers: u16 },
     /// A balancer retried or hedged without a token.
     OverBudget { balancer: NodeId },
@@ -40,7 +40,7 @@ pub struct BalancingMonitor {
 /// What one incarnation of a balancer has done.
 #[derive(Clone, PartialEq, Debug)]
 struct Ledger {
-    unanswered: SortedSet<Request>,
+    unanswered: SharedSet<Request>,
     in_flight: u32,
     unhealthy: NodeSet,
     ejected: NodeSet,
@@ -61,7 +61,7 @@ impl BalancingMonitor {
 impl Ledger {
     fn new(nodes: usize, options: &Options) -> Ledger {
         Ledger {
-            unanswered: SortedSet::new(),
+            unanswered: SharedSet::default(),
             in_flight: 0,
             unhealthy: NodeSet::default(),
             ejected: NodeSet::default(),
@@ -107,16 +107,17 @@ impl Ledger {
             (_, Reason::MarksHealthy { server, .. }) => self.unhealthy.remove(server),
             (_, Reason::Ejects { server, .. }) => {
                 let servers = options.servers(step.nodes.len() as u16).len() as u16;
-                let was_full =
-                    u32::from(self.ejected.len()) * 100 >= options.ejected_percent_max * u32::from(servers);
                 self.ejected.insert(server);
-                return was_full.then_some(Violation::TooManyEjected {
+                let allowed = options.ejected_percent_max * u32::from(servers) / 100;
+                return (u32::from(self.ejected.len()) > allowed).then_some(Violation::TooManyEjected {
                     balancer,
                     ejected: self.ejected.len(),
                     servers,
                 });
             }
-            (_, Reason::EndsEjection(server)) => self.ejected.remove(server),
+            (_, Reason::EndsEjection(server) | Reason::CheckEndsEjection(server)) => {
+                self.ejected.remove(server)
+            }
             (_, Reason::BreakerOpens { .. } | Reason::BreakerReopens) => self.passes = Some(0),
             (_, Reason::BreakerHalfOpens) => self.passes = Some(1),
             (_, Reason::BreakerCloses) => self.passes = None,

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use lamplight_protocol::load::{Discipline, Distribution};
-use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
+use lamplight_protocol::{Cause, NODES_MAX, NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 /// The node that generates the traffic.
@@ -11,7 +11,8 @@ pub const SOURCE: NodeId = NodeId(0);
 pub(crate) const RATE_MAX: u32 = 10_000;
 pub(crate) const RETRIES_MAX: u32 = 10;
 pub(crate) const DURATION_US_MAX: u32 = 60_000_000;
-const WEIGHT_MAX: u8 = 32;
+/// Bounds the size of the hash ring, which each balancer builds when it starts.
+const RING_WEIGHT_MAX: u32 = 32 * NODES_MAX as u32;
 
 /// How a balancer picks a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -75,7 +76,7 @@ options! {
     balancers: u16 = 1, 1..=16;
     /// How a balancer picks a server.
     policy: Policy = Policy::RoundRobin;
-    /// The servers' weights, in order: 1 to 32. A server without an entry has weight 1.
+    /// The servers' weights, in order: 1 to 255. A server without an entry has weight 1.
     weights: Vec<u8> = Vec::new();
     /// Whether a server's load is what it reported in its last health check, instead of the balancer's own count of
     /// attempts in flight.
@@ -140,8 +141,11 @@ options! {
     eject_after: u32 = 0, 0..=100;
     /// The length of a first ejection, in µs. Repeated ejections last up to ten times as long.
     ejection_us: u64 = 5_000_000, 1_000..=DURATION_US_MAX;
-    /// No further server is ejected once this percentage of them is.
+    /// A server is not ejected if more than this percentage of the servers would then be ejected.
     ejected_percent_max: u32 = 50, 0..=100;
+    /// Whether a passed health check ends the ejection of a healthy server, as it does by default in Envoy.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    check_ends_ejection: bool = false;
     /// A balancer ignores health checks and ejections while fewer than this percentage of servers are available.
     panic_percent: u32 = 50, 0..=100;
     /// The period over which a recovered server's traffic ramps up, in µs. 0 turns this off.
@@ -196,7 +200,15 @@ impl Options {
                 "需要设置 check_us：服务器通过健康检查报告负载",
             );
         }
-        let weight = |weight: &u8| Problem::of_range((*weight).into(), 1, WEIGHT_MAX.into());
+        let total_weight: u32 = self.servers(nodes).map(|server| self.weight(NodeId(server))).sum();
+        if self.policy == Policy::ConsistentHash && total_weight > RING_WEIGHT_MAX {
+            refuse(
+                "weights",
+                &format!("must add up to at most {RING_WEIGHT_MAX} with consistent_hash"),
+                &format!("使用 consistent_hash 时，总和不能超过 {RING_WEIGHT_MAX}"),
+            );
+        }
+        let weight = |weight: &u8| Problem::of_range((*weight).into(), 1, u8::MAX.into());
         invalid
             .extend(self.weights.iter().find_map(weight).map(|problem| OptionError::new("weights", problem)));
         invalid

@@ -81,4 +81,7 @@ pub enum Reason {
     Dequeues(Request),
     CannotCancel(Request),
     AnswersCheck { is_ready: bool, load: u32 },
+
+    // A balancer, with `check_ends_ejection`.
+    CheckEndsEjection(NodeId),
 }

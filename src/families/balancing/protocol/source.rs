@@ -1,6 +1,6 @@
 //! The source stands for many independent users. It sends requests at a set mean rate, without waiting for responses.
 
-use lamplight_protocol::sorted::SortedMap;
+use lamplight_protocol::sorted::SharedMap;
 use lamplight_protocol::{Input, NodeId};
 
 use super::{Balancing, Context, ContextExt, Message, Outcome, Reason, Request, Rule, Timer};
@@ -15,7 +15,7 @@ pub(crate) struct Source {
     incarnation: u32,
     pub(crate) sent: u32,
     /// The key and start time of each request without an outcome, oldest first.
-    pub(crate) open: SortedMap<Request, (u16, u64)>,
+    pub(crate) open: SharedMap<Request, (u16, u64)>,
     reports: u32,
     reported_us: u64,
     interval: Tally,
@@ -48,7 +48,7 @@ impl Source {
         Source {
             incarnation,
             sent: 0,
-            open: SortedMap::new(),
+            open: SharedMap::new(),
             reports: 0,
             reported_us: cx.now_us(),
             interval: Tally::default(),
@@ -108,7 +108,8 @@ impl Source {
     }
 
     fn abandon_oldest(&mut self, cx: &mut Context) {
-        let Some((request, _)) = self.open.pop_first() else { return };
+        let Some(request) = self.open.keys().next().copied() else { return };
+        self.open.remove(&request);
         self.interval.failed += 1;
         cx.effects.note(Reason::Abandons(request));
         self.watch_oldest(Reason::Abandons(request), cx);

@@ -32,6 +32,7 @@ impl Presets for Balancing {
         ("balancing/consistent-hash", "time >= 4s and n2.unhealthy has n3"),
         ("balancing/black-hole", "time >= 6s and cluster.success_percent < 55"),
         ("balancing/outlier-ejection", "time >= 4s and n2.ejected has n3 and cluster.success_percent = 100"),
+        ("balancing/early-readmission", "time >= 4s and cluster.failed >= 7"),
         ("balancing/cascade", "time >= 8s and cluster.goodput = 0"),
         ("balancing/panic-threshold", "time >= 6s and n2 panics and cluster.success_percent = 100"),
         ("balancing/cold-start", "time >= 6s and cluster.worst_latency_ms > 1200"),
@@ -243,6 +244,24 @@ impl Presets for Balancing {
                 },
                 seed: 1,
                 setup: || with(setups::black_hole(), |options| options.eject_after = 3),
+            },
+            Preset {
+                name: "early-readmission",
+                title: Caption::new(|lang| word!(lang, "Health checks undo an ejection", "健康检查撤销摘除")),
+                look_for: |lang| {
+                    word!(
+                        lang,
+                        "As in Envoy by default, a passed health check ends an ejection. n3 still fails requests, so errors return every second.",
+                        "与 Envoy 的默认行为一样，通过健康检查即结束摘除。n3 仍对请求返回错误，于是错误每秒都会重现。"
+                    )
+                },
+                seed: 1,
+                setup: || {
+                    with(setups::black_hole(), |options| {
+                        options.eject_after = 3;
+                        options.check_ends_ejection = true;
+                    })
+                },
             },
             Preset {
                 name: "cascade",

@@ -195,6 +195,7 @@ pub(super) fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         "eject_after" => word!(lang, "Failures until ejection", "触发摘除的失败次数"),
         "ejection_us" => word!(lang, "First ejection, µs", "首次摘除时长（µs）"),
         "ejected_percent_max" => word!(lang, "Max ejected, %", "摘除比例上限（%）"),
+        "check_ends_ejection" => word!(lang, "A passed check ends an ejection", "通过健康检查即结束摘除"),
         "panic_percent" => word!(lang, "Panic threshold, %", "恐慌阈值（%）"),
         "slow_start_us" => word!(lang, "Slow start, µs", "慢启动时长（µs）"),
         _ => return None,

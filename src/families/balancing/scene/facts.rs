@@ -205,6 +205,39 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Balancing>] = &[
         |it, _| number(it.metrics().recent.latency_ms),
     ),
     figure(
+        "latency_p50_ms",
+        |lang| {
+            word!(
+                lang,
+                "the 50th percentile of the latency of successful requests in the last two whole seconds",
+                "最近两个整秒内成功请求延迟的第 50 百分位数"
+            )
+        },
+        |it, _| number(it.metrics().latencies.recent.map(|recent| recent.p50_ms)),
+    ),
+    figure(
+        "latency_p95_ms",
+        |lang| {
+            word!(
+                lang,
+                "the 95th percentile of the latency of successful requests in the last two whole seconds",
+                "最近两个整秒内成功请求延迟的第 95 百分位数"
+            )
+        },
+        |it, _| number(it.metrics().latencies.recent.map(|recent| recent.p95_ms)),
+    ),
+    figure(
+        "latency_p99_ms",
+        |lang| {
+            word!(
+                lang,
+                "the 99th percentile of the latency of successful requests in the last two whole seconds",
+                "最近两个整秒内成功请求延迟的第 99 百分位数"
+            )
+        },
+        |it, _| number(it.metrics().latencies.recent.map(|recent| recent.p99_ms)),
+    ),
+    figure(
         "latency_max_ms",
         |lang| {
             word!(

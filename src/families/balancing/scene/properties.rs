@@ -43,8 +43,8 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
             word!(lang, "Ejection Limit", "摘除上限"),
             word!(
                 lang,
-                "Outlier detection ejects no server once it has reached its limit.",
-                "异常实例检测达到上限后不再摘除服务器。"
+                "The share of ejected servers never exceeds its limit.",
+                "被摘除服务器的比例从不超过上限。"
             ),
         ),
         Property::invariant(

@@ -254,6 +254,11 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{server} 连续失败 {failures} 次，{node} 把它摘除 {}。",
             time(for_us, lang)
         ),
+        R::CheckEndsEjection(server) => say!(
+            lang,
+            "{node} ends the ejection of {server} early, because {server} passed a health check.",
+            "{server} 通过了健康检查，{node} 提前结束对它的摘除。"
+        ),
         R::EndsEjection(server) => {
             say!(lang, "{node} ends the ejection of {server}.", "{node} 结束对 {server} 的摘除。")
         }
@@ -403,7 +408,7 @@ pub(super) fn source(why: &Reason) -> &'static str {
             "nginx, ngx_http_upstream_round_robin.c"
         }
         Reason::Picks { basis: Basis::LowerCost { .. }, .. } => "Tower, peak_ewma.rs",
-        Reason::Ejects { .. } => "Envoy, outlier detection",
+        Reason::Ejects { .. } | Reason::CheckEndsEjection(_) => "Envoy, outlier detection",
         _ => "",
     }
 }
@@ -414,7 +419,11 @@ pub(super) fn weight(why: &Reason) -> u8 {
     match why {
         R::Accepts(_) => 1,
         R::BreakerOpens { .. } | R::BreakerReopens | R::BreakerCloses => 9,
-        R::Ejects { .. } | R::Suspends { .. } | R::MarksUnhealthy { .. } | R::MarksHealthy { .. } => 8,
+        R::Ejects { .. }
+        | R::CheckEndsEjection(_)
+        | R::Suspends { .. }
+        | R::MarksUnhealthy { .. }
+        | R::MarksHealthy { .. } => 8,
         R::Cancels { .. } | R::Sheds { .. } => 7,
         _ => 5,
     }
@@ -460,8 +469,8 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (&'static str, Str
             word!(lang, "Ejection Limit", "摘除上限"),
             say!(
                 lang,
-                "{balancer} was at its limit, but has now ejected {ejected} of {servers} servers.",
-                "{balancer} 已达上限，却摘除了 {servers} 个服务器中的第 {ejected} 个。"
+                "{balancer} has ejected {ejected} of {servers} servers, which exceeds its limit.",
+                "{balancer} 摘除了 {servers} 个服务器中的 {ejected} 个，超过了上限。"
             ),
         ),
         Violation::OverBudget { balancer } => (

@@ -17,7 +17,7 @@ fn invalid_options_are_refused_with_field_and_reason() {
         (r#""balancers": 4"#, "nodes: must be at least 6"),
         (r#""balancers": 65535"#, "options.balancers: 65535 is not between 1 and 16"),
         (r#""weights": [1, 1, 1, 1]"#, "options.weights: has more entries than there are servers"),
-        (r#""weights": [0]"#, "options.weights: 0 is not between 1 and 32"),
+        (r#""weights": [0]"#, "options.weights: 0 is not between 1 and 255"),
         (r#""load_reports": true"#, "options.load_reports: needs check_us"),
         (r#""check_us": 5"#, "options.check_us: must be 0 or at least 1000"),
     ] {
@@ -25,6 +25,14 @@ fn invalid_options_are_refused_with_field_and_reason() {
             open_among(PROTOCOLS, &file(&format!(r#"{{"options": {{{options}}}}}"#)), None).err().unwrap();
         assert!(error.cause.to_string().starts_with(expected), "{}", error.cause);
     }
+}
+
+#[test]
+fn the_total_weight_of_a_hash_ring_is_bounded() {
+    let options = format!(r#"{{"policy": "consistent_hash", "weights": {:?}}}"#, [255; 13]);
+    let setup = format!(r#"{{"nodes": 15, "options": {options}}}"#);
+    let error = open_among(PROTOCOLS, &file(&setup), None).err().unwrap().cause.to_string();
+    assert!(error.starts_with("options.weights: must add up to at most 3200"), "{error}");
 }
 
 #[test]

@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 
 use breaker::Breaker;
 use budget::Budget;
-use lamplight_protocol::sorted::SortedMap;
+use lamplight_protocol::sorted::SharedMap;
 use lamplight_protocol::{Input, NodeId, NodeSet};
 use pool::Pool;
 
@@ -29,7 +29,7 @@ pub(crate) struct Balancer {
     pub(crate) pool: Pool,
     pub(crate) breaker: Breaker,
     pub(crate) budget: Budget,
-    pub(crate) calls: SortedMap<Request, Call>,
+    pub(crate) calls: SharedMap<Request, Call>,
     pub(crate) picks: VecDeque<NodeId>,
     pub(crate) attempts_sent: u32,
 }
@@ -66,7 +66,7 @@ impl Balancer {
             pool: Pool::start(why, cx),
             breaker: Breaker::CLOSED,
             budget: Budget::FULL,
-            calls: SortedMap::new(),
+            calls: SharedMap::new(),
             picks: VecDeque::new(),
             attempts_sent: 0,
         }
@@ -100,7 +100,7 @@ impl Balancer {
             Input::Timer(Timer::Check) => self.pool.check(cx),
             Input::Timer(Timer::Ejection(server)) => {
                 if let Some(peer) = self.pool.peer(server) {
-                    peer.readmit(cx);
+                    peer.readmit(Reason::EndsEjection(server), cx);
                 }
             }
             Input::Timer(Timer::Breaker) => self.breaker.on_timer(cx),

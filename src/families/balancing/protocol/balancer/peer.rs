@@ -135,9 +135,9 @@ impl Peer {
         cx.effects.set_timer(Timer::Ejection(self.id), for_us, why);
     }
 
-    pub(super) fn readmit(&mut self, cx: &mut Context) {
+    pub(super) fn readmit(&mut self, why: Reason, cx: &mut Context) {
         (self.is_ejected, self.consecutive_failures, self.readmitted_us) = (false, 0, cx.now_us());
         self.slow_start_ends_us = cx.now_us() + cx.options.slow_start_us;
-        cx.effects.note(Reason::EndsEjection(self.id));
+        cx.effects.note(why);
     }
 }

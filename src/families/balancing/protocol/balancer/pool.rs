@@ -88,7 +88,8 @@ impl Pool {
         peer.consecutive_failures = if failed { peer.consecutive_failures.saturating_add(1) } else { 0 };
         let is_outlier =
             !peer.is_ejected && (1..=peer.consecutive_failures).contains(&cx.options.eject_after);
-        let has_room = ejected * 100 < cx.options.ejected_percent_max as usize * servers;
+        // The limit counts this ejection too (Envoy, outlier_detection_impl.cc, `DetectorImpl::ejectHost`).
+        let has_room = (ejected + 1) * 100 <= cx.options.ejected_percent_max as usize * servers;
         if is_outlier && (has_room || cx.breaks(Rule::EjectWithoutLimit)) {
             peer.eject(cx);
         }
@@ -121,5 +122,11 @@ impl Pool {
         (peer.awaits_check, peer.reported_load) = (false, load);
         cx.effects.note(Reason::NotesHealth { server, is_ready, load });
         peer.count_check(is_ready, cx);
+        // Envoy's `successful_active_health_check_uneject_host` (outlier_detection_impl.cc, `DetectorImpl::initialize`).
+        if cx.options.check_ends_ejection && is_ready && peer.is_healthy && peer.is_ejected {
+            let why = Reason::CheckEndsEjection(server);
+            peer.readmit(why, cx);
+            cx.effects.cancel_timer(Timer::Ejection(server), why);
+        }
     }
 }
