@@ -48,7 +48,11 @@ impl Checkable for Cache {
             capacity: stream.between(1, 4) as u16,
             ttl_us: if stream.chance(250_000) { 0 } else { stream.between(50_000, 1_000_000) },
             ttl_jitter_percent: stream.between(0, 50) as u16,
-            flush_us: stream.between(30_000, 200_000),
+            flush_us: if stream.chance(250_000) {
+                stream.between(1_000, 30_000)
+            } else {
+                stream.between(30_000, 200_000)
+            },
             eject_us: if ejects { stream.between(300_000, 2_000_000) } else { 0 },
             timeout_us: stream.between(250_000, 500_000),
             cache_timeout_us: stream.between(40_000, 80_000),

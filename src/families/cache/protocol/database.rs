@@ -108,13 +108,13 @@ impl Database {
                 self.on_acknowledged(from, position, cx)
             }
             Input::Message { from, message } if self.state != State::Open => {
-                cx.effects.send(from, Message::Error(message.call()), Reason::Unavailable);
+                cx.effects.send(from, message.rejection(), Reason::Unavailable);
             }
             Input::Message { from, message } => {
                 match self.station.offer((from, message), cx.surroundings.now_us) {
                     Admission::Started(slot) => self.serve(slot, cx),
                     Admission::Rejected((_, message)) => {
-                        cx.effects.send(from, Message::Error(message.call()), Reason::Rejects)
+                        cx.effects.send(from, message.rejection(), Reason::Rejects)
                     }
                     _ => cx.effects.note(Reason::Queues(self.station.queue().len() as u16)),
                 }
@@ -175,7 +175,7 @@ impl Database {
                 cx.effects.send(from, Message::Rows(call, rows), Reason::ReadsAll);
             }
             _ if self.unsynced.len() >= UNSYNCED_MAX => {
-                cx.effects.send(from, Message::Error(call), Reason::Unavailable)
+                cx.effects.send(from, query.rejection(), Reason::Unavailable)
             }
             Message::Write(_, key, value) => {
                 self.append(from, call, key, self.latest(key).updated(value), cx)

@@ -86,6 +86,8 @@ pub enum Message {
     Invalidate(u64, Vec<Key>),
     /// Acknowledges the invalidations up to this position.
     Invalidated(u64),
+    /// The database rejected a flush of this key.
+    FlushError(Key),
 }
 
 pub(crate) const KINDS: [&str; 17] = [
@@ -125,9 +127,17 @@ impl Message {
             Message::Row(..) => 11,
             Message::Scan(_) => 12,
             Message::Rows(..) => 13,
-            Message::Error(_) => 14,
+            Message::Error(_) | Message::FlushError(_) => 14,
             Message::Invalidate(..) => 15,
             Message::Invalidated(_) => 16,
+        }
+    }
+
+    /// The response that rejects this query.
+    pub(super) fn rejection(&self) -> Message {
+        match *self {
+            Message::Flush(key, ..) => Message::FlushError(key),
+            _ => Message::Error(self.call()),
         }
     }
 
@@ -144,9 +154,11 @@ impl Message {
             | Message::Scan(call)
             | Message::Rows(call, _)
             | Message::Error(call) => call,
-            Message::Set(..) | Message::Flush(..) | Message::Invalidate(..) | Message::Invalidated(_) => {
-                UNTRACKED
-            }
+            Message::Set(..)
+            | Message::Flush(..)
+            | Message::FlushError(_)
+            | Message::Invalidate(..)
+            | Message::Invalidated(_) => UNTRACKED,
         }
     }
 }

@@ -8,6 +8,7 @@
 mod app;
 pub(crate) mod database;
 mod keyspace;
+mod latencies;
 pub(crate) mod message;
 mod monitor;
 pub(crate) mod options;

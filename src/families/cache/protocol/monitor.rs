@@ -43,6 +43,7 @@ struct Read {
     app: NodeId,
     number: Call,
     key: Key,
+    began_us: u64,
     committed: u32,
     required: u32,
 }
@@ -76,7 +77,7 @@ impl Monitor<Cache> for CacheMonitor {
     }
 
     fn observe_host(&mut self, _: NodeId, now_us: u64, _: bool) {
-        self.statistics.now_us = now_us;
+        self.statistics.advance(now_us);
     }
 
     fn observe(&mut self, step: &Observation<'_, Cache>) -> Option<Violation> {
@@ -170,11 +171,14 @@ impl CacheMonitor {
         match why {
             Reason::BeginsRead(number, key) => {
                 let Versions { committed, required, .. } = self.keys.get(&key).copied().unwrap_or_default();
-                self.reads.push(Read { app: step.node, number, key, committed, required });
+                let began_us = self.statistics.now_us;
+                self.reads.push(Read { app: step.node, number, key, began_us, committed, required });
             }
             Reason::Fails(number, _) => drop(self.end_read(step.node, number)),
             Reason::Returns(number, key, row, _) => {
                 let read = self.end_read(step.node, number)?;
+                let now_us = self.statistics.now_us;
+                self.statistics.read_latencies.record(now_us, now_us.saturating_sub(read.began_us));
                 if row.version < read.committed {
                     self.statistics.count_stale_read();
                 }

@@ -140,4 +140,9 @@ pub enum Reason {
     CancelsTimer,
     /// The input needs no action.
     Ignores,
+
+    /// A flush is due at a cache node, but every dirty row is already in flight.
+    AwaitsFlushes,
+    /// The database rejected a cache node's flush of this key.
+    FlushRejected(Key),
 }

@@ -102,6 +102,7 @@ impl Server {
             Message::Write(call, key, value) => self.access(from, call, key, Some(value), cx),
             Message::Row(UNTRACKED, key, row, _) => self.on_flushed(key, row, cx),
             Message::Row(call, _, row, _) => self.on_result(call, Some(row), cx),
+            Message::FlushError(key) => self.on_flush_error(key, cx),
             Message::Error(call) => self.on_result(call, None, cx),
             Message::Rows(call, rows) if call == self.warming.0 => self.warm(&rows, cx),
             _ => cx.effects.note(Reason::Ignores),

@@ -3,8 +3,11 @@
 use lamplight_protocol::gauges::{Aggregate, Gauge};
 
 use super::Reason;
+use super::latencies::Latencies;
 
 const INTERVAL_US: u64 = 250_000;
+/// How far back the recent percentages and percentiles look.
+pub(crate) const RECENT_US: u64 = 1_000_000;
 
 /// A count of events, with its rate over time.
 #[derive(Clone, PartialEq, Debug)]
@@ -22,6 +25,7 @@ pub(crate) struct Statistics {
     pub reads: Meter,
     pub hits: Meter,
     pub stale_reads: Meter,
+    pub read_latencies: Latencies,
     /// Requests of either kind.
     pub successes: Meter,
     pub failures: Meter,
@@ -50,6 +54,7 @@ impl Statistics {
             reads: meter(),
             hits: meter(),
             stale_reads: meter(),
+            read_latencies: Latencies::new(),
             successes: meter(),
             failures: meter(),
             queue: Gauge::new(Aggregate::Level, INTERVAL_US),
@@ -59,6 +64,14 @@ impl Statistics {
             refused_sets: 0,
             evictions: 0,
         }
+    }
+
+    pub(super) fn advance(&mut self, now_us: u64) {
+        let window_end_us = now_us - now_us % INTERVAL_US;
+        if window_end_us > self.now_us {
+            self.read_latencies.close_window(window_end_us.saturating_sub(RECENT_US));
+        }
+        self.now_us = now_us;
     }
 
     /// Each reason that is counted here belongs to exactly one effect.

@@ -32,6 +32,9 @@ pub(crate) struct Dirty {
     /// The database's version, as far as this node knows. A flush applies only on top of it, so a delayed flush of an
     /// earlier incarnation cannot overwrite a newer write.
     base: u32,
+    /// When the flush in flight times out, or 0 if there is none. A second flush on the same base could not apply, and
+    /// would only take a place in the database's queue.
+    in_flight_until_us: u64,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -134,19 +137,23 @@ impl Server {
         if dirty.is_empty() {
             cx.effects.set_timer(Timer::Flush, cx.options.flush_us, Reason::Buffers(key, row));
         }
-        dirty.entry(key).or_insert(Dirty { row, base: current.version }).row = row;
+        dirty.entry(key).or_insert(Dirty { row, base: current.version, in_flight_until_us: 0 }).row = row;
         self.keys.delete(key, None);
         cx.effects.send(app, Message::Row(call, key, row, false), Reason::Buffers(key, row));
         row
     }
 
-    /// Sends every dirty row. The next flush retries those that are not confirmed by then.
+    /// Sends every dirty row that is not in flight.
     pub(super) fn flush(&mut self, cx: &mut Context) {
         if self.through.dirty.is_empty() {
             return cx.effects.note(Reason::Ignores);
         }
-        let why = Reason::Flushes(self.through.dirty.len() as u16);
-        for (key, dirty) in self.through.dirty.iter() {
+        let now_us = cx.surroundings.now_us;
+        let rows = self.through.dirty.iter_mut();
+        let due: Vec<_> = rows.filter(|(_, dirty)| dirty.in_flight_until_us <= now_us).collect();
+        let why = if due.is_empty() { Reason::AwaitsFlushes } else { Reason::Flushes(due.len() as u16) };
+        for (key, dirty) in due {
+            dirty.in_flight_until_us = now_us + cx.options.timeout_us;
             cx.effects.send(cx.database(), Message::Flush(*key, dirty.row, dirty.base), why);
         }
         cx.effects.set_timer(Timer::Flush, cx.options.flush_us, why);
@@ -157,10 +164,19 @@ impl Server {
         }
     }
 
+    pub(super) fn on_flush_error(&mut self, key: Key, cx: &mut Context) {
+        let Some(dirty) = self.through.dirty.get_mut(&key) else { return cx.effects.note(Reason::Ignores) };
+        dirty.in_flight_until_us = 0;
+        cx.effects.note(Reason::FlushRejected(key));
+    }
+
     pub(super) fn on_flushed(&mut self, key: Key, committed: Row, cx: &mut Context) {
         let Some(dirty) = self.through.dirty.get_mut(&key) else { return cx.effects.note(Reason::Ignores) };
         if dirty.row != committed {
-            dirty.base = dirty.base.max(committed.version);
+            // A late or duplicated response says nothing about the flush in flight.
+            if committed.version > dirty.base {
+                (dirty.base, dirty.in_flight_until_us) = (committed.version, 0);
+            }
             dirty.row.version = dirty.row.version.max(dirty.base.saturating_add(1));
             return cx.effects.note(Reason::StaysDirty(key, committed));
         }

@@ -7,11 +7,8 @@ use lamplight_scene::{Lang, meaning, word};
 
 use super::messages::ttl_text;
 use super::{entries, guarantee_name};
-use crate::protocol::statistics::Meter;
+use crate::protocol::statistics::{Meter, RECENT_US};
 use crate::protocol::{Cache, CacheMonitor, Key, Options, Role};
-
-/// How far back the recent percentages look.
-const RECENT_US: u64 = 1_000_000;
 
 /// The role's name in conditions, and on the stage.
 pub(super) fn role(node: &Cache, lang: Lang) -> (&'static str, &'static str) {
@@ -191,6 +188,39 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Cache>] = &[
         |monitor, _| {
             percent(recent(&monitor.statistics.hits, monitor), recent(&monitor.statistics.reads, monitor))
         },
+    ),
+    cluster_fact(
+        "latency_p50_ms",
+        |lang| {
+            word!(
+                lang,
+                "the 50th percentile of the latency of the reads that returned in the last second",
+                "最近一秒返回的读取延迟的第 50 百分位数"
+            )
+        },
+        |monitor, _| number(monitor.statistics.read_latencies.recent.map(|recent| recent.p50_ms as usize)),
+    ),
+    cluster_fact(
+        "latency_p95_ms",
+        |lang| {
+            word!(
+                lang,
+                "the 95th percentile of the latency of the reads that returned in the last second",
+                "最近一秒返回的读取延迟的第 95 百分位数"
+            )
+        },
+        |monitor, _| number(monitor.statistics.read_latencies.recent.map(|recent| recent.p95_ms as usize)),
+    ),
+    cluster_fact(
+        "latency_p99_ms",
+        |lang| {
+            word!(
+                lang,
+                "the 99th percentile of the latency of the reads that returned in the last second",
+                "最近一秒返回的读取延迟的第 99 百分位数"
+            )
+        },
+        |monitor, _| number(monitor.statistics.read_latencies.recent.map(|recent| recent.p99_ms as usize)),
     ),
     cluster_fact(
         "success_percent",

@@ -55,6 +55,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
         Message::Get(_, key, _)
         | Message::Lookup(_, key, _)
         | Message::Read(_, key)
+        | Message::FlushError(key)
         | Message::Write(_, key, _) => (Some(key), None, None),
         _ => (None, None, None),
     };

@@ -133,6 +133,14 @@ pub(super) fn predicate(why: R, lang: Lang) -> String {
         R::Flushes(count) => {
             it!("flushes {count} dirty rows to the database.", "把 {count} 行脏数据回写到数据库。")
         }
+        R::AwaitsFlushes => it!(
+            "sends no flush, because every dirty row is already in flight.",
+            "不发送回写，因为所有脏数据都已在途。"
+        ),
+        R::FlushRejected(key) => it!(
+            "learns that the database rejected {key}, and keeps it for the next flush.",
+            "得知数据库拒绝了 {key}，把它留待下次回写。"
+        ),
         R::Cleans(key, row) => it!(
             "marks {key} {row} clean, because the database has it.",
             "得知数据库已有 {key} {row}，清除其脏标记。"
