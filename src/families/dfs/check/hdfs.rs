@@ -7,13 +7,28 @@ use lamplight_protocol::NodeId;
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
+use super::audit_convergence;
+use super::recovery::{RecoveryJudge, is_unrecoverable};
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::{Answer, Command, Error, Hdfs, NAME_NODE, Operation, Options, Role};
 
 const WRITERS: u16 = 2;
 
+/// Why convergence does not cover every block.
+fn exemption(cluster: &Cluster<Hdfs>) -> Option<&'static str> {
+    let Some(name_node) = cluster.node(NAME_NODE).and_then(Hdfs::name_node) else {
+        return Some("the NameNode lost its disk");
+    };
+    let mut open = name_node.files.values().filter_map(|inode| inode.under_construction());
+    let is_missing = open.any(|block| is_unrecoverable(cluster, block))
+        || name_node
+            .complete_blocks()
+            .any(|block| name_node.holders(block).is_empty() && cluster.monitor().is_harmed(block.id));
+    is_missing.then_some("a lost disk or bit rot left a block without a good replica")
+}
+
 impl Checkable for Hdfs {
-    type Judge = ();
+    type Judge = RecoveryJudge;
 
     const STEPS: u32 = 2_500;
     const OPERATION_KINDS: &'static [&'static str] = &["bit rot", "leave safe mode"];
@@ -113,14 +128,16 @@ impl Checkable for Hdfs {
     }
 
     /// Every abandoned file is closed. Every complete block has exactly its replicas, on two racks, and no others remain.
-    /// Only a lost disk or bit rot excuses a block without a good replica.
+    /// A block without a good replica is excused only if a lost disk or bit rot touched that block.
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
         let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
-        let name_node = cluster.node(NAME_NODE)?.name_node()?;
+        let Some(name_node) = cluster.node(NAME_NODE).and_then(Hdfs::name_node) else {
+            let is_harmed = cluster.host(NAME_NODE).is_some_and(|host| host.disk.harms() > 0);
+            return (!is_harmed)
+                .then(|| "the NameNode has not started, although its disk is intact".to_owned());
+        };
         let data_nodes = || options.data_nodes(nodes).map(NodeId);
         let replicas = |node| cluster.node(node).into_iter().flat_map(Hdfs::replicas);
-        let is_harmed = cluster.monitor().rotted > 0
-            || data_nodes().any(|node| cluster.host(node).is_some_and(|host| host.disk.harms() > 0));
         for (name, inode) in name_node.files.iter() {
             let has_stream = |node| match cluster.node(node).map(|node| &node.0) {
                 Some(Role::Writer(writer)) => {
@@ -128,22 +145,18 @@ impl Checkable for Hdfs {
                 }
                 _ => false,
             };
-            let is_gone = inode.under_construction().is_some_and(|block| {
-                data_nodes()
-                    .flat_map(replicas)
-                    .all(|replica| replica.id != block.id || replica.stamp < block.stamp)
-            });
+            let is_gone = inode.under_construction().is_some_and(|block| is_unrecoverable(cluster, block));
             match inode.lease {
                 Lease::Closed => {}
                 Lease::Held(writer, _) if has_stream(writer) => {}
-                Lease::Recovering(_) if is_harmed && is_gone => {}
+                Lease::Recovering(_) if is_gone => {}
                 _ => return Some(format!("the lease of {name} has not been recovered")),
             }
         }
         let wanted = data_nodes().count().min(options.replication.into());
         for block in name_node.complete_blocks() {
             let holders = name_node.holders(block);
-            if holders.is_empty() && is_harmed {
+            if holders.is_empty() && cluster.monitor().is_harmed(block.id) {
                 continue;
             }
             let actual = data_nodes().filter(|node| replicas(*node).any(|replica| replica.id == block.id));
@@ -162,10 +175,11 @@ impl Checkable for Hdfs {
         orphan.map(|replica| format!("a replica of {} remains, which belongs to no file", replica.id))
     }
 
-    fn audit(cluster: &Cluster<Self>, _: &(), history: &[OperationOf<Self>], audit: &mut Audit) {
+    fn audit(cluster: &Cluster<Self>, _: &RecoveryJudge, history: &[OperationOf<Self>], audit: &mut Audit) {
+        audit_convergence("replication of every block", exemption(cluster), audit);
         let monitor = cluster.monitor();
         audit.hazard("hflush acknowledged bytes without fsync", monitor.flushes);
-        audit.count("acknowledged bytes lost after hflush", monitor.lost);
+        audit.count("acknowledged bytes lost after hflush", monitor.lost());
         audit.count("pipeline recoveries", monitor.pipeline_recoveries);
         audit.count("block recoveries", monitor.block_recoveries);
         audit.count("replicas copied", monitor.copies);

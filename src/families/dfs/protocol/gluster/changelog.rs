@@ -41,7 +41,7 @@ impl FileCopy {
 /// The copies of one file on some bricks of its set.
 pub(crate) type View = [(NodeId, FileCopy)];
 
-pub(crate) fn accusers(view: &View, brick: NodeId, options: &Options) -> usize {
+fn accusers(view: &View, brick: NodeId, options: &Options) -> usize {
     view.iter().filter(|(other, copy)| *other != brick && copy.blames(brick, options)).count()
 }
 

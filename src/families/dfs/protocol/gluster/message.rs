@@ -140,7 +140,7 @@ pub enum Error {
     NoSource,
     /// All bricks responded, and every data brick is blamed (EIO).
     SplitBrain,
-    /// Other transactions kept the lock, or a brick is full.
+    /// A brick is full, or other transactions kept the lock from a heal.
     Refused,
 }
 

@@ -5,12 +5,11 @@ use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{EffectBody, Monitor, NodeId, Observation};
 use serde::Serialize;
 
-use super::changelog::sources;
 use super::options::MOUNTS_MAX;
 use super::{FileCopy, Gluster, Options, Reason, Record};
 use crate::protocol::Word;
 
-/// How many acknowledged writes of each file are remembered.
+/// How many acknowledged writes of each file are remembered, besides those that a brick may still have.
 const WRITES_MAX: usize = 64;
 
 /// A violated invariant.
@@ -29,6 +28,42 @@ struct History {
     writes: Vec<(u32, u64)>,
     /// When the latest of them began. Writes that were acknowledged earlier have been replaced.
     replaced_before: u64,
+    /// Each brick's last two writes. A crash can undo the newer one.
+    stored: SortedMap<NodeId, [u32; 2]>,
+}
+
+impl History {
+    fn on_stored(&mut self, brick: NodeId, write: u32) {
+        let [newer, older] = self.stored.entry(brick).or_default();
+        if *newer != write {
+            *older = std::mem::replace(newer, write);
+        }
+    }
+
+    fn on_acknowledged(&mut self, write: u32, began: u64, now: u64) {
+        self.replaced_before = self.replaced_before.max(began);
+        self.writes.insert(0, (write, now));
+        let mut kept = 0;
+        self.writes.retain(|(write, _)| {
+            kept += 1;
+            kept <= WRITES_MAX || self.stored.values().any(|writes| writes.contains(write))
+        });
+    }
+
+    /// The writes that a read must not return if it begins now. The missing file counts as a write at time 0.
+    fn replaced(&self) -> Vec<u32> {
+        let replaced = self.writes.iter().chain(&[(0, 0)]).filter(|(_, at)| *at < self.replaced_before);
+        replaced.map(|(write, _)| *write).collect()
+    }
+}
+
+/// A mount's current read or write.
+#[derive(Clone, PartialEq, Debug, Default)]
+struct Access {
+    /// When the write began.
+    began: u64,
+    /// The writes that had been replaced when the read began.
+    replaced: Vec<u32>,
 }
 
 /// Orders reads and writes, and reads the changelogs of whole replica sets. Its times count steps.
@@ -36,8 +71,7 @@ struct History {
 pub struct GlusterMonitor {
     now: u64,
     files: SortedMap<Word, History>,
-    /// For each mount, when its write began, or the `replaced_before` at the start of its read.
-    began: [u64; MOUNTS_MAX as usize],
+    mounts: [Access; MOUNTS_MAX as usize],
     /// The files that were in split brain when all their bricks were last up.
     pub(crate) split: Vec<Word>,
     pub(crate) split_brains: u64,
@@ -57,34 +91,29 @@ impl Monitor<Gluster> for GlusterMonitor {
         self.now += 1;
         let mut found = None;
         for effect in step.effects {
-            let began = self.began.get_mut(step.node.index());
-            match (effect.why, &effect.body, began) {
-                (Reason::Locks(..), _, Some(began)) => *began = self.now,
-                (Reason::LooksUp(file, _), _, Some(began)) => {
-                    *began = self.files.get(&file).map_or(0, |history| history.replaced_before);
+            match (effect.why, &effect.body, self.mounts.get_mut(step.node.index())) {
+                (Reason::Locks(..), _, Some(access)) => access.began = self.now,
+                (Reason::LooksUp(file, _), EffectBody::SetTimer { .. }, Some(access)) => {
+                    access.replaced = self.files.get(&file).map(History::replaced).unwrap_or_default();
                 }
-                (Reason::Written { file, write, .. }, EffectBody::Reply { .. }, Some(began)) => {
-                    let history = self.files.entry(file).or_default();
-                    history.replaced_before = history.replaced_before.max(*began);
-                    history.writes.truncate(WRITES_MAX - 1);
-                    history.writes.insert(0, (write, self.now));
+                (Reason::Written { file, write, .. }, EffectBody::Reply { .. }, Some(access)) => {
+                    self.files.entry(file).or_default().on_acknowledged(write, access.began, self.now);
                 }
-                (Reason::Returns(file, content), EffectBody::Reply { .. }, Some(began)) => {
-                    let writes = self.files.get(&file).map_or(&[][..], |history| &history.writes);
-                    // The missing file counts as a write at time 0.
-                    if writes.iter().chain(&[(0, 0)]).any(|(write, at)| *write == content.write && at < began)
-                    {
-                        self.stale_reads += 1;
-                        found = Some(Violation::StaleRead(step.node, file, content.text));
-                    }
+                (Reason::Returns(file, content), EffectBody::Reply { .. }, Some(access))
+                    if access.replaced.contains(&content.write) =>
+                {
+                    self.stale_reads += 1;
+                    found = Some(Violation::StaleRead(step.node, file, content.text));
                 }
                 (Reason::Fails(..), EffectBody::Reply { .. }, _) => self.failures += 1,
                 (Reason::Healed(_), EffectBody::CancelTimer { .. }, _) => self.heals += 1,
-                (_, EffectBody::Append { record: Record::File(file, _) }, _) => {
+                (_, EffectBody::Append { record: Record::File(file, copy) }, _) => {
+                    self.files.entry(*file).or_default().on_stored(step.node, copy.content.write);
                     found = found.or(self.check(*file, step))
                 }
                 (Reason::Starts, ..) => {
-                    for (file, _) in step.subject().into_iter().flat_map(Gluster::files) {
+                    for (file, copy) in step.subject().into_iter().flat_map(Gluster::files) {
+                        self.files.entry(file).or_default().on_stored(step.node, copy.content.write);
                         found = found.or(self.check(file, step));
                     }
                 }
@@ -100,7 +129,7 @@ impl GlusterMonitor {
         let copy = |brick: NodeId| Some((brick, step.nodes.get(brick.index())?.as_ref()?.copy(file)?));
         let set = step.options.set_of(file, step.nodes.len() as u16);
         let view: Vec<(NodeId, FileCopy)> = set.iter().map(copy).collect::<Option<_>>()?;
-        if !sources(&view, step.options).is_empty() {
+        if has_source(&view, step.options) {
             self.split.retain(|other| *other != file);
         } else if !self.split.contains(&file) {
             self.split.push(file);
@@ -109,4 +138,16 @@ impl GlusterMonitor {
         }
         None
     }
+}
+
+/// Whether a whole set has a data brick with no accuser or, under a quorum of three, only one. This repeats the mounts' rule
+/// instead of calling it, so that a mistake there cannot hide a split brain.
+fn has_source(set: &[(NodeId, FileCopy)], options: &Options) -> bool {
+    let tolerated = usize::from(options.quorum && set.len() == 3);
+    let data_bricks = if options.arbiter { 2 } else { set.len() };
+    (0..data_bricks).any(|place| {
+        let others = set.iter().enumerate().filter(|(other, _)| *other != place);
+        others.filter(|(_, (_, copy))| copy.pending.get(place).is_some_and(|count| *count > 0)).count()
+            <= tolerated
+    })
 }

@@ -3,14 +3,16 @@
 //! A write or a heal has five phases: lock, pre-op, write, post-op and unlock. A brick that fails a phase takes no part in
 //! the later ones. A read looks up the changelogs, and then reads from a source.
 
+use std::cmp::Reverse;
+
 use lamplight_protocol::{NodeId, NodeSet};
 
-use super::changelog::{accusers, sources};
+use super::changelog::sources;
 use super::message::Header;
 use super::{Content, Context, Error, FileCopy, Fop, Message, Reason, Rule, Timer};
 use crate::protocol::Word;
 
-/// A transaction fails after this many attempts to take its locks or to reach a source.
+/// A transaction fails after this many attempts, unless it is a write that is waiting for another transaction's lock.
 const ATTEMPTS_MAX: u32 = 12;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -64,7 +66,7 @@ impl Transaction {
 
     fn attempt(&mut self, cx: &mut Context) {
         self.id = cx.surroundings.random.next_u32().max(1);
-        self.attempts += 1;
+        self.attempts = self.attempts.saturating_add(1);
         self.view.clear();
         self.grants.clear();
         if self.goal == Goal::Read {
@@ -124,11 +126,12 @@ impl Transaction {
         Some(outcome)
     }
 
+    fn retry_or_fail(&mut self, error: Error, cx: &mut Context) -> Option<Outcome> {
+        if self.attempts >= ATTEMPTS_MAX { self.end(Err(error), cx) } else { self.back_off(cx) }
+    }
+
     /// Releases its locks instead of waiting with them, so transactions cannot deadlock.
-    fn back_off(&mut self, error: Error, cx: &mut Context) -> Option<Outcome> {
-        if self.attempts >= ATTEMPTS_MAX {
-            return self.end(Err(error), cx);
-        }
+    fn back_off(&mut self, cx: &mut Context) -> Option<Outcome> {
         self.unlock(Reason::BacksOff, cx);
         let delay_us = cx.surroundings.random_between(cx.options.timeout_us / 4, 2 * cx.options.timeout_us);
         cx.effects.set_timer(Timer::Backoff, delay_us, Reason::BacksOff);
@@ -168,7 +171,12 @@ impl Transaction {
         self.view.extend(copy.map(|copy| (from, copy)));
         match (self.fop, copy) {
             (Fop::Read, Some(copy)) => return self.end(Ok(copy.content), cx),
-            (Fop::Lock, None) => return self.back_off(Error::Refused, cx),
+            // Contention never fails a write in AFR, which falls back to blocking locks (`afr_post_nonblocking_lock_cbk`
+            // in afr-transaction.c). The refusal names the holder's grant, unless the brick is full.
+            (Fop::Lock, None) if header.grant != 0 && matches!(self.goal, Goal::Write(_)) => {
+                return self.back_off(cx);
+            }
+            (Fop::Lock, None) => return self.retry_or_fail(Error::Refused, cx),
             (Fop::Lock, Some(_)) => self.grants.push((from, header.grant)),
             _ => {}
         }
@@ -179,7 +187,7 @@ impl Transaction {
     fn advance(&mut self, cx: &mut Context) -> Option<Outcome> {
         let bricks = self.bricks();
         if self.fop == Fop::Read {
-            return self.back_off(Error::NoSource, cx);
+            return self.retry_or_fail(Error::NoSource, cx);
         }
         if !cx.options.is_quorum(bricks) {
             return self.end(Err(Error::NoQuorum), cx);
@@ -196,7 +204,7 @@ impl Transaction {
             (Fop::Lookup, _) => {
                 self.start_phase(Fop::Read, NodeSet::of(source), Reason::Reads(self.file, source), cx)
             }
-            (Fop::Lock, Goal::Heal(_)) if !self.can_heal(bricks, cx) => {
+            (Fop::Lock, Goal::Heal(_)) if !self.can_heal(bricks) => {
                 return self.end(Err(Error::NoSource), cx);
             }
             (Fop::Lock, _) => self.start_phase(Fop::PreOp, bricks, Reason::SendsPreOp, cx),
@@ -208,7 +216,8 @@ impl Transaction {
             // Every sink has failed the pre-op.
             (Fop::PreOp, _) if bricks == NodeSet::of(source) => return self.end(Err(Error::NoSource), cx),
             (Fop::PreOp, _) => {
-                self.content = self.view.iter().find(|(brick, _)| *brick == source)?.1.content;
+                let (source, content) = self.largest_source()?;
+                self.content = content;
                 let sinks = bricks.without(NodeSet::of(source));
                 self.start_phase(
                     Fop::Write(self.content),
@@ -253,9 +262,16 @@ impl Transaction {
         }
     }
 
-    /// A blamed brick can be healed whenever it is reachable. A dirty mark can only be cleared with all bricks.
-    fn can_heal(&self, bricks: NodeSet, cx: &Context) -> bool {
-        bricks.iter().any(|brick| accusers(&self.view, brick, cx.options) > 0)
-            || bricks == self.set && self.view.iter().any(|(_, copy)| copy.needs_heal())
+    /// An interrupted write can leave sources that differ. AFR heals from the largest (`afr_mark_largest_file_as_source`
+    /// in afr-self-heal-data.c). Here the first brick wins a tie.
+    fn largest_source(&self) -> Option<(NodeId, Content)> {
+        let sources = self.view.iter().filter(|(brick, _)| self.sources.contains(*brick));
+        let contents = sources.map(|(brick, copy)| (*brick, copy.content));
+        contents.min_by_key(|(brick, content)| (Reverse(content.text.bytes().len()), *brick))
+    }
+
+    /// AFR heals data only with every brick of the set locked (`__afr_selfheal_data` in afr-self-heal-data.c).
+    fn can_heal(&self, bricks: NodeSet) -> bool {
+        bricks == self.set && self.view.iter().any(|(_, copy)| copy.needs_heal())
     }
 }

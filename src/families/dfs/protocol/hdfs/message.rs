@@ -246,6 +246,10 @@ pub struct Version {
     /// Drawn at random when the DataNode starts.
     pub(crate) incarnation: u32,
     pub(crate) changes: u32,
+    /// How many requests for a full report it has answered. `Commands` echoes the heartbeat's count, which dates its
+    /// deletions. It is not serialized, because the digests of saved runs cover every serialized field.
+    #[serde(skip)]
+    pub(crate) reports: u32,
 }
 
 /// A command in the response to a heartbeat.
@@ -254,7 +258,7 @@ pub struct Version {
 pub enum Order {
     /// Send a full block report with this number.
     Report(u32),
-    /// Delete the replica.
+    /// Delete the replica, unless it has changed or a full report has been sent since the heartbeat.
     Invalidate(BlockId),
     /// Copy the replica to this DataNode.
     Transfer(Block, NodeId),

@@ -1,15 +1,16 @@
 //! The invariants and the hazard, checked after every step.
 //!
-//! Bytes that hsync acknowledged must always survive. Bytes that only hflush acknowledged must survive until a DataNode
-//! restarts with fewer bytes of their block than it had received.
+//! Bytes that hsync acknowledged must survive, unless an injected disk fault destroys a current replica of their block and
+//! no other is left. Bytes that only hflush acknowledged may also be lost once a DataNode restarts with fewer bytes of
+//! their block than it had received.
 
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{EffectBody, Monitor, NodeId, NodeSet, Observation};
+use lamplight_protocol::{EffectBody, Fault, Input, Monitor, NodeId, NodeSet, Observation};
 use serde::Serialize;
 
 use super::name_node::NameNode;
 use super::options::WRITERS_MAX;
-use super::{Answer, Block, BlockId, Hdfs, NAME_NODE, Options, Reason, Replica, ReplicaState};
+use super::{Answer, Block, BlockId, Hdfs, NAME_NODE, Operation, Options, Reason, Replica, ReplicaState};
 
 /// Beyond this number, blocks that have left the namespace are forgotten.
 const BLOCKS_MAX: usize = 80;
@@ -42,7 +43,7 @@ struct Seen {
     synced: u8,
 }
 
-/// What writers were told about one block. All numbers are lengths, except for the stamp.
+/// What writers were told about one block. All numbers are lengths, except for the stamps.
 #[derive(Clone, PartialEq, Debug, Default)]
 struct Account {
     acknowledged: u8,
@@ -51,6 +52,12 @@ struct Account {
     synced: u8,
     /// The highest stamp under which a DataNode lost bytes in a crash.
     crash_stamp: u32,
+    /// The stamp in the namespace. Replicas with a lower one are stale.
+    stamp: u32,
+    /// The highest stamp of a replica that an injected disk fault destroyed.
+    wiped_stamp: Option<u32>,
+    /// Whether bit rot was injected into a replica.
+    is_rotted: bool,
     /// The length in the namespace, unless the block is under construction. It is 0 if the block is not there.
     limit: Option<u8>,
     /// The length when it was last complete.
@@ -63,6 +70,24 @@ struct Account {
 }
 
 impl Account {
+    /// Whether any DataNode has a current replica, counting the disks of those that are down.
+    fn has_replica(&self) -> bool {
+        self.replicas.values().any(|seen| seen.block.is_some_and(|block| block.stamp >= self.stamp))
+    }
+
+    fn has_lost_disk(&self) -> bool {
+        self.wiped_stamp.is_some_and(|stamp| stamp >= self.stamp)
+    }
+
+    fn is_wiped_out(&self) -> bool {
+        self.has_lost_disk() && !self.has_replica()
+    }
+
+    /// The acknowledged bytes that the namespace still lists, but no disk has.
+    fn unbacked(&self) -> u64 {
+        if self.is_deleted || self.has_replica() { 0 } else { self.acknowledged.into() }
+    }
+
     fn promise_at_most(&mut self, length: u8) {
         self.promised = self.promised.min(length);
         self.synced = self.synced.min(length);
@@ -75,7 +100,23 @@ impl Account {
         *lost += u64::from(self.acknowledged.saturating_sub(kept));
         self.acknowledged = self.acknowledged.min(kept);
         self.promise_at_most(kept);
-        (kept < promised).then_some(Violation::Durability { block, promised, node: NAME_NODE, kept })
+        let violation = Violation::Durability { block, promised, node: NAME_NODE, kept };
+        (kept < promised && !self.is_wiped_out()).then_some(violation)
+    }
+
+    /// Notes that a DataNode has no replica. A restart must keep a synced one, and a deletion must leave a current one.
+    fn on_absent(&mut self, block: BlockId, node: NodeId, restarts: bool) -> Option<Violation> {
+        let seen = self.replicas.get_mut(&node)?;
+        let (before, synced) = (seen.block.take(), std::mem::take(&mut seen.synced));
+        let was_last = before?.stamp >= self.stamp && !self.has_replica();
+        let promised = if restarts {
+            synced
+        } else if was_last && !self.is_deleted && !self.has_lost_disk() {
+            self.promised
+        } else {
+            0
+        };
+        (promised > 0).then_some(Violation::Durability { block, promised, node, kept: 0 })
     }
 }
 
@@ -85,12 +126,13 @@ pub struct HdfsMonitor {
     accounts: SortedMap<BlockId, Account>,
     up: NodeSet,
     /// Acknowledged bytes that are no longer in their file.
-    pub(crate) lost: u64,
+    dropped: u64,
+    /// Whether the input of the current step injects bit rot.
+    injects_rot: bool,
     pub(crate) pipeline_recoveries: u64,
     pub(crate) block_recoveries: u64,
     pub(crate) copies: u64,
     pub(crate) checksum_errors: u64,
-    pub(crate) rotted: u64,
     pub(crate) flushes: u64,
 }
 
@@ -99,6 +141,20 @@ impl Monitor<Hdfs> for HdfsMonitor {
 
     fn new(_: u16, _: &Options) -> Self {
         HdfsMonitor::default()
+    }
+
+    fn observe_input(&mut self, _: NodeId, _: u64, input: &Input<Hdfs>) {
+        self.injects_rot = matches!(input, Input::Operation(Operation::Corrupt));
+    }
+
+    fn observe_fault(&mut self, _: u64, fault: Fault) {
+        let (Fault::DiskLost(node) | Fault::DiskCorrupted(node)) = fault else { return };
+        for account in self.accounts.values_mut() {
+            if let Some(seen) = account.replicas.get_mut(&node) {
+                account.wiped_stamp = account.wiped_stamp.max(seen.block.take().map(|block| block.stamp));
+                seen.synced = 0;
+            }
+        }
     }
 
     fn observe(&mut self, step: &Observation<'_, Hdfs>) -> Option<Violation> {
@@ -142,7 +198,11 @@ impl Monitor<Hdfs> for HdfsMonitor {
                 Reason::CommitsRecovery(_) if appends => self.block_recoveries += 1,
                 Reason::StoresCopy(_) if appends => self.copies += 1,
                 Reason::DetectsCorruption(..) => self.checksum_errors += 1,
-                Reason::Rots(_) if appends => self.rotted += 1,
+                Reason::Rots(block) if self.injects_rot => {
+                    if let Some(account) = self.accounts.get_mut(&block) {
+                        account.is_rotted = true;
+                    }
+                }
                 _ => {}
             }
             if let EffectBody::Reply { answer: Answer::Data(_, text), .. } = &effect.body
@@ -171,6 +231,24 @@ impl HdfsMonitor {
         .sum()
     }
 
+    /// Acknowledged bytes that are no longer in their file, or on any disk.
+    #[cfg(any(feature = "check", feature = "scene"))]
+    pub(crate) fn lost(&self) -> u64 {
+        self.dropped + self.accounts.values().map(Account::unbacked).sum::<u64>()
+    }
+
+    /// Whether an injected disk fault destroyed a current replica of this block, and no other is left.
+    #[cfg(feature = "check")]
+    pub(crate) fn is_wiped_out(&self, block: BlockId) -> bool {
+        self.accounts.get(&block).is_some_and(Account::is_wiped_out)
+    }
+
+    /// Whether an injected disk fault or bit rot touched this block.
+    #[cfg(feature = "check")]
+    pub(crate) fn is_harmed(&self, block: BlockId) -> bool {
+        self.accounts.get(&block).is_some_and(|account| account.is_rotted || account.has_lost_disk())
+    }
+
     fn on_ack(
         &mut self,
         Block { id: block, stamp, length }: Block,
@@ -195,20 +273,26 @@ impl HdfsMonitor {
         if synced {
             account.synced = account.synced.max(length);
         }
-        found.or(account.settle(block, &mut self.lost))
+        found.or(account.settle(block, &mut self.dropped))
     }
 
     fn on_delete(&mut self, name_node: Option<&NameNode>) {
         for account in self.accounts.values_mut() {
-            account.is_deleted |=
-                name_node.is_some_and(|node| node.files.values().all(|inode| inode.id != account.inode));
+            if name_node.is_some_and(|node| node.files.values().all(|inode| inode.id != account.inode)) {
+                if account.unbacked() > 0 {
+                    self.dropped += u64::from(std::mem::take(&mut account.acknowledged));
+                }
+                account.is_deleted = true;
+            }
         }
     }
 
     fn check_namespace(&mut self, name_node: &NameNode) -> Option<Violation> {
         for inode in name_node.files.values() {
             for block in &inode.blocks {
-                self.accounts.entry(block.id).or_default().inode = inode.id;
+                // A crash of the NameNode undoes a deletion that was not yet durable.
+                let account = self.accounts.entry(block.id).or_default();
+                (account.inode, account.stamp, account.is_deleted) = (inode.id, block.stamp, false);
             }
         }
         let (mut found, mut excess) = (None, self.accounts.len().saturating_sub(BLOCKS_MAX));
@@ -217,7 +301,7 @@ impl HdfsMonitor {
                 .block(*id)
                 .map_or(Some(0), |(block, is_complete)| is_complete.then_some(block.length));
             account.completed = account.limit.unwrap_or(account.completed);
-            found = found.or(account.settle(*id, &mut self.lost));
+            found = found.or(account.settle(*id, &mut self.dropped));
             let forgets = excess > 0 && account.limit == Some(0);
             excess -= usize::from(forgets);
             !forgets
@@ -234,9 +318,7 @@ impl HdfsMonitor {
         let (node, own, mut found) = (step.node, subject.data_node()?, None);
         for (&block, account) in self.accounts.iter_mut() {
             let Some(stored) = own.stored.get(&block) else {
-                if let Some(seen) = account.replicas.get_mut(&node) {
-                    (seen.block, seen.synced) = (None, 0);
-                }
+                found = found.or(account.on_absent(block, node, restarts));
                 continue;
             };
             let (now, seen) = (stored.replica.block(), account.replicas.entry(node).or_default());

@@ -160,11 +160,11 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Hdfs>] = &[
         |lang| {
             word!(
                 lang,
-                "how many acknowledged bytes the NameNode has dropped from files",
-                "NameNode 从文件中去掉的已确认字节数"
+                "how many acknowledged bytes have been dropped from files, or have no replica left",
+                "已从文件中去掉或已没有任何副本的已确认字节数"
             )
         },
-        |monitor, _| FactValue::number(monitor.lost),
+        |monitor, _| FactValue::number(monitor.lost()),
     ),
     cluster_fact::<Hdfs>(
         "pipeline_recoveries",

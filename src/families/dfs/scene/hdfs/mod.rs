@@ -171,7 +171,7 @@ impl Portray for Hdfs {
             safe_mode: name_node.is_some_and(|node| node.safe_mode.is_some()),
             missing: below(1),
             under_replicated: below(cluster.setup().options.replication) - below(1),
-            lost: cluster.monitor().lost,
+            lost: cluster.monitor().lost(),
         }
     }
 

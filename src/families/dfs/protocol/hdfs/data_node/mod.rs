@@ -19,6 +19,8 @@ const REPLICAS_MAX: usize = 128;
 pub(crate) struct DataNode {
     pub(crate) stored: SortedMap<BlockId, Stored>,
     version: Version,
+    /// The number of the last request for a full report.
+    last_report: Option<u32>,
     journal: Journal<Hdfs>,
     /// The highest block that this incarnation has deleted or seen in recovery. No pipeline may create it or an earlier one.
     fence: BlockId,
@@ -73,7 +75,8 @@ impl DataNode {
         }
         let node = DataNode {
             stored,
-            version: Version { incarnation: cx.nonce(), changes: 0 },
+            version: Version { incarnation: cx.nonce(), changes: 0, reports: 0 },
+            last_report: None,
             journal,
             fence: BlockId(0),
             recovery: None,
@@ -129,10 +132,16 @@ impl DataNode {
     fn obey(&mut self, order: Order, known: Version, cx: &mut Context) {
         match order {
             Order::Report(number) => {
+                if self.last_report.replace(number) != Some(number) {
+                    self.version.reports = self.version.reports.wrapping_add(1);
+                }
                 let replicas = self.stored.values().map(|stored| stored.replica.summary()).collect();
                 let report = Message::BlockReport(number, self.version, replicas);
                 self.journal.send(NAME_NODE, report, Reason::Reports, cx.effects);
             }
+            // The NameNode counts on the replicas in a full report, and after a restart it does not know which deletions
+            // it had ordered. See HDFS-1972, and `blockContentsStale` in Hadoop's `DatanodeStorageInfo`.
+            Order::Invalidate(_) if known.reports != self.version.reports => {}
             // A replica that has changed since the NameNode decided is not the one that it meant.
             Order::Invalidate(id) => {
                 if self.stored.get(&id).is_some_and(|stored| stored.reported <= known.changes)

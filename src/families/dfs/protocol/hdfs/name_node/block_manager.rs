@@ -31,9 +31,15 @@ struct Reported {
     state: ReplicaState,
     /// Set if it is corrupt or in excess.
     mark: Option<Surplus>,
+    /// It is no longer in excess, but the order to delete it may still arrive. The next full report voids that order.
+    is_reprieved: bool,
 }
 
 impl Reported {
+    fn new(block: Block, state: ReplicaState, mark: Option<Surplus>) -> Reported {
+        Reported { block, state, mark, is_reprieved: false }
+    }
+
     fn matches(&self, block: Block) -> bool {
         self.block == block && self.state == ReplicaState::Finalized
     }
@@ -121,7 +127,7 @@ impl NameNode {
         } else {
             self.journal.send(
                 from,
-                Message::Commands(known, orders),
+                Message::Commands(Version { reports: version.reports, ..known }, orders),
                 Reason::HearsHeartbeat(from),
                 cx.effects,
             );
@@ -137,6 +143,9 @@ impl NameNode {
                 Some((_, false)) => None,
                 Some((block, true)) => self.surplus(from, replica, block, cx),
             };
+            if replica.mark == Some(Surplus::Excess) && surplus.is_none() {
+                self.reprieve(from, id, cx);
+            }
             if replica.mark != Some(Surplus::Corrupt) {
                 self.mark(from, replica.block, surplus.filter(|surplus| *surplus == Surplus::Excess));
             }
@@ -145,12 +154,30 @@ impl NameNode {
                 orders.push(Order::Invalidate(id));
             }
         }
+        if let Some(Peer { awaited: Some(number), replicas, .. }) = self.peers.get(&from)
+            && replicas.values().any(|replica| replica.is_reprieved)
+        {
+            cx.effects.note(Reason::RequestsReport(from));
+            orders.push(Order::Report(*number));
+        }
+    }
+
+    /// Withdraws a deletion. Only a report that is requested from now on proves that the DataNode will not execute it.
+    fn reprieve(&mut self, node: NodeId, id: BlockId, cx: &mut Context) {
+        if let Some(peer) = self.peers.get_mut(&node)
+            && let Some(replica) = peer.replicas.get_mut(&id)
+        {
+            replica.is_reprieved = true;
+            peer.awaited = Some(cx.nonce());
+        }
     }
 
     /// Even a stale or corrupt replica is kept while no good one is known.
     fn surplus(&self, node: NodeId, replica: Reported, block: Block, cx: &Context) -> Option<Surplus> {
         let mut others = self.holders(block);
-        others.retain(|other| *other != node);
+        others.retain(|other| {
+            *other != node && self.reporters(block.id).any(|(id, copy)| id == *other && !copy.is_reprieved)
+        });
         let first = *others.first()?;
         if !replica.matches(block) {
             return Some(Surplus::Stale);
@@ -209,10 +236,18 @@ impl NameNode {
         let Some(peer) = self.peers.get_mut(&from).filter(|peer| peer.awaited == Some(number)) else {
             return;
         };
+        // A report that a later deletion has overtaken would make the deleted replica count again.
+        if peer
+            .version
+            .is_some_and(|known| known.incarnation == version.incarnation && known.changes > version.changes)
+            && replicas.iter().any(|(block, _)| !peer.replicas.contains_key(&block.id))
+        {
+            return;
+        }
         let before = std::mem::take(&mut peer.replicas);
         for &(block, state) in replicas {
             let mark = before.get(&block.id).filter(|old| old.block == block).and_then(|old| old.mark);
-            peer.replicas.insert(block.id, Reported { block, state, mark });
+            peer.replicas.insert(block.id, Reported::new(block, state, mark));
         }
         (peer.version, peer.awaited) = (Some(version), None);
         cx.effects.note(Reason::RecordsReport(from));
@@ -227,13 +262,16 @@ impl NameNode {
         replica: Option<(Block, ReplicaState)>,
         cx: &mut Context,
     ) {
-        let previous = Version { changes: version.changes.saturating_sub(1), ..version };
-        let Some(peer) = self.peers.get_mut(&from).filter(|peer| peer.version == Some(previous)) else {
+        let is_previous = |known: Version| {
+            known.incarnation == version.incarnation && known.changes == version.changes.saturating_sub(1)
+        };
+        let Some(peer) = self.peers.get_mut(&from).filter(|peer| peer.version.is_some_and(is_previous))
+        else {
             return;
         };
         peer.version = Some(version);
         if let Some((block, state)) = replica {
-            peer.replicas.insert(id, Reported { block, state, mark: None });
+            peer.replicas.insert(id, Reported::new(block, state, None));
             self.transfers.remove(&id);
         } else {
             peer.replicas.remove(&id);
