@@ -74,6 +74,7 @@ impl Checkable for Monitoring {
             log_spool: stream.chance(700_000),
             log_ids: stream.chance(700_000),
             log_flush_us: stream.between(80_000, 250_000),
+            prometheus_3: stream.chance(500_000),
             ..Options::default()
         };
         let workload = Workload { think_us_mean: stream.between(60_000, 300_000), ..Workload::default() };
@@ -150,7 +151,7 @@ impl Checkable for Monitoring {
     fn audit(cluster: &Cluster<Self>, _: &(), _: &[OperationOf<Self>], audit: &mut Audit) {
         let (history, ledger) = (&cluster.monitor().history, &cluster.monitor().ledger);
         audit.hazard("log lines lost to a full buffer, a crash or a lost disk", ledger.lost);
-        audit.hazard("log lines indexed twice without document IDs", ledger.duplicates);
+        audit.hazard("log lines indexed twice, without document IDs or past retention", ledger.duplicates);
         audit.count("log lines written", ledger.written);
         audit.count("counter resets scraped", history.counter_resets);
         audit.count("pages", history.pages);

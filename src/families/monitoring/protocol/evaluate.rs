@@ -1,4 +1,4 @@
-//! Evaluates PromQL as Prometheus 2.42 does.
+//! Evaluates PromQL as Prometheus 2.42 does, or with `prometheus_3` as Prometheus 3 does.
 //!
 //! Values are `f64`, with only the four basic operations, which give the same result on every platform. The bits of a
 //! NaN do not, so a value becomes a [`Value`] before it enters any state or message.
@@ -51,12 +51,14 @@ impl Expr {
         match self {
             Expr::Number(number) => vec![(Labels::default(), *number)],
             Expr::Instant(selector) => {
-                select(selector, tsdb, &|target, column| tsdb.instant(target, column, at_ms))
+                let window = tsdb.lookback(at_ms);
+                select(selector, tsdb, &|target, column| tsdb.instant(target, column, &window))
             }
             Expr::Increase { selector, range_ms, is_rate } => {
                 let per_seconds = if *is_rate { *range_ms as f64 / 1e3 } else { 1.0 };
+                let window = tsdb.window(at_ms, *range_ms);
                 select(selector, tsdb, &|target, column| {
-                    tsdb.increase((target, column), at_ms, *range_ms, per_seconds)
+                    tsdb.increase((target, column), &window, per_seconds)
                 })
             }
             Expr::Aggregate(aggregation, by, inner) => {

@@ -64,6 +64,7 @@ impl Index {
     }
 
     /// How many retained documents are further copies of a line.
+    #[cfg(feature = "scene")]
     pub(crate) fn duplicates(&self) -> u64 {
         self.segments.iter().map(|segment| u64::from(segment.repeats)).sum()
     }

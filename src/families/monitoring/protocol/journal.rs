@@ -5,7 +5,8 @@ use lamplight_protocol::wal::{Recovered, Tail};
 
 use super::{Context, Reason, Record};
 
-/// The log is replaced by the node's state after this many appends.
+/// The log is replaced by the node's state after this many appends, or after a quarter of the state's records if that is
+/// more, so that the cost per append stays constant.
 const SLACK_RECORDS: usize = 256;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -50,8 +51,8 @@ impl Journal {
     #[track_caller]
     fn replace(&mut self, mut records: Vec<Record>, why: Reason, cx: &mut Context) {
         records.insert(0, Record::Header);
+        (self.first_valid, self.appends_left) = (self.requested + 1, SLACK_RECORDS.max(records.len() / 4));
         cx.effects.rewrite(records, why);
-        (self.first_valid, self.appends_left) = (self.requested + 1, SLACK_RECORDS);
     }
 
     #[track_caller]

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use lamplight_protocol::gauges::{Aggregate, Gauge};
 use lamplight_protocol::{EffectBody, NodeId, Observation};
 
+use super::documents::Documents;
 use super::index::Index;
 use super::server::Server;
 use super::{Monitoring, Reason, Role, Violation};
@@ -21,7 +22,9 @@ pub(crate) struct Ledger {
     pub(crate) written: u64,
     /// Lines that a full buffer dropped, or that a restarted server no longer has.
     pub(crate) lost: u64,
+    /// Further copies of a line, including those past retention.
     pub(crate) duplicates: u64,
+    documents: Documents,
     pub(crate) written_gauge: Gauge,
     pub(crate) indexed_gauge: Gauge,
     /// Numbers of documents in the index.
@@ -37,11 +40,17 @@ impl Ledger {
             written: 0,
             lost: 0,
             duplicates: 0,
+            documents: Documents::new(),
             written_gauge: Gauge::new(Aggregate::Level, INTERVAL_US),
             indexed_gauge: Gauge::new(Aggregate::Level, INTERVAL_US),
             durable: 0,
             acknowledged: 0,
         }
+    }
+
+    /// An injected fault has destroyed durable data of the index.
+    pub(super) fn excuse_index(&mut self) {
+        self.acknowledged = 0;
     }
 
     pub(super) fn observe(&mut self, step: &Observation<'_, Monitoring>, now_us: u64) -> Option<Violation> {
@@ -96,14 +105,11 @@ impl Ledger {
         now_us: u64,
     ) -> Option<Violation> {
         for effect in step.effects {
-            match effect.why {
-                Reason::DiskLost => self.acknowledged = 0,
-                Reason::Acknowledges { documents, .. } => {
-                    self.acknowledged = self.acknowledged.max(documents)
-                }
-                _ => {}
+            if let Reason::Acknowledges { documents, .. } = effect.why {
+                self.acknowledged = self.acknowledged.max(documents);
             }
         }
+        let repeats_retained = self.follow_documents(index);
         let durable = index.durable.unwrap_or(0);
         let fresh = index.segments.iter().rev().take_while(|segment| segment.end() > self.durable);
         for line in fresh.filter(|segment| segment.end() <= durable).flat_map(|segment| &segment.lines) {
@@ -114,14 +120,28 @@ impl Ledger {
             }
         }
         self.durable = durable;
-        let (recovered, acknowledged, before) = (index.documents(), self.acknowledged, self.duplicates);
+        let (recovered, acknowledged) = (index.documents(), self.acknowledged);
         self.indexed_gauge.record(now_us, recovered as i64);
-        self.duplicates = index.duplicates();
         if recovered < acknowledged {
             self.acknowledged = recovered;
             return Some(Violation::IndexDurability { acknowledged, recovered });
         }
-        (step.options.log_ids && self.duplicates > before)
+        (step.options.log_ids && repeats_retained)
             .then_some(Violation::Idempotence { copies: self.duplicates })
+    }
+
+    /// Counts the duplicates among the index's new documents, and returns whether it should have recognized one.
+    fn follow_documents(&mut self, index: &Index) -> bool {
+        self.documents.truncate(index.documents());
+        let known = index.segments.partition_point(|segment| segment.first < self.documents.count());
+        let was_durable =
+            |id| !self.in_transit.iter().any(|(_, other, _)| *other == id) && !self.missing.contains(&id);
+        let mut repeats_retained = false;
+        for segment in index.segments.iter().skip(known) {
+            let lines = segment.lines.iter().map(|line| (line.id, was_durable(line.id)));
+            repeats_retained |= self.documents.add(lines, self.durable);
+        }
+        self.duplicates = self.documents.duplicates();
+        repeats_retained
     }
 }

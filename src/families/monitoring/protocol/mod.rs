@@ -4,6 +4,7 @@
 //! what happened.
 
 pub(crate) mod alerts;
+mod documents;
 mod evaluate;
 pub(crate) mod history;
 mod index;
@@ -40,6 +41,9 @@ pub use options::{AlertRule, BreakRules, INDEX, Options, PAGER, PROMETHEUS, Rule
 pub use promtool::PromtoolTest;
 pub use reason::Reason;
 pub use search::Line;
+#[cfg(feature = "count-reads")]
+#[doc(hidden)]
+pub use tsdb::ROUNDS_READ;
 pub use tsdb::Round;
 
 /// An evaluation at each multiple of this time is a milestone, so that playback keeps moving while nothing fails.

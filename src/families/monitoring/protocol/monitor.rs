@@ -1,6 +1,6 @@
 //! The invariants, checked after every step.
 
-use lamplight_protocol::{Monitor, NodeId, Observation};
+use lamplight_protocol::{EffectBody, Fault, Monitor, NodeId, Observation};
 use serde::Serialize;
 
 use super::alerts::{Alerts, Name};
@@ -9,7 +9,7 @@ use super::ledger::Ledger;
 use super::metrics::{BUCKETS, COUNT, Labels, SERVED};
 use super::prometheus::Prometheus;
 use super::tsdb::Tsdb;
-use super::{Monitoring, Options, Reason};
+use super::{AlertRule, INDEX, Message, Monitoring, Options, PAGER, PROMETHEUS, Reason};
 
 /// A broken invariant.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize)]
@@ -30,8 +30,12 @@ pub enum Violation {
     AtLeastOnce { server: NodeId, lines: u64 },
     /// The index restarted with fewer documents than it had acknowledged.
     IndexDurability { acknowledged: u64, recovered: u64 },
-    /// The index has further copies of lines, although it uses their IDs.
+    /// The index has stored a line that it still retains, although it uses IDs. It has this many duplicates in all.
     Idempotence { copies: u64 },
+    /// A firing alert resolved before its expression had stopped holding for `keep_firing_for`, or did not resolve then.
+    AlertResolution { name: Name, has_resolved: bool, keep_firing_for_ms: u64 },
+    /// The last alert of this rule resolved, but Prometheus did not tell the pager.
+    ResolutionNotSent { name: Name },
 }
 
 /// Checks the invariants, and records what really happened.
@@ -43,7 +47,8 @@ pub struct Observer {
     evaluated_ms: Option<u64>,
     /// The results of the last evaluation, each with the time since which every evaluation has returned it.
     held: Vec<((Name, Labels), u64)>,
-    firing: Vec<(Name, Labels)>,
+    /// The firing alerts, each with the time since which no evaluation has returned it.
+    firing: Vec<((Name, Labels), Option<u64>)>,
 }
 
 impl Observer {
@@ -55,11 +60,10 @@ impl Observer {
         let mut violation = None;
         for effect in step.effects {
             match effect.why {
-                Reason::DiskLost => self.evaluated_ms = None,
                 Reason::PrometheusStarts { .. } => (self.held, self.firing) = Default::default(),
                 Reason::Evaluates { at_ms } => {
                     self.evaluated_ms = Some(at_ms);
-                    let timing = self.check_alerts(&prometheus.alerts, at_ms);
+                    let timing = self.check_alerts(&prometheus.alerts, at_ms, step);
                     violation = check_samples(&prometheus.tsdb, step.options).or(timing);
                 }
                 _ => {}
@@ -70,34 +74,73 @@ impl Observer {
         lost_ms.map(|at_ms| Violation::SampleDurability { at_ms }).or(violation)
     }
 
-    fn check_alerts(&mut self, alerts: &Alerts, at_ms: u64) -> Option<Violation> {
-        let since = |held: &[((Name, Labels), u64)], key| held.iter().find(|it| it.0 == key).map(|it| it.1);
-        self.held =
-            alerts.results.iter().map(|&key| (key, since(&self.held, key).unwrap_or(at_ms))).collect();
+    fn check_alerts(
+        &mut self,
+        alerts: &Alerts,
+        at_ms: u64,
+        step: &Observation<'_, Monitoring>,
+    ) -> Option<Violation> {
+        let rules: Vec<_> = step.options.alerts.iter().map(|rule| (Name::new(&rule.alert), rule)).collect();
+        let rule = |name| -> Option<&AlertRule> { find(&rules, name) };
+        self.held = alerts.results.iter().map(|&key| (key, find(&self.held, key).unwrap_or(at_ms))).collect();
+        let was_firing = std::mem::take(&mut self.firing);
+        let absent_since = |key| {
+            let is_absent = find(&self.held, key).is_none();
+            is_absent.then(|| find(&was_firing, key).flatten().unwrap_or(at_ms))
+        };
         let firing =
             alerts.active.iter().filter(|alert| alert.is_firing).map(|alert| (alert.name, alert.labels));
-        let was_firing = std::mem::replace(&mut self.firing, firing.collect());
-        alerts.results.iter().chain(&self.firing).find_map(|key @ &(name, _)| {
-            let for_ms = alerts.rules.iter().find(|rule| rule.name == name)?.for_ms;
-            let held_ms = since(&self.held, *key).map(|since_ms| at_ms.saturating_sub(since_ms));
-            let (is_due, is_firing) = (held_ms >= Some(for_ms), self.firing.contains(key));
-            let is_wrong = if is_due { !is_firing } else { is_firing && !was_firing.contains(key) };
+        self.firing = firing.map(|key| (key, absent_since(key))).collect();
+        let is_firing = |key| find(&self.firing, key).is_some();
+
+        let mut keys = alerts.results.iter().chain(self.firing.iter().map(|(key, _)| key));
+        let timing = keys.find_map(|&key| {
+            let name = key.0;
+            let for_ms = rule(name)?.for_us / 1_000;
+            let held_ms = find(&self.held, key).map(|since_ms| at_ms.saturating_sub(since_ms));
+            let is_due = held_ms >= Some(for_ms);
+            let is_wrong =
+                if is_due { !is_firing(key) } else { is_firing(key) && find(&was_firing, key).is_none() };
             is_wrong.then_some(Violation::AlertTiming { name, held_ms: held_ms.unwrap_or(0), for_ms })
-        })
+        });
+        let resolution = was_firing.iter().find_map(|&(key, _)| {
+            let (name, has_resolved) = (key.0, !is_firing(key));
+            let keep_firing_for_ms = rule(name)?.keep_firing_for_us / 1_000;
+            let is_due = absent_since(key)
+                .is_some_and(|since_ms| at_ms.saturating_sub(since_ms) >= keep_firing_for_ms);
+            if has_resolved != is_due {
+                return Some(Violation::AlertResolution { name, has_resolved, keep_firing_for_ms });
+            }
+            let is_last = has_resolved && self.firing.iter().all(|((other, _), _)| *other != name);
+            (is_last && !sends_resolution(step, name)).then_some(Violation::ResolutionNotSent { name })
+        });
+        timing.or(resolution)
     }
+}
+
+fn find<K: PartialEq, V: Copy>(pairs: &[(K, V)], key: K) -> Option<V> {
+    pairs.iter().find(|(other, _)| *other == key).map(|(_, value)| *value)
+}
+
+/// Whether the step sends the pager a notification without this rule.
+fn sends_resolution(step: &Observation<'_, Monitoring>, name: Name) -> bool {
+    step.effects.iter().any(|effect| {
+        matches!(&effect.body, EffectBody::Send { to: PAGER, message: Message::Alerts(_, firing) } if !firing.contains(&name))
+    })
 }
 
 fn check_samples(tsdb: &Tsdb, options: &Options) -> Option<Violation> {
     let (round, range_ms) = (tsdb.last()?, 3 * options.scrape_interval_us / 1_000);
+    let (lookback, window) = (tsdb.lookback(round.at_ms), tsdb.window(round.at_ms, range_ms));
     round.targets().into_iter().find_map(|target| {
         let Some(metrics) = round.metrics(target) else {
-            return tsdb.instant(target, SERVED, round.at_ms).map(|_| Violation::Staleness { target });
+            return tsdb.instant(target, SERVED, &lookback).map(|_| Violation::Staleness { target });
         };
         let is_cumulative = BUCKETS.map(|column| metrics.get(column)).is_sorted();
         if !is_cumulative || metrics.get(BUCKETS.end - 1) != metrics.get(COUNT) {
             return Some(Violation::CumulativeBuckets { target });
         }
-        let increase = tsdb.increase((target, SERVED), round.at_ms, range_ms, 1.0)?;
+        let increase = tsdb.increase((target, SERVED), &window, 1.0)?;
         (increase < 0.0).then_some(Violation::NegativeRate { target })
     })
 }
@@ -112,6 +155,14 @@ impl Monitor<Monitoring> for Observer {
 
     fn observe_host(&mut self, _: NodeId, now_us: u64, _: bool) {
         self.history.now_us = now_us;
+    }
+
+    fn observe_fault(&mut self, _: u64, fault: Fault) {
+        match fault {
+            Fault::DiskLost(PROMETHEUS) | Fault::DiskCorrupted(PROMETHEUS) => self.evaluated_ms = None,
+            Fault::DiskLost(INDEX) | Fault::DiskCorrupted(INDEX) => self.ledger.excuse_index(),
+            _ => {}
+        }
     }
 
     fn observe(&mut self, step: &Observation<'_, Monitoring>) -> Option<Violation> {

@@ -103,6 +103,11 @@ pub struct Options {
     pub log_flush_us: u64,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
+    /// Evaluates ranges as Prometheus 3 does rather than 2.42: a range excludes its start, and `rate` extrapolates by at
+    /// most half an interval toward a distant start.
+    // It is written only when it is set, so that files and links without it keep their checksums.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub prometheus_3: bool,
 }
 
 /// The query for the mean latency over a range such as `5s`.
@@ -130,6 +135,7 @@ impl Default for Options {
             log_ids: true,
             log_flush_us: 500_000,
             break_rules: BreakRules::default(),
+            prometheus_3: false,
         }
     }
 }

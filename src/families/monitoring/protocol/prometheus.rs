@@ -30,7 +30,7 @@ pub(crate) struct Prometheus {
 
 impl Prometheus {
     pub(super) fn start(disk: &Recovered<Record>, cx: &mut Context) -> Prometheus {
-        let mut tsdb = Tsdb::new(cx.options.break_rules.ignore_counter_resets);
+        let mut tsdb = Tsdb::new(cx.options);
         for record in &disk.records {
             if let Record::Round(round) = record {
                 tsdb.append(round.clone());

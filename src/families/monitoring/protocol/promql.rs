@@ -6,7 +6,7 @@ use super::metrics::{LABEL_NAMES, METRICS, label_text};
 
 pub(super) const QUERY_BYTES_MAX: usize = 300;
 const DEPTH_MAX: u8 = 16;
-const RANGE_MS_MAX: u64 = 3_600_000;
+pub(super) const RANGE_MS_MAX: u64 = 3_600_000;
 /// With this many digits, dividing by a power of ten gives the same number as Prometheus's parser.
 const DIGITS_MAX: usize = 15;
 /// No label has a larger value.
@@ -363,6 +363,9 @@ impl<'a> Parser<'a> {
             return self.expected("a quoted value without escapes", "带引号且不含转义的值");
         };
         self.advance(text.len() + 2);
+        // Prometheus 3 stores the bound 1 as "1.0" (Prometheus 3.0 migration guide, "le and quantile label values").
+        let is_whole_bound = |whole: &&str| name == "le" && whole.parse::<u64>().is_ok();
+        let text = text.strip_suffix(".0").filter(is_whole_bound).unwrap_or(text);
         Ok((position, (0..=LABEL_VALUE_MAX).find(|value| label_text(name, *value) == text), is_equal))
     }
 }

@@ -1,9 +1,9 @@
 //! Exports Prometheus's samples and rules as a unit test for `promtool test rules`.
 
 use super::alerts::Alerts;
-use super::metrics::{Labels, all_series};
+use super::metrics::{BOUNDS_US, Labels, all_series};
 use super::promql::Expr;
-use super::tsdb::{ROUNDS_MAX, Tsdb};
+use super::tsdb::{ROUNDS_MIN, Tsdb};
 use super::{Monitoring, Options};
 
 /// Two files for promtool. Save them in one folder as `rules.yml` and `test.yml`.
@@ -22,10 +22,21 @@ fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', "''").replace(|letter: char| letter.is_ascii_whitespace(), " "))
 }
 
+/// A query as a YAML string. promtool compares `le` as text, so whole bounds are spelled as in the exported series.
+fn quoted_query(query: &str) -> String {
+    let mut query = query.to_owned();
+    for whole in BOUNDS_US.iter().filter(|us| us.is_multiple_of(1_000_000)).map(|us| us / 1_000_000) {
+        for quote in ['"', '\''] {
+            query = query.replace(&format!("{quote}{whole}.0{quote}"), &format!("{quote}{whole}{quote}"));
+        }
+    }
+    quoted(&query)
+}
+
 fn rule_file(options: &Options) -> String {
     let mut text = "groups:\n- name: lamplight\n  rules:\n".to_owned();
     for rule in &options.alerts {
-        let (name, expr) = (quoted(&rule.alert), quoted(&rule.expr));
+        let (name, expr) = (quoted(&rule.alert), quoted_query(&rule.expr));
         let (for_ms, keep_ms) = (rule.for_us / 1_000, rule.keep_firing_for_us / 1_000);
         text +=
             &format!("  - {{alert: {name}, expr: {expr}, for: {for_ms}ms, keep_firing_for: {keep_ms}ms}}\n");
@@ -45,7 +56,7 @@ fn expression_test(query: &str, tsdb: &Tsdb, at_ms: u64, eval_ms: u64) -> String
         let value = value.millionths().filter(|value| ![i64::MIN, i64::MAX].contains(value))?;
         Some(format!("{{labels: '{{{labels}}}', value: {value}}}"))
     });
-    let expr = quoted(&format!("round(({query}) * 1e6) > -Inf < Inf"));
+    let expr = quoted_query(&format!("round(({query}) * 1e6) > -Inf < Inf"));
     format!(
         "  - {{eval_time: {eval_ms}ms, expr: {expr}, exp_samples: [{}]}}\n",
         samples.collect::<Vec<_>>().join(", ")
@@ -60,7 +71,7 @@ impl Monitoring {
         let stored = &self.prometheus()?.tsdb;
         let (last, interval_ms) = (stored.last()?, (options.scrape_interval_us / 1_000).max(1));
         let recent =
-            stored.newest_first().take_while(|round| last.at_ms - round.at_ms < ROUNDS_MAX * interval_ms);
+            stored.newest_first().take_while(|round| last.at_ms - round.at_ms < ROUNDS_MIN * interval_ms);
         let rounds: Vec<_> = recent.collect();
         let first_ms = rounds.last()?.at_ms;
         let times = || (first_ms..=last.at_ms).step_by(interval_ms as usize);
@@ -76,8 +87,7 @@ impl Monitoring {
                 &format!("  - {{series: '{series}', values: '{}'}}\n", values.collect::<Vec<_>>().join(" "));
         }
 
-        let (mut tsdb, mut alerts) =
-            (Tsdb::new(options.break_rules.ignore_counter_resets), Alerts::new(options));
+        let (mut tsdb, mut alerts) = (Tsdb::new(options), Alerts::new(options));
         let mut expressions = "  promql_expr_test:\n".to_owned();
         test += "  alert_rule_test:\n";
         for at_ms in times() {

@@ -1,5 +1,6 @@
-//! Prometheus's time series database: the most recent rounds of scrapes.
+//! Prometheus's time series database: the rounds of scrapes of the last hour.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
@@ -7,10 +8,12 @@ use lamplight_protocol::chunked::Chunked;
 use serde::{Deserialize, Serialize};
 
 use super::metrics::{Metrics, SUM, UP, decimal};
-use super::options::FIRST_SERVER;
+use super::options::{FIRST_SERVER, Options};
+use super::promql::RANGE_MS_MAX;
 
-/// The retention, in rounds.
-pub(super) const ROUNDS_MAX: u64 = 240;
+/// The retention is the longest range of a query, but at least this many rounds.
+pub(super) const ROUNDS_MIN: u64 = 240;
+const COLUMNS: usize = UP + 1;
 /// How far back an instant query looks for a sample: Prometheus's default of five minutes.
 const LOOKBACK_MS: u64 = 300_000;
 
@@ -80,85 +83,199 @@ fn in_base_units(value: u64, column: usize) -> f64 {
     if column == SUM { value as f64 / 1e6 } else { value as f64 }
 }
 
+#[cfg(feature = "count-reads")]
+thread_local! {
+    /// How many stored rounds this thread has read.
+    pub static ROUNDS_READ: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
+}
+
+/// Running totals of one target up to a round. A query subtracts two of them instead of reading every round between.
+#[derive(Clone, PartialEq, Debug, Default)]
+struct Totals {
+    /// The successful scrapes.
+    successes: u64,
+    /// For each series, the sum of the samples that were followed by a lower one.
+    before_resets: Arc<[u64; COLUMNS]>,
+    /// The position of the newest round with samples or staleness markers.
+    written: Option<u64>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+struct Stored {
+    round: Arc<Round>,
+    totals: Arc<[Totals]>,
+}
+
+impl Stored {
+    fn totals(&self, target: NodeId) -> Option<&Totals> {
+        self.totals.get(usize::from(target.0.checked_sub(FIRST_SERVER)?))
+    }
+
+    fn successes(&self, target: NodeId) -> u64 {
+        self.totals(target).map_or(0, |totals| totals.successes)
+    }
+
+    fn before_resets(&self, target: NodeId, column: usize) -> Option<u64> {
+        self.totals(target)?.before_resets.get(column).copied()
+    }
+
+    fn value(&self, target: NodeId, column: usize) -> Option<f64> {
+        match self.round.point(target, column) {
+            Point::Value(value) => Some(in_base_units(value, column)),
+            Point::Stale | Point::Missing => None,
+        }
+    }
+}
+
+/// The rounds that a selector covers.
+pub(super) struct Window {
+    at_ms: u64,
+    range_ms: u64,
+    positions: Range<u64>,
+}
+
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Tsdb {
-    rounds: Chunked<Arc<Round>>,
+    rounds: Chunked<Stored>,
+    /// For each target, the newest sample of each series.
+    latest: Vec<[u64; COLUMNS]>,
+    retained_rounds: u64,
+    is_version_3: bool,
     /// [`Rule::IgnoreCounterResets`](super::Rule) is broken.
     ignores_resets: bool,
 }
 
 impl Tsdb {
-    pub(super) fn new(ignores_resets: bool) -> Tsdb {
-        Tsdb { rounds: Chunked::starting_at(0), ignores_resets }
+    pub(super) fn new(options: &Options) -> Tsdb {
+        let interval_ms = (options.scrape_interval_us / 1_000).max(1);
+        Tsdb {
+            rounds: Chunked::starting_at(0),
+            latest: Vec::new(),
+            retained_rounds: ROUNDS_MIN.max(RANGE_MS_MAX / interval_ms + 1),
+            is_version_3: options.prometheus_3,
+            ignores_resets: options.break_rules.ignore_counter_resets,
+        }
     }
 
     /// Adds a round, unless it is out of order.
     pub(super) fn append(&mut self, round: Arc<Round>) {
-        if self.last().is_none_or(|last| last.at_ms < round.at_ms) {
-            self.rounds.push(round);
-            self.rounds.forget_before(self.rounds.end().saturating_sub(ROUNDS_MAX));
+        if self.last().is_some_and(|last| last.at_ms >= round.at_ms) {
+            return;
         }
+        self.latest.resize(round.scrapes.len(), [0; COLUMNS]);
+        let (previous, position) = (self.rounds.last(), self.rounds.end());
+        let totals = (FIRST_SERVER..).map(NodeId).zip(&mut self.latest).map(|(target, latest)| {
+            let mut totals = previous.and_then(|stored| stored.totals(target)).cloned().unwrap_or_default();
+            totals.successes += u64::from(round.metrics(target).is_some());
+            if round.scrape(target) != Some(&Scrape::Down) {
+                totals.written = Some(position);
+            }
+            for (column, latest) in latest.iter_mut().enumerate() {
+                let Point::Value(value) = round.point(target, column) else { continue };
+                if value < *latest
+                    && let Some(sum) = Arc::make_mut(&mut totals.before_resets).get_mut(column)
+                {
+                    *sum = sum.wrapping_add(*latest);
+                }
+                *latest = value;
+            }
+            totals
+        });
+        let totals = totals.collect();
+        self.rounds.push(Stored { round, totals });
+        self.rounds.forget_before(self.rounds.end().saturating_sub(self.retained_rounds));
     }
 
     pub(crate) fn last(&self) -> Option<&Round> {
-        self.rounds.last().map(Arc::as_ref)
+        self.rounds.last().map(|stored| stored.round.as_ref())
     }
 
     pub(crate) fn newest_first(&self) -> impl Iterator<Item = &Arc<Round>> {
-        (self.rounds.start()..self.rounds.end()).rev().filter_map(|position| self.rounds.get(position))
+        (self.rounds.start()..self.rounds.end()).rev().filter_map(|position| Some(&self.get(position)?.round))
     }
 
-    /// The rounds in a range, newest first. Both ends are included, as in Prometheus 2.
-    fn range(&self, at_ms: u64, range_ms: u64) -> impl Iterator<Item = &Arc<Round>> {
-        let past = self.newest_first().skip_while(move |round| round.at_ms > at_ms);
-        past.take_while(move |round| at_ms - round.at_ms <= range_ms)
+    fn get(&self, position: u64) -> Option<&Stored> {
+        #[cfg(feature = "count-reads")]
+        ROUNDS_READ.set(ROUNDS_READ.get() + 1);
+        self.rounds.get(position)
+    }
+
+    /// The first of these positions at which `is_before` no longer holds.
+    fn search(&self, positions: &Range<u64>, is_before: impl Fn(&Stored) -> bool) -> u64 {
+        self.rounds.partition_point(positions.start, positions.end, |stored| {
+            #[cfg(feature = "count-reads")]
+            ROUNDS_READ.set(ROUNDS_READ.get() + 1);
+            is_before(stored)
+        })
+    }
+
+    /// A range includes its end. Only Prometheus 2 also includes its start (Prometheus 3.0 migration guide, "PromQL").
+    pub(super) fn window(&self, at_ms: u64, range_ms: u64) -> Window {
+        let all = self.rounds.start()..self.rounds.end();
+        let oldest_ms = (at_ms + u64::from(self.is_version_3)).saturating_sub(range_ms);
+        let start = self.search(&all, |stored| stored.round.at_ms < oldest_ms);
+        let end = self.search(&all, |stored| stored.round.at_ms <= at_ms);
+        Window { at_ms, range_ms, positions: start..end }
+    }
+
+    /// The rounds in which an instant selector looks for a sample.
+    pub(super) fn lookback(&self, at_ms: u64) -> Window {
+        self.window(at_ms, LOOKBACK_MS)
     }
 
     /// The newest sample of a series, unless a staleness marker follows it.
-    pub(super) fn instant(&self, target: NodeId, column: usize, at_ms: u64) -> Option<f64> {
-        let mut points = self.range(at_ms, LOOKBACK_MS).map(|round| round.point(target, column));
-        match points.find(|point| *point != Point::Missing)? {
-            Point::Value(value) => Some(in_base_units(value, column)),
-            Point::Stale | Point::Missing => None,
+    pub(super) fn instant(&self, target: NodeId, column: usize, window: &Window) -> Option<f64> {
+        let newest = window.positions.clone().next_back()?;
+        let position = if column == UP { newest } else { self.get(newest)?.totals(target)?.written? };
+        self.get(position).filter(|_| window.positions.contains(&position))?.value(target, column)
+    }
+
+    /// The rounds with the first and the last sample of a series, and the number of samples.
+    fn ends(&self, target: NodeId, column: usize, positions: &Range<u64>) -> Option<(&Stored, &Stored, u64)> {
+        let (mut first, mut last) = (self.get(positions.start)?, self.get(positions.clone().next_back()?)?);
+        if column == UP {
+            return Some((first, last, positions.end - positions.start));
         }
+        let starts_up = first.round.metrics(target).is_some();
+        let (before, through) = (first.successes(target) - u64::from(starts_up), last.successes(target));
+        if !starts_up {
+            first = self.get(self.search(positions, |stored| stored.successes(target) <= before))?;
+        }
+        if last.round.metrics(target).is_none() {
+            last = self.get(self.search(positions, |stored| stored.successes(target) < through))?;
+        }
+        Some((first, last, through - before))
     }
 
     /// PromQL's `increase`, divided by `per_seconds`. It needs two samples in the range.
     ///
     /// A counter that falls has been reset, and has counted from zero since. The result is extrapolated to each end of
-    /// the range that is close to a sample, and otherwise by half a scrape interval, but never to before the counter was 0.
+    /// the range that is close to a sample, and otherwise by half a scrape interval, but never to before the counter was 0
+    /// (`extrapolatedRate` in Prometheus's `promql/functions.go`).
     pub(super) fn increase(
         &self,
         (target, column): (NodeId, usize),
-        at_ms: u64,
-        range_ms: u64,
+        window: &Window,
         per_seconds: f64,
     ) -> Option<f64> {
-        let mut samples = self.range(at_ms, range_ms).filter_map(|round| match round.point(target, column) {
-            Point::Value(value) => Some((round.at_ms, in_base_units(value, column))),
-            Point::Stale | Point::Missing => None,
-        });
-        let (last_ms, last) = samples.next()?;
-        let (mut first_ms, mut first, mut gaps, mut before_resets) = (last_ms, last, 0u32, 0.0);
-        for (earlier_ms, earlier) in samples {
-            if earlier > first && !self.ignores_resets {
-                before_resets += earlier;
-            }
-            (first_ms, first, gaps) = (earlier_ms, earlier, gaps + 1);
-        }
-        if gaps == 0 {
-            return None;
-        }
-        let growth = last - first + before_resets;
+        let (oldest, newest, samples) =
+            self.ends(target, column, &window.positions).filter(|(.., samples)| *samples >= 2)?;
+        let (first, last) = (oldest.value(target, column)?, newest.value(target, column)?);
+        let (first_ms, last_ms) = (oldest.round.at_ms, newest.round.at_ms);
+        let before_resets =
+            newest.before_resets(target, column)?.wrapping_sub(oldest.before_resets(target, column)?);
+        let growth =
+            last - first + if self.ignores_resets { 0.0 } else { in_base_units(before_resets, column) };
         let seconds = |ms: u64| ms as f64 / 1e3;
         let sampled = seconds(last_ms - first_ms);
-        let mean_gap = sampled / f64::from(gaps);
-        let mut lead = seconds(range_ms - (at_ms - first_ms));
-        if growth > 0.0 {
-            lead = lead.min(sampled * (first / growth));
-        }
+        let mean_gap = sampled / (samples - 1) as f64;
         let reach = |distance: f64| if distance < mean_gap * 1.1 { distance } else { mean_gap / 2.0 };
-        let covered = sampled + reach(lead) + reach(seconds(at_ms - last_ms));
+        let to_start = seconds(window.range_ms - (window.at_ms - first_ms));
+        let to_zero = if growth > 0.0 { sampled * (first / growth) } else { f64::INFINITY };
+        // Prometheus 2.42 applies the two limits in the opposite order to later versions.
+        let lead =
+            if self.is_version_3 { reach(to_start).min(to_zero) } else { reach(to_start.min(to_zero)) };
+        let covered = sampled + lead + reach(seconds(window.at_ms - last_ms));
         Some(growth * (covered / sampled / per_seconds))
     }
 }

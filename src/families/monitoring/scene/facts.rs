@@ -273,8 +273,8 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Monitoring>] = &[
         |lang| {
             word!(
                 lang,
-                "the documents in the index that are further copies of a line",
-                "索引中属于重复副本的文档数"
+                "the indexed documents that are further copies of a line, including those past retention",
+                "已写入索引的重复副本数，包括超出保留期的"
             )
         },
         |observer, _| FactValue::number(observer.ledger.duplicates),

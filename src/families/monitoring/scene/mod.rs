@@ -90,6 +90,7 @@ impl Portray for Monitoring {
             "log_spool" => word!(lang, "Log buffer on disk", "日志缓冲区存于磁盘"),
             "log_ids" => word!(lang, "Deduplicate logs by ID", "按 ID 对日志去重"),
             "log_flush_us" => word!(lang, "Log flush interval, µs", "日志发送间隔（µs）"),
+            "prometheus_3" => word!(lang, "Ranges as in Prometheus 3", "按 Prometheus 3 计算区间"),
             _ => return None,
         })
     }

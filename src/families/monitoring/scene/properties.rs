@@ -48,6 +48,14 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
             ),
         ),
         Property::invariant(
+            word!(lang, "Alert Resolution", "告警解除"),
+            word!(
+                lang,
+                "An alert resolves exactly when its expression has stopped holding for keep_firing_for, and the pager is notified.",
+                "告警恰好在其表达式持续不成立达到 keep_firing_for 时解除，并通知寻呼器。"
+            ),
+        ),
+        Property::invariant(
             word!(lang, "At-Least-Once Delivery", "至少一次投递"),
             word!(
                 lang,
@@ -67,8 +75,8 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
             word!(lang, "Idempotent Indexing", "幂等写入"),
             word!(
                 lang,
-                "With document IDs, the index stores each line at most once.",
-                "使用文档 ID 时，索引对每行日志最多保存一次。"
+                "With document IDs, the index never stores a line that it still retains.",
+                "使用文档 ID 时，索引不会再次保存仍在保留期内的日志行。"
             ),
         ),
         Property::client_history(

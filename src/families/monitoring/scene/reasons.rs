@@ -356,6 +356,31 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
                 plural(copies)
             ),
         ),
+        Violation::AlertResolution { name, has_resolved, keep_firing_for_ms } => {
+            let keep = seconds(keep_firing_for_ms);
+            let facts = if has_resolved {
+                say!(
+                    lang,
+                    "{name} resolved before its expression had stopped holding for {keep}.",
+                    "{name} 的表达式不成立的时间还不到 {keep}，告警却已解除。"
+                )
+            } else {
+                say!(
+                    lang,
+                    "{name} is still firing, although its expression has not held for at least {keep}.",
+                    "{name} 的表达式已至少有 {keep} 不成立，告警却仍在触发。"
+                )
+            };
+            (word!(lang, "Alert Resolution", "告警解除"), facts)
+        }
+        Violation::ResolutionNotSent { name } => (
+            word!(lang, "Alert Resolution", "告警解除"),
+            say!(
+                lang,
+                "{name} has resolved, but Prometheus did not notify the pager.",
+                "{name} 已解除，但 Prometheus 没有通知寻呼器。"
+            ),
+        ),
     };
     (name.to_owned(), facts)
 }

@@ -2,9 +2,11 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::panic, reason = "a test fails by panicking")]
 
+mod field;
 mod headlines;
 mod input;
 mod oracle;
+mod resolution;
 mod scenarios;
 mod seeds;
 

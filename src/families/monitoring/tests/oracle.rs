@@ -16,9 +16,16 @@ fn oracle(file: &str) -> PathBuf {
 }
 
 fn record(run: &str) -> Recording<Monitoring> {
+    record_with(run, &[])
+}
+
+fn record_with(run: &str, options: &[(&str, Value)]) -> Recording<Monitoring> {
     let read = |file| serde_json::from_str::<Value>(&fs::read_to_string(oracle(file)).unwrap()).unwrap();
     let mut setup = read("runs.json")[run].take();
     setup["options"]["alerts"] = read("alerts.json");
+    for (name, value) in options {
+        setup["options"][name] = value.clone();
+    }
     let setup: ClusterSetup<Monitoring> = serde_json::from_value(setup).unwrap();
     setup.validate().unwrap();
     let mut recording = Recording::new(Arc::new(setup), 1);
@@ -81,4 +88,57 @@ fn the_running_prometheus_fired_the_exported_alerts_and_each_rule_both_fired_and
         rules.len() >= 10 && times_firing.iter().all(|times| (1..30).contains(times)),
         "{times_firing:?}"
     );
+}
+
+/// Prometheus 3's `increase`, read from every sample. Times are in seconds.
+fn increase_in_version_3(samples: &[(f64, f64)], at: f64, range: f64) -> Option<f64> {
+    let inside: Vec<_> = samples.iter().filter(|(time, _)| at - range < *time && *time <= at).collect();
+    let [(start, first), .., (end, _)] = inside[..] else { return None };
+    let growth: f64 = inside
+        .windows(2)
+        .map(|pair| if pair[1].1 < pair[0].1 { pair[1].1 } else { pair[1].1 - pair[0].1 })
+        .sum();
+    let gap = (end - start) / (inside.len() - 1) as f64;
+    let [mut lead, tail] = [start - (at - range), at - end]
+        .map(|distance| if distance >= 1.1 * gap { gap / 2.0 } else { distance });
+    if growth > 0.0 {
+        lead = lead.min((end - start) * first / growth);
+    }
+    Some(growth * (end - start + lead + tail) / (end - start))
+}
+
+/// The recorded promtool is version 2, so this mode is compared with the definition instead.
+#[test]
+fn prometheus_3_excludes_the_start_of_a_range_and_limits_extrapolation() {
+    let selector = r#"http_requests_total{instance="n6",code="200"}"#;
+    let query = format!("increase({selector}[2s])");
+    for run in RUNS {
+        let recording =
+            record_with(run, &[("prometheus_3", true.into()), ("traffic_query", query.as_str().into())]);
+        let test = export(&recording.at(recording.steps())).test;
+        let values =
+            test.split_once(&format!("'{selector}', values: '")).unwrap().1.split_once('\'').unwrap().0;
+        let times = || (0..).map(|round| f64::from(round) / 2.0);
+        let samples: Vec<_> = times()
+            .zip(values.split(' '))
+            .filter_map(|(time, value)| Some((time, value.parse().ok()?)))
+            .collect();
+        let results: Vec<_> = test.lines().filter(|line| line.contains(&query)).collect();
+        assert!(results.len() >= 30);
+        for (at, line) in times().zip(results) {
+            let found = line
+                .split_once("value: ")
+                .map(|(_, rest)| rest.trim_end_matches(['}', ']']).parse::<i64>().unwrap());
+            let expected = increase_in_version_3(&samples, at, 2.0).map(|value| (value * 1e6).round() as i64);
+            assert_eq!(found, expected, "{run}: {line}");
+        }
+    }
+}
+
+#[test]
+fn an_export_spells_a_whole_bound_as_its_series_do() {
+    let query = r#"http_request_duration_seconds_bucket{le="5.0"}"#;
+    let recording = record_with("faults", &[("traffic_query", query.into())]);
+    let test = export(&recording.at(recording.steps())).test;
+    assert!(test.contains(&query.replace("5.0", "5")) && !test.contains(query));
 }
