@@ -23,7 +23,7 @@ impl Checkable for Swim {
             _ => Detector::Lifeguard,
         };
         let period_us = stream.between(60_000, 120_000);
-        let options = Options {
+        let mut options = Options {
             detector,
             period_us,
             timeout_us: stream.between(2 * period_us, 4 * period_us),
@@ -38,6 +38,10 @@ impl Checkable for Swim {
             push_pull_periods: stream.between(2, 12) as u16,
             ..Options::default()
         };
+        options.fixed_ack_timeout = stream.chance(500_000);
+        if stream.chance(300_000) {
+            options.ack_timeout_us = stream.between(period_us / 10, period_us - 1);
+        }
         let workload = Workload { think_us_mean: 300_000, ..Workload::default() };
         ClusterSetup { nodes, options, workload: Some(workload), ..ClusterSetup::default() }
     }

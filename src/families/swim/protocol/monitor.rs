@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::{EffectBody, Monitor, NodeId, NodeSet, Observation};
+use lamplight_protocol::{EffectBody, Fault, Input, Monitor, NodeId, NodeSet, Observation};
 use serde::Serialize;
 
 use super::{Belief, Detector, Options, Quality, Reason, State, SuspicionTimeout, Swim};
@@ -25,6 +25,8 @@ pub enum Violation {
     Forgotten { node: NodeId, announced: u32, recovered: u32 },
     /// Ack Freshness: a probe of `member` by `observer` succeeded, although `member` was down throughout.
     StaleAck { observer: NodeId, member: NodeId },
+    /// Update Precedence: `observer` listed `member` as dead or left, and has readmitted it on a mere suspicion.
+    Readmitted { observer: NodeId, member: NodeId },
 }
 
 /// What one node knows of one peer.
@@ -92,6 +94,8 @@ pub struct SwimMonitor {
     active: NodeSet,
     now_us: u64,
     is_paused: bool,
+    /// Whether this step handles one message, which has at most one update per member.
+    is_one_message: bool,
 }
 
 impl SwimMonitor {
@@ -155,9 +159,6 @@ impl SwimMonitor {
     fn check_incarnation(&mut self, step: &Observation<'_, Swim>, node: &Swim) -> Option<Violation> {
         let own = node.view().get(step.node.index())?.incarnation;
         let (ever, on_this_disk) = self.announced.get_mut(step.node.index())?;
-        if step.effects.iter().any(|effect| effect.why == Reason::LostDisk) {
-            *on_this_disk = 0;
-        }
         let announced = *on_this_disk;
         let announces = |why| matches!(why, Reason::Joins(_) | Reason::Refutes(_) | Reason::Leaves);
         if own < announced || step.effects.iter().any(|effect| announces(effect.why)) {
@@ -188,6 +189,8 @@ impl SwimMonitor {
                 violation = Some(Violation::Regressed { observer, member, old, new });
             } else if self.announced.get(member.index()).is_some_and(|(ever, _)| new.incarnation > *ever) {
                 violation = Some(Violation::Forged { observer, member, incarnation: new.incarnation });
+            } else if self.is_one_message && !old.state.is_member() && new.state == State::Suspect {
+                violation = Some(Violation::Readmitted { observer, member });
             }
         }
         violation
@@ -255,11 +258,24 @@ impl Monitor<Swim> for SwimMonitor {
             active: NodeSet::EMPTY,
             now_us: 0,
             is_paused: false,
+            is_one_message: false,
         }
     }
 
     fn observe_host(&mut self, _: NodeId, now_us: u64, is_paused: bool) {
         (self.now_us, self.is_paused) = (now_us, is_paused);
+    }
+
+    fn observe_input(&mut self, _: NodeId, _: u64, input: &Input<Swim>) {
+        self.is_one_message = matches!(input, Input::Message { .. });
+    }
+
+    fn observe_fault(&mut self, _: u64, fault: Fault) {
+        if let Fault::DiskLost(node) | Fault::DiskCorrupted(node) = fault
+            && let Some((_, on_this_disk)) = self.announced.get_mut(node.index())
+        {
+            *on_this_disk = 0;
+        }
     }
 
     fn observe(&mut self, step: &Observation<'_, Swim>) -> Option<Violation> {
@@ -269,6 +285,7 @@ impl Monitor<Swim> for SwimMonitor {
             let list = self.check_list(step.node, node, step.options);
             own.or(list).or(self.check_probes(step, node.now_us))
         });
+        self.is_one_message = false;
         let lists = |observer: NodeId, member: NodeId| {
             let node = step.nodes.get(observer.index()).and_then(Option::as_ref);
             node.and_then(|node| node.view().get(member.index()))

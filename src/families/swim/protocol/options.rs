@@ -81,6 +81,10 @@ pub struct Options {
     pub push_pull_periods: u16,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
+    /// Whether Lifeguard's local health stretches only the period, as in memberlist, and not the Ack timeout too.
+    // It is written only when it is set, so that files and links without it keep their checksums.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub fixed_ack_timeout: bool,
 }
 
 impl Default for Options {
@@ -100,6 +104,7 @@ impl Default for Options {
             gossip_fanout: 0,
             push_pull_periods: 10,
             break_rules: BreakRules::default(),
+            fixed_ack_timeout: false,
         }
     }
 }
@@ -152,10 +157,10 @@ impl Options {
             "必须大于 period_us，否则会在两次心跳之间超时",
         );
         refuse(
-            in_range && self.detector.probes() && self.ack_timeout_us > self.period_us / 3,
+            in_range && self.detector.probes() && self.ack_timeout_us >= self.period_us,
             "ack_timeout_us",
-            "must be at most a third of period_us: an indirect probe takes two more round trips",
-            "至多为 period_us 的三分之一：间接探测还需要两次往返",
+            "must be less than period_us, or no time is left for an indirect probe",
+            "必须小于 period_us，否则没有时间进行间接探测",
         );
         invalid
     }

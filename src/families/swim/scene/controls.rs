@@ -72,6 +72,7 @@ pub(super) fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         "phi_deviation_us_min" => word!(lang, "φ min deviation, µs", "φ 最小标准差（µs）"),
         "phi_pause_us" => word!(lang, "φ acceptable pause, µs", "φ 可接受停顿（µs）"),
         "ack_timeout_us" => word!(lang, "Ack timeout, µs", "Ack 超时（µs）"),
+        "fixed_ack_timeout" => word!(lang, "Fixed Ack timeout", "固定 Ack 超时"),
         "indirect_probes" => word!(lang, "Indirect probes", "间接探测数"),
         "suspicion_periods" => word!(lang, "Suspicion timeout, periods", "怀疑超时（周期数）"),
         "confirmations" => word!(lang, "Lifeguard confirmations", "Lifeguard 确认数"),

@@ -29,8 +29,8 @@ fn invariants(lang: Lang) -> [Property; 6] {
             word!(lang, "Update Precedence", "更新优先级"),
             word!(
                 lang,
-                "A SWIM entry only moves to a higher incarnation, or to a later state in the same one.",
-                "SWIM 的条目只会变为更大的化身编号，或同一化身中更靠后的状态。"
+                "A SWIM entry only moves to a higher incarnation, or to a later state in the same one. A suspicion never readmits a node.",
+                "SWIM 的条目只会变为更大的化身编号，或同一化身中更靠后的状态；怀疑不会让节点重新成为成员。"
             ),
         ),
         Property::invariant(
@@ -124,6 +124,14 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
                 lang,
                 "{observer}'s probe succeeded, but {member} was down throughout.",
                 "{observer} 的探测成功了，但 {member} 在此期间一直处于崩溃状态。"
+            ),
+        ),
+        Violation::Readmitted { observer, member } => (
+            precedence,
+            say!(
+                lang,
+                "{observer} had removed {member}, but a mere suspicion has made it a member again.",
+                "{observer} 已移除 {member}，却仅因一条怀疑就重新将它列为成员。"
             ),
         ),
     };

@@ -4,13 +4,14 @@ use std::fmt::Write;
 
 use lamplight_scene::{Lang, word};
 
-pub(crate) const DETECTORS: [&str; 4] = ["heartbeat", "phi", "swim", "lifeguard"];
+pub(crate) const DETECTORS: [&str; 5] = ["heartbeat", "phi", "swim", "lifeguard", "phi-akka"];
 /// Each detector's color and marker. The colors stay distinct with color blindness.
-const STYLES: [(&str, &str); 4] = [
+const STYLES: [(&str, &str); 5] = [
     ("#555555", "m-3,-3h6v6h-6z"),
     ("#0072b2", "m0,-4.5l4.5,4.5l-4.5,4.5l-4.5,-4.5z"),
     ("#d55e00", "m0,-4.5l4.5,8h-9z"),
     ("#007a58", "m-3.5,0a3.5,3.5 0 1 0 7,0a3.5,3.5 0 1 0 -7,0z"),
+    ("#a8478a", "m0,4.5l4.5,-8h-9z"),
 ];
 
 #[derive(Clone, Copy)]
@@ -30,7 +31,7 @@ fn y(per_minute: f64) -> f64 {
     if per_minute == 0.0 { 280.0 } else { 212.0 - 33.0 * per_minute.log10() }
 }
 
-pub(crate) fn svg(title: &str, curves: &[Vec<Point>; 4], lang: Lang) -> String {
+pub(crate) fn svg(title: &str, curves: &[Vec<Point>; 5], lang: Lang) -> String {
     let mut svg = String::from(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"360\" height=\"326\" viewBox=\"0 0 360 326\" \
          font-family=\"sans-serif\" font-size=\"12\" fill=\"#222\">\n\
@@ -54,17 +55,26 @@ pub(crate) fn svg(title: &str, curves: &[Vec<Point>; 4], lang: Lang) -> String {
         path(&format!("M{:.1},70V280", x(seconds)), "#e2e2e2", "none");
         text(x(seconds), 299.0, "middle", &seconds.to_string());
     }
-    let names =
-        [word!(lang, "fixed timeout", "固定超时"), word!(lang, "φ accrual", "φ 累积"), "SWIM", "Lifeguard"];
-    for (((curve, (color, marker)), name), left) in
-        curves.iter().zip(STYLES).zip(names).zip([18.0, 126.0, 212.0, 280.0])
-    {
+    let names = [
+        word!(lang, "fixed timeout", "固定超时"),
+        word!(lang, "φ accrual", "φ 累积"),
+        "SWIM",
+        "Lifeguard",
+        word!(lang, "φ with Akka’s pause", "φ，采用 Akka 的停顿"),
+    ];
+    for (((curve, (color, marker)), name), (left, top)) in curves.iter().zip(STYLES).zip(names).zip([
+        (18.0, 37.0),
+        (126.0, 37.0),
+        (212.0, 37.0),
+        (280.0, 37.0),
+        (126.0, 55.0),
+    ]) {
         let points: Vec<_> =
             curve.iter().map(|point| format!("{:.1},{:.1}", x(point.seconds), y(point.per_minute))).collect();
         path(&format!("M{}", points.join("L")), color, "none");
         let markers = points.iter().map(|point| format!("M{point}{marker}")).collect::<String>();
-        path(&format!("{markers}M{left},42{marker}"), "none", color);
-        text(left + 9.0, 46.0, "start", name);
+        path(&format!("{markers}M{left},{top}{marker}"), "none", color);
+        text(left + 9.0, top + 4.0, "start", name);
     }
     svg + &texts + "</svg>\n"
 }

@@ -133,8 +133,8 @@ fn invalid_options_are_refused_with_field_and_reason() {
         (json!({ "nodes": 1 }), "nodes: must be at least 2"),
         (json!({ "nodes": 33, "options": { "detector": "phi" } }), "nodes: must be at most 32"),
         (
-            json!({ "options": { "ack_timeout_us": 40_000 } }),
-            "options.ack_timeout_us: must be at most a third",
+            json!({ "options": { "ack_timeout_us": 100_000 } }),
+            "options.ack_timeout_us: must be less than period_us",
         ),
         (
             json!({ "options": { "detector": "heartbeat", "timeout_us": 100_000 } }),

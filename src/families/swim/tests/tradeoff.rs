@@ -24,10 +24,13 @@ fn experiments() -> Vec<(String, Value)> {
     for (condition, setup) in plan["conditions"].as_object().unwrap() {
         for sweep in plan["sweeps"].as_array().unwrap() {
             let (detector, option) = (sweep["detector"].as_str().unwrap(), sweep["option"].as_str().unwrap());
+            let name = sweep["name"].as_str().unwrap_or(detector);
             for value in sweep["values"].as_array().unwrap() {
                 let mut setup = setup.clone();
-                setup["options"] = json!({ "detector": detector, option: value });
-                all.push((format!("{condition}\t{detector}\t{value}"), setup));
+                setup["options"] = sweep["options"].clone();
+                setup["options"]["detector"] = json!(detector);
+                setup["options"][option] = value.clone();
+                all.push((format!("{condition}\t{name}\t{value}"), setup));
             }
         }
     }

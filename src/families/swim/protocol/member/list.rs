@@ -61,6 +61,10 @@ impl Member {
         if belief < current && !(belief.state == State::Alive && cx.breaks(Rule::AcceptStaleAlive)) {
             return;
         }
+        // A suspicion is no evidence of life, so it must not readmit a node (`suspectNode` in memberlist's `state.go`).
+        if belief.state == State::Suspect && !current.state.is_member() {
+            return;
+        }
         cx.effects.note(why);
         self.set(node, belief);
         self.broadcasts.push(update);

@@ -6,7 +6,7 @@ use super::Member;
 use crate::protocol::context::{Context, ContextExt};
 use crate::protocol::{Belief, Detector, Kind, Reason, Rule, State, Timer, Update};
 
-/// An unhealthy node stretches its period and its Ack timeout to at most eight times their length.
+/// An unhealthy node stretches its period, and by default its Ack timeout, to at most eight times their length.
 pub(in crate::protocol) const HEALTH_MAX: u8 = 7;
 
 /// A probe that has had no Ack yet.
@@ -72,7 +72,9 @@ impl Member {
         let sequence = self.next_sequence();
         self.probe = Some(Probe { target, belief: self.belief(target), sequence, silent_helpers: None });
         self.send(target, Kind::Ping(sequence), why, cx);
-        cx.effects.set_timer(Timer::Ack, cx.options.ack_timeout_us * scale, why);
+        // memberlist scales only the period (`probeNode` in its `state.go`).
+        let ack_scale = if cx.options.fixed_ack_timeout { 1 } else { scale };
+        cx.effects.set_timer(Timer::Ack, cx.options.ack_timeout_us * ack_scale, why);
     }
 
     pub(super) fn probe_indirectly(&mut self, cx: &mut Context) {
