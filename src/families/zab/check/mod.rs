@@ -9,7 +9,9 @@ use lamplight_check::history::OperationOf;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
 use lamplight_protocol::{ClientId, NODES_MAX, NodeId};
 use lamplight_sim::random::Stream;
-use lamplight_sim::{Address, Cluster, ClusterSetup, Intervention, Scripted, Unsynced, Workload};
+use lamplight_sim::{
+    Address, Cluster, ClusterSetup, DiskOptions, Intervention, Scripted, Unsynced, Workload,
+};
 
 use crate::protocol::{Answer, DATA_BYTES_MAX, Error, Options, Phase, Request, Server, Zab};
 
@@ -29,9 +31,10 @@ fn servers(cluster: &Cluster<Zab>) -> impl Iterator<Item = (NodeId, &Server)> {
 /// times out. A second restart makes their clients try the old leader.
 fn depose_first_leader(setup: &mut ClusterSetup<Zab>, stream: &mut Stream) {
     let leader = NodeId(setup.options.servers - 1);
-    (setup.options.sync_limit, setup.options.session_timeout_us) = (20, 600_000);
-    let cut_us = stream.between(100_000, 250_000);
-    let again_us = cut_us + stream.between(200_000, 500_000);
+    setup.options.sync_limit = 20;
+    setup.options.session_timeout_us = one_of([600_000, 1_500_000, 1_500_000], stream);
+    let cut_us = stream.between(150_000, 300_000);
+    let again_us = cut_us + stream.between(300_000, 500_000);
     let mut at = |at_us, act| setup.script.push(Scripted { at_us, from_leader: false, act });
     for node in (0..leader.0).map(NodeId) {
         at(
@@ -43,6 +46,56 @@ fn depose_first_leader(setup: &mut ClusterSetup<Zab>, stream: &mut Stream) {
             at(at_us, Intervention::Restart { node });
         }
     }
+    // A busy application soon blocks on a write at the old leader, so two idle ones probe it. An application starts at the
+    // server with its own number modulo the ensemble's size, and moves to the next after each failure.
+    let nodes = 3 * setup.options.servers;
+    if (9..=NODES_MAX).contains(&nodes) {
+        setup.nodes = nodes;
+        let (staying, moving) = (NodeId(nodes - 1), NodeId(nodes - 3));
+        // The old leader answers nothing behind a proposal that it cannot commit, so most runs keep the writers away.
+        if stream.chance(750_000) {
+            for node in (leader.0 + 1..staying.0).map(NodeId).filter(|node| *node != moving) {
+                let (from, to) = (Address::Node(node), Address::Node(leader));
+                at(cut_us - 30_000, Intervention::Cut { from, to, both_ways: false });
+            }
+        }
+        let read = || Request::GetChildren { path: "/".into(), watch: false };
+        for (at_us, node, operation) in [
+            (cut_us - 60_000, staying, read()),
+            (again_us + 150_000, staying, Request::Sync),
+            (cut_us - 60_000, moving, read()),
+            (cut_us + 120_000, moving, read()),
+            (cut_us + 200_000, moving, Request::Sync),
+            (again_us + 10_000, moving, read()),
+            (again_us + 100_000, moving, read()),
+        ] {
+            at(at_us, Intervention::Operation { node, operation });
+        }
+    }
+    setup.script.sort_by_key(|scripted| scripted.at_us);
+}
+
+/// Lets the first leader synchronize a bare quorum of followers that lack a committed transaction, and crashes them all
+/// around the time of their second fsync. The next leader is then elected from what those followers made durable.
+fn interrupt_first_synchronization(setup: &mut ClusterSetup<Zab>, stream: &mut Stream) {
+    const SYNC_US: u64 = 60_000;
+    let servers = setup.options.servers;
+    let (leader, first_lagging) = (servers - 1, servers - setup.options.quorum() as u16);
+    let lagging = first_lagging..leader;
+    setup.options.initial_logs = (0..servers).map(|id| if lagging.contains(&id) { 1 } else { 2 }).collect();
+    let crash_us = stream.between(2 * SYNC_US, 4 * SYNC_US);
+    let mut at = |at_us, act| setup.script.push(Scripted { at_us, from_leader: false, act });
+    for node in (0..servers).map(NodeId) {
+        if lagging.contains(&node.0) {
+            let slow = DiskOptions { sync_us_min: SYNC_US, sync_us_max: SYNC_US };
+            at(0, Intervention::Disk { node: Some(node), options: slow });
+            at(crash_us, Intervention::Disk { node: Some(node), options: DiskOptions::default() });
+        }
+        let (down_us, unsent) = if node.0 < first_lagging { (0, leader) } else { (crash_us, 0) };
+        at(down_us, Intervention::Crash { node, unsynced: Unsynced::Lost, unsent });
+        at(crash_us + if node.0 == leader { 300_000 } else { 1_000 }, Intervention::Restart { node });
+    }
+    setup.script.sort_by_key(|scripted| scripted.at_us);
 }
 
 impl Checkable for Zab {
@@ -61,6 +114,9 @@ impl Checkable for Zab {
             session_timeout_us: one_of([300_000, 600_000, 1_500_000], stream),
             committed_log: one_of([1, 4, 32, 32], stream),
             snapshot_every: one_of([2, 8, 64], stream),
+            snap_across_epochs: stream.chance(500_000),
+            join_by_quorum: stream.chance(500_000),
+            fail_queued_requests: stream.chance(500_000),
             ..Options::default()
         };
         let think_us_mean = stream.between(1_000, 60_000);
@@ -75,7 +131,8 @@ impl Checkable for Zab {
         faults
     }
 
-    /// Some runs start from unequal logs. In others the first leader is deposed without noticing.
+    /// Some runs start from unequal logs. In others the first leader is deposed without noticing, or crashes while it
+    /// synchronizes its followers.
     fn harden(setup: &mut ClusterSetup<Self>, _: &mut FaultModel, stream: &mut Stream) {
         match stream.between(0, 3) {
             0 => {
@@ -83,6 +140,7 @@ impl Checkable for Zab {
                     (0..setup.options.servers).map(|_| stream.between(0, 4) as u32).collect()
             }
             1 => depose_first_leader(setup, stream),
+            2 if setup.options.servers >= 3 => interrupt_first_synchronization(setup, stream),
             _ => {}
         }
     }

@@ -33,7 +33,8 @@ pub struct Options {
     /// How many ticks discovery and synchronization may take (initLimit).
     #[cfg_attr(feature = "schema", schemars(range(min = LIMIT_MIN, max = LIMIT_MAX)))]
     pub init_limit: u32,
-    /// After how many ticks of silence a leader and a follower give each other up (syncLimit).
+    /// After how many ticks of silence a leader and a follower give each other up (syncLimit). It also limits how long
+    /// a follower may take to acknowledge a proposal.
     #[cfg_attr(feature = "schema", schemars(range(min = LIMIT_MIN, max = LIMIT_MAX)))]
     pub sync_limit: u32,
     /// After how long without a sign of life the leader expires a session, in µs. At least four ticks.
@@ -49,6 +50,17 @@ pub struct Options {
     /// so on. If the list is empty, the ensemble is new.
     #[cfg_attr(feature = "schema", schemars(length(max = SERVERS_MAX), inner(range(max = INITIAL_LOG_MAX))))]
     pub initial_logs: Vec<u32>,
+    /// Whether the leader sends SNAP where TRUNC would cross an epoch boundary, as ZooKeeper does.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub snap_across_epochs: bool,
+    /// Whether a server joins an established leader only if a quorum of other servers names it, as in ZooKeeper.
+    /// Otherwise it counts itself toward that quorum.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub join_by_quorum: bool,
+    /// Whether every failed connection attempt fails the queued requests with ConnectionLoss, as in ZooKeeper.
+    /// Otherwise it fails only those that have waited for a session timeout.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub fail_queued_requests: bool,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
 }
@@ -64,6 +76,9 @@ impl Default for Options {
             committed_log: 32,
             snapshot_every: 64,
             initial_logs: Vec::new(),
+            snap_across_epochs: false,
+            join_by_quorum: false,
+            fail_queued_requests: false,
             break_rules: BreakRules::default(),
         }
     }

@@ -204,6 +204,10 @@ pub enum Reason {
     Replies,
     IgnoresRetry,
     NotAnApplication,
+
+    // Digests hold a variant's position, so later reasons are appended here.
+    DropsLaggingFollower { follower: NodeId, zxid: Zxid },
+    SendsSnapAcrossEpochs { to: NodeId, last_zxid: Zxid, zxid: Zxid },
 }
 
 impl Reason {

@@ -65,7 +65,8 @@ pub struct Session {
     epoch: u32,
     last_zxid: Zxid,
     last_xid: Xid,
-    queue: VecDeque<(Xid, Request)>,
+    /// The requests without a result, each with the time at which it was submitted.
+    queue: VecDeque<(Xid, Request, u64)>,
     /// Each watch, with the zxid of the read that set it.
     watches: SortedMap<Watch, Zxid>,
 }
@@ -115,7 +116,7 @@ impl Session {
         cx.host.note(Reason::Queues((&request).into()));
         let is_idle = self.id.is_none() && self.queue.is_empty();
         self.last_xid.0 += 1;
-        self.queue.push_back((self.last_xid, request));
+        self.queue.push_back((self.last_xid, request, cx.now_us));
         if is_idle && self.link.is_none() {
             self.connect(cx);
         }
@@ -144,7 +145,7 @@ impl Session {
 
     fn send_next(&mut self, cx: &mut Context<'_>) {
         if let Some(link) = self.link.as_mut().filter(|link| link.is_connected && !link.is_waiting)
-            && let Some((_, request)) = self.queue.front()
+            && let Some((_, request, _)) = self.queue.front()
             && let Some(segment) = link.channel.send(ClientPacket::Request(request.clone()), cx.now_us)
         {
             let why = Reason::Issues(link.server, request.into());
@@ -191,7 +192,7 @@ impl Session {
             }
             ClientPacket::Response { zxid, result } => {
                 link.is_waiting = false;
-                let Some((xid, request)) = self.queue.pop_front() else { return };
+                let Some((xid, request, _)) = self.queue.pop_front() else { return };
                 self.last_zxid = zxid.max(self.last_zxid);
                 if let Some(watch) = request.watch(&result) {
                     self.watches.entry(watch).or_insert(zxid);
@@ -263,19 +264,24 @@ impl Session {
         cx.host.set_timer(Timer::Session, cx.options.tick_us, Reason::Disconnected(link.server));
         if link.is_connected {
             events.push(Event::Disconnected);
-            self.fail_all(Error::ConnectionLoss, events, cx);
         }
+        // `ClientCnxn.java` fails its whole queue after every attempt. Without a quorum, no request may wait forever.
+        let fails_all = link.is_connected || cx.options.fail_queued_requests;
+        let patience_us = if fails_all { 0 } else { cx.options.session_timeout_us };
+        self.fail_after(patience_us, Error::ConnectionLoss, events, cx);
     }
 
     fn end(&mut self, why: Reason, events: &mut Vec<Event>, cx: &mut Context<'_>) {
         (self.id, self.link) = (None, None);
         self.watches.clear();
         cx.host.cancel_timer(Timer::Session, why);
-        self.fail_all(Error::SessionExpired, events, cx);
+        self.fail_after(0, Error::SessionExpired, events, cx);
     }
 
-    fn fail_all(&mut self, error: Error, events: &mut Vec<Event>, cx: &mut Context<'_>) {
-        for (xid, request) in self.queue.drain(..) {
+    /// Fails the requests that have waited at least this long.
+    fn fail_after(&mut self, wait_us: u64, error: Error, events: &mut Vec<Event>, cx: &mut Context<'_>) {
+        while let Some((xid, request, _)) = self.queue.pop_front_if(|(.., at_us)| cx.since(*at_us) >= wait_us)
+        {
             cx.host.note(Reason::Fails((&request).into(), error));
             events.push(Event::Completed { xid, request, zxid: self.last_zxid, result: Err(error) });
         }

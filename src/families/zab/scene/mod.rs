@@ -101,6 +101,15 @@ impl Portray for Zab {
             "committed_log" => word!(lang, "Transactions kept for DIFF", "为 DIFF 保留的事务数"),
             "snapshot_every" => word!(lang, "Transactions between snapshots", "快照间隔（事务数）"),
             "initial_logs" => word!(lang, "Initial log lengths", "初始日志长度"),
+            "snap_across_epochs" => {
+                word!(lang, "SNAP instead of TRUNC across epochs", "跨纪元时用 SNAP 代替 TRUNC")
+            }
+            "join_by_quorum" => {
+                word!(lang, "Join only a leader that a quorum names", "只加入法定人数认可的领导者")
+            }
+            "fail_queued_requests" => {
+                word!(lang, "Fail queued requests if connecting fails", "连接失败时让排队的请求失败")
+            }
             _ => return None,
         })
     }

@@ -172,6 +172,11 @@ pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{to}'s log ends at {last_zxid}, too far back for DIFF. {node} sends SNAP as of {zxid}, then NEWLEADER.",
             "{to} 的日志止于 {last_zxid}，落后太多，无法使用 DIFF。{node} 发送 SNAP（快照至 {zxid}），随后发送 NEWLEADER。"
         ),
+        R::SendsSnapAcrossEpochs { to, last_zxid, zxid } => say!(
+            lang,
+            "{to}'s log ends at {last_zxid}, and TRUNC would cross an epoch boundary. {node} sends SNAP as of {zxid}, then NEWLEADER.",
+            "{to} 的日志止于 {last_zxid}，而 TRUNC 会跨越纪元边界。{node} 发送 SNAP（快照至 {zxid}），随后发送 NEWLEADER。"
+        ),
         R::ReceivesHistory(_) => say!(
             lang,
             "{node} keeps the leader's history in memory until NEWLEADER arrives.",
@@ -284,6 +289,11 @@ pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
             lang,
             "{node} no longer counts {other} as a follower: the connection was closed or timed out.",
             "连接已关闭或超时，{node} 不再把 {other} 算作跟随者。"
+        ),
+        R::DropsLaggingFollower { follower, zxid } => say!(
+            lang,
+            "{follower} has not acknowledged {zxid} within syncLimit, so {node} closes its connection.",
+            "{follower} 未在 syncLimit 之内确认 {zxid}，{node} 于是关闭与它的连接。"
         ),
         R::LostQuorum => say!(
             lang,
@@ -472,6 +482,7 @@ pub fn reason_source(why: &Reason) -> &'static str {
         R::AcksNewLeader { .. } => "ZOOKEEPER-4646",
         R::WritesEpochFirst(_) | R::WritesHistoryLate => "ZOOKEEPER-4643",
         R::SyncsWithoutQuorum => "ZOOKEEPER-1675",
+        R::DropsLaggingFollower { .. } | R::SendsSnapAcrossEpochs { .. } => "LearnerHandler.java",
         _ => "",
     }
 }
@@ -484,6 +495,7 @@ pub fn reason_weight(why: &Reason) -> u8 {
         R::Abstains
         | R::AdoptsEpoch(_)
         | R::ChangesVote { .. }
+        | R::DropsLaggingFollower { .. }
         | R::FiresWatch { .. }
         | R::Follows { .. }
         | R::InitLimitPassed

@@ -4,6 +4,7 @@
 
 mod conformance;
 mod driver;
+mod field;
 mod invariants;
 mod oracle;
 mod service;

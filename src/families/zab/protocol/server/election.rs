@@ -99,8 +99,9 @@ impl Election {
             self.compare(theirs, cx);
         } else {
             self.decided.insert(from, leader);
-            // This server would follow too, so it counts toward the quorum.
-            let followers = 1 + self.decided.values().filter(|chosen| **chosen == leader).count();
+            // This server would follow too. `receivedFollowingNotification` in `FastLeaderElection.java` does not count it.
+            let followers = usize::from(!cx.options.join_by_quorum)
+                + self.decided.values().filter(|chosen| **chosen == leader).count();
             if self.decided.get(&leader) == Some(&leader) && followers >= cx.options.quorum() {
                 (self.round, self.vote) = (theirs.round, theirs.vote);
                 return true;

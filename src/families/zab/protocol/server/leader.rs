@@ -38,9 +38,23 @@ pub(super) struct Learner {
     channel: Option<Channel<Packet>>,
     silent_ticks: u32,
     age_ticks: u32,
+    /// A proposal that it had not acknowledged at some tick, and the number of ticks since.
+    awaited: Option<(Zxid, u32)>,
 }
 
 impl Learner {
+    /// Counts a tick, and returns a proposal that has gone unacknowledged for syncLimit. A follower with a hung disk still
+    /// answers pings, so silence does not reveal it. Like `SyncLimitCheck` in `LearnerHandler.java`, this times one
+    /// proposal at a time.
+    fn overdue_proposal(&mut self, proposed: Zxid, sync_limit: u32) -> Option<Zxid> {
+        let Progress::UpToDate { acked } = self.progress else { return None };
+        self.awaited = match self.awaited {
+            Some((zxid, ticks)) if zxid > acked => Some((zxid, ticks + 1)),
+            _ => (proposed > acked).then_some((proposed, 0)),
+        };
+        self.awaited.filter(|(_, ticks)| *ticks >= sync_limit).map(|(zxid, _)| zxid)
+    }
+
     #[track_caller]
     pub(super) fn send(&mut self, to: NodeId, packet: Packet, why: Reason, cx: &mut Context<'_>) {
         match self.channel.as_mut().and_then(|channel| channel.send(packet, cx.now_us)) {
@@ -141,8 +155,10 @@ impl Leader {
             return Err(Reason::YieldsTo(from));
         }
         let progress = Progress::FollowerInfo { accepted_epoch };
-        self.learners
-            .insert(from, Learner { progress, channel: Some(channel), silent_ticks: 0, age_ticks: 0 });
+        self.learners.insert(
+            from,
+            Learner { progress, channel: Some(channel), silent_ticks: 0, age_ticks: 0, awaited: None },
+        );
         cx.host.note(Reason::CountsFollower(from));
         self.advance(replica, cx)
     }
@@ -208,8 +224,9 @@ impl Leader {
         self.advance(replica, cx)
     }
 
-    /// Drops silent followers, steps down without a quorum, pings, and expires sessions.
+    /// Drops silent and lagging followers, steps down without a quorum, pings, and expires sessions.
     pub(super) fn on_tick(&mut self, replica: &mut Replica, cx: &mut Context<'_>) -> Outcome {
+        let proposed = replica.store.log.last_zxid();
         self.learners.retain(|id, learner| {
             learner.silent_ticks += 1;
             learner.age_ticks = learner.age_ticks.saturating_add(1);
@@ -220,8 +237,13 @@ impl Leader {
             };
             if !is_alive {
                 learner.close(*id, Reason::DropsFollower(*id), cx);
+                return false;
             }
-            is_alive
+            // A follower that has also fallen silent is left to the check above.
+            let overdue = learner.overdue_proposal(proposed, cx.options.sync_limit);
+            let Some(zxid) = overdue.filter(|_| learner.silent_ticks == 1) else { return true };
+            learner.close(*id, Reason::DropsLaggingFollower { follower: *id, zxid }, cx);
+            false
         });
         self.age_ticks = self.age_ticks.saturating_add(1);
         match self.phase {

@@ -8,7 +8,7 @@ use super::broadcast::Pipeline;
 use super::leader::{Leader, Progress};
 use super::store::{Durable, Store};
 use super::{Outcome, Phase, Replica};
-use crate::protocol::{Context, Packet, Reason, Record, Rule, SyncMode, Txn, Zxid};
+use crate::protocol::{Context, Packet, Reason, Record, Rule, SyncKind, SyncMode, Txn, Zxid};
 
 impl Leader {
     /// Enters each phase for which there is a quorum, and sends each follower what comes next for it.
@@ -36,8 +36,12 @@ impl Leader {
                 }
                 Progress::AckEpoch { last_zxid, .. } if self.phase >= Phase::Synchronization => {
                     let (mode, txns) = plan(last_zxid, &mut replica.store, cx);
-                    let why =
-                        Reason::SendsHistory { to, last_zxid, kind: mode.kind(), txns: txns.len() as u32 };
+                    let why = match mode.kind() {
+                        SyncKind::Snap(zxid) if last_zxid >= replica.store.log.base() => {
+                            Reason::SendsSnapAcrossEpochs { to, last_zxid, zxid }
+                        }
+                        kind => Reason::SendsHistory { to, last_zxid, kind, txns: txns.len() as u32 },
+                    };
                     learner.progress = Progress::NewLeader;
                     learner.send(to, Packet::History { mode, txns }, why, cx);
                     learner.send(to, Packet::NewLeader { epoch }, why, cx);
@@ -103,12 +107,18 @@ impl Leader {
 fn plan(theirs: Zxid, store: &mut Store, cx: &mut Context<'_>) -> (SyncMode, Arc<[Arc<Txn>]>) {
     let Store { log, tree, hole, .. } = store;
     log.trim(tree.last_zxid(), cx.options.committed_log);
+    let snapshot = || (SyncMode::Snap(tree.clone()), log.since(tree.last_zxid()).cloned().collect());
     if theirs < log.base() {
-        return (SyncMode::Snap(tree.clone()), log.since(tree.last_zxid()).cloned().collect());
+        return snapshot();
     }
     // Both logs contain this transaction and agree up to it.
     let common = log.at_or_before(theirs).map_or(log.base(), |txn| txn.zxid);
     let is_prefix = common == theirs || (theirs < log.last_zxid() && cx.breaks(Rule::SkipTruncation));
+    // `LearnerHandler.java` sends no TRUNC if the next committed transaction belongs to another epoch.
+    let crosses_epochs = |next: &Arc<Txn>| next.zxid <= tree.last_zxid() && next.zxid.epoch != theirs.epoch;
+    if cx.options.snap_across_epochs && !is_prefix && log.since(theirs).next().is_some_and(crosses_epochs) {
+        return snapshot();
+    }
     let is_listed = |txn: &&Arc<Txn>| hole.is_none_or(|(after, last)| txn.zxid <= after || txn.zxid > last);
     let txns = log.since(common).filter(is_listed).cloned().collect();
     (if is_prefix { SyncMode::Diff } else { SyncMode::Trunc(common) }, txns)
