@@ -2,18 +2,21 @@
 //!
 //! With fencing, no update may be lost under any fault. Without it, a lock promises that only while its timing assumptions
 //! hold, so those runs have crashes, partitions and message loss, but no pauses, delays, clock faults or failovers.
+//! Any of those faults can expire a ZooKeeper session unnoticed, so an unfenced ZooKeeper lock gets only slow disks, and the
+//! crashes of the liveness phase.
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
 use lamplight_protocol::NodeId;
 use lamplight_sim::random::Stream;
-use lamplight_sim::{Chaos, Cluster, ClusterSetup, Workload};
+use lamplight_sim::{Chaos, Cluster, ClusterSetup, Intervention, Scripted, Unsynced, Workload};
 
 use crate::protocol::worker::Phase;
 use crate::protocol::{Answer, Command, Locks, Operation, Options, Persistence, Service};
 
 const WORKERS: u16 = 3;
+const MUTUAL_EXCLUSION: &str = "mutual exclusion";
 
 fn one_of<T: Copy>(first: T, others: &[T], stream: &mut Stream) -> T {
     others.get(stream.between(0, others.len() as u64) as usize).copied().unwrap_or(first)
@@ -32,8 +35,7 @@ impl Checkable for Locks {
     /// `servers` counts the lock servers. Three workers and the storage node are added.
     fn draw_setup(servers: u16, stream: &mut Stream) -> ClusterSetup<Self> {
         let service = one_of(Service::Redis, &[Service::Redlock, Service::Etcd, Service::Zookeeper], stream);
-        // A ZooKeeper client learns of a partition from its server, which can be after its session has expired.
-        let fencing = stream.chance(500_000) || service == Service::Zookeeper;
+        let fencing = stream.chance(if service == Service::Zookeeper { 800_000 } else { 500_000 });
         let persistence = match service {
             // A single primary that forgets a lock breaks mutual exclusion even in a timely network.
             Service::Redis if !fencing => Persistence::Always,
@@ -65,8 +67,32 @@ impl Checkable for Locks {
             model.chaos = Chaos { pause: 0, delay: 0, duplicate: 0, hold: 0, clock: 0, ..model.chaos };
             model.networks.clear();
             model.asynchronous = false;
+            if setup.options.service == Service::Zookeeper {
+                model.chaos = Chaos { crash: 0, partition: 0, cut: 0, drop: 0, loss_ppm: 0, ..model.chaos };
+            }
         }
         model
+    }
+
+    /// In some runs, all Redis servers lose power together several times while long critical sections are contended.
+    /// Random crashes rarely make a majority forget the same lock.
+    fn harden(setup: &mut ClusterSetup<Self>, _: &mut FaultModel, stream: &mut Stream) {
+        if !setup.options.uses_redis() || !stream.chance(600_000) {
+            return;
+        }
+        if setup.options.fencing {
+            setup.options.persistence = one_of(Persistence::Off, &[Persistence::Everysec], stream);
+        }
+        setup.options.work_us = setup.options.ttl_us / 3;
+        let mut at_us = 0;
+        for _ in 0..6 {
+            at_us += stream.between(200_000, 700_000);
+            for node in setup.options.servers(setup.nodes).map(NodeId) {
+                let crash = Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 };
+                let acts = [crash, Intervention::Restart { node }];
+                setup.script.extend(acts.map(|act| Scripted { at_us, from_leader: false, act }));
+            }
+        }
     }
 
     fn draw_operation(&self, setup: &ClusterSetup<Self>, _: &mut Stream) -> Option<Operation> {
@@ -144,6 +170,11 @@ impl Checkable for Locks {
 
     fn audit(cluster: &Cluster<Self>, _: &(), _: &[OperationOf<Self>], audit: &mut Audit) {
         let (monitor, options) = (cluster.monitor(), &cluster.setup().options);
+        if monitor.exclusion.excused == 0 {
+            audit.checked(MUTUAL_EXCLUSION);
+        } else {
+            audit.skipped(MUTUAL_EXCLUSION, "a fault or an expired session excused at least one overlap");
+        }
         audit.hazard("two workers believe they hold the lock", monitor.hazards);
         audit.count("accesses rejected by a fencing token", monitor.rejections);
         audit.count("waiters woken by a watch", monitor.wakeups);

@@ -1,9 +1,10 @@
 //! Workers increment a counter on a storage node, under a lock from a lock service.
 //!
-//! A lock with a TTL cannot guarantee that only one worker believes it holds the lock. That is a *hazard*. A lost update
-//! is a *violation*, and fencing tokens keep the first from becoming the second.
+//! A lock with a TTL cannot guarantee that only one worker believes it holds the lock once a timing assumption is broken.
+//! That is a *hazard*. A lost update is a *violation*, and fencing tokens keep the first from becoming the second.
 
 pub mod etcd;
+mod exclusion;
 pub(crate) mod history;
 mod journal;
 mod lock;

@@ -1,9 +1,10 @@
 //! The invariants and the hazard, checked after every step.
 
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{EffectBody, Monitor, NodeId, NodeSet, Observation};
+use lamplight_protocol::{EffectBody, Fault, Input, Monitor, NodeId, NodeSet, Observation};
 use serde::Serialize;
 
+use super::exclusion::Exclusion;
 use super::history::{Event, History, State};
 use super::redis::{Key, Keyspace, Primary};
 use super::worker::Worker;
@@ -29,6 +30,24 @@ pub enum Violation {
         /// The value on its disk.
         recovered: u64,
     },
+    /// Two workers believed that they held the lock, although no assumption of the lock was broken for either.
+    #[non_exhaustive]
+    MutualExclusion {
+        /// The worker that was already in its critical section.
+        first: NodeId,
+        /// The worker that entered.
+        second: NodeId,
+    },
+    /// A worker entered its critical section with a fencing token that does not exceed that of an earlier holder.
+    #[non_exhaustive]
+    TokenOrder {
+        /// The worker.
+        worker: NodeId,
+        /// Its token.
+        token: u64,
+        /// The earlier holder's token.
+        previous: u64,
+    },
 }
 
 /// Watches the storage node, and compares what workers believe with what the lock servers hold.
@@ -50,13 +69,22 @@ pub struct LockMonitor {
     pub(crate) rejections: u64,
     pub(crate) wakeups: u64,
     pub(crate) history: History,
+    pub(crate) exclusion: Exclusion,
 }
 
 impl Monitor<Locks> for LockMonitor {
     type Violation = Violation;
 
-    fn new(_: u16, _: &Options) -> Self {
-        LockMonitor::default()
+    fn new(_: u16, options: &Options) -> Self {
+        LockMonitor { exclusion: Exclusion::new(options), ..LockMonitor::default() }
+    }
+
+    fn observe_input(&mut self, _: NodeId, _: u64, input: &Input<Locks>) {
+        self.exclusion.was_promotion_requested |= matches!(input, Input::Operation(_));
+    }
+
+    fn observe_fault(&mut self, _: u64, fault: Fault) {
+        self.exclusion.on_fault(fault);
     }
 
     fn observe_host(&mut self, node: NodeId, now_us: u64, is_paused: bool) {
@@ -74,8 +102,11 @@ impl Monitor<Locks> for LockMonitor {
             return self.observe_storage(step);
         }
         if step.options.is_worker(step.node) {
+            let believers = self.believers;
             self.observe_worker(step);
+            return self.exclusion.observe_worker(step, believers, self.lost_updates, self.now_us);
         }
+        self.exclusion.observe_expiries(step);
         None
     }
 }
@@ -118,7 +149,12 @@ impl LockMonitor {
             {
                 *at_us += now_us - node.wall_us;
             }
-            self.redis.insert(step.node, (server.is_primary.then_some(server.primary), keys));
+            let rank = server.is_primary.then_some(server.primary);
+            let has_changed = self.redis.get(&step.node).is_some_and(|(before, _)| *before != rank);
+            self.redis.insert(step.node, (rank, keys));
+            if has_changed || self.redis.values().filter(|(rank, _)| rank.is_some()).count() > 1 {
+                self.exclusion.on_failover();
+            }
         }
         // A crashed or paused server cannot delete its key, which counts until it expires or the server restarts without it.
         let mut released_us = self.now_us;

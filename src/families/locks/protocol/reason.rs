@@ -97,6 +97,8 @@ pub enum Reason {
     ListsZnodes,
     AbandonsSession,
     Zab(lamplight_zab::protocol::Reason),
+    HoldsWhileDisconnected,
+    ResumesSession,
 }
 
 impl From<group::Reason> for Reason {

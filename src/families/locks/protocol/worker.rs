@@ -75,6 +75,11 @@ impl Worker {
         matches!(self.phase, Phase::Acquiring | Phase::BackingOff)
     }
 
+    /// Its ZooKeeper session, if it has one.
+    pub(super) fn session(&self) -> Option<lamplight_zab::protocol::SessionId> {
+        if let Lock::Zookeeper(client) = &self.lock { client.session() } else { None }
+    }
+
     #[cfg(feature = "scene")]
     pub(crate) fn jobs(&self) -> usize {
         self.jobs.len()

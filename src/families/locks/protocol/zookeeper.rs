@@ -115,22 +115,41 @@ pub(super) fn queue(server: &zab::Server) -> Vec<NodeId> {
 
 /// A worker's side of the recipe.
 ///
-/// After a connection loss it cannot know whether its last request took effect, so it abandons the session. The
-/// session's znodes disappear when it expires.
+/// The session, and with it the znode, outlives a connection. After reconnecting, the worker cannot know whether its last
+/// request took effect. It repeats a delete, and looks for its prefix among the znodes before it repeats a create
+/// ("Recoverable Errors and the GUID" in ZooKeeper's recipes).
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Client {
     session: Session,
     /// The request that the attempt waits for.
     awaited: Option<Xid>,
+    /// The path of the attempt's znode without the sequence number.
+    prefix: Option<Arc<str>>,
     /// The path of its znode.
     own: Option<Arc<str>>,
     /// The path that it watches while it waits.
     watched: Option<Arc<str>>,
+    is_holder: bool,
+    /// Whether the awaited request ended with ConnectionLoss.
+    is_interrupted: bool,
+    /// A znode whose deletion ended with ConnectionLoss. Requests are ordered, so there is at most one.
+    undeleted: Option<Arc<str>>,
+    /// When it last heard from the server that it was connected to.
+    heard_us: u64,
 }
 
 impl Client {
     pub(super) fn acquire(&mut self, owner: Owner, cx: &mut Context) {
-        let path = format!("/{}-{:08x}-", owner.node, owner.nonce).into();
+        self.prefix = Some(format!("/{}-{:08x}-", owner.node, owner.nonce).into());
+        self.create(cx);
+    }
+
+    pub(super) fn session(&self) -> Option<zab::SessionId> {
+        self.session.id()
+    }
+
+    fn create(&mut self, cx: &mut Context) {
+        let Some(path) = self.prefix.clone() else { return };
         let create = Request::Create { path, data: "".into(), ephemeral: true, sequential: true };
         self.submit(create, Reason::CreatesZnode, cx);
     }
@@ -139,7 +158,8 @@ impl Client {
         if let Some(path) = self.own.take() {
             self.submit(Request::Delete { path, version: None }, why, cx);
         }
-        (self.awaited, self.watched) = (None, None);
+        (self.awaited, self.watched, self.prefix) = (None, None, None);
+        (self.is_holder, self.is_interrupted) = (false, false);
     }
 
     /// The session's queue has room, because an attempt adds at most a few requests before it waits for a response.
@@ -151,7 +171,7 @@ impl Client {
 
     #[track_caller]
     fn list(&mut self, why: Reason, cx: &mut Context) {
-        self.watched = None;
+        (self.watched, self.is_interrupted) = (None, false);
         self.submit(Request::GetChildren { path: "/".into(), watch: cx.options.watch_all }, why, cx);
     }
 
@@ -159,7 +179,11 @@ impl Client {
         let events = match input {
             Input::Message { from, message: Message::Zab(message) } => {
                 let from = to_zab(from, cx.nodes, cx.options);
-                with_zab(cx, |cx| self.session.on_message(from, message, cx))
+                let events = with_zab(cx, |cx| self.session.on_message(from, message, cx));
+                if self.session.server() == Some(from) {
+                    self.heard_us = cx.surroundings.now_us;
+                }
+                events
             }
             Input::Timer(Timer::Zab(_)) => with_zab(cx, |cx| self.session.on_timer(cx)),
             _ => Vec::new(),
@@ -177,9 +201,19 @@ impl Client {
                     self.list(Reason::ListsZnodes, cx);
                 }
                 zab::Event::Completed { result: Err(Error::NoNode), .. } => {}
-                zab::Event::Completed { result: Err(_), .. }
-                | zab::Event::Disconnected
-                | zab::Event::Expired => {
+                zab::Event::Completed { xid, request, result: Err(Error::ConnectionLoss), .. } => {
+                    self.is_interrupted |= Some(xid) == self.awaited;
+                    if let Request::Delete { path, .. } = request {
+                        self.undeleted = Some(path);
+                    }
+                }
+                // Only a server can report the expiry, so a worker that reaches none must stop by itself.
+                zab::Event::Disconnected if self.is_holder => {
+                    let left_us = cx.validity_left_us(self.heard_us);
+                    cx.effects.set_timer(Timer::Validity, left_us, Reason::HoldsWhileDisconnected);
+                }
+                zab::Event::Connected(_) => self.resume(cx),
+                zab::Event::Completed { result: Err(_), .. } | zab::Event::Expired => {
                     *self = Client::default();
                     cx.effects.cancel_timer(Timer::Zab(zab::Timer::Session), Reason::AbandonsSession);
                     return Some(Event::Lapsed(Reason::AbandonsSession));
@@ -193,6 +227,18 @@ impl Client {
         outcome
     }
 
+    fn resume(&mut self, cx: &mut Context) {
+        if let Some(path) = self.undeleted.take() {
+            cx.effects.note(Reason::ResumesSession);
+            with_zab(cx, |cx| self.session.submit(Request::Delete { path, version: None }, cx));
+        }
+        if self.is_holder {
+            cx.effects.cancel_timer(Timer::Validity, Reason::ResumesSession);
+        } else if self.is_interrupted {
+            self.list(Reason::ResumesSession, cx);
+        }
+    }
+
     fn on_reply(&mut self, reply: Reply, cx: &mut Context) -> Option<Event> {
         match reply {
             Reply::Created { path, .. } => {
@@ -200,12 +246,22 @@ impl Client {
                 self.list(Reason::ListsZnodes, cx);
             }
             Reply::Children(names) => {
-                let own = sequence(self.own.as_ref()?)?;
+                if self.own.is_none() {
+                    let prefix = self.prefix.as_deref()?.strip_prefix('/')?;
+                    let found = names.iter().find(|name| name.starts_with(prefix));
+                    self.own = found.map(|name| format!("/{name}").into());
+                }
+                let Some(own) = &self.own else {
+                    self.create(cx);
+                    return None;
+                };
+                let own = sequence(own)?;
                 if names.iter().all(|name| sequence(name) != Some(own)) {
                     return Some(Event::Failed(Reason::LeaseIsGone));
                 }
                 let ahead = || names.iter().filter(|name| sequence(name) < Some(own));
                 let Some(predecessor) = ahead().max_by_key(|name| sequence(name)) else {
+                    self.is_holder = true;
                     return Some(Event::Acquired { token: own + 1, since_us: None });
                 };
                 let why = Reason::Waits { ahead: ahead().count() as u16 };

@@ -356,6 +356,22 @@ impl Portray for Locks {
                     "存储节点曾返回 {acknowledged}，重启后却是 {recovered}。"
                 ),
             ),
+            Violation::MutualExclusion { first, second } => (
+                say!(lang, "Mutual Exclusion", "互斥"),
+                say!(
+                    lang,
+                    "{second} entered the critical section while {first} was in it, and no fault explains that.",
+                    "{first} 还在临界区内时 {second} 就进入了，而且没有任何故障可以解释。"
+                ),
+            ),
+            Violation::TokenOrder { worker, token, previous } => (
+                say!(lang, "Token Order", "令牌递增"),
+                say!(
+                    lang,
+                    "{worker} acquired the lock with token {token}, but an earlier holder had token {previous}.",
+                    "{worker} 加锁得到令牌 {token}，但更早的持有者已有令牌 {previous}。"
+                ),
+            ),
         }
     }
 

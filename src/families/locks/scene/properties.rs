@@ -5,7 +5,7 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, word};
 
-use crate::protocol::Options;
+use crate::protocol::{Options, Service};
 
 pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
     let unfenced = word!(
@@ -13,9 +13,46 @@ pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
         "Without fencing tokens, a worker can still write after it has lost the lock.",
         "没有防护令牌时，工作节点在失去锁之后仍然可以写入。"
     );
-    vec![Property::invariant(word!(lang, "No Lost Update", "不丢失更新"), word!(lang, "Every increment that the storage node applies raises the counter.", "存储节点应用的每次加一都会使计数器增大。")).unless(!options.fencing, unfenced),
-Property::invariant(word!(lang, "Durability", "持久性"), word!(lang, "The storage node never restarts with a lower value than it has reported.", "存储节点重启后的值不会低于它曾返回的值。")),
-Property::client_history(word!(lang, "Linearizable counter", "计数器线性一致"), word!(lang, "No two increments return the same value, and no operation returns less than one that completed before it began.", "任意两次加一不会返回相同的值，且任何操作的返回值都不小于在它开始之前已完成的操作的返回值。")).unless(!options.fencing, unfenced)]
+    let no_lost_update = word!(
+        lang,
+        "Every increment that the storage node applies raises the counter.",
+        "存储节点应用的每次加一都会使计数器增大。"
+    );
+    let durability = word!(
+        lang,
+        "The storage node never restarts with a lower value than it has reported.",
+        "存储节点重启后的值不会低于它曾返回的值。"
+    );
+    let exclusion = word!(
+        lang,
+        "At most one worker believes it holds the lock, unless a pause, a clock fault, a Redis failover or data loss, or an expired session has cost one of them the lock.",
+        "至多有一个工作节点自认持有锁，除非暂停、时钟故障、Redis 的故障转移或数据丢失，或者会话过期使其中一个失去了锁。"
+    );
+    let token_order = word!(
+        lang,
+        "Each holder's fencing token exceeds those of earlier holders. On Redis, this holds until a failover or data loss.",
+        "每个持有者的防护令牌都大于更早持有者的令牌。对 Redis 而言，这一点只在发生故障转移或数据丢失之前成立。"
+    );
+    let unordered = word!(
+        lang,
+        "There are no tokens, or they come from Redlock's independent counters.",
+        "没有令牌，或者令牌来自 Redlock 各自独立的计数器。"
+    );
+    let linearizable = word!(
+        lang,
+        "No two increments return the same value, and no operation returns less than one that completed before it began.",
+        "任意两次加一不会返回相同的值，且任何操作的返回值都不小于在它开始之前已完成的操作的返回值。"
+    );
+    vec![
+        Property::invariant(word!(lang, "No Lost Update", "不丢失更新"), no_lost_update)
+            .unless(!options.fencing, unfenced),
+        Property::invariant(word!(lang, "Durability", "持久性"), durability),
+        Property::invariant(word!(lang, "Mutual Exclusion", "互斥"), exclusion),
+        Property::invariant(word!(lang, "Token Order", "令牌递增"), token_order)
+            .unless(!options.fencing || options.service == Service::Redlock, unordered),
+        Property::client_history(word!(lang, "Linearizable counter", "计数器线性一致"), linearizable)
+            .unless(!options.fencing, unfenced),
+    ]
 }
 
 /// A rule without an English text here is shown with its doc comment.

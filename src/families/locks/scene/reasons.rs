@@ -276,6 +276,14 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             " lists the znodes to find its place in the queue.",
             " 列出各 znode，确定自己在队列中的位置。"
         ),
+        R::HoldsWhileDisconnected => it!(
+            " has lost its connection. It relies on the lock only while its session can still be alive.",
+            " 失去了连接。只有在会话仍可能存活的时间内，它才继续依赖这把锁。"
+        ),
+        R::ResumesSession => it!(
+            " is connected to ZooKeeper again, and continues where it was interrupted.",
+            " 重新连上 ZooKeeper，从中断处继续。"
+        ),
         R::AbandonsSession => {
             it!(" can no longer rely on its session, and abandons it.", " 无法再依赖当前会话，于是放弃它。")
         }
@@ -327,7 +335,7 @@ pub(super) fn source(why: &R) -> &'static str {
         | R::AcquiresTooLate
         | R::DelaysRestart => "Distributed Locks with Redis",
         R::JoinsQueue => "etcd concurrency.Mutex",
-        R::CreatesZnode | R::ListsZnodes => "ZooKeeper Recipes, Locks",
+        R::CreatesZnode | R::ListsZnodes | R::ResumesSession => "ZooKeeper Recipes, Locks",
         R::Raft(reason) => reason.section(),
         _ => "",
     }

@@ -184,3 +184,25 @@ fn the_fencing_lesson_stops_where_the_bars_that_it_describes_are_visible() {
     assert!(is_visible(expired, (bar(expired, HOLDS).1, bar(expired, BELIEVES).1)), "{expired:?}");
     assert!(is_visible(hazard, hazard.hazards[0]), "{hazard:?}");
 }
+
+#[test]
+fn a_holder_with_an_older_token_violates_token_order() {
+    // Without NX, n2 overwrites n1's key and finishes before n1 gets its response.
+    let slow = r#"{"link": {"from": {"node": 3}, "to": {"node": 0}, "options": {"latency_us_min": 150000}}}"#;
+    let read = r#"{"command": {"client": 1, "command": "read"}}"#;
+    let setup = r#""nodes": 4, "clients": 2,
+        "options": {"retry_us": 300000, "break_rules": {"set_without_nx": true}}"#;
+    let run = file(setup, &[(1_000, slow), (5_000, INCREMENT), (50_000, read)]);
+    assert!(reaches(&run, "violated and n1.token = 1 and n3.token = 2 and cluster.hazards = 0"));
+}
+
+#[test]
+fn a_zookeeper_worker_finds_its_znode_after_a_lost_response() {
+    let cut = r#"{"cut": {"from": {"node": 3}, "to": {"node": 0}, "both_ways": false}}"#;
+    let setup = r#""nodes": 6, "options": {"service": "zookeeper", "ttl_us": 3000000},
+        "client": {"timeout_us": 30000000}"#;
+    let run = file(setup, &[(300_000, INCREMENT), (600_000, cut), (610_000, INCREMENT)]);
+    assert!(reaches(&run, "time >= 1s and cluster.holder = n1 and n1.phase = acquiring"));
+    assert!(reaches(&run, "answers = 2 and n3.counter = 2 and time < 3s"));
+    assert!(!reaches(&run, "n6.queue = 2"));
+}

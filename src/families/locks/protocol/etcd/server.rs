@@ -1,7 +1,8 @@
 //! An etcd server: a member of the Raft group, with lease deadlines and watches in memory.
 //!
 //! Only the leader has deadlines. A new leader does not know when leases were last renewed, so it gives each a full
-//! TTL. A renewal is not logged, but the leader confirms its leadership first: a deposed one must not extend a lease.
+//! TTL and an election timeout, as etcd's `lessor.Promote` does. A renewal is not logged, but the leader confirms its
+//! leadership first: a deposed one must not extend a lease.
 
 use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::wal::Recovered;
@@ -17,6 +18,8 @@ pub(crate) struct Server {
     raft_options: group::Options,
     /// The term that the deadlines and the pending calls belong to.
     term: u64,
+    /// Whether it has given deadlines to the leases of earlier terms.
+    is_promoted: bool,
     deadlines: SortedMap<Owner, Deadline>,
     /// The last call of each worker, until Raft has answered it.
     pending: SortedMap<NodeId, Pending>,
@@ -63,6 +66,7 @@ impl Server {
             group,
             raft_options,
             term: 0,
+            is_promoted: false,
             deadlines: SortedMap::new(),
             pending: SortedMap::new(),
             // A random start keeps entries that another process proposed from matching.
@@ -139,7 +143,7 @@ impl Server {
     /// Keeps one deadline for each lease while it leads, and none otherwise.
     fn track_leases(&mut self, cx: &mut Context) {
         if !self.group.is_ready() || self.term != self.group.term() {
-            self.term = self.group.term();
+            (self.term, self.is_promoted) = (self.group.term(), false);
             self.deadlines.clear();
             self.pending.clear();
         }
@@ -147,7 +151,9 @@ impl Server {
             let leases = self.group.state().leases();
             self.deadlines.retain(|lease, _| leases.contains(lease));
             let was_idle = self.deadlines.is_empty();
-            let at_us = cx.surroundings.now_us + cx.options.ttl_us;
+            let was_promoted = std::mem::replace(&mut self.is_promoted, true);
+            let extension_us = if was_promoted { 0 } else { self.raft_options.election_timeout_us_min };
+            let at_us = cx.surroundings.now_us + cx.options.ttl_us + extension_us;
             for lease in leases {
                 self.deadlines.entry(*lease).or_insert(Deadline { at_us, has_expired: false });
             }
@@ -189,10 +195,12 @@ impl Server {
             }
         }
         match self.deadlines.values().map(|deadline| deadline.at_us).min() {
-            // A fast clock would round a very short wait down to nothing.
-            Some(at_us) => {
-                cx.effects.set_timer(Timer::Expiry, (at_us - now_us).max(10), Reason::ChecksExpiry)
-            }
+            // A fast clock would round a very short wait down to nothing. A lease granted later is due within one TTL.
+            Some(at_us) => cx.effects.set_timer(
+                Timer::Expiry,
+                (at_us - now_us).clamp(10, cx.options.ttl_us),
+                Reason::ChecksExpiry,
+            ),
             None => cx.effects.note(Reason::ChecksExpiry),
         }
         for lease in expired {
