@@ -8,7 +8,11 @@ use super::history::OperationOf;
 use super::judge::Judge;
 use crate::protocol::{ClientId, Commands, NodeId, Standing, Watched};
 use crate::sim::random::Stream;
-use crate::sim::{Cluster, ClusterSetup};
+use crate::sim::{Cluster, ClusterSetup, Step};
+
+/// Sees every step of one run, and describes the rule that a step breaks.
+#[doc(hidden)]
+pub type StepChecker<P> = Box<dyn FnMut(&Cluster<P>, &Step<'_, P>) -> Option<String>>;
 
 /// Whether the clients were told what the protocol promises them.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -57,6 +61,13 @@ pub trait Checkable: Watched + Commands {
 
     /// Whether operational nodes must finish their work while crashed nodes stay down; see [`Checkable::unfinished`].
     const NON_BLOCKING: bool = false;
+
+    /// A further checker of every step. The type of a released protocol's [`Checkable::Judge`] cannot change, so this is
+    /// where it gains one.
+    #[doc(hidden)]
+    fn step_checker() -> Option<StepChecker<Self>> {
+        None
+    }
 
     /// A cluster to be put through faults. What may differ from run to run without changing what is promised
     /// is drawn: how often snapshots are taken, which of two ways is taken, how busy the clients are.

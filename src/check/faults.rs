@@ -19,6 +19,17 @@ pub const SEVERAL_OPERATORS: &str = "several operators at once";
 /// The name under which it is counted that a node is asked for something the moment it is back from a partition.
 pub const STRAGGLER: &str = "straggler";
 
+/// The report's name for a fault right after a step that took a rare path.
+pub(crate) const AIMED: &str = "aimed at a rare step";
+/// The report's name for a period in which every message of one kind is lost or late.
+pub(crate) const ONE_SIDED: &str = "one kind of message lost or late";
+/// The report's name for a crash that loses an arbitrary subset of the node's last messages.
+pub(crate) const SPLIT_BROADCAST: &str = "crash, any subset of its sends lost";
+/// The report's name for a message that is delivered after its sender or receiver has restarted.
+pub(crate) const STALE_MESSAGE: &str = "message across a restart";
+/// The report's name for a pause during which another node restarted.
+pub(crate) const PAUSE_ACROSS_RESTART: &str = "pause across a peer's restart";
+
 /// Messages that come late just where that is worst: when whoever said them would not say them any more. A protocol whose
 /// faults have none of them draws nothing for them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -187,6 +198,16 @@ impl FaultModel {
         self.networks.get(at).copied().unwrap_or(setup.network)
     }
 
+    /// Whether a message may outlive an incarnation by any length of time.
+    pub(crate) fn has_stale_messages(&self) -> bool {
+        self.asynchronous && self.chaos.delay > 0 && self.chaos.crash > 0 && self.chaos.restart > 0
+    }
+
+    /// Whether one node may be paused while another restarts.
+    pub(crate) fn has_pauses_across_restarts(&self) -> bool {
+        self.chaos.pause > 0 && self.chaos.crash > 0 && self.chaos.restart > 0 && self.chaos.victims_max > 1
+    }
+
     /// The kinds of fault in this model, by the names that [`Faults`] counts them under.
     pub fn kinds(&self) -> Vec<&'static str> {
         let chaos = &self.chaos;
@@ -198,6 +219,10 @@ impl FaultModel {
         };
         when(chaos.crash > 0, &["crash, writes torn", "crash, writes lost", "crash, writes kept", "restart"]);
         when(chaos.crash > 0 && self.aimed_ppm > 0, &["crash, half-way through its sends"]);
+        when(chaos.crash > 0, &[AIMED, SPLIT_BROADCAST]);
+        when(self.has_stale_messages(), &[STALE_MESSAGE]);
+        when(self.has_pauses_across_restarts(), &[PAUSE_ACROSS_RESTART]);
+        when(chaos.drop > 0 || chaos.delay > 0, &[ONE_SIDED]);
         when(chaos.pause > 0, &["pause", "resume"]);
         when(chaos.partition > 0, &["partition"]);
         when(chaos.cut > 0, &["one-way cut", "cut"]);
@@ -217,9 +242,14 @@ impl FaultModel {
     }
 }
 
+/// One of `choices`, or `None` if there are none.
+pub(crate) fn pick<T: Copy>(choices: &[T], stream: &mut Stream) -> Option<T> {
+    let last = choices.len().checked_sub(1)?;
+    choices.get(stream.between(0, last as u64) as usize).copied()
+}
+
 fn one_of(choices: &[u64], stream: &mut Stream) -> u64 {
-    let last = (choices.len() as u64).saturating_sub(1);
-    choices.get(stream.between(0, last) as usize).copied().unwrap_or(1)
+    pick(choices, stream).unwrap_or(1)
 }
 
 /// How often each kind of fault was used.

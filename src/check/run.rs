@@ -7,20 +7,30 @@
 //! protocol promises. What the clients were told is judged as a whole. A non-blocking protocol has one more phase, before
 //! the last: see `non_blocking`.
 
+mod aimed;
 mod commands;
+mod draw;
 mod late;
 mod non_blocking;
+mod one_sided;
 mod operators;
+mod rarity;
+mod stall;
 mod straggler;
+mod swarm;
 mod verdict;
 
 use std::sync::Arc;
 
+use self::aimed::Outbox;
 use self::commands::WideCommands;
 use self::late::{Occasion, Post};
+use self::rarity::Rarity;
+use self::stall::Stall;
 use self::straggler::Straggler;
+use self::swarm::Swarm;
 use super::audit::{self, Audit};
-use super::checkable::{Checkable, Tolerance};
+use super::checkable::{Checkable, StepChecker, Tolerance};
 use super::expectations::{Expectations, endless};
 use super::faults::{FaultModel, Faults};
 use super::history::OperationLog;
@@ -30,8 +40,8 @@ use crate::sim::act::repairs;
 use crate::sim::random::Stream;
 use crate::sim::step::{Event, Loss};
 use crate::sim::{
-    Address, Cluster, ClusterSetup, DiskOptions, Doer, Happening, Intervention, InterventionOf, LinkOptions,
-    Problem, Scratch, Step, Unsynced, Watcher,
+    Address, Cluster, ClusterSetup, DiskOptions, Doer, EventId, Happening, Intervention, InterventionOf,
+    LinkOptions, Problem, Scratch, Step, Unsynced, Watcher,
 };
 use crate::sorted::SortedMap;
 
@@ -61,8 +71,8 @@ pub struct Scope {
 }
 
 impl Scope {
-    /// Leaves out [`Checkable::draw_command`]. A regression test that names a seed uses this, so that its faults stay the
-    /// same when the drawn commands change.
+    /// Leaves out [`Checkable::draw_command`], swarm testing and the runs with default options. A regression test that
+    /// names a seed uses this, so that its faults stay the same when those change.
     #[must_use]
     pub fn workload_only(self) -> Scope {
         Scope { workload_only: true, ..self }
@@ -198,6 +208,8 @@ const STREAM: u64 = 1 << 40;
 const HARDER: u64 = STREAM + 23;
 /// The number of the stream for [`Checkable::draw_command`].
 const COMMANDS: u64 = STREAM + 24;
+/// The number of the stream for swarm testing.
+const SWARM: u64 = STREAM + 25;
 
 /// Runs one seed.
 pub fn run<P: Checkable>(subject: &Subject<P>, seed: u64, plan: Plan) -> Run<P> {
@@ -212,26 +224,20 @@ pub fn run_audited<P: Checkable>(
     scope: Scope,
 ) -> (Run<P>, Audit) {
     let mut stream = Stream::new(seed, STREAM);
-    let mut setup = match subject {
-        Subject::Protocol { nodes, .. } => P::draw_setup(*nodes, &mut stream),
-        Subject::Setup(setup) => (**setup).clone(),
-    };
-    let mut faults = P::fault_model(&setup);
-    if let Subject::Protocol { adjust, broken, .. } = subject {
-        P::harden(&mut setup, &mut faults, &mut Stream::new(seed, HARDER));
-        faults.draw_surroundings(&mut setup, &mut stream);
-        adjust(&mut setup);
-        if let Some(rule) = broken {
-            P::break_rule(&mut setup.options, *rule);
-        }
-    }
+    let (mut setup, mut faults) = draw::setup_and_faults(subject, seed, scope, &mut stream);
     let (expected, no_progress) = Expectations::settle_and_explain(&mut setup, &mut faults, plan.progress);
-    setup.chaos = Some(faults.draw_chaos(setup.nodes, &mut stream));
-    let aimed_ppm = faults.draw_aimed_ppm(&mut stream);
+    let mut chaos = faults.draw_chaos(setup.nodes, &mut stream);
+    let mut aimed_ppm = faults.draw_aimed_ppm(&mut stream);
     faults.late = faults.late.draw(&mut stream);
+    let mut swarm = match scope.workload_only {
+        true => Swarm::disabled(Stream::new(seed, SWARM)),
+        false => Swarm::draw(&faults, plan.steps, Stream::new(seed, SWARM)),
+    };
+    swarm.shape(&mut chaos, &mut aimed_ppm, &mut faults);
+    setup.chaos = Some(chaos);
     let patience_us = plan.patience_us.max(P::patience_us(&setup)).max(expected.patience_us);
     let cluster = Cluster::new(Arc::new(setup), seed);
-    let log = Log::of(&cluster);
+    let log = Log::of(&cluster, !swarm.tactics.is_empty() || swarm.has_filters);
     let (post, scratch) = (Post::default(), Scratch::default());
     let mut bench = Bench {
         cluster,
@@ -241,6 +247,7 @@ pub fn run_audited<P: Checkable>(
         aimed_ppm,
         post,
         straggler: None,
+        swarm,
         scratch,
         log,
         wide: WideCommands::new(Stream::new(seed, COMMANDS), !scope.workload_only),
@@ -255,6 +262,7 @@ pub fn run_audited<P: Checkable>(
 struct Log<P: Checkable> {
     clients: OperationLog<P>,
     disks: DiskReader<P::Judge, P::Record>,
+    step_checker: Option<StepChecker<P>>,
     rules: RuleCounts,
     /// How often each client was served.
     served: Vec<u64>,
@@ -270,13 +278,20 @@ struct Log<P: Checkable> {
     restarted: Option<NodeId>,
     /// The client that received a final reply in the last step.
     finished: Option<ClientId>,
+    /// Present while faults are aimed at rare steps.
+    rarity: Option<Rarity>,
+    /// The node of the last step, and how often the run has taken that step's rarest path.
+    rare: Option<(NodeId, u32)>,
+    outbox: Outbox,
+    stall: Stall,
 }
 
 impl<P: Checkable> Log<P> {
-    fn of(cluster: &Cluster<P>) -> Self {
+    fn of(cluster: &Cluster<P>, counts_paths: bool) -> Self {
         Log {
             clients: OperationLog::default(),
             disks: DiskReader::new(cluster),
+            step_checker: P::step_checker(),
             rules: RuleCounts::default(),
             served: Vec::new(),
             found: None,
@@ -287,6 +302,10 @@ impl<P: Checkable> Log<P> {
             occasion: None,
             restarted: None,
             finished: None,
+            rarity: counts_paths.then(Rarity::default),
+            rare: None,
+            outbox: Outbox::default(),
+            stall: Stall::default(),
         }
     }
 }
@@ -320,6 +339,12 @@ impl<P: Checkable> Watcher<P> for Log<P> {
         self.rules.count(step.rules);
         self.eventful = eventful(step);
         self.occasion = Occasion::of(step);
+        self.outbox.begin(step);
+        let counted = self.rarity.as_mut().zip(step.party.and_then(Address::node));
+        self.rare = counted.and_then(|(rarity, node)| Some((node, rarity.count(node, cluster, step)?)));
+        if let Some(problem) = self.stall.step(cluster.setup().nodes, step) {
+            self.found.get_or_insert(Finding::Stopped(problem));
+        }
         self.finished = match (step.happening, step.party) {
             (Happening::Answered { answer, .. }, Some(Address::Client(client))) => {
                 (P::disposition(answer) == Disposition::Done).then_some(client)
@@ -332,7 +357,9 @@ impl<P: Checkable> Watcher<P> for Log<P> {
         if let Some(violation) = step.violation {
             self.found.get_or_insert_with(|| Finding::Invariant(violation.clone()));
         }
-        if let Some(broken) = self.disks.step(cluster, step) {
+        if let Some(broken) =
+            self.disks.step(cluster, step).or_else(|| self.step_checker.as_mut()?(cluster, step))
+        {
             self.found.get_or_insert(Finding::Disk(broken));
         }
         match (step.happening, step.party) {
@@ -352,6 +379,10 @@ impl<P: Checkable> Watcher<P> for Log<P> {
         }
     }
 
+    fn sent(&mut self, effect: usize, event: EventId) {
+        self.outbox.add(effect, event);
+    }
+
     fn lost(&mut self, _: &Loss) {
         if self.counts_faults {
             self.used.count("network loss");
@@ -368,6 +399,7 @@ struct Bench<P: Checkable> {
     aimed_ppm: u32,
     post: Post,
     straggler: Option<Straggler>,
+    swarm: Swarm,
     scratch: Scratch<P>,
     log: Log<P>,
     wide: WideCommands,
@@ -444,21 +476,29 @@ impl<P: Checkable> Bench<P> {
             cluster.steps() < steps || (cluster.now_us() < ends_us && cluster.steps() < PHASE_STEPS_MAX)
         };
         self.issue_first_commands()?;
-        while goes_on(&self.cluster, self.expected.script_ends_us) {
+        while goes_on(&self.cluster, self.expected.script_ends_us) || self.log.stall.is_suspected() {
             if self.cluster.steps() >= next_deed {
                 next_deed = self.cluster.steps() + self.stream.between(50, 500) as u32;
-                if let Some(deed) = self.draw_deed() {
+                let has_faults = self.swarm.has_random_faults();
+                let is_enabled = |deed: &_| has_faults || matches!(deed, Intervention::Operation { .. });
+                if let Some(deed) = self.draw_deed().filter(is_enabled) {
                     self.act(deed)?;
                 }
             }
+            // The last step may have been a restart or an operator's request.
+            self.aim_at_last_step()?;
             self.step()?;
+            self.aim_at_last_step()?;
             self.issue_next_command()?;
             self.late_messages()?;
             self.operators_at_work()?;
             self.straggle()?;
             self.readmit_soon()?;
             self.aim()?;
+            self.follow_plan(self.cluster.steps())?;
         }
+        self.log.rarity = None;
+        self.follow_plan(u32::MAX)?;
         self.deliver_all_late()
     }
 
@@ -478,12 +518,35 @@ impl<P: Checkable> Bench<P> {
         } else {
             0
         };
-        self.act(Intervention::Crash { node, unsynced, unsent })?;
+        self.crash_between_sends(node, unsynced, unsent)?;
         // Half of them come back before anything else happens, so that a start can be hit as well.
         if self.faults.chaos.restart > 0 && self.stream.chance(500_000) {
             self.act(Intervention::Restart { node })?;
         }
         Ok(())
+    }
+
+    /// Crashes the node of the last step. If `unsent` is not 0, either that many of its last messages are lost, or any subset.
+    fn crash_between_sends(
+        &mut self,
+        node: NodeId,
+        unsynced: Unsynced,
+        unsent: u16,
+    ) -> Result<(), Finding<P>> {
+        let sent = self.log.outbox.sent.clone();
+        let splits =
+            unsent > 0 && sent.len() > 1 && self.swarm.splits_broadcasts && self.swarm.stream.chance(500_000);
+        if splits {
+            self.split_broadcast(&sent)?;
+        }
+        self.act(Intervention::Crash { node, unsynced, unsent: if splits { 0 } else { unsent } }).map(drop)
+    }
+
+    /// Whether the cluster is excused from serving clients. Only an injected disk fault excuses it: without one, a node
+    /// that keeps out is a bug.
+    fn is_crippled(&self) -> bool {
+        let is_harmed = |node| self.cluster.host(node).is_some_and(|host| host.disk.harms() > 0);
+        P::is_crippled(&self.cluster) && self.nodes().any(is_harmed)
     }
 
     fn may_crash(&self) -> bool {
@@ -598,7 +661,7 @@ impl<P: Checkable> Bench<P> {
         if down.max(slow).max(unheard).max(deaf) == 0 {
             return Ok(Some("with this setup, the protocol needs every node to serve all clients"));
         }
-        if P::is_crippled(&self.cluster) {
+        if self.is_crippled() {
             return Ok(Some(CRIPPLED));
         }
         // A node that has yet to come back counts as impaired, and whoever never comes back takes a place for good.
@@ -680,7 +743,7 @@ impl<P: Checkable> Bench<P> {
 
     fn make_progress(&mut self, plan: Plan, property: &'static str) -> Result<(), Finding<P>> {
         let is_idle = self.cluster.setup().clients == 0 || plan.progress == 0;
-        let crippled = P::is_crippled(&self.cluster).then_some(CRIPPLED);
+        let crippled = self.is_crippled().then_some(CRIPPLED);
         if let Some(reason) = crippled.or(is_idle.then_some("no client has a command to complete")) {
             self.audit.skipped(property, reason);
             return Ok(());
@@ -726,7 +789,7 @@ impl<P: Checkable> Bench<P> {
         loop {
             let waits = self.cluster.clients().iter().find(|client| client.outstanding.is_some());
             let unsettled = match waits {
-                Some(client) if !P::is_crippled(&self.cluster) => {
+                Some(client) if !self.is_crippled() => {
                     Some(format!("{} is still waiting for a response", client.id))
                 }
                 _ => {

@@ -347,7 +347,7 @@ fn text<P: Portray + Checkable>(finding: &Finding<P>) -> String {
         Finding::NoProgress { client, answered } => {
             format!("no progress: {client} received only {answered} responses after the faults were repaired")
         }
-        Finding::Disk(what) => format!("durability violation: {what}"),
+        Finding::Disk(what) => format!("protocol rule or durability violation: {what}"),
         Finding::Undecided(part) => {
             format!("undecided: the history checker reached its work limit on {part}")
         }

@@ -170,6 +170,7 @@ export interface KnownClusterFacts {
   truncations: number;
   deduplications: number;
   fenced_commits: number;
+  rewinds: number | null;
   pipeline_recoveries: number;
   block_recoveries: number;
   copies: number;
@@ -182,6 +183,9 @@ export interface KnownClusterFacts {
   goodput: number;
   success_percent: number | null;
   latency_ms: number | null;
+  latency_p50_ms: number | null;
+  latency_p95_ms: number | null;
+  latency_p99_ms: number | null;
   latency_max_ms: number | null;
   worst_latency_ms: number;
   backlog: number;

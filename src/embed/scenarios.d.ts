@@ -209,6 +209,7 @@ export type ScenarioId =
   | "balancing/consistent-hash"
   | "balancing/black-hole"
   | "balancing/outlier-ejection"
+  | "balancing/early-readmission"
   | "balancing/cascade"
   | "balancing/panic-threshold"
   | "balancing/cold-start"
@@ -563,10 +564,13 @@ export interface Settings {
   "options.break_rules.skip_truncation"?: boolean;
   "options.break_rules.sync_without_quorum"?: boolean;
   "options.committed_log"?: number;
+  "options.fail_queued_requests"?: boolean;
   "options.init_limit"?: number;
   [path: `options.initial_logs.${number}`]: number;
+  "options.join_by_quorum"?: boolean;
   "options.servers"?: number;
   "options.session_timeout_us"?: number;
+  "options.snap_across_epochs"?: boolean;
   "options.snapshot_every"?: number;
   "options.sync_limit"?: number;
   "options.tick_us"?: number;
@@ -601,6 +605,7 @@ export interface Settings {
   "options.break_rules.restart_suspicion_timeout"?: boolean;
   "options.confirmations"?: number;
   "options.detector"?: "heartbeat" | "phi" | "swim" | "lifeguard";
+  "options.fixed_ack_timeout"?: boolean;
   "options.gossip_fanout"?: number;
   "options.indirect_probes"?: number;
   "options.period_us"?: number;
@@ -613,6 +618,7 @@ export interface Settings {
   "options.timeout_us"?: number;
   "options.acks"?: "zero" | "one" | "all";
   "options.assignor"?: "range" | "round_robin";
+  "options.auto_offset_reset"?: "earliest" | "latest";
   "options.break_rules.accept_duplicates"?: boolean;
   "options.break_rules.accept_sequence_gaps"?: boolean;
   "options.break_rules.acknowledge_before_commit"?: boolean;
@@ -623,6 +629,7 @@ export interface Settings {
   "options.break_rules.ignore_epoch_gaps"?: boolean;
   "options.break_rules.ignore_generation"?: boolean;
   "options.break_rules.ignore_pending_isr"?: boolean;
+  "options.break_rules.ignore_truncation"?: boolean;
   "options.break_rules.serve_uncommitted"?: boolean;
   "options.break_rules.skip_commit_wait"?: boolean;
   "options.break_rules.truncate_to_high_watermark"?: boolean;
@@ -630,6 +637,7 @@ export interface Settings {
   "options.brokers"?: number;
   "options.consumers"?: number;
   "options.delivery"?: "at_most_once" | "at_least_once";
+  "options.elect_last_known_leader"?: boolean;
   "options.flush_us"?: number;
   "options.heartbeat_us"?: number;
   "options.idempotent"?: boolean;
@@ -683,6 +691,7 @@ export interface Settings {
   "options.break_rules.timeouts_skip_budget"?: boolean;
   "options.breaker_percent"?: number;
   "options.breaker_us"?: number;
+  "options.check_ends_ejection"?: boolean;
   "options.check_fall"?: number;
   "options.check_rise"?: number;
   "options.check_us"?: number;
@@ -751,6 +760,7 @@ export interface Settings {
   "options.log_ids"?: boolean;
   "options.log_spool"?: boolean;
   "options.logs"?: boolean;
+  "options.prometheus_3"?: boolean;
   "options.queue"?: number;
   "options.scrape_interval_us"?: number;
   "options.tail_percent"?: number;
@@ -1714,6 +1724,7 @@ export interface BalancingFile {
     | "consistent-hash"
     | "black-hole"
     | "outlier-ejection"
+    | "early-readmission"
     | "cascade"
     | "panic-threshold"
     | "cold-start"
@@ -1738,6 +1749,7 @@ export interface BalancingFile {
     | "balancing/consistent-hash"
     | "balancing/black-hole"
     | "balancing/outlier-ejection"
+    | "balancing/early-readmission"
     | "balancing/cascade"
     | "balancing/panic-threshold"
     | "balancing/cold-start"
@@ -2003,6 +2015,7 @@ export interface BalancingOptions {
   };
   breaker_percent?: number;
   breaker_us?: number;
+  check_ends_ejection?: boolean;
   check_fall?: number;
   check_rise?: number;
   check_us?: number;
@@ -4288,6 +4301,7 @@ export interface MonitoringOptions {
   log_ids?: boolean;
   log_spool?: boolean;
   logs?: boolean;
+  prometheus_3?: boolean;
   queue?: number;
   rate?: number;
   scrape_interval_us?: number;
@@ -4457,11 +4471,14 @@ export type QueueCommand = {
 
 export type QueueDelivery = "at_most_once" | "at_least_once";
 
+export type QueueOffsetReset = "earliest" | "latest";
+
 export type QueueOperation = "readmit";
 
 export interface QueueOptions {
   acks?: QueueAcks;
   assignor?: QueueAssignor;
+  auto_offset_reset?: QueueOffsetReset | null;
   break_rules?: {
     accept_duplicates?: boolean;
     accept_sequence_gaps?: boolean;
@@ -4473,6 +4490,7 @@ export interface QueueOptions {
     ignore_epoch_gaps?: boolean;
     ignore_generation?: boolean;
     ignore_pending_isr?: boolean;
+    ignore_truncation?: boolean;
     serve_uncommitted?: boolean;
     skip_commit_wait?: boolean;
     truncate_to_high_watermark?: boolean;
@@ -4481,6 +4499,7 @@ export interface QueueOptions {
   brokers?: number;
   consumers?: number;
   delivery?: QueueDelivery;
+  elect_last_known_leader?: boolean;
   flush_us?: number;
   heartbeat_us?: number;
   idempotent?: boolean;
@@ -4742,6 +4761,7 @@ export interface SwimOptions {
   };
   confirmations?: number;
   detector?: FailureDetector;
+  fixed_ack_timeout?: boolean;
   gossip_fanout?: number;
   indirect_probes?: number;
   period_us?: number;
@@ -4925,13 +4945,16 @@ export interface ZabOptions {
     sync_without_quorum?: boolean;
   };
   committed_log?: number;
+  fail_queued_requests?: boolean;
   init_limit?: number;
   /**
    * @maxItems 99
    */
   initial_logs?: number[];
+  join_by_quorum?: boolean;
   servers?: number;
   session_timeout_us?: number;
+  snap_across_epochs?: boolean;
   snapshot_every?: number;
   sync_limit?: number;
   tick_us?: number;

@@ -7,6 +7,7 @@
 //! * [`participant`]: the contract. [`context`]: its arguments as one value.
 //! * [`watched`] and [`commands`]: what the simulator and its readers want to know besides, which is no part of a protocol.
 //! * [`option_error`] and [`invalid`]: what can be wrong with options.
+//! * [`fault`]: the injected faults that a monitor is told of.
 //! * [`node_set`]: who has voted, who holds a role.
 //! * [`wal`]: a write-ahead log of checksummed frames, shared by all protocols that keep a log.
 //! * [`after_sync`]: what waits until a write is durable.
@@ -31,6 +32,7 @@ pub mod commands;
 pub mod compat;
 pub mod context;
 pub mod disk_clock;
+pub mod fault;
 pub mod gauges;
 pub mod invalid;
 pub mod key_value;
@@ -50,6 +52,7 @@ pub mod watched;
 pub use after_sync::AfterSync;
 pub use commands::Commands;
 pub use context::{Context, HasRules};
+pub use fault::Fault;
 pub use invalid::{Invalid, Problem};
 pub use node_set::NodeSet;
 pub use option_error::{Cause, OptionError};

@@ -451,6 +451,14 @@ pub trait Monitor<P: Participant>: Clone + PartialEq + Debug {
     /// step's node is paused. Exhaustive exploration has no time, and does not call this.
     fn observe_host(&mut self, _node: NodeId, _now_us: u64, _is_paused: bool) {}
 
+    /// Receives the input that a node is about to handle, and the true time in µs. [`Monitor::observe`] then sees the
+    /// effects. A start, a crash or another fault has no input. Exhaustive exploration does not call this.
+    fn observe_input(&mut self, _node: NodeId, _now_us: u64, _input: &Input<P>) {}
+
+    /// Receives an injected fault, and the true time in µs, before the step that reports it. Exhaustive exploration
+    /// does not call this.
+    fn observe_fault(&mut self, _now_us: u64, _fault: super::Fault) {}
+
     /// Looks at one step and reports the first violation that it brings.
     fn observe(&mut self, step: &Observation<'_, P>) -> Option<Self::Violation>;
 }

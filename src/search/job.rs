@@ -25,7 +25,7 @@ pub const SHRINK_STEPS: u64 = 3_000_000;
 
 /// How much longer a search looks for an invariant violation after it has found one of durability or liveness. Those usually
 /// come first, but an invariant violation shows what the mistake leads to.
-const INVARIANT_STEPS: u64 = 1_000_000;
+const INVARIANT_STEPS: u64 = 2_000_000;
 
 /// How a job ended.
 enum Ending {

@@ -6,7 +6,7 @@ use super::random::Stream;
 use super::setup::InterventionOf;
 use super::step::{Body, Doer, Envelope, Event, InputKind, Watcher};
 use super::{Address, Chaos, EventId, Intervention, Problem, Unsynced};
-use crate::protocol::{Commands, Input, NodeId, Participant, Watched};
+use crate::protocol::{Commands, Fault, Input, NodeId, Participant, Watched};
 
 pub(super) fn intervene<P: Watched + Commands>(
     cluster: &mut Cluster<P>,
@@ -164,7 +164,28 @@ pub(super) fn intervene<P: Watched + Commands>(
             cluster.set_chaos(*chaos)?;
         }
     }
+    if let Some(fault) = fault_of(cluster, act) {
+        cluster.report_fault(fault);
+    }
     cluster.conclude_intervention(act, by, scratch, watcher)
+}
+
+/// What the monitor is told of an intervention that has just been applied.
+fn fault_of<P: Participant>(cluster: &Cluster<P>, act: &InterventionOf<P>) -> Option<Fault> {
+    use Intervention as I;
+    Some(match *act {
+        I::Crash { node, unsynced: Unsynced::Kept, .. } => Fault::Kill(node),
+        I::Crash { node, .. } => Fault::PowerLoss(node),
+        I::LoseDisk { node } => Fault::DiskLost(node),
+        I::CorruptTail { node } => Fault::DiskCorrupted(node),
+        I::Pause { node } => Fault::Pause(node),
+        I::Clock { node, skew_us, drift_ppm } => Fault::clock(node, skew_us, drift_ppm),
+        I::Delay { event, .. } => match cluster.pending(event)? {
+            Event::Timer { node, .. } => Fault::TimerMoved(*node),
+            _ => return None,
+        },
+        _ => return None,
+    })
 }
 
 /// An event happens now because somebody chose it.
@@ -192,6 +213,8 @@ fn choose<P: Watched + Commands>(
             let Some(due_us) = due_us else { return Err(Problem::NoSuchEvent { event }) };
             if waits_for_clock {
                 cluster.advance_to(due_us);
+            } else if due_us > cluster.now_us() {
+                cluster.report_fault(Fault::TimerMoved(*node));
             }
         }
         Event::Wake { .. } if waits_for_clock => {

@@ -289,11 +289,13 @@ impl<P: Watched + Commands> Cluster<P> {
     /// Takes timers that were cancelled, and waits that an answer ended, out of the queue. They would be no steps when
     /// they come up; until then, a busy cluster has more of them than of all else, in every keyframe.
     fn forget_lapsed(&mut self) {
-        let (hosts, clients) = (&self.hosts, &self.clients);
+        // A node may have a timer for each request in its backlog, so searching its list for each event is quadratic.
+        let timers = self.hosts.iter().flat_map(|host| &host.timers);
+        let mut running: Vec<EventId> = timers.map(|timer| timer.event).collect();
+        running.sort_unstable();
+        let clients = &self.clients;
         self.queue.remove_unscripted_where(|entry| match entry.event {
-            Event::Timer { node, timer } => {
-                hosts.get(node.index()).is_none_or(|host| host.timer_of(timer, entry.id).is_none())
-            }
+            Event::Timer { .. } => running.binary_search(&entry.id).is_err(),
             Event::Wake { client, .. } => {
                 !clients.get(client.index()).is_some_and(|actor| actor.wakes_by(entry.id))
             }
@@ -355,6 +357,9 @@ impl<P: Watched + Commands> Cluster<P> {
                     return Ok(false);
                 }
                 let running = host.timers.swap_remove(at);
+                if running.set_us == now_us && !chosen {
+                    host.instant_timer_us = Some(now_us);
+                }
                 let kind = InputKind::Timer(P::timer_index(timer));
                 let occasion = Occasion {
                     party: Some(Address::Node(node)),
@@ -498,8 +503,13 @@ impl<P: Watched + Commands> Cluster<P> {
             kind,
             input: if watcher.wants_details() { Some(input.clone()) } else { None },
         };
+        self.monitor.observe_input(node, self.now_us, &input);
         self.drive(node, input, scratch);
         self.conclude(occasion, happening, scratch, watcher)
+    }
+
+    pub(super) fn report_fault(&mut self, fault: crate::protocol::Fault) {
+        self.monitor.observe_fault(self.now_us, fault);
     }
 
     /// Hands an input to a process.

@@ -115,6 +115,8 @@ pub struct Host<P: Participant> {
     pub harmed: bool,
     /// The step at which its process last died, started, or was paused.
     pub last_fate: Option<u32>,
+    /// When a timer last fired at the instant at which it was set, in true time.
+    pub(super) instant_timer_us: Option<u64>,
     /// What the protocol draws.
     pub(super) protocol_stream: Stream,
     /// What the network and the disk draw for it.
@@ -134,6 +136,7 @@ impl<P: Participant> Host<P> {
             disk: Disk::formatted(disk_options, records),
             harmed: false,
             last_fate: None,
+            instant_timer_us: None,
             protocol_stream: Stream::new(seed, u64::from(node) * 4 + 1),
             machine_stream: Stream::new(seed, u64::from(node) * 4 + 2),
         }
@@ -142,6 +145,15 @@ impl<P: Participant> Host<P> {
     /// The process's own monotonic clock, in µs.
     pub fn process_us(&self, now_us: u64) -> u64 {
         u64::try_from(self.clock.reading_us(now_us) - self.started_us).unwrap_or(0)
+    }
+
+    /// How much true time passes until a timer that is set now fires.
+    pub(super) fn timer_us(&self, now_us: u64, after_us: u64) -> u64 {
+        // A fast clock rounds 1 µs down to no time, so the timer fires before its deadline by that clock. A process that
+        // sets it again for the remainder would stop virtual time. Only the repetition is rounded up, because saved runs
+        // depend on the first.
+        let is_repeated = after_us > 0 && self.instant_timer_us == Some(now_us);
+        self.clock.true_us(after_us).max(is_repeated.into())
     }
 
     /// The timer of this name, if this event stands for it.

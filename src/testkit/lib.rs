@@ -12,6 +12,7 @@
 )]
 
 pub mod digests;
+pub mod field;
 pub mod fuzz;
 pub mod generated;
 pub mod headlines;

@@ -124,7 +124,11 @@ where
             let (report, audited) =
                 check_audited(&subject, seeds, Plan::of::<P>(), Scope::default(), 1, &|| true);
             audit.add(&audited);
-            assert!(report.failures.is_empty(), "{nodes} nodes: {:?}", report.failures);
+            let found = report
+                .failures
+                .iter()
+                .map(|(seed, failure)| (seed, &failure.finding, failure.steps, &failure.setup.options));
+            assert!(report.failures.is_empty(), "{nodes} nodes: {:?}", found.collect::<Vec<_>>());
             rules.add(&report.rules);
             faults.add(&report.faults);
         }

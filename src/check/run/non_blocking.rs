@@ -87,7 +87,7 @@ impl<P: Checkable> Bench<P> {
     fn crash_while_sending(&mut self, (node, sends): (NodeId, u16)) -> Result<(), Finding<P>> {
         let unsent = self.stream.between(0, u64::from(sends)) as u16;
         let unsynced = if self.stream.chance(250_000) { Unsynced::Kept } else { Unsynced::Lost };
-        self.act(Intervention::Crash { node, unsynced, unsent }).map(drop)
+        self.crash_between_sends(node, unsynced, unsent)
     }
 
     /// Whether a message is in flight that could give a running node new work.

@@ -128,7 +128,7 @@ impl<P: Participant> Cluster<P> {
     ) -> Result<(), Problem> {
         let Some(host) = self.hosts.get_mut(node.index()) else { return Ok(()) };
         let now_us = self.now_us;
-        let due_us = now_us.saturating_add(host.clock.true_us(after_us.min(limits::TIME_US_MAX)));
+        let due_us = now_us.saturating_add(host.timer_us(now_us, after_us.min(limits::TIME_US_MAX)));
         if let Some(running) = host.timers.iter_mut().find(|running| running.timer == timer) {
             let later = due_us >= running.due_us;
             (running.set_us, running.due_us, running.cause) = (now_us, due_us, step);

@@ -1,6 +1,7 @@
 //! What `lamplight check hdfs` draws and verifies.
 
 use lamplight_check::audit::Audit;
+use lamplight_check::checkable::StepChecker;
 use lamplight_check::history::OperationOf;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
 use lamplight_protocol::NodeId;
@@ -8,7 +9,7 @@ use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
 use super::audit_convergence;
-use super::recovery::{RecoveryJudge, is_unrecoverable};
+use super::recovery::{RecoveryChecker, is_unrecoverable};
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::{Answer, Command, Error, Hdfs, NAME_NODE, Operation, Options, Role};
 
@@ -28,7 +29,12 @@ fn exemption(cluster: &Cluster<Hdfs>) -> Option<&'static str> {
 }
 
 impl Checkable for Hdfs {
-    type Judge = RecoveryJudge;
+    type Judge = ();
+
+    fn step_checker() -> Option<StepChecker<Self>> {
+        let mut recovery = RecoveryChecker::default();
+        Some(Box::new(move |cluster, step| recovery.step(cluster, step)))
+    }
 
     const STEPS: u32 = 2_500;
     const OPERATION_KINDS: &'static [&'static str] = &["bit rot", "leave safe mode"];
@@ -175,7 +181,7 @@ impl Checkable for Hdfs {
         orphan.map(|replica| format!("a replica of {} remains, which belongs to no file", replica.id))
     }
 
-    fn audit(cluster: &Cluster<Self>, _: &RecoveryJudge, history: &[OperationOf<Self>], audit: &mut Audit) {
+    fn audit(cluster: &Cluster<Self>, _: &(), history: &[OperationOf<Self>], audit: &mut Audit) {
         audit_convergence("replication of every block", exemption(cluster), audit);
         let monitor = cluster.monitor();
         audit.hazard("hflush acknowledged bytes without fsync", monitor.flushes);

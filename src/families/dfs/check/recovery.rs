@@ -3,12 +3,11 @@
 //! Convergence alone does not show this, because the workload deletes most stuck files before the end of the run.
 
 use lamplight_check::expectations::round_trip_us;
-use lamplight_check::{Judge, Replacement};
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_sim::{Cluster, ClusterSetup, Happening, Intervention, Jitter, Step};
+use lamplight_sim::{Cluster, Happening, Intervention, Jitter, Step};
 
 use crate::protocol::hdfs::block::Lease;
-use crate::protocol::hdfs::{Block, BlockId, Hdfs, NAME_NODE, Record};
+use crate::protocol::hdfs::{Block, BlockId, Hdfs, NAME_NODE};
 
 /// The NameNode starts one attempt per heartbeat, and repeats it after this many timeouts.
 const ATTEMPT_TIMEOUTS: u64 = 4;
@@ -16,8 +15,8 @@ const ATTEMPT_TIMEOUTS: u64 = 4;
 const SPARE_ATTEMPTS: u64 = 3;
 
 /// Times each block recovery.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct RecoveryJudge {
+#[derive(Default)]
+pub(super) struct RecoveryChecker {
     /// The blocks under recovery, and since when.
     recovering: Vec<(BlockId, u64)>,
     /// When the last intervention stopped having an effect.
@@ -48,18 +47,9 @@ fn is_healthy(cluster: &Cluster<Hdfs>) -> bool {
         && !cluster.queue().iter().any(|entry| entry.held)
 }
 
-impl Judge<Hdfs> for RecoveryJudge {
-    const CHECKS_DISKS: bool = false;
-
-    fn new(_: &ClusterSetup<Hdfs>) -> Self {
-        RecoveryJudge::default()
-    }
-
-    fn durable(&mut self, _: NodeId, _: Record) {}
-
-    fn replaced(&mut self, _: NodeId, _: Replacement) {}
-
-    fn step(&mut self, cluster: &Cluster<Hdfs>, step: &Step<'_, Hdfs>) -> Option<String> {
+impl RecoveryChecker {
+    /// Describes a recovery that has taken too long at this step.
+    pub(super) fn step(&mut self, cluster: &Cluster<Hdfs>, step: &Step<'_, Hdfs>) -> Option<String> {
         self.note_intervention(step);
         let Some(name_node) =
             cluster.node(NAME_NODE).and_then(Hdfs::name_node).filter(|node| node.safe_mode.is_none())
@@ -90,9 +80,7 @@ impl Judge<Hdfs> for RecoveryJudge {
         }
         found
     }
-}
 
-impl RecoveryJudge {
     fn note_intervention(&mut self, step: &Step<'_, Hdfs>) {
         let lasts_us = match step.happening {
             Happening::Intervention { act, .. } => match *act {
