@@ -64,7 +64,15 @@ impl Configurations {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Change {
     pub(super) target: Configuration,
+    accepted_us: u64,
     round: Option<CatchUpRound>,
+}
+
+impl Change {
+    /// Whether it has waited longer than an election timeout for its current round, as it does for a server that is down.
+    fn is_stuck(&self, now_us: u64, timeout_us: u64) -> bool {
+        now_us.saturating_sub(self.round.map_or(self.accepted_us, |round| round.began_us)) > timeout_us
+    }
 }
 
 /// One round of catching up. It ends when every new voter holds the log up to `index`, and when they and a majority of
@@ -177,8 +185,19 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             }
             (Ok(target), _) if !Self::can_log(target) => Reason::UnsupportedEntry,
             (Ok(target), RoleState::Leader(leadership)) => {
-                leadership.change = Some(Change { target, round: None });
-                Reason::ChangeAccepted { newcomers: target.voters.without(current.voters).len() }
+                let now_us = cx.surroundings.now_us;
+                let displaced = leadership.change.filter(|change| change.target != target);
+                if displaced
+                    .is_some_and(|change| !change.is_stuck(now_us, cx.options.election_timeout_us_max))
+                {
+                    Reason::ChangeRefused { refusal: Refusal::InProgress }
+                } else {
+                    if displaced.is_some() {
+                        cx.effects.note(Reason::ChangeCanceled);
+                    }
+                    leadership.change = Some(Change { target, accepted_us: now_us, round: None });
+                    Reason::ChangeAccepted { newcomers: target.voters.without(current.voters).len() }
+                }
             }
             (Ok(_), _) => Reason::ChangeRefused { refusal: Refusal::NotLeader },
         };

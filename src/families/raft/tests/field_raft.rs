@@ -420,3 +420,13 @@ fn a_follower_catches_up_while_clients_write() {
     assert!(behind < 200, "{behind} entries behind");
     assert!(story.log.violations.is_empty());
 }
+
+#[test]
+fn a_second_membership_change_does_not_displace_one_that_is_making_progress() {
+    lamplight_testkit::field::passes::<lamplight_raft::Server>(include_str!("field/second-change.lamp"));
+}
+
+#[test]
+fn a_second_membership_change_replaces_one_that_is_stuck() {
+    lamplight_testkit::field::passes::<lamplight_raft::Server>(include_str!("field/stuck-change.lamp"));
+}
