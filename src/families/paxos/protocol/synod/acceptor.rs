@@ -86,8 +86,9 @@ impl Acceptor {
         let message = Message::Accepted(proposal.clone());
         let mut to = turn.learners();
         to.insert(from);
-        if self.accepted_ballot() == Some(ballot) {
-            return Some(Recorded { record: None, to, message, why });
+        if let Some(accepted) = self.accepted.as_ref().filter(|accepted| accepted.ballot == ballot) {
+            // A faulty proposer may reuse its ballot for another value, which this acceptor has not accepted.
+            return Some(Recorded { record: None, to, message: Message::Accepted(accepted.clone()), why });
         }
         if self.promised < Some(ballot) && !turn.breaks(Rule::AcceptWithoutPromise) {
             self.promised = Some(ballot);
