@@ -629,7 +629,6 @@ export interface Settings {
   "options.break_rules.ignore_epoch_gaps"?: boolean;
   "options.break_rules.ignore_generation"?: boolean;
   "options.break_rules.ignore_pending_isr"?: boolean;
-  "options.break_rules.ignore_truncation"?: boolean;
   "options.break_rules.serve_uncommitted"?: boolean;
   "options.break_rules.skip_commit_wait"?: boolean;
   "options.break_rules.truncate_to_high_watermark"?: boolean;
@@ -4490,7 +4489,6 @@ export interface QueueOptions {
     ignore_epoch_gaps?: boolean;
     ignore_generation?: boolean;
     ignore_pending_isr?: boolean;
-    ignore_truncation?: boolean;
     serve_uncommitted?: boolean;
     skip_commit_wait?: boolean;
     truncate_to_high_watermark?: boolean;

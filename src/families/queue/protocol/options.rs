@@ -251,6 +251,4 @@ rules! {
     commit_on_fetch => CommitOnFetch,
     /// An at-most-once consumer processes a batch without waiting for its offset commit to succeed.
     skip_commit_wait => SkipCommitWait,
-    /// With auto_offset_reset, a consumer's position is not validated against the leader's epochs, as before KIP-320.
-    ignore_truncation => IgnoreTruncation,
 }

@@ -252,9 +252,6 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "ignore_generation" => "协调者接受已不再持有该分区的消费者提交的位移。",
         "commit_on_fetch" => "至少一次的消费者一开始处理一批记录，就在后台提交它。",
         "skip_commit_wait" => "至多一次的消费者不等位移提交成功就处理这批记录。",
-        "ignore_truncation" => {
-            "设置了 auto_offset_reset，却不用领导者的纪元校验消费位置，如同 KIP-320 之前。"
-        }
         _ => return None,
     };
     let english = Rule::NAMES.iter().find(|rule| rule.name == name)?.meaning.trim();

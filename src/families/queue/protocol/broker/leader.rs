@@ -160,7 +160,7 @@ impl Replica {
 
     pub(super) fn on_fetch(&mut self, from: NodeId, fetch: Fetch, uplink: &Uplink, cx: &mut Context) {
         if let Some(epochs) = fetch.consumer
-            && let Some((fetched, why)) = self.validate_position(from, fetch.offset, epochs, cx)
+            && let Some((fetched, why)) = self.validate_position(from, fetch.offset, epochs)
         {
             return cx.effects.send(from, Message::FetchResponse(fetch, fetched), why);
         }
@@ -194,7 +194,6 @@ impl Replica {
         from: NodeId,
         offset: u64,
         epochs: ConsumerEpochs,
-        cx: &mut Context,
     ) -> Option<(Fetched, Reason)> {
         if epochs.leader != self.state.leader_epoch {
             let error = Error::WrongLeaderEpoch;
@@ -206,7 +205,7 @@ impl Replica {
             return Some((latest, Reason::ReportsEnd(from)));
         }
         let (epoch, end) = end_of_epoch(&self.log, epochs.last_fetched);
-        ((end < offset || epoch != epochs.last_fetched) && !cx.breaks(Rule::IgnoreTruncation))
+        (end < offset || epoch != epochs.last_fetched)
             .then_some((Fetched::Diverged(epoch, end), Reason::RefusesPosition(from)))
     }
 
