@@ -66,6 +66,12 @@ impl Viewport {
         self.from_us = (self.from_us + part * self.span_us).max(0.0);
     }
 
+    /// Sets the start and the length. A window that follows the cursor keeps doing so.
+    #[doc(hidden)]
+    pub fn place(&mut self, from_us: f64, span_us: f64) {
+        (self.from_us, self.span_us) = (from_us.max(0.0), span_us.clamp(SPAN_US_MIN, SPAN_US_MAX));
+    }
+
     /// Shows more (`factor > 1`) or less; the moment at this part of the window stays where it is.
     pub fn zoom(&mut self, factor: f64, part: f64) {
         let anchor_us = self.from_us + part * self.span_us;

@@ -25,6 +25,9 @@ input[type="range"] { flex: 1 1 4rem; min-inline-size: 4rem; accent-color: var(-
 .more { flex: 0 1 auto; min-block-size: 0; padding: 0.7rem 0.9rem; border-block-start: 1px solid var(--lamplight-edge); }
 .more > div { overflow: auto; }
 .more > .diagram { position: relative; overflow: clip; }
+.filters { position: absolute; z-index: 1; inset: auto 0 0 auto; display: flex; gap: 0.3rem; padding: 0.2rem; font-size: 0.85em; }
+@media (pointer: fine) { .filters button { min-block-size: 1.75rem; } }
+@media print { .filters { display: none; } }
 th, td { text-align: start; }
 caption, h3 { text-align: start; font: inherit; font-weight: 600; margin: 0; }
 .palette [role="button"] { cursor: pointer; outline: none; }

@@ -2,6 +2,7 @@
 
 import { interventionsOf, nameOf, slidersOf } from "./actions.js";
 import { Cluster } from "./cluster.js";
+import { DiagramFilters } from "./diagram-filters.ts";
 import { html } from "./dom.ts";
 import { Drawing } from "./drawing.ts";
 import { SITE } from "./engines.js";
@@ -54,6 +55,12 @@ export class Figure {
   #stage;
   #diagram;
   #diagramBox = html("div", { className: "diagram" });
+  #filters = new DiagramFilters(
+    () => this.cluster.state().place.step,
+    () => this.#redraw(),
+  );
+  /** Whether the filters have yet to learn of the run and language that are shown. */
+  #areFiltersOld = true;
   #notices = html("p", { className: "notices", role: "status", part: "notices" });
   #sliders = new Sliders((action) => this.#set(action));
   #hasSliders = false;
@@ -473,8 +480,13 @@ export class Figure {
     const { party, message, group = [] } = this.#chosen ?? {};
     const others = party?.client === undefined ? group.map((node) => nameOf({ node })) : [nameOf(party)];
     const marks = { selected: party?.node, message, pointed: others.length ? others : this.#asked.point };
+    if (this.#diagram && this.#areFiltersOld) {
+      this.#areFiltersOld = false;
+      this.#filters.reset(JSON.parse(await this.cluster.draw({ picture: "filters" })), this.#lang);
+    }
+    const { filter } = this.#filters;
     const show = (picture, drawing) =>
-      drawing?.show(say(this.#lang, picture), async (view) => JSON.parse(await this.cluster.draw({ picture, ...view, ...marks })));
+      drawing?.show(say(this.#lang, picture), async (view) => JSON.parse(await this.cluster.draw({ picture, filter, ...view, ...marks })));
     await Promise.all([show("stage", this.#stage), show("diagram", this.#diagram)]);
   }
 
@@ -589,6 +601,9 @@ export class Figure {
     if (views.includes("diagram")) {
       this.#parts.more.append(this.#diagramBox);
       this.#diagram ??= new Drawing(this.#diagramBox, "img", handlers);
+      this.#areFiltersOld = true;
+      if (this.#asked.controls === "none") this.#filters.element.remove();
+      else this.#diagramBox.append(this.#filters.element);
     } else {
       this.#diagramBox.remove();
       this.#diagram?.close();

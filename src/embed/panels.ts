@@ -127,7 +127,10 @@ export async function drawPanels(cluster: Drawable, views: string[], selected: n
       }
     } else if (kind === "inspector") {
       const node = subject ? Number(subject.slice(1)) - 1 : selected;
-      const inspection = node === undefined ? null : await cluster.node(node);
+      // A field that is asked for by key may be one of several timers, which the whole inspector folds into one row.
+      const ask = async (selected: number): Promise<Inspection | null> =>
+        only.length || !(selected >= 0 && selected <= 0xffff) ? cluster.node(selected) : JSON.parse(await cluster.draw({ picture: "node", selected }));
+      const inspection = node === undefined ? null : await ask(node);
       if (inspection) parts.push(inspectorOf(inspection, only));
     } else if (kind === "key") {
       const inspection: Inspection | null = JSON.parse(await cluster.draw({ picture: "key", key: argument }));

@@ -33,6 +33,8 @@ const WORDS = {
   step_of: ["step {0}", "第 {0} 步"],
   start: ["The run has not started yet.", "运行尚未开始。"],
   diagram: ["Space-time diagram", "时空图"],
+  hide_heartbeats: ["Hide heartbeats", "隐藏心跳"],
+  trace_request: ["Trace a request", "追踪请求"],
   goal: ["Goal:", "目标："],
   reached: ["Reached at step {0}:", "已在第 {0} 步达成："],
 };

@@ -11,7 +11,7 @@ use crate::sim::step::Event;
 use crate::sim::{Address, Recording};
 
 /// A message that was sent within the window may arrive after its end. It is looked for up to so many µs later.
-const LOOK_AHEAD_US: u64 = 500_000;
+pub(crate) const LOOK_AHEAD_US: u64 = 500_000;
 
 fn is_message(kind: u8) -> bool {
     kind <= kind_code::ANSWER
@@ -29,49 +29,83 @@ fn tone_of_lane(lane: Option<Lane>) -> Tone {
 
 /// The diagram between two moments.
 pub fn space_time<P: Portray>(recording: &Recording<P>, from_us: u64, to_us: u64, most: usize) -> SpaceTime {
-    let first = recording.steps_at(from_us.saturating_sub(1));
     let until_us = to_us.saturating_add(LOOK_AHEAD_US);
-    let last = recording.steps_at(until_us);
-    let count = (last - first) as usize;
+    let count = recording.steps_at(until_us).saturating_sub(recording.steps_at(from_us.saturating_sub(1)));
     // Where there is more than can be told apart, every so many-th message stands for its neighbours.
-    let stride = (count / most.max(1)).max(1);
-    let mut arrows = Vec::new();
-    for info in recording.infos(first).take_while(|info| info.time_us <= until_us) {
-        if !is_message(info.kind) || !(info.index as usize).is_multiple_of(stride) {
-            continue;
-        }
-        if let Some(arrow) = received_arrow(recording, &info)
-            && arrow.sent_us <= to_us
-        {
-            arrows.push(arrow);
-        }
-    }
-    arrows.extend(
-        recording
-            .losses_from(from_us)
-            .take_while(|loss| loss.time_us <= until_us)
-            .filter(|loss| loss.time_us >= from_us && loss.sent_us <= to_us)
-            .step_by(stride)
-            .map(|loss| Arrow {
-                sent_step: loss.cause + 1,
-                received_step: None,
-                from: loss.from,
-                to: loss.to,
-                sent_us: loss.sent_us,
-                end_us: loss.time_us,
-                kind: loss.kind,
-                tone: tone_of_code::<P>(loss.kind),
-                lost: true,
-            }),
-    );
-    arrows.extend(under_way(recording, to_us));
+    let stride = (count as usize / most.max(1)).max(1);
+    let is_sampled =
+        |arrow: &Arrow| arrow.received_step.is_some_and(|step| (step as usize - 1).is_multiple_of(stride));
+    let arrows = received(recording, from_us, to_us, until_us)
+        .filter(is_sampled)
+        .chain(lost(recording, from_us, to_us, until_us).step_by(stride))
+        .chain(under_way(recording, to_us));
+    with_arrows(recording, from_us, to_us, arrows.collect(), stride > 1)
+}
+
+/// The lanes, marks and cuts between two moments, around these arrows.
+pub(crate) fn with_arrows<P: Portray>(
+    recording: &Recording<P>,
+    from_us: u64,
+    to_us: u64,
+    arrows: Vec<Arrow>,
+    thinned: bool,
+) -> SpaceTime {
     SpaceTime {
         lanes: lanes(recording, from_us, to_us),
         arrows,
-        marks: marks(recording, first, to_us, stride > 1),
+        marks: marks(recording, recording.steps_at(from_us.saturating_sub(1)), to_us, thinned),
         cuts: cuts(recording, from_us, to_us),
-        thinned: stride > 1,
+        thinned,
     }
+}
+
+/// The messages that were sent by `to_us`, and that end between `from_us` and `until_us` or are still in flight.
+pub(crate) fn arrows<P: Portray>(
+    recording: &Recording<P>,
+    from_us: u64,
+    to_us: u64,
+    until_us: u64,
+) -> impl Iterator<Item = Arrow> {
+    received(recording, from_us, to_us, until_us)
+        .chain(lost(recording, from_us, to_us, until_us))
+        .chain(under_way(recording, to_us))
+}
+
+fn received<P: Portray>(
+    recording: &Recording<P>,
+    from_us: u64,
+    to_us: u64,
+    until_us: u64,
+) -> impl Iterator<Item = Arrow> {
+    recording
+        .infos(recording.steps_at(from_us.saturating_sub(1)))
+        .take_while(move |info| info.time_us <= until_us)
+        .filter(|info| is_message(info.kind))
+        .filter_map(|info| received_arrow(recording, &info))
+        .filter(move |arrow| arrow.sent_us <= to_us)
+}
+
+fn lost<P: Portray>(
+    recording: &Recording<P>,
+    from_us: u64,
+    to_us: u64,
+    until_us: u64,
+) -> impl Iterator<Item = Arrow> {
+    recording
+        .losses_from(from_us)
+        .take_while(move |loss| loss.time_us <= until_us)
+        .filter(move |loss| loss.time_us >= from_us && loss.sent_us <= to_us)
+        .map(|loss| Arrow {
+            sent_step: loss.cause + 1,
+            received_step: None,
+            from: loss.from,
+            to: loss.to,
+            sent_us: loss.sent_us,
+            end_us: loss.time_us,
+            kind: loss.kind,
+            tone: tone_of_code::<P>(loss.kind),
+            lost: true,
+        })
 }
 
 fn received_arrow<P: Portray>(recording: &Recording<P>, info: &StepInfo) -> Option<Arrow> {
@@ -181,7 +215,12 @@ fn mark_of(info: &StepInfo) -> Option<Mark> {
     Some(Mark { step: info.index + 1, time_us: info.time_us, address: info.party, kind })
 }
 
-fn marks<P: Portray>(recording: &Recording<P>, first: u32, to_us: u64, only_faults: bool) -> Vec<Mark> {
+pub(crate) fn marks<P: Portray>(
+    recording: &Recording<P>,
+    first: u32,
+    to_us: u64,
+    only_faults: bool,
+) -> Vec<Mark> {
     recording
         .infos(first)
         .take_while(|info| info.time_us <= to_us)

@@ -12,15 +12,30 @@ use crate::lang::time;
 use crate::protocol::{NodeId, wal};
 use crate::sim::step::{Body, Event};
 use crate::sim::{Address, Cluster, EventId};
+use crate::sorted::SortedMap;
 use crate::{say, word};
 
 /// The most records of a disk that the table shows: the last ones.
 const RECORDS_SHOWN: usize = 12;
 
-pub(super) fn inspect<P: Portray>(run: &OpenRun<P>, selection: Selection, lang: Lang) -> Option<Inspection> {
+/// How a node's timers are listed.
+#[derive(Clone, Copy)]
+pub(super) enum TimerRows {
+    /// One field for each timer: scripts look them up by key.
+    Each,
+    /// One field for each kind, with the count and the next deadline.
+    PerKind,
+}
+
+pub(super) fn inspect<P: Portray>(
+    run: &OpenRun<P>,
+    selection: Selection,
+    rows: TimerRows,
+    lang: Lang,
+) -> Option<Inspection> {
     let cluster = run.history.cluster();
     match selection {
-        Selection::Party(Address::Node(node)) => node_inspection(run, node, lang),
+        Selection::Party(Address::Node(node)) => node_inspection(run, node, rows, lang),
         Selection::Party(Address::Client(client)) => {
             let client = cluster.clients().get(client.index())?;
             let mut fields = vec![
@@ -52,7 +67,12 @@ pub(super) fn inspect<P: Portray>(run: &OpenRun<P>, selection: Selection, lang: 
     }
 }
 
-fn node_inspection<P: Portray>(run: &OpenRun<P>, node: NodeId, lang: Lang) -> Option<Inspection> {
+fn node_inspection<P: Portray>(
+    run: &OpenRun<P>,
+    node: NodeId,
+    rows: TimerRows,
+    lang: Lang,
+) -> Option<Inspection> {
     let cluster = run.history.cluster();
     let options = &cluster.setup().options;
     let host = cluster.host(node)?;
@@ -83,20 +103,40 @@ fn node_inspection<P: Portray>(run: &OpenRun<P>, node: NodeId, lang: Lang) -> Op
         let value = format!("{sign}{}, {drift_ppm} ppm", time(skew_us.unsigned_abs(), lang));
         fields.push(Field::new("clock", word!(lang, "clock", "时钟"), value));
     }
-    for (at, running) in host.timers.iter().enumerate() {
-        // Several of a kind can run side by side, so they are counted.
+    fields.extend(timer_fields(cluster, node, rows, lang));
+    Some(Inspection { title: format!("{name} · {role}"), fields })
+}
+
+/// Several timers of a kind can run side by side, so their keys are numbered. A folded row has the key of the first.
+fn timer_fields<P: Portray>(cluster: &Cluster<P>, node: NodeId, rows: TimerRows, lang: Lang) -> Vec<Field> {
+    let Some(host) = cluster.host(node) else { return Vec::new() };
+    let mut counts: SortedMap<&str, usize> = SortedMap::new();
+    let mut fields = Vec::new();
+    for running in host.timers.iter() {
         let kind = trace::timer_name::<P>(running.timer);
-        let earlier = host.timers.iter().take(at).filter(|other| trace::timer_name::<P>(other.timer) == kind);
-        let key = format!("timer {kind} {}", earlier.count() + 1);
-        let timer = P::timer_name(running.timer, lang);
-        let left = time(running.due_us.saturating_sub(cluster.now_us()), lang);
+        let number = counts.get(&kind).map_or(1, |earlier| earlier + 1);
+        counts.insert(kind, number);
+        let alike = || host.timers.iter().filter(|other| trace::timer_name::<P>(other.timer) == kind);
+        let (shown, count) = match rows {
+            TimerRows::Each => (running, 1),
+            TimerRows::PerKind if number > 1 => continue,
+            TimerRows::PerKind => {
+                (alike().min_by_key(|other| other.due_us).unwrap_or(running), alike().count())
+            }
+        };
+        let timer = P::timer_name(shown.timer, lang);
+        let left = time(shown.due_us.saturating_sub(cluster.now_us()), lang);
+        let value = match count {
+            1 => say!(lang, "in {left}", "{left} 后"),
+            _ => say!(lang, "in {left}, the next of {count}", "{left} 后（同类 {count} 个中最早）"),
+        };
         fields.push(Field::new(
-            key,
+            format!("timer {kind} {number}"),
             say!(lang, "{timer} timer", "{timer}定时器"),
-            say!(lang, "in {left}", "{left} 后"),
+            value,
         ));
     }
-    Some(Inspection { title: format!("{name} · {role}"), fields })
+    fields
 }
 
 /// Marks the fields that had another value before.

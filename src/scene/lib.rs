@@ -26,6 +26,7 @@ pub mod detail;
 pub mod diagram;
 pub mod export;
 pub mod find;
+mod flow;
 pub mod glossary;
 pub mod inspect;
 pub mod key_value;

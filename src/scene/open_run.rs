@@ -1,6 +1,6 @@
 //! The workbench of any protocol that can be portrayed.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use super::account::{self, Account};
@@ -8,6 +8,7 @@ use super::circle::Circle;
 use super::compare::Comparison;
 use super::condition::{self, Condition, Vocabulary};
 use super::detail::Detail;
+use super::draw::diagram::{Flow, FlowQuery};
 use super::facts::Fact;
 use super::frame::{Annotations, Frame, Load, Violation};
 use super::metrics::{self, Metrics};
@@ -19,7 +20,7 @@ use super::model::{
 use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
 use super::workbench::{Action, Ahead, Refusal, Selection, Workbench};
-use super::{Lang, compare, cone, diagram, find, inspect, notices, stage, telling, trace};
+use super::{Lang, compare, cone, diagram, find, flow, inspect, notices, stage, telling, trace};
 use crate::scenario::{About, Scenario, json, link};
 use crate::sim::recording::{Flags, StepInfo};
 use crate::sim::{Address, Digest, History, Problem, Recording};
@@ -62,6 +63,8 @@ pub struct OpenRun<P: Portray> {
     /// The circle that was found last, for the branch and cursor that it was found for.
     circle: RefCell<Option<(usize, u32, Rc<Circle>)>>,
     recovered: RefCell<RecoveryCache>,
+    /// The pace of the diagram. It is measured once, so that the diagram keeps its scale.
+    row_us: OnceCell<u64>,
 }
 
 /// Sentences that were told: the causes of a step are mostly those of the step before it, and each of them is a step
@@ -96,6 +99,7 @@ impl<P: Portray> OpenRun<P> {
             told: Told::default(),
             circle: RefCell::default(),
             recovered: RefCell::default(),
+            row_us: OnceCell::new(),
         };
         run.seek(scenario.cursor);
         run
@@ -451,7 +455,12 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn inspect(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
         self.refresh_detail();
-        inspect::inspect(self, selection, lang)
+        inspect::inspect(self, selection, inspect::TimerRows::Each, lang)
+    }
+
+    fn inspect_folded(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
+        self.refresh_detail();
+        inspect::inspect(self, selection, inspect::TimerRows::PerKind, lang)
     }
 
     fn causes_within(&mut self, cursor: u32, lang: Lang, steps_max: usize) -> Option<Vec<Cause>> {
@@ -548,6 +557,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
             Some(recording) => diagram::space_time(recording, from_us, to_us, arrows),
             None => SpaceTime::default(),
         }
+    }
+
+    fn flow(&self, query: &FlowQuery) -> Flow {
+        let Some(recording) = self.history.recording() else { return Flow::default() };
+        flow::flow(recording, *self.row_us.get_or_init(|| flow::row_us(recording)), query)
     }
 
     fn tape(&self, lang: Lang) -> Tape {

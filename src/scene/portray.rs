@@ -83,6 +83,11 @@ pub trait Portray: Presets {
     /// of real time.
     const SHOWS_LOAD: bool = false;
 
+    /// The names of periodic messages that the diagram hides along with heartbeats. Kinds whose names end in `Heartbeat`,
+    /// `Ping` or `KeepAlive`, and the responses to them, need not be listed.
+    #[doc(hidden)]
+    const ROUTINE_KINDS: &'static [&'static str] = &[];
+
     /// What people call the protocol.
     fn title(lang: Lang) -> &'static str;
 

@@ -11,6 +11,7 @@ use super::account::Account;
 use super::circle::Circle;
 use super::compare::Comparison;
 use super::condition::{Condition, ConditionError, Vocabulary};
+use super::draw::diagram::{Flow, FlowQuery};
 use super::facts::Fact;
 use super::frame::{Annotations, Frame};
 use super::metrics::Metrics;
@@ -227,6 +228,12 @@ pub trait Workbench {
     /// The fields of what is selected, with what the step at the cursor changed.
     fn inspect(&mut self, selection: Selection, lang: Lang) -> Option<Inspection>;
 
+    /// The same for a reader: a node's timers of one kind share a field, with their count and the next deadline.
+    #[doc(hidden)]
+    fn inspect_folded(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
+        self.inspect(selection, lang)
+    }
+
     /// The chain of causes of a step, the step itself first. A timer that sets itself again and again is one cause.
     fn causes(&mut self, cursor: u32, lang: Lang) -> Vec<Cause> {
         self.causes_within(cursor, lang, usize::MAX).unwrap_or_default()
@@ -284,6 +291,12 @@ pub trait Workbench {
 
     /// The space-time diagram between two moments, with at most `arrows` arrows.
     fn space_time(&self, from_us: u64, to_us: u64, arrows: usize) -> SpaceTime;
+
+    /// The messages in a part of the run, with their names and with idle time folded.
+    #[doc(hidden)]
+    fn flow(&self, _query: &FlowQuery) -> Flow {
+        Flow::default()
+    }
 
     /// What the scrubber is painted with.
     fn tape(&self, lang: Lang) -> Tape;

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{REQUEST_BYTES_MAX, Request, VERSION, Wrong};
+use crate::scene::draw::diagram::{Filter, FlowQuery};
 use crate::scene::{Action, Lang};
 use crate::sim::Scripted;
 
@@ -24,6 +25,15 @@ pub(crate) enum Call {
         timed: Vec<Scripted<Action>>,
         seed: u64,
         cursor: u32,
+        lang: Lang,
+    },
+    /// The reply is a [`Flow`](crate::scene::draw::diagram::Flow).
+    Flow(FlowQuery),
+    /// Exports the diagram with the reader's choice of messages. The reply is a [`Saved`](super::Saved).
+    ExportFlow {
+        from_us: u64,
+        to_us: u64,
+        filter: Filter,
         lang: Lang,
     },
 }

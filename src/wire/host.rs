@@ -84,6 +84,12 @@ impl Host {
                 let found = self.find(&condition, steps_max, lang);
                 Ok(self.reply(&found))
             }
+            Call::Flow(query) => Ok(self.reply(&self.bench()?.flow(&query))),
+            Call::ExportFlow { from_us, to_us, filter, lang } => {
+                let picture = diagram::draw_filtered(self.bench()?, from_us, to_us, filter, lang);
+                Ok(self
+                    .reply(&Saved { text: picture.svg + "\n", size: Some((picture.width, picture.height)) }))
+            }
             Call::OpenTimed { file, timed, seed, cursor, lang } => {
                 self.forget_opening();
                 let variation = Variation::Timed { timed: &timed, seed, cursor, lang };
@@ -353,7 +359,7 @@ impl Host {
             pending: pending.map(|count| bench.pending(count as usize, *lang)),
             inspected: inspect
                 .iter()
-                .find_map(|item| Some((*item, player.bench_mut().inspect(*item, *lang)?))),
+                .find_map(|item| Some((*item, player.bench_mut().inspect_folded(*item, *lang)?))),
         })
     }
 

@@ -1,16 +1,15 @@
 //! Pictures for the widget: display lists and panels as JSON, and posters as SVG.
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::host::Host;
 use super::plain::{Why, json};
 use super::reply::Wrong;
 use crate::protocol::NodeId;
-use crate::scene::draw::diagram::{ARROWS_MAX, Axes, Diagram, name_lanes};
+use crate::scene::draw::diagram::{Diagram, Extent, Filter, FlowQuery, Window, initial_rows, name_lanes};
 use crate::scene::draw::svg::{Theme, document};
 use crate::scene::draw::{DisplayList, Layer, StageLayout, View};
 use crate::scene::ink::escape;
-use crate::scene::viewport::Viewport;
 use crate::scene::{Lang, Selection, Workbench};
 use crate::sim::{Address, EventId};
 
@@ -25,7 +24,9 @@ enum Picture {
     Poster,
     Table,
     Key,
+    Node,
     Sliders,
+    Filters,
 }
 
 #[derive(Deserialize)]
@@ -51,12 +52,22 @@ struct Request {
     /// The revisions of the layers that the caller already has.
     #[serde(default)]
     revisions: Vec<u32>,
+    /// The messages that a diagram shows.
+    #[serde(default)]
+    filter: Filter,
+}
+
+/// Which of the diagram's filters apply to a run.
+#[derive(Serialize)]
+struct Filters {
+    heartbeats: bool,
+    clients: bool,
 }
 
 impl Host {
     /// Draws the run at its cursor. The request is JSON: `{"picture": "stage", "width": 700, "height": 500}`.
     /// A `stage` or `diagram` is returned as a display list in JSON, and a `poster` as SVG. A `table`, or the inspector
-    /// of a `key`, is returned as JSON, and is `null` if there is no such table or key. `sliders` are a JSON list.
+    /// of a `key` or `node`, is returned as JSON, and is `null` if there is none. `sliders` are a JSON list, and `filters` a JSON object.
     ///
     /// # Errors
     /// If the request is invalid or no run is open.
@@ -78,6 +89,15 @@ impl Host {
                     circle.placed.keys.iter().find(|key| *key.name == request.key).map(|key| key.position)
                 });
                 json(&position.and_then(|position| bench.inspect(Selection::Key(position), lang)))
+            }
+            Picture::Node => {
+                let node = request.selected.map(|node| Selection::Party(Address::Node(node)));
+                json(&node.and_then(|node| bench.inspect_folded(node, lang)))
+            }
+            Picture::Filters => {
+                let extent = Extent::Between { from_us: 0, to_us: 0, rows: 1.0 };
+                let flow = bench.flow(&FlowQuery::new(extent, Filter::default(), 0));
+                json(&Filters { heartbeats: flow.has_heartbeats, clients: bench.clients() > 0 })
             }
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
             Picture::Poster => {
@@ -112,13 +132,15 @@ fn stage(
 
 /// The window that the workbench shows while it follows the cursor.
 fn diagram(bench: &dyn Workbench, request: &Request, acting: Option<Address>, lang: Lang) -> DisplayList {
-    let mut window = Viewport::default();
-    window.follow(bench.now_us() as f64);
-    let mut data = bench.space_time(window.from_us() as u64, window.to_us() as u64, ARROWS_MAX as usize);
-    name_lanes(&mut data, &bench.stage(lang));
-    let size = (request.width.into(), request.height.into());
-    let axes = Axes::new(&data.lanes, size, window.from_us(), window.span_us()).labelled();
-    let mut diagram = Diagram::new(&data, axes, bench.now_us(), lang);
+    let (size, now_us) = ((request.width.into(), request.height.into()), bench.now_us());
+    let rows = initial_rows(size.1);
+    let extent = Extent::Around { time_us: now_us, rows_before: rows, rows_after: rows };
+    let mut flow = bench.flow(&FlowQuery::new(extent, request.filter, now_us));
+    name_lanes(&mut flow.data, &bench.stage(lang));
+    let mut window = Window::default();
+    window.present(now_us);
+    window.take(flow, size.1);
+    let mut diagram = Diagram::of_flow(window.flow(), window.axes(size).labelled(), now_us, lang);
     diagram.selected_party = request.selected.map(Address::Node);
     diagram.acting = acting;
     diagram.list()

@@ -16,6 +16,7 @@ use super::reply::{Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved
 use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::circle::Circle;
 use crate::scene::compare::Comparison;
+use crate::scene::draw::diagram::{Filter, Flow, FlowQuery};
 use crate::scene::draw::{Annotations, Frame};
 use crate::scene::metrics::Metrics;
 use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
@@ -390,6 +391,18 @@ impl Remote {
     /// The space-time diagram between two moments.
     pub async fn space_time(&self, from_us: u64, to_us: u64, arrows_max: u32) -> Option<SpaceTime> {
         self.ask(Request::SpaceTime { from_us, to_us, arrows_max }).await
+    }
+
+    /// The messages in a part of the run, with their names and with idle time folded.
+    #[doc(hidden)]
+    pub async fn flow(&self, query: FlowQuery) -> Option<Flow> {
+        self.call(Call::Flow(query)).await
+    }
+
+    /// The diagram between two moments as SVG, with the reader's choice of messages.
+    #[doc(hidden)]
+    pub async fn export_flow(&self, from_us: u64, to_us: u64, filter: Filter, lang: Lang) -> Option<Saved> {
+        self.call(Call::ExportFlow { from_us, to_us, filter, lang }).await
     }
 
     /// What to look for, if it is a built-in scenario.

@@ -4,6 +4,7 @@ mod compare;
 mod condition;
 mod expectations;
 mod find;
+mod flow;
 mod inspect;
 mod link;
 mod open_run;

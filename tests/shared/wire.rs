@@ -66,7 +66,7 @@ fn what_is_seen_through_the_wire_is_what_the_run_is() {
             assert_eq!(panels.story, vec![bench.sentences(1, cursor, lang)]);
             assert_eq!(panels.tables.unwrap(), bench.tables(0, lang));
             assert_eq!(panels.pending.unwrap(), bench.pending(50, lang));
-            assert_eq!(panels.inspected.map(|(_, fields)| fields), bench.inspect(node, lang));
+            assert_eq!(panels.inspected.map(|(_, fields)| fields), bench.inspect_folded(node, lang));
             assert_eq!(
                 circle.map(|circle| circle.figure(lang)),
                 bench.circle().map(|circle| circle.figure(lang))

@@ -5,10 +5,13 @@ use crate::model::Arrow;
 use crate::{Item, Paint, Path, Point};
 
 /// From this many arrows on, they are thin and have no dot at the receiver.
-const DENSE: usize = 300;
+pub(super) const DENSE: usize = 300;
 
 /// The fraction of its way that a lost message travels.
 const LOST_AT: f64 = 0.55;
+
+/// The opacity of the messages that are not part of the followed request.
+const FADED: f64 = 0.14;
 
 /// Arrows that look alike share one path, because a style change is the costly part of painting.
 #[derive(Clone, Copy, PartialEq)]
@@ -16,6 +19,11 @@ struct Look {
     paint: Paint,
     lost: bool,
     future: bool,
+    followed: bool,
+}
+
+pub(super) fn paint(arrow: &Arrow) -> Paint {
+    if arrow.lost { Paint::Bad } else { Paint::solid(arrow.tone) }
 }
 
 impl Diagram<'_> {
@@ -24,8 +32,9 @@ impl Diagram<'_> {
         let mut batches: Vec<(Look, Path, Path)> = Vec::new();
         for arrow in &self.data.arrows {
             let Some([from, (x, y)]) = self.ends(arrow) else { continue };
-            let paint = if arrow.lost { Paint::Bad } else { Paint::solid(arrow.tone) };
-            let look = Look { paint, lost: arrow.lost, future: arrow.sent_us > self.now_us };
+            let followed = self.request.is_some_and(|request| request.includes(arrow));
+            let paint = if followed && !arrow.lost { Paint::Cursor } else { paint(arrow) };
+            let look = Look { paint, lost: arrow.lost, future: arrow.sent_us > self.now_us, followed };
             let at = batches.iter().position(|(known, ..)| *known == look).unwrap_or_else(|| {
                 batches.push((look, Path::default(), Path::default()));
                 batches.len() - 1
@@ -40,14 +49,20 @@ impl Diagram<'_> {
             }
         }
         let (width, opacity) = if dense { (0.8, 0.5) } else { (1.4, 0.85) };
-        for (Look { paint, lost, future }, lines, tips) in batches {
+        batches.sort_by_key(|(look, ..)| look.followed);
+        for (Look { paint, lost, future, followed }, lines, tips) in batches {
+            let (width, opacity) = match self.request {
+                Some(_) if followed => (2.6, if future { 0.55 } else { 1.0 }),
+                Some(_) => (width, FADED),
+                None => (width, if future { 0.28 } else { opacity }),
+            };
             let (lines, tips) = (Item::path(lines).stroke(paint, width), Item::path(tips));
             let batch = if lost {
                 [lines.dash(3.0, 3.5).class("lost"), tips.stroke(paint, width)]
             } else {
-                [lines.class("arrows"), tips.fill(paint)]
+                [lines.class(if followed { "request" } else { "arrows" }), tips.fill(paint)]
             };
-            items.extend(batch.map(|item| item.opacity(if future { 0.28 } else { opacity })));
+            items.extend(batch.map(|item| item.opacity(opacity)));
         }
     }
 
@@ -67,7 +82,7 @@ impl Diagram<'_> {
                 (message.from, message.to, message.sent_us) == (arrow.from, arrow.to, arrow.sent_us)
             });
         }
-        let Some(cone) = self.cone else { return };
+        let Some(cone) = self.cone.filter(|_| self.request.is_none()) else { return };
         for (steps, paint) in [(&cone.future, Paint::Ink), (&cone.past, Paint::Cursor)] {
             let has = |step| steps.binary_search(&step).is_ok();
             highlight(paint, 2.0, &|arrow| arrow.received_step.is_some_and(has) && has(arrow.sent_step));
@@ -91,7 +106,7 @@ impl Diagram<'_> {
     }
 
     /// The end points of a visible arrow. A lost message stops short, and one in flight ends at the cursor.
-    fn ends(&self, arrow: &Arrow) -> Option<[Point; 2]> {
+    pub(super) fn ends(&self, arrow: &Arrow) -> Option<[Point; 2]> {
         let (top, bottom) = (self.axes.y(arrow.sent_us), self.axes.y(arrow.end_us));
         if !self.axes.shows(top, bottom) {
             return None;

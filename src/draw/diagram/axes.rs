@@ -1,5 +1,6 @@
 //! Maps parties to x and virtual time to y.
 
+use super::time_scale::{Break, TimeScale};
 use crate::model::LaneView;
 use crate::sim::Address;
 
@@ -24,6 +25,8 @@ pub struct Axes {
     pub(super) from_us: f64,
     pub(super) span_us: f64,
     pub(super) labelled: bool,
+    /// With a scale, `from_us` and `span_us` are in its folded time.
+    scale: Option<TimeScale>,
     /// Lane indices, sorted by address.
     lanes: Vec<(Address, usize)>,
 }
@@ -33,12 +36,35 @@ impl Axes {
     pub fn new(lanes: &[LaneView], (width, height): (f64, f64), from_us: f64, span_us: f64) -> Axes {
         let mut lanes: Vec<_> = lanes.iter().map(|lane| lane.address).zip(0..).collect();
         lanes.sort_unstable();
-        Axes { width, height, from_us, span_us: span_us.max(1.0), labelled: false, lanes }
+        Axes { width, height, from_us, span_us: span_us.max(1.0), labelled: false, scale: None, lanes }
     }
 
     /// Adds time labels and milestones, for a diagram without the workbench's timeline beside it.
     pub fn labelled(self) -> Axes {
         Axes { labelled: true, ..self }
+    }
+
+    /// Reads the window as folded time of this scale. Time is then no longer linear, so it is always labelled.
+    #[doc(hidden)]
+    pub fn folded(self, scale: &TimeScale) -> Axes {
+        Axes { scale: Some(scale.clone()), ..self }
+    }
+
+    pub(super) fn has_times(&self) -> bool {
+        self.labelled || self.scale.is_some()
+    }
+
+    /// The virtual times of the window's edges.
+    pub(super) fn range_us(&self) -> (u64, u64) {
+        let unfold = |at_us: f64| self.scale.as_ref().map_or(at_us as u64, |scale| scale.unfold(at_us));
+        (unfold(self.from_us), unfold(self.from_us + self.span_us))
+    }
+
+    /// The breaks that reach into the window.
+    pub(super) fn breaks(&self) -> impl Iterator<Item = &Break> {
+        let (from_us, to_us) = self.range_us();
+        let all = self.scale.iter().flat_map(TimeScale::breaks);
+        all.filter(move |gap| from_us < gap.to_us && gap.from_us < to_us)
     }
 
     /// The position of a party's lane.
@@ -50,7 +76,8 @@ impl Axes {
     /// The position of a time.
     pub fn y(&self, time_us: u64) -> f64 {
         let body = self.height - HEADER_HEIGHT - if self.labelled { FOOTER_HEIGHT } else { 0.0 };
-        HEADER_HEIGHT + (time_us as f64 - self.from_us) / self.span_us * body.max(1.0)
+        let folded_us = self.scale.as_ref().map_or(time_us as f64, |scale| scale.fold(time_us));
+        HEADER_HEIGHT + (folded_us - self.from_us) / self.span_us * body.max(1.0)
     }
 
     pub(super) fn lane_x(&self, index: usize) -> f64 {
@@ -62,7 +89,7 @@ impl Axes {
     }
 
     fn left(&self) -> f64 {
-        if self.labelled { LEFT_LABELLED } else { LEFT }
+        if self.has_times() { LEFT_LABELLED } else { LEFT }
     }
 
     /// The top and bottom of the visible part of an interval.

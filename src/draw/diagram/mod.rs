@@ -2,26 +2,33 @@
 
 mod arrows;
 mod axes;
+mod flow;
+mod grid;
+mod labels;
 #[cfg(test)]
 mod tests;
+mod time_scale;
+mod window;
 
 pub use axes::{Axes, HEADER_HEIGHT};
+#[doc(hidden)]
+pub use flow::{Extent, Filter, Flow, FlowQuery, RequestPath, initial_rows};
+#[doc(hidden)]
+pub use time_scale::{Activity, TimeScale};
+#[doc(hidden)]
+pub use window::Window;
 
 use super::{Anchor, DisplayList, Font, Item, Layer, Paint, Path, Point};
 use crate::lang::Lang;
 use crate::lang::time;
 use crate::model::{Cause, Cone, MarkKind, Message, SpaceTime, Stage, Tone};
 use crate::sim::Address;
-use crate::viewport::round_up;
 use crate::word;
 
 /// The most arrows that an interactive diagram requests.
 pub const ARROWS_MAX: u32 = 1_500;
 
 const FONT: Font = Font { size: 12.0, weight: 500 };
-
-/// The most grid lines in a window.
-const TICKS: usize = 6;
 
 /// With more lanes than this, they are drawn thin.
 const WIDE_LANES_MAX: usize = 30;
@@ -36,6 +43,8 @@ pub struct Diagram<'a> {
     axes: Axes,
     now_us: u64,
     lang: Lang,
+    names: &'a [String],
+    request: Option<&'a RequestPath>,
     /// The chain of causes of the current step, latest first.
     pub causes: &'a [Cause],
     /// The causal past and future of the current step.
@@ -65,13 +74,34 @@ impl<'a> Diagram<'a> {
     /// A diagram with its cursor at `now_us` and nothing highlighted.
     pub fn new(data: &'a SpaceTime, axes: Axes, now_us: u64, lang: Lang) -> Diagram<'a> {
         let (causes, cone, selected_message, selected_party, acting) = Default::default();
-        Diagram { data, axes, now_us, lang, causes, cone, selected_message, selected_party, acting }
+        let (names, request) = Default::default();
+        Diagram {
+            data,
+            axes,
+            now_us,
+            lang,
+            names,
+            request,
+            causes,
+            cone,
+            selected_message,
+            selected_party,
+            acting,
+        }
+    }
+
+    /// The same with the names of the messages, and with the flow's request emphasized.
+    #[doc(hidden)]
+    pub fn of_flow(flow: &'a Flow, axes: Axes, now_us: u64, lang: Lang) -> Diagram<'a> {
+        let diagram = Diagram::new(&flow.data, axes, now_us, lang);
+        Diagram { names: &flow.names, request: flow.request.as_ref(), ..diagram }
     }
 
     /// The whole picture, labelled with its time range.
     pub fn list(&self) -> DisplayList {
-        let Axes { width, height, from_us, span_us, .. } = self.axes;
-        let [from, to] = [from_us, from_us + span_us].map(|time_us| time(time_us as u64, self.lang));
+        let Axes { width, height, .. } = self.axes;
+        let (from_us, to_us) = self.axes.range_us();
+        let [from, to] = [from_us, to_us].map(|time_us| time(time_us, self.lang));
         let mut list = DisplayList::new(width, height, format!("{from} – {to}"));
         list.now_us = self.now_us;
         list.layers = vec![Layer::new("body", self.body()), Layer::new("header", self.header())];
@@ -84,10 +114,16 @@ impl<'a> Diagram<'a> {
         self.partitions(&mut items);
         self.grid(&mut items);
         self.lanes(&mut items);
+        self.breaks(&mut items);
         self.arrows(&mut items);
         self.highlights(&mut items);
-        self.cause_chain(&mut items);
-        self.marks(&mut items);
+        if self.request.is_none() {
+            self.cause_chain(&mut items);
+        }
+        let mut marks = Vec::new();
+        self.marks(&mut marks);
+        let labels = self.labels(items.iter().chain(&marks));
+        items.extend(labels.into_iter().chain(marks));
         items.extend(self.cursor());
         items
     }
@@ -115,9 +151,10 @@ impl<'a> Diagram<'a> {
     }
 
     fn partitions(&self, items: &mut Vec<Item>) {
-        let Axes { width, labelled, .. } = self.axes;
+        let width = self.axes.width;
         // The left margin belongs to the time labels, if there are any.
-        let (x, anchor) = if labelled { (width - 2.0, Anchor::End) } else { (2.0, Anchor::Start) };
+        let (x, anchor) =
+            if self.axes.has_times() { (width - 2.0, Anchor::End) } else { (2.0, Anchor::Start) };
         for (top, bottom) in self.data.cuts.iter().filter_map(|cut| self.axes.clip(cut.from_us, cut.to_us)) {
             items.push(Item::rect((0.0, top), width, bottom - top, 0.0).fill(Paint::Bad).opacity(0.08));
             if bottom - top > 18.0 {
@@ -127,21 +164,6 @@ impl<'a> Diagram<'a> {
                 );
             }
         }
-    }
-
-    fn grid(&self, items: &mut Vec<Item>) {
-        let Axes { width, height, from_us, span_us, labelled, .. } = self.axes;
-        let tick_us = round_up((span_us / TICKS as f64).ceil() as u64) as f64;
-        let ticks = (0..TICKS).map(|tick| ((from_us / tick_us).ceil() + tick as f64) * tick_us);
-        let mut lines = Path::default();
-        for time_us in ticks.take_while(|time_us| *time_us < from_us + span_us) {
-            let y = self.axes.y(time_us as u64).round() + 0.5;
-            lines.polyline([(0.0, y), (width, y)]);
-            if labelled && y + 17.0 < height {
-                items.push(label((4.0, y + 13.0), time(time_us as u64, self.lang), Paint::Muted));
-            }
-        }
-        items.push(Item::path(lines).stroke(Paint::Hairline, if labelled { 1.0 } else { 0.5 }));
     }
 
     fn lanes(&self, items: &mut Vec<Item>) {

@@ -91,3 +91,93 @@ fn a_label_on_the_last_lane_stays_inside_the_picture() {
     assert_eq!(text, "violation");
     assert!(x + FONT.width(text) <= 280.0);
 }
+
+/// Bursts of messages every 100 ms, at 1 ms a row.
+fn bursts() -> Flow {
+    let mut data = cluster(5);
+    for (step, index) in (1..).zip(0..60_u16) {
+        let sent_us = u64::from(index / 12) * 100_000 + u64::from(index % 12) * 400;
+        let (from, to, kind) = (node(index % 5), node((index + 2) % 5), (index % 3) as u8);
+        let (sent_step, received_step) = (step, Some(step + 100));
+        data.arrows.push(Arrow {
+            from,
+            to,
+            kind,
+            sent_step,
+            received_step,
+            ..arrow(sent_us, sent_us + 2_000)
+        });
+    }
+    let flights = data.arrows.iter().map(|arrow| Activity { from_us: arrow.sent_us, to_us: arrow.end_us });
+    let scale = TimeScale::new(1_000, flights.collect());
+    let names = ["Ping", "AppendEntries", "AppendEntriesResponse"].map(String::from).to_vec();
+    Flow { data, scale, names, to_us: 500_000, ..Flow::default() }
+}
+
+fn window(flow: Flow) -> Window {
+    let mut window = Window::default();
+    window.take(flow, 426.0);
+    window
+}
+
+fn flow_body(window: &Window, width: f64) -> Vec<Item> {
+    Diagram::of_flow(window.flow(), window.axes((width, 426.0)), 0, Lang::En).body()
+}
+
+#[test]
+fn message_names_stay_apart_and_inside_the_picture() {
+    for width in [340.0, 700.0] {
+        let body = flow_body(&window(bursts()), width);
+        let pills: Vec<_> = body
+            .iter()
+            .filter(|item| item.class == "message-name")
+            .map(|item| match &item.children()[0] {
+                Item { at, shape: Shape::Rect { width, height, .. }, .. } => {
+                    (*at, (at.0 + width, at.1 + height))
+                }
+                other => panic!("{other:?}"),
+            })
+            .collect();
+        assert!(pills.len() >= 10, "{}", pills.len());
+        for (index, (start, end)) in pills.iter().enumerate() {
+            assert!(start.0 >= 0.0 && start.1 >= HEADER_HEIGHT && end.0 <= width && end.1 <= 426.0);
+            for (from, to) in &pills[..index] {
+                assert!(end.0 <= from.0 || to.0 <= start.0 || end.1 <= from.1 || to.1 <= start.1);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_break_tells_its_length_and_when_time_resumes() {
+    let body = flow_body(&window(bursts()), 700.0);
+    let texts: Vec<_> = texts(&body).into_iter().map(|(text, _)| text).collect();
+    for text in ["92.6 ms skipped", "99.5 ms", "199.5 ms"] {
+        assert!(texts.contains(&text), "{text} in {texts:?}");
+    }
+}
+
+#[test]
+fn a_scrolled_window_keeps_its_time_when_other_breaks_become_known() {
+    let mut window = window(bursts());
+    window.view.scroll(0.4);
+    let (from_us, _) = window.range_us();
+    assert!(from_us > 100_000);
+    window.take(Flow { scale: TimeScale::new(1_000, Vec::new()), ..bursts() }, 426.0);
+    assert_eq!(window.range_us(), (from_us, from_us + 25_000));
+}
+
+#[test]
+fn only_the_followed_request_is_emphasized_and_named() {
+    let (steps, answered_us) = (vec![14, 114], Some(102_400));
+    let request =
+        RequestPath { client: node(3), steps, sent_us: 100_400, answered_us, previous: None, next: None };
+    let mut window = window(Flow { request: Some(request), ..bursts() });
+    window.view.scroll(2.0);
+    assert!(window.show_request());
+    assert!((6_000..100_400).contains(&window.range_us().0));
+    let body = flow_body(&window, 700.0);
+    assert_eq!(paths(&body, "request").concat().matches('M').count(), 1);
+    assert_eq!(body.iter().filter(|item| item.class == "message-name").count(), 1);
+    assert!(body.iter().filter(|item| item.class == "arrows").all(|item| item.style.opacity.unwrap() < 0.2));
+}

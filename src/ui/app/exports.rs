@@ -28,14 +28,18 @@ impl Page {
             Export::Mermaid(from, to) | Export::MermaidToPaste(from, to) => Wire::Mermaid(from, to),
             Export::Stage(_) => Wire::Stage,
             Export::Diagram(_) => {
-                let window = self.diagram.with(|diagram| {
-                    (diagram.view.from_us() as u64, (diagram.view.to_us() as u64).min(state.recorded_us))
-                });
-                let (from_us, to_us) = window.unwrap_or_default();
+                let (from_us, to_us) =
+                    self.diagram.with(|diagram| diagram.window.range_us()).unwrap_or_default();
                 Wire::Diagram(from_us, to_us)
             }
         };
-        let saved = run.export(what, BYTES_MAX, lang).await;
+        let saved = match what {
+            Wire::Diagram(from_us, to_us) => {
+                let filter = self.diagram.with(|diagram| diagram.filter()).unwrap_or_default();
+                run.export_flow(from_us, to_us, filter, lang).await
+            }
+            what => run.export(what, BYTES_MAX, lang).await,
+        };
         if run.fault().is_some() {
             return true;
         }

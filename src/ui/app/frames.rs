@@ -22,6 +22,9 @@ const SAVE_MS: u32 = 250;
 /// the panels. It may take a while, and nobody who drags the needle should wait for it.
 const EXPLAIN_MS: u32 = 80;
 
+/// An answer can move the diagram's window, which then needs another: it brings the pace, the breaks or a request to show.
+const DIAGRAM_QUERIES_MAX: usize = 8;
+
 impl Page {
     /// A frame begins in which something moves. Returns whether the page is drawn anew.
     pub(super) async fn on_frame(&mut self, now_ms: f64) -> bool {
@@ -239,6 +242,7 @@ impl Page {
             diagram.present(shown_us);
             diagram.causes = Rc::clone(&shot.causes);
             diagram.cone = Rc::clone(&shot.cone);
+            diagram.cursor = run.state().cursor;
             diagram.here = shot.here();
             diagram.choose(selection, &shot.stage.messages);
         });
@@ -249,9 +253,13 @@ impl Page {
     /// Asks the run for what lies in the diagram's window.
     async fn fetch_diagram(&self) {
         let Some(run) = &self.run else { return };
-        let Some(wanted) = self.diagram.with(|diagram| diagram.wanted()).flatten() else { return };
-        if let Some(data) = run.space_time(wanted.from_us, wanted.to_us, wanted.arrows_max).await {
-            self.diagram.with(|diagram| diagram.take(wanted, data, &self.shot.stage));
+        for _ in 0..DIAGRAM_QUERIES_MAX {
+            let Some(query) = self.diagram.with(|diagram| diagram.wanted()).flatten() else { return };
+            let Some(flow) = run.flow(query).await else { return };
+            self.diagram.with(|diagram| diagram.take(&query, flow, &self.shot.stage));
+            if self.diagram.with(|diagram| diagram.is_stale()) != Some(true) {
+                return;
+            }
         }
     }
 

@@ -358,7 +358,7 @@ impl Page {
         self.story_steps = STORY_STEPS;
         self.pacing.rest();
         self.shot = Snapshot::default();
-        self.diagram.with(|diagram| diagram.view = Default::default());
+        self.diagram.with(Diagram::reset);
         self.run = Some(Rc::clone(&run));
         self.refresh_all().await;
         // This moves nothing, so there is nothing to follow and nothing that could be refused.

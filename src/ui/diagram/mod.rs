@@ -19,6 +19,7 @@ pub(crate) use state::Diagram;
 
 pub(crate) use search::FIELD_ID as SEARCH_ID;
 
+mod filters;
 mod search;
 mod state;
 
@@ -65,7 +66,7 @@ pub(crate) fn DiagramView(props: &DiagramProps) -> Html {
         move |f: fn(&mut Viewport)| {
             let (diagram, ui) = (diagram.clone(), ui.clone());
             Callback::from(move |_: MouseEvent| {
-                diagram.with(|diagram| f(&mut diagram.view));
+                diagram.with(|diagram| f(&mut diagram.window.view));
                 ui.ask(Ask::DiagramMoved);
             })
         }
@@ -93,7 +94,7 @@ pub(crate) fn DiagramView(props: &DiagramProps) -> Html {
                 _ => return,
             };
             event.prevent_default();
-            diagram.with(|diagram| change(&mut diagram.view));
+            diagram.with(|diagram| change(&mut diagram.window.view));
             ui.ask(Ask::DiagramMoved);
         })
     };
@@ -133,6 +134,7 @@ pub(crate) fn DiagramView(props: &DiagramProps) -> Html {
             } else if ended.is_some_and(|drag| drag.moved <= 3.0) {
                 let at = (f64::from(event.offset_x()), f64::from(event.offset_y()));
                 if let Some((step, address)) = diagram.with(|diagram| diagram.step_at(at)).flatten() {
+                    diagram.with(|diagram| diagram.pick_request(step));
                     ui.play(Command::SeekTo(step));
                     ui.play(Command::Select(Some(crate::scene::Selection::Party(address))));
                 }
@@ -170,6 +172,7 @@ pub(crate) fn DiagramView(props: &DiagramProps) -> Html {
                 </span>
             </header>
             <search::Search ui={ui.clone()} />
+            <filters::Filters ui={ui.clone()} diagram={props.diagram.clone()} />
             <div class="diagram-frame" ref={frame} tabindex="0" role="group" aria-label={label}
                 {onkeydown} {onpointerdown} {onpointermove} {onpointerup} {onpointerleave}>
                 <canvas ref={canvas} aria-hidden="true" />

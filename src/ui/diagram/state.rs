@@ -3,12 +3,14 @@
 use std::rc::Rc;
 
 use web_sys::Element;
-use yew::NodeRef;
+use yew::{Callback, NodeRef};
 
-use crate::scene::draw::diagram::{self as layout, ARROWS_MAX, Axes, HEADER_HEIGHT as HEAD};
+use super::filters::Status;
+use crate::scene::draw::diagram::{
+    self as layout, Axes, Filter, Flow, FlowQuery, HEADER_HEIGHT as HEAD, Window,
+};
 use crate::scene::draw::{Item, Paint};
 use crate::scene::model::{Arrow, Cause, Cone, Message, SpaceTime, Stage};
-use crate::scene::viewport::Viewport;
 use crate::scene::{Lang, Selection};
 use crate::sim::Address;
 use crate::ui::canvas::{Canvas, Sketch};
@@ -19,26 +21,13 @@ use crate::ui::words;
 /// How far from a point a step may be to be meant, in pixels.
 const REACH: f64 = 12.0;
 
-/// What is asked for at a time.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Wanted {
-    /// From this moment.
-    pub from_us: u64,
-    /// To this one.
-    pub to_us: u64,
-    /// With so many arrows at most.
-    pub arrows_max: u32,
-}
-
 /// The state of the diagram.
 #[derive(Default)]
 pub(crate) struct Diagram {
-    /// The window.
-    pub view: Viewport,
+    /// The window, with what lies in and a little around it.
+    pub window: Window,
     /// The colours.
     pub colours: Rc<Colours>,
-    /// What lies in (and a little around) the window.
-    pub data: SpaceTime,
     /// The chain of causes of the current step.
     pub causes: Rc<Vec<Cause>>,
     /// What led to the current step, and what came of it.
@@ -49,8 +38,8 @@ pub(crate) struct Diagram {
     pub chosen_party: Option<Address>,
     /// Who acted in the current step.
     pub here: Option<Address>,
-    /// The shown moment.
-    pub now_us: u64,
+    /// The cursor position.
+    pub cursor: u32,
     /// The stretch that is being marked, from one height to another in pixels.
     pub stretch: Option<(f64, f64)>,
     /// How many pixels a unit is.
@@ -59,7 +48,12 @@ pub(crate) struct Diagram {
     pub width: f64,
     /// Its height.
     pub height: f64,
-    covered: (u64, u64),
+    filter: Filter,
+    /// The filter of the flow in the window.
+    fetched_with: Filter,
+    /// Whether the window has yet to reach the followed request.
+    seeks_request: bool,
+    report: Callback<Status>,
     canvas: Option<Canvas>,
     heads: Option<Canvas>,
     /// What the heads were painted from.
@@ -102,19 +96,67 @@ impl Diagram {
         self.heads_of = None;
     }
 
+    /// Forgets the window and the request of the former run.
+    pub(crate) fn reset(&mut self) {
+        (self.window, self.filter.request_at, self.seeks_request) = (Window::default(), None, false);
+    }
+
     /// Follows the cursor again.
     pub(crate) fn follow(&mut self) {
-        self.view.follow(self.now_us as f64);
+        self.window.follow();
+    }
+
+    /// The reader's choice of messages.
+    pub(crate) fn filter(&self) -> Filter {
+        self.filter
+    }
+
+    pub(super) fn toggle_heartbeats(&mut self) {
+        self.filter.hides_heartbeats ^= true;
+    }
+
+    /// Follows the request at the cursor, or returns to the cursor.
+    pub(super) fn toggle_request(&mut self) {
+        match self.filter.request_at.take() {
+            Some(_) => self.follow(),
+            None => self.show_request(self.cursor),
+        }
+    }
+
+    /// Follows the request of this step, and scrolls to it.
+    pub(super) fn show_request(&mut self, step: u32) {
+        (self.filter.request_at, self.seeks_request) = (Some(step), true);
+    }
+
+    /// The reader has clicked this step. If a request is followed, it is that step's from now on.
+    pub(super) fn pick_request(&mut self, step: u32) {
+        self.filter.request_at = self.filter.request_at.and(Some(step));
+    }
+
+    /// Sends the status of the filters to this callback, now and whenever a flow arrives.
+    pub(super) fn report_to(&mut self, report: Callback<Status>) {
+        self.report = report;
+        self.report();
+    }
+
+    fn report(&self) {
+        let flow = self.window.flow();
+        self.report.emit(Status {
+            filter: self.filter,
+            has_heartbeats: flow.has_heartbeats,
+            has_clients: flow.data.lanes.iter().any(|lane| lane.address.node().is_none()),
+            request: flow.request.clone(),
+        });
     }
 
     /// Scrolls by so many pixels.
     pub(crate) fn scroll_pixels(&mut self, pixels: f64) {
-        self.view.scroll(pixels / self.scale.max(1.0) / self.body());
+        self.window.view.scroll(pixels / self.scale.max(1.0) / self.body());
     }
 
     /// Zooms around a height, in pixels.
     pub(crate) fn zoom_at(&mut self, factor: f64, y: f64) {
-        self.view.zoom(factor, ((y / self.scale.max(1.0) - HEAD) / self.body()).clamp(0.0, 1.0));
+        self.window.view.zoom(factor, ((y / self.scale.max(1.0) - HEAD) / self.body()).clamp(0.0, 1.0));
     }
 
     /// Shows the stretch that was marked and nothing else; says whether there was one.
@@ -123,9 +165,9 @@ impl Diagram {
         let part = |y: f64| ((y / self.scale.max(1.0) - HEAD) / self.body()).clamp(0.0, 1.0);
         let (from, length) = (part(top), part(bottom) - part(top));
         // From here on it stays where the reader has put it.
-        self.view.scroll(0.0);
+        self.window.view.scroll(0.0);
         // The one place that stays where it is when the stretch grows to the whole window.
-        self.view.zoom(length, from / (1.0 - length).max(f64::EPSILON));
+        self.window.view.zoom(length, from / (1.0 - length).max(f64::EPSILON));
         true
     }
 
@@ -133,37 +175,48 @@ impl Diagram {
         (self.height - HEAD).max(1.0)
     }
 
-    /// What lies in the window, and some around it, so that moving it does not ask in every frame. Nothing where there is no
-    /// canvas.
-    pub(crate) fn wanted(&self) -> Option<Wanted> {
+    /// The query for what lies in and around the window. Nothing where there is no canvas.
+    pub(crate) fn wanted(&self) -> Option<FlowQuery> {
         self.canvas.as_ref()?;
-        let margin_us = self.view.span_us() * 0.5;
-        let from_us = (self.view.from_us() - margin_us).max(0.0) as u64;
-        Some(Wanted { from_us, to_us: (self.view.to_us() + margin_us) as u64, arrows_max: ARROWS_MAX })
+        Some(FlowQuery::new(self.window.extent(), self.filter, self.window.now_us()))
     }
 
-    /// That was asked for, and here it is.
-    pub(crate) fn take(&mut self, wanted: Wanted, data: SpaceTime, stage: &Stage) {
-        (self.covered, self.data) = ((wanted.from_us, wanted.to_us), data);
-        layout::name_lanes(&mut self.data, stage);
+    /// Takes the answer to a query.
+    pub(crate) fn take(&mut self, query: &FlowQuery, mut flow: Flow, stage: &Stage) {
+        layout::name_lanes(&mut flow.data, stage);
+        self.window.take(flow, self.height);
+        self.fetched_with = query.filter;
+        if self.seeks_request && query.filter == self.filter {
+            self.seeks_request = !self.window.show_request();
+        }
+        self.report();
     }
 
-    /// The cursor is at this moment. Returns whether the window has left what was asked for.
+    /// Whether the window or the filter has left what was fetched.
+    pub(crate) fn is_stale(&self) -> bool {
+        !self.window.is_covered() || self.fetched_with != self.filter || self.seeks_request
+    }
+
+    /// The cursor is at this moment. Returns whether the diagram is stale.
     pub(crate) fn present(&mut self, now_us: u64) -> bool {
-        self.now_us = now_us;
-        self.view.present(now_us as f64);
-        (self.view.from_us() as u64) < self.covered.0 || self.view.to_us() as u64 > self.covered.1
+        self.window.present(now_us);
+        self.is_stale()
     }
 
     /// Whether anything was asked for yet.
     pub(crate) fn has_data(&self) -> bool {
-        !self.data.lanes.is_empty()
+        !self.data().lanes.is_empty()
+    }
+
+    fn data(&self) -> &SpaceTime {
+        &self.window.flow().data
     }
 
     /// Paints.
     pub(crate) fn paint(&mut self, lang: Lang) {
         let Some(canvas) = &self.canvas else { return };
-        let mut diagram = layout::Diagram::new(&self.data, self.axes(), self.now_us, lang);
+        let mut diagram =
+            layout::Diagram::of_flow(self.window.flow(), self.axes(), self.window.now_us(), lang);
         diagram.causes = &self.causes;
         diagram.cone = Some(&self.cone);
         diagram.selected_message = self.chosen.as_ref();
@@ -176,7 +229,7 @@ impl Diagram {
         }
         canvas.show(self.sketch(&body));
         let heads_of = Some(Heads {
-            names: self.data.lanes.iter().map(|lane| lane.name.clone()).collect(),
+            names: self.data().lanes.iter().map(|lane| lane.name.clone()).collect(),
             chosen_party: self.chosen_party,
             here: self.here,
         });
@@ -190,7 +243,8 @@ impl Diagram {
 
     /// Writes which stretch of time is shown. Not in every frame: the page is laid out for it.
     pub(crate) fn write_range(&mut self, lang: Lang) {
-        let range = words::range(self.view.from_us() as u64, self.view.to_us() as u64, lang);
+        let (from_us, to_us) = self.window.range_us();
+        let range = words::range(from_us, to_us, lang);
         if let Some(element) = &self.range
             && range != self.range_text
         {
@@ -212,20 +266,20 @@ impl Diagram {
     }
 
     fn axes(&self) -> Axes {
-        Axes::new(&self.data.lanes, (self.width, self.height), self.view.from_us(), self.view.span_us())
+        self.window.axes((self.width, self.height))
     }
 
     fn sketch(&self, items: &[Item]) -> Sketch {
         let mut sketch = Sketch::new();
-        sketch.items(items, self.now_us, &self.colours);
+        sketch.items(items, self.window.now_us(), &self.colours);
         sketch
     }
 
     /// The first and the last step that are seen in the window, by the ends of its messages.
     pub(crate) fn steps_shown(&self) -> Option<(u32, u32)> {
-        let (from_us, to_us) = (self.view.from_us() as u64, self.view.to_us() as u64);
+        let (from_us, to_us) = self.window.range_us();
         let (mut first, mut last) = (u32::MAX, 0);
-        for arrow in &self.data.arrows {
+        for arrow in &self.data().arrows {
             for (time_us, step) in
                 [(arrow.sent_us, Some(arrow.sent_step)), (arrow.end_us, arrow.received_step)]
             {
@@ -251,20 +305,20 @@ impl Diagram {
                 best = Some((far, step, address));
             }
         };
-        for arrow in &self.data.arrows {
+        for arrow in &self.data().arrows {
             offer(arrow.from, arrow.sent_us, arrow.sent_step);
             if let Some(step) = arrow.received_step {
                 offer(arrow.to, arrow.end_us, step);
             }
         }
-        for mark in &self.data.marks {
+        for mark in &self.data().marks {
             if let Some(address) = mark.address {
                 offer(address, mark.time_us, mark.step);
             }
         }
         if best.is_none() {
             // Somewhere on the line of a message: what it led to.
-            let on_line = self.data.arrows.iter().find(|arrow| Self::distance(&axes, arrow, (x, y)) < 5.0);
+            let on_line = self.data().arrows.iter().find(|arrow| Self::distance(&axes, arrow, (x, y)) < 5.0);
             return on_line.map(|arrow| match arrow.received_step {
                 Some(step) => (step, arrow.to),
                 None => (arrow.sent_step, arrow.from),

@@ -6,10 +6,12 @@ import { expect, goOn, openMenu, chooseItem, openPage, painted, stepNow, test } 
 const words = {
   "en-GB": { wider: "Zoom out", closer: "Zoom in", follow: "Follow the cursor", next: "Next match",
     previous: "Previous match", find: "Find a step", crash: "Crash", looked: "crashes", cutOff: "Isolate from other nodes",
-    share: "Share run", stretch: /Only the range shown in the space-time diagram/, element: "Element", preview: "Preview" },
+    share: "Share run", stretch: /Only the range shown in the space-time diagram/, element: "Element", preview: "Preview",
+    hide: "Hide heartbeats", trace: "Trace a request", earlier: "Earlier request", answered: "response after" },
   "zh-CN": { wider: "缩小", closer: "放大", follow: "跟随光标", next: "下一个匹配的步骤",
     previous: "上一个匹配的步骤", find: "查找步骤", crash: "崩溃", looked: "崩溃", cutOff: "与其他节点隔离",
-    share: "分享", stretch: /只取时空图中显示的部分/, element: "元素", preview: "预览" },
+    share: "分享", stretch: /只取时空图中显示的部分/, element: "元素", preview: "预览",
+    hide: "隐藏心跳", trace: "追踪请求", earlier: "较早的请求", answered: "后收到响应" },
 };
 
 const canvas = ".diagram-frame canvas:not(.diagram-heads)";
@@ -23,6 +25,7 @@ async function span(page) {
   const us = (text) => parseFloat(text) * scale[text.split(" ")[1] ?? unit];
   return [us(from), us(to)];
 }
+// Idle time is folded, so a window of twice the size need not hold twice the time.
 const length = async (page) => {
   const [from, to] = await span(page);
   return to - from;
@@ -37,10 +40,11 @@ for (const [locale, say] of Object.entries(words)) {
       await goOn(page, 6);
       const before = await length(page);
       await page.getByRole("button", { name: say.wider }).click();
-      await expect.poll(() => length(page)).toBeGreaterThan(before * 1.5);
+      await expect.poll(() => length(page)).toBeGreaterThan(before);
       await page.getByRole("button", { name: say.closer }).click();
+      await expect.poll(() => length(page)).toBe(before);
       await page.getByRole("button", { name: say.closer }).click();
-      await expect.poll(() => length(page)).toBeLessThan(before * 0.7);
+      await expect.poll(() => length(page)).toBeLessThan(before);
 
       const box = await page.locator(canvas).boundingBox();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
@@ -70,10 +74,11 @@ for (const [locale, say] of Object.entries(words)) {
       const step = await stepNow(page);
       const before = await length(page);
       await page.keyboard.press("-");
-      await expect.poll(() => length(page)).toBeGreaterThan(before * 1.5);
+      await expect.poll(() => length(page)).toBeGreaterThan(before);
       await page.keyboard.press("+");
+      await expect.poll(() => length(page)).toBe(before);
       await page.keyboard.press("+");
-      await expect.poll(() => length(page)).toBeLessThan(before * 0.7);
+      await expect.poll(() => length(page)).toBeLessThan(before);
       const [from] = await span(page);
       await page.keyboard.press("PageUp");
       await expect.poll(async () => (await span(page))[0]).toBeLessThan(from);
@@ -148,6 +153,25 @@ for (const [locale, say] of Object.entries(words)) {
         await page.keyboard.press("ArrowRight");
         await expect.poll(() => painted(page, canvas)).not.toBe(before);
       }
+    });
+
+    test("heartbeats are hidden, and requests are traced by keyboard", async ({ page }) => {
+      await openPage(page, "./#raft/calm?step=300");
+      const before = await length(page);
+      const hide = page.getByRole("button", { name: say.hide });
+      await hide.click();
+      await expect(hide).toHaveAttribute("aria-pressed", "true");
+      await expect.poll(() => length(page), "the time of the heartbeats is folded").toBeGreaterThan(before);
+
+      const status = page.locator(".diagram-filters [aria-live]");
+      await page.getByRole("button", { name: say.trace }).press("Enter");
+      await expect(status).toContainText("c1");
+      const [latest, [from]] = [await status.innerText(), await span(page)];
+      await page.getByRole("button", { name: say.earlier }).press("Enter");
+      await expect(status).not.toHaveText(latest);
+      await expect(status).toContainText(say.answered);
+      await expect.poll(async () => (await span(page))[0]).toBeLessThan(from);
+      expect(await stepNow(page), "the cursor stays").toBe(300);
     });
 
     test("by pointer: what is looked for is found in both directions", async ({ page }) => {

@@ -208,6 +208,16 @@ test("the diagram follows the cursor, dark mode and the public properties", asyn
   await expect(diagram.locator(".cursor rect")).toHaveCSS("fill", "rgb(1, 2, 3)");
 });
 
+test("the diagram names messages, hides heartbeats and traces a request", async ({ embed }) => {
+  const widget = await embed('scenario="raft/calm" views="diagram" start="300"');
+  const heartbeats = widget.locator(".message-name", { hasText: "Heartbeat" });
+  await expect(heartbeats.first()).toBeVisible();
+  await widget.getByRole("button", { name: "Hide heartbeats" }).click();
+  await expect(heartbeats).toHaveCount(0);
+  await widget.getByRole("button", { name: "Trace a request" }).press("Enter");
+  await expect(widget.locator("path.request").first()).toBeVisible();
+});
+
 test("a lesson shows a legible poster and a loading indicator until its engine is ready", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   const release = await holdEngines(page);

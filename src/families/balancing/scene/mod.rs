@@ -30,6 +30,8 @@ impl Portray for Balancing {
     /// The recent traffic, and the number of queued requests.
     type Headline = (Summary, u32);
 
+    const ROUTINE_KINDS: &'static [&'static str] = &["Check", "Health"];
+
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;

@@ -96,6 +96,8 @@ fn answer_text(answer: &Answer, lang: Lang) -> String {
 impl Portray for Dynamo {
     type Headline = Headline;
 
+    const ROUTINE_KINDS: &'static [&'static str] = &["Gossip"];
+
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;

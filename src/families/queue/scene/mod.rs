@@ -45,6 +45,8 @@ fn prompt(label: &str, example: &str) -> Prompt {
 impl Portray for Queue {
     type Headline = Headline;
 
+    const ROUTINE_KINDS: &'static [&'static str] = &["Fetch", "FetchResponse"];
+
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
