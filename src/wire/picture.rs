@@ -97,7 +97,9 @@ impl Host {
             Picture::Filters => {
                 let extent = Extent::Between { from_us: 0, to_us: 0, rows: 1.0 };
                 let flow = bench.flow(&FlowQuery::new(extent, Filter::default(), 0));
-                json(&Filters { heartbeats: flow.has_heartbeats, clients: bench.clients() > 0 })
+                // Load comes from a node, whose requests cannot be traced.
+                let clients = bench.clients() > 0 && !bench.shows_load();
+                json(&Filters { heartbeats: flow.has_heartbeats, clients })
             }
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
             Picture::Poster => {

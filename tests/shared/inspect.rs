@@ -100,18 +100,13 @@ fn traffic_is_the_messages_of_the_stage_without_their_descriptions() {
 
 #[test]
 fn readers_get_one_row_for_the_timers_of_a_kind_and_scripts_get_each() {
-    let mut bench = lamplight::scene::open("balancing/retry-storm").ok().unwrap();
-    bench.seek(1_500);
+    let mut bench = lamplight::scene::open("swim/heartbeats").ok().unwrap();
+    bench.seek(60);
     let node = Selection::Party(Address::Node(NodeId(0)));
-    let [each, folded] =
-        [bench.inspect(node, Lang::En), bench.inspect_folded(node, Lang::En)].map(|inspection| {
-            inspection
-                .unwrap()
-                .fields
-                .into_iter()
-                .filter(|field| field.key.starts_with("timer deadline"))
-                .collect::<Vec<_>>()
-        });
-    assert_eq!((folded.len(), &folded[0].key), (1, &each[0].key));
-    assert_eq!(folded[0].value, format!("{}, the next of {}", each[0].value, each.len()));
+    let [each, folded] = [bench.inspect(node, Lang::En), bench.inspect_folded(node, Lang::En)].map(|it| {
+        let fields = it.unwrap().fields.into_iter().filter(|field| field.key.starts_with("timer silence"));
+        fields.map(|field| format!("{}: {} {}", field.key, field.name, field.value)).collect::<Vec<_>>()
+    });
+    assert_eq!((each.len(), &*each[2]), (3, "timer silence 3: silence (n4) timer in 68.4 ms"));
+    assert_eq!(folded, ["timer silence 1: silence (n4) timer in 68.4 ms, the next of 3"]);
 }
