@@ -36,11 +36,14 @@ pub mod metrics;
 mod notices;
 mod open_error;
 pub mod open_run;
+#[doc(hidden)]
+pub mod option_group;
 pub mod player;
 pub mod portray;
 pub mod property;
 mod recovered;
 pub mod registry;
+mod routine;
 pub mod script;
 mod setting_value;
 pub mod settings;

@@ -252,6 +252,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         P::option_label(field, lang)
     }
 
+    fn option_groups(&self, lang: Lang) -> Vec<super::option_group::OptionGroup> {
+        P::option_groups(lang)
+    }
+
     fn look_for(&self, lang: Lang) -> Option<&'static str> {
         let (_, name) = self.name.split_once('/')?;
         P::preset(name).map(|preset| (preset.look_for)(lang))
@@ -332,6 +336,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn event_ahead(&mut self) -> Ahead<u32> {
         self.ahead(Flags::is_worth_watching, MILESTONE_AHEAD_MAX).map(|info| info.index + 1)
+    }
+
+    fn notable_step(&self, forward: bool) -> Option<u32> {
+        let search = if forward { super::routine::next_notable } else { super::routine::previous_notable };
+        search(self.history.recording()?, self.history.cursor())
     }
 
     fn has_event(&self, from: u32, to: u32) -> bool {

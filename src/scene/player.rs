@@ -332,6 +332,28 @@ impl Player {
         Ok(change)
     }
 
+    /// Steps to the next or previous step that is not routine. Where only routine follows, it moves by one step.
+    #[doc(hidden)]
+    pub fn skip_routine(&mut self, forward: bool) -> Change {
+        let mut change = self.settle();
+        self.search = None;
+        self.lingers_us = 0;
+        let cursor = self.bench.cursor();
+        let notable = self.bench.notable_step(forward);
+        // The scenario's point may be a routine step.
+        let target = if forward {
+            notable.into_iter().chain(self.point.filter(|point| *point > cursor)).min()
+        } else {
+            let behind = notable.or_else(|| self.bench.milestone_behind()).unwrap_or(0);
+            Some(self.point.filter(|point| *point < cursor).map_or(behind, |point| point.max(behind)))
+        };
+        change.merge(match target {
+            Some(target) if target != cursor.saturating_add(1) => self.seek(target),
+            _ => self.step(1),
+        });
+        change
+    }
+
     /// Lets real time go by.
     pub fn tick(&mut self, elapsed_us: u64) -> Change {
         let elapsed_us = elapsed_us.min(TICK_US_MAX);

@@ -112,6 +112,12 @@ pub trait Portray: Presets {
         None
     }
 
+    /// Headings for a long setup dialog. Options that are in no group come first.
+    #[doc(hidden)]
+    fn option_groups(_lang: Lang) -> Vec<super::option_group::OptionGroup> {
+        Vec::new()
+    }
+
     /// What is contradictory in a valid setup: one line each, starting with the field's name. The run still opens.
     fn setup_warnings(_setup: &crate::sim::ClusterSetup<Self>, _lang: Lang) -> Vec<String> {
         Vec::new()

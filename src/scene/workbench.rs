@@ -95,6 +95,12 @@ pub trait Workbench {
         None
     }
 
+    /// See `Portray::option_groups`.
+    #[doc(hidden)]
+    fn option_groups(&self, _lang: Lang) -> Vec<super::option_group::OptionGroup> {
+        Vec::new()
+    }
+
     /// Where this run differs from the link or file that it was opened from, in sentences for the user: an earlier
     /// version, other steps, skipped interventions. Empty for an exact replay. The failed expectations of a script
     /// are listed too, in the language in which it was run.
@@ -162,6 +168,12 @@ pub trait Workbench {
     /// The next cursor position after a step that is worth watching, recorded or not: one to stop at, or one that serves a
     /// client. Records nothing.
     fn event_ahead(&mut self) -> Ahead<u32>;
+
+    /// The nearest cursor position in one direction that follows a step that is not routine, if one is near. Records nothing.
+    #[doc(hidden)]
+    fn notable_step(&self, _forward: bool) -> Option<u32> {
+        None
+    }
 
     /// Whether a step that is worth watching lies between two cursor positions.
     fn has_event(&self, from: u32, to: u32) -> bool;

@@ -27,6 +27,15 @@ pub(crate) enum Call {
         cursor: u32,
         lang: Lang,
     },
+    /// See [`Remote::skip_routine`](super::Remote::skip_routine). The reply is a [`Change`](crate::scene::player::Change).
+    SkipRoutine {
+        forward: bool,
+        glides: bool,
+    },
+    /// The reply is the list of the setup dialog's headings.
+    OptionGroups {
+        lang: Lang,
+    },
     /// The reply is a [`Flow`](crate::scene::draw::diagram::Flow).
     Flow(FlowQuery),
     /// Exports the diagram with the reader's choice of messages. The reply is a [`Saved`](super::Saved).

@@ -90,6 +90,13 @@ impl Host {
                 Ok(self
                     .reply(&Saved { text: picture.svg + "\n", size: Some((picture.width, picture.height)) }))
             }
+            Call::SkipRoutine { forward, glides } => {
+                let player = self.player()?;
+                player.set_glides(glides);
+                let change = player.skip_routine(forward);
+                Ok(self.reply(&change))
+            }
+            Call::OptionGroups { lang } => Ok(self.reply(&self.bench()?.option_groups(lang))),
             Call::OpenTimed { file, timed, seed, cursor, lang } => {
                 self.forget_opening();
                 let variation = Variation::Timed { timed: &timed, seed, cursor, lang };

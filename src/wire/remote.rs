@@ -287,6 +287,18 @@ impl Remote {
         Ok(change)
     }
 
+    /// Steps to the next or previous step that is not routine. With `glides`, a single step is animated.
+    #[doc(hidden)]
+    pub async fn skip_routine(&self, forward: bool, glides: bool) -> Change {
+        self.call(Call::SkipRoutine { forward, glides }).await.unwrap_or_default()
+    }
+
+    /// The headings of the setup dialog.
+    #[doc(hidden)]
+    pub async fn option_groups(&self, lang: Lang) -> Vec<crate::scene::option_group::OptionGroup> {
+        self.call(Call::OptionGroups { lang }).await.unwrap_or_default()
+    }
+
     /// Real time went by, in µs.
     pub async fn tick(&self, elapsed_us: u64) -> Change {
         self.get(Request::Tick { elapsed_us }).await

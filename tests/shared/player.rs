@@ -503,3 +503,20 @@ fn nothing_is_hurried_while_somebody_waits_for_an_answer() {
     let shown_us = player.time_us() * u64::from(player.slowdown());
     assert!(real_us.abs_diff(shown_us) < 2 * FRAME_US, "{real_us} and {shown_us}");
 }
+
+#[test]
+fn skipping_routine_keeps_every_milestone_and_stops_at_the_same_steps_in_both_directions() {
+    let mut player = player();
+    let mut stops = vec![0];
+    while player.bench().cursor() < 200 {
+        player.skip_routine(true);
+        let (before, cursor) = (*stops.last().unwrap(), player.bench().cursor());
+        assert!(cursor > before && !player.bench().has_event(before, cursor - 1), "{before} to {cursor}");
+        stops.push(cursor);
+    }
+    assert!(stops.len() < 100, "most steps are routine: {stops:?}");
+    for stop in stops.iter().rev().skip(1) {
+        player.skip_routine(false);
+        assert_eq!(player.bench().cursor(), *stop);
+    }
+}

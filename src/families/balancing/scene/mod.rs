@@ -13,6 +13,7 @@ use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Outline, Prompt, Table};
+use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -55,6 +56,36 @@ impl Portray for Balancing {
 
     fn omitted_options() -> Vec<(&'static str, SettingValue)> {
         vec![("zipf_keys", SettingValue::Switch(false)), ("check_ends_ejection", SettingValue::Switch(false))]
+    }
+
+    fn option_groups(lang: Lang) -> Vec<OptionGroup> {
+        vec![
+            OptionGroup::new(
+                word!(lang, "Balancing", "负载均衡"),
+                "balancers policy load_reports ewma_decay_us slow_start_us",
+            ),
+            OptionGroup::new(word!(lang, "Traffic", "流量"), "rate arrivals keys zipf_keys deadline_us"),
+            OptionGroup::new(
+                word!(lang, "Servers", "服务器"),
+                "service_us service slots queue_capacity discipline shed_after_us warmup_us",
+            ),
+            OptionGroup::new(
+                word!(lang, "Timeouts and retries", "超时与重试"),
+                "timeout_us retries backoff_us backoff_jitter retry_budget_percent hedge_us",
+            ),
+            OptionGroup::new(
+                word!(lang, "Overload protection", "过载保护"),
+                "concurrency_max breaker_percent breaker_us",
+            ),
+            OptionGroup::new(
+                word!(lang, "Health checks", "健康检查"),
+                "check_us check_fall check_rise max_fails fail_timeout_us panic_percent",
+            ),
+            OptionGroup::new(
+                word!(lang, "Outlier ejection", "异常实例摘除"),
+                "eject_after ejection_us ejected_percent_max check_ends_ejection",
+            ),
+        ]
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -13,6 +13,7 @@ use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::{plural, time};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
+use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -78,6 +79,27 @@ impl Portray for Cache {
         vec![
             ("zipf_keys", SettingValue::Switch(false)),
             ("service", SettingValue::Word("constant".to_owned())),
+        ]
+    }
+
+    fn option_groups(lang: Lang) -> Vec<OptionGroup> {
+        vec![
+            OptionGroup::new(
+                word!(lang, "Caching strategy", "缓存策略"),
+                "mode invalidation leases single_flight negative_caching flush_us",
+            ),
+            OptionGroup::new(
+                word!(lang, "Cache nodes", "缓存节点"),
+                "placement capacity ttl_us ttl_jitter_percent eject_us cache_timeout_us",
+            ),
+            OptionGroup::new(
+                word!(lang, "Traffic", "流量"),
+                "apps rate write_percent missing_percent zipf_keys",
+            ),
+            OptionGroup::new(
+                word!(lang, "Database", "数据库"),
+                "keys slots queue_capacity query_us service timeout_us",
+            ),
         ]
     }
 

@@ -1,0 +1,120 @@
+//! Which steps are routine, such as heartbeats, so that stepping can skip them.
+//!
+//! A step is notable if it is worth watching (a milestone, an intervention, a violation or a served client), or if something
+//! weighty happens that has not happened since the last such step. The rule looks only backward, so stepping in either
+//! direction stops at the same steps.
+
+use std::mem::{Discriminant, discriminant};
+use std::panic::Location;
+
+use super::portray::Portray;
+use super::telling::leading_effect;
+use crate::sim::{Address, Cluster, Happening, Recording, Step, Watcher};
+
+/// Reasons below the default of [`Portray::reason_weight`] are bookkeeping.
+const WEIGHT_MIN: u8 = 5;
+/// From this weight on, an action is notable once for each party, as a vote is. A lighter one is notable once for all.
+const WEIGHT_PER_PARTY: u8 = 7;
+/// For how many steps an action counts as a repetition.
+const REMEMBERED_STEPS: u32 = 300;
+/// How many steps are classified at a time, and in one search.
+const CHUNK_STEPS: u32 = 200;
+const SEARCHED_STEPS: u32 = 4_000;
+
+/// What a party did, without the values that differ between repetitions.
+#[derive(PartialEq)]
+enum Activity<Reason> {
+    Request,
+    /// The location tells apart reasons that are nested in one variant.
+    Effect {
+        reason: Discriminant<Reason>,
+        weight: u8,
+        at: Location<'static>,
+    },
+}
+
+struct Seen<Reason> {
+    party: Option<Address>,
+    activity: Activity<Reason>,
+    index: u32,
+}
+
+struct Classifier<'a, P: Portray> {
+    recording: &'a Recording<P>,
+    seen: Vec<Seen<P::Reason>>,
+    /// The cursor positions after notable steps, in ascending order.
+    notable: Vec<u32>,
+}
+
+impl<P: Portray> Watcher<P> for Classifier<'_, P> {
+    fn step(&mut self, _: &Cluster<P>, step: &Step<'_, P>) {
+        let Step { index, party, .. } = *step;
+        let is_event = self.recording.info(index).is_some_and(|info| info.flags.is_worth_watching());
+        self.seen.retain(|seen| !is_event && index.saturating_sub(seen.index) <= REMEMBERED_STEPS);
+        let mut is_new = false;
+        if let Some(activity) = activity(step) {
+            let is_light = matches!(activity, Activity::Effect { weight, .. } if weight < WEIGHT_PER_PARTY);
+            let party = party.filter(|_| !is_light);
+            match self.seen.iter_mut().find(|seen| seen.party == party && seen.activity == activity) {
+                Some(seen) => seen.index = index,
+                None => {
+                    self.seen.push(Seen { party, activity, index });
+                    is_new = true;
+                }
+            }
+        }
+        if is_event || is_new {
+            self.notable.push(index + 1);
+        }
+    }
+}
+
+fn activity<P: Portray>(step: &Step<'_, P>) -> Option<Activity<P::Reason>> {
+    if matches!(step.happening, Happening::Ask { .. }) {
+        return Some(Activity::Request);
+    }
+    let effect = leading_effect(step.effects)?;
+    let weight = P::reason_weight(&effect.why);
+    (weight >= WEIGHT_MIN).then(|| Activity::Effect {
+        reason: discriminant(&effect.why),
+        weight,
+        at: *effect.at,
+    })
+}
+
+/// The cursor positions in `after + 1..=last` that follow a notable step.
+fn notable_between<P: Portray>(recording: &Recording<P>, after: u32, last: u32) -> Vec<u32> {
+    let mut classifier = Classifier { recording, seen: Vec::new(), notable: Vec::new() };
+    recording.run_on(&mut recording.at(after.saturating_sub(REMEMBERED_STEPS)), last, &mut classifier);
+    classifier.notable.retain(|cursor| *cursor > after);
+    classifier.notable
+}
+
+/// The nearest cursor position after `cursor` that follows a notable step, if one is near. Records nothing.
+pub(super) fn next_notable<P: Portray>(recording: &Recording<P>, cursor: u32) -> Option<u32> {
+    let mut trial = None;
+    for after in (cursor..cursor.saturating_add(SEARCHED_STEPS)).step_by(CHUNK_STEPS as usize) {
+        let last = after.saturating_add(CHUNK_STEPS);
+        let recording = if last <= recording.steps() {
+            recording
+        } else {
+            let trial = trial.get_or_insert_with(|| recording.fork(recording.steps()));
+            // At a limit the run ends, and the steps up to there are still searched.
+            let _ = trial.record_until(u64::MAX, last.saturating_sub(trial.steps()));
+            &*trial
+        };
+        let found = notable_between(recording, after, last).first().copied();
+        if found.is_some() || recording.steps() < last {
+            return found;
+        }
+    }
+    None
+}
+
+/// The same before `cursor`.
+pub(super) fn previous_notable<P: Portray>(recording: &Recording<P>, cursor: u32) -> Option<u32> {
+    let lasts = (cursor.saturating_sub(SEARCHED_STEPS)..cursor).rev().step_by(CHUNK_STEPS as usize);
+    lasts
+        .into_iter()
+        .find_map(|last| notable_between(recording, last.saturating_sub(CHUNK_STEPS), last).pop())
+}
