@@ -11,6 +11,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { serve } from "../src/site/serve.mjs";
+import { prefersInspect } from "../tests/e2e/support/reader.js";
 import { findEngines } from "./families.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
@@ -90,6 +91,7 @@ try {
     const context = await browser.newContext({
       viewport: { width, height }, deviceScaleFactor: 1, colorScheme, locale, reducedMotion: "reduce",
     });
+    await context.addInitScript(prefersInspect);
     const page = await context.newPage();
     for (const scene of scenes) {
       await play(page, site.url, scene);

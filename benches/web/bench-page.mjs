@@ -70,10 +70,13 @@ const browser = await chromium.launch({
   args: ["--no-sandbox", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"],
 });
 
+/** `VIEW=watch` measures Watch. */
+const view = process.env.VIEW || "inspect";
+
 async function open(link = "raft/calm") {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
-  await page.goto(`${address}#${link.replace(/^.*#/, "")}`);
+  await page.goto(`${address}?view=${view}#${link.replace(/^.*#/, "")}`);
   await page.getByRole("slider").first().waitFor();
   return page;
 }
@@ -109,7 +112,7 @@ async function start() {
     });
     watch.observe(document, { childList: true, subtree: true, attributeFilter: ["aria-valuenow"] });
   });
-  await page.goto(`${address}#raft/calm`, { waitUntil: "commit" });
+  await page.goto(`${address}?view=${view}#raft/calm`, { waitUntil: "commit" });
   await new Promise((resolve) => setTimeout(resolve, 1500));
   const seen = await page.evaluate(() => ({ ...seen, paint: performance.getEntriesByName("first-contentful-paint")[0]?.startTime ?? NaN }));
   await context.close();

@@ -2,6 +2,7 @@
 
 use super::ask::{Ask, Dialog, Subject};
 use super::menu::Item;
+use super::prefs::Mode;
 use super::snapshot::Known;
 use crate::lang::time;
 use crate::protocol::NodeId;
@@ -25,6 +26,7 @@ pub(crate) fn menu(
     subject: Subject,
     stage: &Stage,
     known: &Known,
+    mode: Mode,
     lang: Lang,
 ) -> Option<(String, Vec<Item>)> {
     match subject {
@@ -46,7 +48,67 @@ pub(crate) fn menu(
             Some((message.kind.clone().into_owned(), message_items(id, message.fate, lang)))
         }
         Subject::Link(link) => Some(link_items(link, stage, known, lang)),
+        Subject::Nodes => Some((
+            word!(lang, "Crash or restart a node", "让节点崩溃或重启").to_owned(),
+            crash_items(stage, lang),
+        )),
+        Subject::Faults => Some((word!(lang, "Interventions", "干预").to_owned(), fault_items(stage, lang))),
+        Subject::More => Some((word!(lang, "More", "更多").to_owned(), more_items(mode, lang))),
     }
+}
+
+fn crash_items(stage: &Stage, lang: Lang) -> Vec<Item> {
+    let item = |party: &Party| {
+        let (node, name) = (party.address.node()?, &party.name);
+        Some(if party.up {
+            let crash = Intervention::Crash { node, unsynced: Unsynced::Torn, unsent: 0 };
+            let role = if party.role.is_empty() || party.role == *name {
+                String::new()
+            } else {
+                format!(" · {}", party.role)
+            };
+            Item::new(say!(lang, "Crash {name}{role}", "让 {name} 崩溃{role}"), act(crash))
+        } else {
+            Item::new(say!(lang, "Restart {name}", "重启 {name}"), act(Intervention::Restart { node }))
+        })
+    };
+    stage.parties.iter().filter_map(item).collect()
+}
+
+fn fault_items(stage: &Stage, lang: Lang) -> Vec<Item> {
+    let mut items = crash_items(stage, lang);
+    items.push(Item::new(word!(lang, "Partition …", "分区……"), Ask::Dialog(Dialog::Partition)).apart());
+    if !stage.cuts.is_empty() {
+        items.push(Item::new(word!(lang, "Heal the network", "恢复网络"), act(Intervention::Heal)));
+    }
+    if stage.parties.iter().any(|party| party.address.node().is_none()) {
+        items.push(Item::new(word!(lang, "Send a command …", "发送命令……"), Ask::Dialog(Dialog::Command(0))));
+    }
+    items
+}
+
+fn more_items(mode: Mode, lang: Lang) -> Vec<Item> {
+    let dialog = |label, dialog| Item::new(label, Ask::Dialog(dialog));
+    let mut items = vec![
+        dialog(word!(lang, "Analyze …", "分析……"), Dialog::Analysis),
+        dialog(word!(lang, "Chaos experiment …", "混沌实验……"), Dialog::Experiment),
+    ];
+    if mode == Mode::Inspect {
+        items.push(Item::new(word!(lang, "Switch to Watch", "切换到观看"), Ask::Mode(Mode::Watch)).apart());
+        return items;
+    }
+    items.extend([
+        dialog(word!(lang, "Cluster setup …", "集群配置……"), Dialog::Setup).apart(),
+        dialog(word!(lang, "Conditions …", "环境……"), Dialog::Conditions),
+        dialog(word!(lang, "Seed …", "种子……"), Dialog::Seed),
+        Item::new(word!(lang, "Start over", "重新开始"), Ask::Reopen(None)),
+        dialog(word!(lang, "Share run …", "分享……"), Dialog::Share).apart(),
+        Item::new(word!(lang, "Presentation", "演示"), Ask::Present),
+        Item::new(word!(lang, "中文", "English"), Ask::Lang(lang.other())),
+        dialog(word!(lang, "Settings …", "设置……"), Dialog::Settings),
+        dialog(word!(lang, "Help and lessons …", "帮助与课程……"), Dialog::Help),
+    ]);
+    items
 }
 
 fn node_items(node: NodeId, party: &Party, stage: &Stage, known: &Known, lang: Lang) -> Vec<Item> {

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::export::Export;
-use super::prefs::{Movement, Theme};
+use super::prefs::{Mode, Movement, Theme};
 use crate::scene::model::Cut;
 use crate::scene::settings::Setting;
 use crate::scene::{Command, Lang, Selection};
@@ -46,6 +47,14 @@ pub enum Ask {
     Movement(Movement),
     /// Chooses whether stretches in which nothing happens pass quickly.
     Hurries(bool),
+    /// Switches between Watch and Inspect.
+    Mode(Mode),
+    /// Chooses whether stepping in Watch skips routine steps.
+    SkipsRoutine(bool),
+    /// Opens or closes the causes and the source of the current step in Watch.
+    ToggleWhy,
+    /// Closes the panel that is open in Watch.
+    CloseAside,
     /// Saves a file.
     Export(Export),
     /// Full screen, or back.
@@ -75,6 +84,12 @@ pub enum Subject {
     Message(EventId),
     /// A connection.
     Link(Cut),
+    /// Crashing or restarting any node.
+    Nodes,
+    /// All of Watch's interventions, where their buttons have no room.
+    Faults,
+    /// What has no room in the top bar.
+    More,
 }
 
 /// A dialog.
@@ -157,6 +172,18 @@ impl Ui {
     pub(crate) fn on<E: 'static>(&self, ask: Ask) -> Callback<E> {
         let to = self.ask.clone();
         Callback::from(move |_| to.emit(ask.clone()))
+    }
+
+    /// A button's handler that opens a menu below it.
+    pub(crate) fn on_menu(&self, subject: Subject) -> Callback<MouseEvent> {
+        let to = self.ask.clone();
+        Callback::from(move |event: MouseEvent| {
+            let button =
+                event.target_dyn_into::<Element>().and_then(|target| target.closest("button").ok()?);
+            if let Some(bounds) = button.map(|button| button.get_bounding_client_rect()) {
+                to.emit(Ask::Menu(subject, bounds.left(), bounds.bottom() + 4.0));
+            }
+        })
     }
 
     /// A handler that asks the player.

@@ -132,6 +132,31 @@ pub(crate) fn push_fragment(fragment: &str) {
     }
 }
 
+/// The undecoded value of a parameter in the URL's query.
+pub(crate) fn query_parameter(name: &str) -> Option<String> {
+    let search = window().location().search().ok()?;
+    search.split(['?', '&']).find_map(|pair| Some(pair.strip_prefix(name)?.strip_prefix('=')?.to_owned()))
+}
+
+/// Removes a parameter from the URL's query, without a new entry in the history.
+pub(crate) fn remove_query_parameter(name: &str) {
+    let location = window().location();
+    let (Some(_), Ok(search), Ok(path), Ok(hash), Ok(history)) =
+        (query_parameter(name), location.search(), location.pathname(), location.hash(), window().history())
+    else {
+        return;
+    };
+    let is_kept = |pair: &&str| !pair.is_empty() && pair.split('=').next() != Some(name);
+    let query = search.split(['?', '&']).filter(is_kept).collect::<Vec<_>>().join("&");
+    let mark = if query.is_empty() { "" } else { "?" };
+    let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("{path}{mark}{query}{hash}")));
+}
+
+/// The first element that matches a selector.
+pub(crate) fn find(selector: &str) -> Option<Element> {
+    document().query_selector(selector).ok().flatten()
+}
+
 /// The whole address with this fragment.
 pub(crate) fn address_with(fragment: &str) -> String {
     let href = window().location().href().unwrap_or_default();

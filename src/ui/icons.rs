@@ -32,6 +32,7 @@ pub(crate) enum Icon {
     Screen,
     Book,
     Below,
+    More,
 }
 
 /// Draws it. It says nothing by itself; the button around it has the name.
@@ -74,6 +75,10 @@ pub(crate) fn icon(icon: Icon) -> Html {
         Icon::Book => (
             "M8 4.500C6.500 3.200 4.500 3 2.500 3v9c2 0 4 .2 5.500 1.500C9.500 12.200 11.500 12 13.500 12V3c-2 0-4 .2-5.500 1.500zv9",
             false,
+        ),
+        Icon::More => (
+            "M2.5 8a.5.5 0 1 0 1 0 .5.5 0 1 0-1 0m5 0a.5.5 0 1 0 1 0 .5.5 0 1 0-1 0m5 0a.5.5 0 1 0 1 0 .5.5 0 1 0-1 0",
+            true,
         ),
         Icon::Below => ("m3 5.500 5 5 5-5", false),
         Icon::Reset => ("M3.300 6A5 5 0 1 1 3 9M3 3v3.200h3.200", false),

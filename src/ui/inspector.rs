@@ -30,24 +30,31 @@ pub(crate) struct InspectorProps {
 /// The inspector.
 #[component]
 pub(crate) fn Inspector(props: &InspectorProps) -> Html {
-    let lang = props.ui.lang;
     html! {
         <div class="inspector">
-            <section class="fields">
-                if let Some(inspection) = &props.inspection {
-                    <h2>{ inspection.title.clone() }</h2>
-                    <dl>
-                        for field in &inspection.fields { { field_view(&props.ui, field, props.node) } }
-                    </dl>
-                } else {
-                    <p class="empty">{ word!(lang,
-                        "Select a node or message to inspect it.",
-                        "选择一个节点或消息，查看其内部状态。") }</p>
-                }
-            </section>
+            { fields(&props.ui, props.inspection.as_deref(), props.node) }
             <Why ui={props.ui.clone()} causes={props.causes.clone()} />
             <Source ui={props.ui.clone()} spots={props.spots.clone()} />
         </div>
+    }
+}
+
+/// The fields of what is selected. `node` is the node that they are of, if any.
+pub(crate) fn fields(ui: &Ui, inspection: Option<&Inspection>, node: Option<NodeId>) -> Html {
+    let lang = ui.lang;
+    html! {
+        <section class="fields">
+            if let Some(inspection) = inspection {
+                <h2>{ inspection.title.clone() }</h2>
+                <dl>
+                    for field in &inspection.fields { { field_view(ui, field, node) } }
+                </dl>
+            } else {
+                <p class="empty">{ word!(lang,
+                    "Select a node or message to inspect it.",
+                    "选择一个节点或消息，查看其内部状态。") }</p>
+            }
+        </section>
     }
 }
 

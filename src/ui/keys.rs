@@ -100,7 +100,7 @@ pub(crate) const LIST: [(&str, &str, &str); 18] = [
     ("Enter", "On the stage: open the action menu", "在舞台上：打开操作菜单"),
     ("← → Home End", "On the ring: move between keys", "在哈希环上：逐个查看键"),
     ("+ −", "In the diagram: zoom in or out", "在时空图中：放大或缩小"),
-    ("/", "Find a step", "查找步骤"),
+    ("/", "Find a step (switches to Inspect)", "查找步骤（切换到检查模式）"),
     (
         "a",
         "Analyze: find a counterexample, write a script, compare across seeds",

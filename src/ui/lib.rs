@@ -42,6 +42,7 @@ mod pending;
 mod prefs;
 mod row_window;
 mod scrubber;
+mod scrubber_labels;
 mod session;
 mod shared;
 mod sliders;
@@ -52,6 +53,7 @@ mod tables;
 mod toasts;
 mod top_bar;
 mod transport;
+mod watch;
 mod words;
 
 pub use app::{App, AppProps};

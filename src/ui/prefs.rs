@@ -16,6 +16,31 @@ pub enum Theme {
     Dark,
 }
 
+/// How much of the workbench is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Mode {
+    /// The stage, one sentence and the playback controls.
+    #[default]
+    Watch,
+    /// The stage beside the diagram, the tables and the other panels.
+    Inspect,
+}
+
+impl Mode {
+    /// The mode that the URL asks for with `?view=`, else the remembered one.
+    pub(crate) fn load() -> Mode {
+        let asked = dom::query_parameter(MODE_PARAMETER);
+        let asked = MODES.iter().find(|(_, name)| Some(*name) == asked.as_deref());
+        asked.map_or_else(|| load_choice(MODE, &MODES), |(mode, _)| *mode)
+    }
+
+    /// Remembers it. The URL's request is dropped, because it would win after a reload.
+    pub(crate) fn save(self) {
+        save(MODE, name_of(self, &MODES));
+        dom::remove_query_parameter(MODE_PARAMETER);
+    }
+}
+
 /// Whether what happens is shown as a movement.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Movement {
@@ -50,6 +75,8 @@ pub(crate) struct Prefs {
     pub movement: Movement,
     /// Whether stretches in which nothing happens pass quickly while a run plays.
     pub hurries: bool,
+    /// Whether stepping in Watch skips routine steps.
+    pub skips_routine: bool,
     /// Whether this is the first visit, or nobody was told yet where to start.
     pub first_visit: bool,
 }
@@ -59,6 +86,9 @@ const THEME: &str = "lamplight.theme";
 const MOVEMENT: &str = "lamplight.motion";
 const PACE: &str = "lamplight.pace";
 const UNITS: &str = "lamplight.units";
+const MODE: &str = "lamplight.view";
+const MODE_PARAMETER: &str = "view";
+const STEPPING: &str = "lamplight.stepping";
 const RUN: &str = "lamplight.run";
 const PROTOCOL: &str = "lamplight.protocol";
 const VISITED: &str = "lamplight.visited";
@@ -68,6 +98,8 @@ const THEMES: [(Theme, &str); 3] =
     [(Theme::System, "system"), (Theme::Light, "light"), (Theme::Dark, "dark")];
 const MOVEMENTS: [(Movement, &str); 3] =
     [(Movement::System, "system"), (Movement::Reduced, "reduced"), (Movement::Full, "full")];
+const MODES: [(Mode, &str); 2] = [(Mode::Watch, "watch"), (Mode::Inspect, "inspect")];
+const EVERY_STEP: &str = "all";
 /// The pace of whoever wants to see each stretch as long as it is.
 const EVEN: &str = "even";
 const ALL_UNITS: [(Units, &str); 3] = [(Units::Auto, "auto"), (Units::Ms, "ms"), (Units::Us, "us")];
@@ -112,6 +144,7 @@ impl Prefs {
             theme: load_choice(THEME, &THEMES),
             movement: load_choice(MOVEMENT, &MOVEMENTS),
             hurries: load(PACE).is_none_or(|pace| pace != EVEN),
+            skips_routine: load(STEPPING).is_none_or(|stepping| stepping != EVERY_STEP),
             first_visit: load(VISITED).is_none(),
         }
     }
@@ -132,6 +165,7 @@ impl Prefs {
         save(THEME, name_of(self.theme, &THEMES));
         save(MOVEMENT, name_of(self.movement, &MOVEMENTS));
         save(PACE, if self.hurries { "quick" } else { EVEN });
+        save(STEPPING, if self.skips_routine { "notable" } else { EVERY_STEP });
         save(UNITS, name_of(self.lang.units, &ALL_UNITS));
     }
 }

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::ask::{Ask, Dialog, Ui};
 use super::branches::branch_name;
 use super::dom;
+use super::scrubber_labels::{self, Label, Names};
 use super::shared::Shared;
 use super::stage::motion::Motion;
 use super::stage::px;
@@ -50,6 +51,8 @@ pub(crate) struct ScrubberProps {
     pub deeds: usize,
     /// The loop that moves the needle.
     pub motion: Shared<Motion>,
+    /// The names with which markers are labelled. Without them, only eras are.
+    pub names: Option<Names>,
 }
 
 /// The scrubber.
@@ -136,7 +139,8 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
             <div class="tape" ref={frame} role="slider" tabindex="0" aria-label={word!(lang, "Timeline", "时间轴")}
                 aria-valuemin="0" aria-valuemax={props.recorded.to_string()} aria-valuenow={props.cursor.to_string()}
                 aria-valuetext={value_text} {onkeydown} {onpointerdown} {onpointermove} {onpointerup}>
-                <Picture ui={ui.clone()} tape={props.tape.clone()} branches={props.branches.clone()} {width} {scale} {end_us} />
+                <Picture ui={ui.clone()} tape={props.tape.clone()} branches={props.branches.clone()} {width} {scale} {end_us}
+                    names={props.names.clone()} />
                 // Not part of the picture: it moves in every frame, and the picture would be painted with it.
                 <div class="needle" ref={needle}></div>
             </div>
@@ -167,6 +171,7 @@ struct PictureProps {
     width: f64,
     scale: f64,
     end_us: u64,
+    names: Option<Names>,
 }
 
 #[component]
@@ -174,23 +179,32 @@ fn Picture(props: &PictureProps) -> Html {
     let (tape, width) = (&props.tape, props.width);
     let x = |time_us: u64| time_us as f64 / props.end_us.max(1) as f64 * width;
     let others: Vec<&BranchView> = props.branches.iter().filter(|branch| !branch.current).collect();
+    let (eras, era_labels) = eras(&tape.eras, width, &x);
+    let marks = thinned(&tape.marks, &x);
+    let mark_labels = props
+        .names
+        .as_ref()
+        .map(|names| scrubber_labels::of_marks(&marks, era_labels, names, width, props.ui.lang));
     html! {
         <svg width={px((width + 2.0 * SIDE) * props.scale)} height={px(62.0 * props.scale)} viewBox={format!("{} 0 {} 62", px(-SIDE), px(width + 2.0 * SIDE))} aria-hidden="true">
             <rect class="tape-ground" x="0" y={px(TOP)} width={px(width)} height={px(HEIGHT)} rx="4" />
-            { eras(&tape.eras, width, &x) }
+            { eras }
             <g>{ for merged(&tape.leaders, &x).iter().map(|(from, to, _)| html! {
                 <rect class="tape-leader" x={px(*from)} y={px(TOP + HEIGHT - 4.0)} width={px((to - from).max(1.0))} height="4" rx="1.5" />
             }) }</g>
             { branches(&others, width, &x, &props.ui) }
-            <g>{ for thinned(&tape.marks, &x).into_iter().map(mark) }</g>
+            <g>{ for marks.iter().copied().map(mark) }</g>
+            { mark_labels }
         </svg>
     }
 }
 
-/// The eras, side by side; those that are too narrow to be seen are left to their neighbours.
-fn eras(eras: &[Span], width: f64, x: &impl Fn(u64) -> f64) -> Html {
+/// The eras, side by side; those that are too narrow to be seen are left to their neighbours. Also returns where
+/// their labels are.
+fn eras(eras: &[Span], width: f64, x: &impl Fn(u64) -> f64) -> (Html, Vec<Label>) {
     let mut last_label_end = 0.0;
-    merged(eras, x)
+    let mut labels = Vec::new();
+    let drawn = merged(eras, x)
         .into_iter()
         .map(|(from, to, span)| {
             let class = classes!("tape-era", tone_class(span.tone));
@@ -200,6 +214,7 @@ fn eras(eras: &[Span], width: f64, x: &impl Fn(u64) -> f64) -> Html {
                 .then(|| span.label.clone());
             if label.is_some() {
                 last_label_end = from + label_width;
+                labels.push(Label { from, to: from + 4.0 + scrubber_labels::text_width(&span.label) });
             }
             html! {
                 <g>
@@ -208,7 +223,8 @@ fn eras(eras: &[Span], width: f64, x: &impl Fn(u64) -> f64) -> Html {
                 </g>
             }
         })
-        .collect()
+        .collect();
+    (drawn, labels)
 }
 
 /// Spans in pixels, without those that are narrower than one.

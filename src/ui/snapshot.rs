@@ -54,6 +54,8 @@ pub(crate) struct InView {
     pub table: Option<usize>,
     /// The inspector.
     pub inspector: bool,
+    /// The causes and the source of the step.
+    pub why: bool,
     /// The story.
     pub story: bool,
     /// The list of what waits.
@@ -82,7 +84,7 @@ impl InView {
         match panel {
             Panel::Diagram => self.diagram = true,
             Panel::Table(shown) => self.table = Some(shown),
-            Panel::Inspector => self.inspector = true,
+            Panel::Inspector => (self.inspector, self.why) = (true, true),
             Panel::Story => self.story = true,
             Panel::Pending => self.pending = true,
             Panel::Compare => self.compare = true,
@@ -104,6 +106,8 @@ pub(crate) struct Known {
     pub settings: Vec<Setting>,
     /// The labels of those settings.
     pub labels: super::option_names::Labels,
+    /// The headings that they are grouped under.
+    pub groups: Vec<crate::scene::option_group::OptionGroup>,
     /// What a chaos experiment would run.
     pub experiment: super::dialogs::experiment::Target,
 }
@@ -294,15 +298,14 @@ impl Snapshot {
         steps_max: Option<u32>,
     ) -> bool {
         // The diagram marks the causes, too.
-        if !view.inspector && !view.diagram {
+        if !view.why && !view.diagram {
             return false;
         }
         let step = self.asked.unwrap_or_else(|| match run.selection() {
             Some(Selection::Step(step)) => step,
             _ => run.state().cursor,
         });
-        let Some(Why { causes, cone, spots }) =
-            run.why(step, steps_max, view.diagram, view.inspector, lang).await
+        let Some(Why { causes, cone, spots }) = run.why(step, steps_max, view.diagram, view.why, lang).await
         else {
             self.asked = run.fault().is_none().then_some(step);
             return false;

@@ -6,11 +6,12 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::ask::{Ask, Dialog, Ui};
+use super::ask::{Ask, Dialog, Subject, Ui};
 use super::catalogue::Card;
 use super::dialogs::setup;
 use super::dom;
 use super::icons::{Icon, icon, lamp};
+use super::prefs::Mode;
 use crate::lang::Lang;
 use crate::word;
 
@@ -29,6 +30,10 @@ pub(crate) struct TopBarProps {
     pub nodes: u16,
     /// Whether the page is shown to a room.
     pub presents: bool,
+    /// Watch or Inspect. The style sheet hides the controls that Watch keeps in its menu.
+    pub mode: Mode,
+    /// Whether one list offers the scenarios of all protocols, because two lists have no room.
+    pub has_one_picker: bool,
 }
 
 /// The bar.
@@ -83,7 +88,8 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                     }
                 </select>
             </label>
-            <ScenarioPicker ui={ui.clone()} cards={props.cards.clone()} protocol={props.protocol.clone()} scenario={props.scenario.clone()} />
+            <ScenarioPicker ui={ui.clone()} cards={props.cards.clone()} protocol={props.protocol.clone()} scenario={props.scenario.clone()}
+                lists_all={props.has_one_picker} />
             <button type="button" class="boxed nodes" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Setup))}
                 title={word!(lang, "Cluster setup: nodes and options", "集群配置：节点与选项")}>
                 { setup::label(props.nodes, lang) }
@@ -93,6 +99,13 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                 { word!(lang, "Find a counterexample", "寻找反例") }
             </button>
             <span class="spacer"></span>
+            { mode_switch(ui, props.mode) }
+            if props.mode == Mode::Watch {
+                <button type="button" class="boxed watch-analyze" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Analysis))}
+                    title={word!(lang, "Break a rule, write a script, compare settings or run a chaos experiment (a)", "破坏规则、编写脚本、比较设置或运行混沌实验（a）")}>
+                    { word!(lang, "Analyze", "分析") }
+                </button>
+            }
             if let Some(href) = lesson {
                 <a class="boxed lessons this-lesson" {href} title={word!(lang, "The lesson that explains this scenario", "讲解这个场景的课程")}>
                     { icon(Icon::Book) }<span>{ word!(lang, "Lesson", "本课") }</span>
@@ -105,13 +118,13 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                 aria-label={word!(lang, "Presentation", "演示")} title={word!(lang, "Presentation: only the cluster, narration and playback controls, in large type (p)", "演示：只显示集群、解说和播放控制，字体更大（p）")}>
                 { icon(Icon::Screen) }
             </button>
-            <button type="button" class="boxed" lang={other.tag()} onclick={ui.on(Ask::Lang(other))}
+            <button type="button" class="boxed in-menu" lang={other.tag()} onclick={ui.on(Ask::Lang(other))}
                 aria-label={word!(lang, "文 / A: 中文", "文 / A: English")} title={word!(lang, "中文", "English")}>{ "文 / A" }</button>
-            <button type="button" class="boxed" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Settings))}
+            <button type="button" class="boxed in-menu" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Settings))}
                 aria-label={word!(lang, "Settings", "设置")} title={word!(lang, "Settings: language, theme, motion, units (s)", "设置：语言、主题、动态效果、单位（s）")}>
                 { icon(Icon::Gear) }
             </button>
-            <button type="button" class="boxed" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Help))}
+            <button type="button" class="boxed in-menu" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Help))}
                 aria-label={word!(lang, "Help and shortcuts", "帮助与快捷键")} title={word!(lang, "Help and shortcuts (?)", "帮助与快捷键（?）")}>
                 { icon(Icon::Help) }
             </button>
@@ -119,10 +132,30 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                 title={word!(lang, "Copy a link to this run and step, or export it", "复制这次运行和这一步的链接，或导出")}>
                 { word!(lang, "Share run", "分享") }
             </button>
+            <button type="button" class="boxed more" aria-haspopup="menu" onclick={ui.on_menu(Subject::More)}
+                aria-label={word!(lang, "More", "更多")} title={word!(lang, "More", "更多")}>
+                { icon(Icon::More) }
+            </button>
         </header>
         // `src/lesson/goal-bar.ts` defines this element.
         if has_goal { <lamplight-goal lang={lang.tag()} role="region" aria-label={word!(lang, "Challenge", "练习")} /> }
         </>
+    }
+}
+
+fn mode_switch(ui: &Ui, current: Mode) -> Html {
+    let lang = ui.lang;
+    let button = |mode: Mode, label: &'static str, title: &'static str| {
+        html! {
+            <button type="button" aria-pressed={(mode == current).to_string()} {title} onclick={ui.on(Ask::Mode(mode))}>{ label }</button>
+        }
+    };
+    html! {
+        <div class="mode-switch" role="group" aria-label={word!(lang, "View", "视图")}
+            onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
+            { button(Mode::Watch, word!(lang, "Watch", "观看"), word!(lang, "A large stage and one sentence", "大舞台和一句解说")) }
+            { button(Mode::Inspect, word!(lang, "Inspect", "检查"), word!(lang, "Add the message diagram, tables and other panels", "同时显示时空图、表格和其他面板")) }
+        </div>
     }
 }
 
@@ -149,6 +182,7 @@ struct PickerProps {
     cards: Rc<Vec<Card>>,
     protocol: AttrValue,
     scenario: AttrValue,
+    lists_all: bool,
 }
 
 #[component]
@@ -169,17 +203,29 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
     let known = cards.iter().any(|card| *card.id == *props.scenario);
     let list = use_node_ref();
     dom::use_choice(&list, if known { &props.scenario } else { "" });
+    let option = |card: &Card| {
+        html! {
+            <option key={card.id.to_string()} value={card.id.clone()} selected={card.id == props.scenario}>
+                { card.title.clone() }
+            </option>
+        }
+    };
     html! {
         <label class="scenario">
+            if props.lists_all {
+                <b aria-hidden="true">{ cards.first().map(|card| card.protocol_title.clone()) }</b>
+            }
             <span class="visually-hidden">{ word!(lang, "Scenario", "场景") }</span>
             <select ref={list} {onchange}>
                 if !known {
                     <option value="" selected={true}>{ word!(lang, "Custom run", "自定义运行") }</option>
                 }
-                for card in cards {
-                    <option key={card.id.to_string()} value={card.id.clone()} selected={card.id == props.scenario}>
-                        { card.title.clone() }
-                    </option>
+                if props.lists_all {
+                    for group in props.cards.chunk_by(|a, b| a.protocol == b.protocol) {
+                        <optgroup label={group.first().map(|card| card.protocol_title.clone())}>{ for group.iter().map(option) }</optgroup>
+                    }
+                } else {
+                    { for cards.iter().copied().map(option) }
                 }
             </select>
         </label>

@@ -6,10 +6,11 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::ask::{Ask, Dialog, Ui};
+use super::ask::{Ask, Dialog, Subject, Ui};
 use super::dom;
 use super::icons::{Icon, icon};
 use super::scrubber::Scrubber;
+use super::scrubber_labels::Names;
 use super::shared::Shared;
 use super::snapshot::Figures;
 use super::stage::motion::Motion;
@@ -35,6 +36,10 @@ pub(crate) struct TransportProps {
     pub deeds: usize,
     /// The loop that moves the needle.
     pub motion: Shared<Motion>,
+    /// Whether the step buttons skip routine steps.
+    pub skips_routine: bool,
+    /// In Watch, the names with which the scrubber labels its markers.
+    pub names: Option<Names>,
 }
 
 /// The transport.
@@ -44,7 +49,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     let label = word!(lang, "Playback controls", "播放控制");
     html! {
         <section class="transport" aria-label={label}>
-            <Buttons ui={ui.clone()} is_playing={figures.playing} />
+            <Buttons ui={ui.clone()} is_playing={figures.playing} skips_routine={props.skips_routine} />
             <SpeedMenu ui={ui.clone()} slowdown={figures.slowdown} />
             // On a small screen, what one can do and the panels lie further down.
             <button type="button" class="boxed to-panels" onclick={Callback::from(|_| dom::scroll_to_panels())}
@@ -53,7 +58,12 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
             </button>
             <Scrubber ui={ui.clone()} tape={props.tape.clone()} branches={props.branches.clone()}
                 cursor={figures.cursor} recorded={figures.recorded} now_us={figures.now_us}
-                recorded_us={figures.recorded_us} deeds={props.deeds} motion={props.motion.clone()} />
+                recorded_us={figures.recorded_us} deeds={props.deeds} motion={props.motion.clone()} names={props.names.clone()} />
+            if props.names.is_some() {
+                <button type="button" class="boxed fault-menu" aria-haspopup="menu" onclick={ui.on_menu(Subject::Faults)}>
+                    { word!(lang, "Fault", "故障") }
+                </button>
+            }
             <div class="transport-aside">
                 <div class="transport-figures figures">
                     <span>
@@ -61,7 +71,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
                         { say!(lang, " of {}", " / {}", figures.recorded) }
                     </span>
                     <span>
-                        { time(figures.now_us, lang) }{ " · " }
+                        { time(figures.now_us, lang) }<span class="separator">{ " · " }</span>
                         <button type="button" class="link-like" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Seed))}
                             title={word!(lang, "Change the seed or start over", "更换种子，或从头开始")}>
                             { say!(lang, "seed {}", "种子 {}", figures.seed) }
@@ -81,6 +91,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
 struct ButtonsProps {
     ui: Ui,
     is_playing: bool,
+    skips_routine: bool,
 }
 
 /// The buttons: they stay while the figures beside them change with every step.
@@ -98,15 +109,20 @@ fn Buttons(props: &ButtonsProps) -> Html {
     } else {
         (Icon::Play, word!(lang, "Play", "播放"))
     };
+    let (back, forward) = if props.skips_routine {
+        (word!(lang, "Previous event", "上一个事件"), word!(lang, "Next event", "下一个事件"))
+    } else {
+        (word!(lang, "One step back", "后退一步"), word!(lang, "One step forward", "前进一步"))
+    };
     let space = word!(lang, "Space", "空格");
     html! {
         <div class="transport-buttons" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
             { button(Icon::First, word!(lang, "First step", "第一步"), "Home", Command::First) }
             { button(Icon::MilestoneBack, word!(lang, "Previous milestone", "上一个关键步骤"), "Shift+←", Command::Milestone { forward: false }) }
-            { button(Icon::Previous, word!(lang, "One step back", "后退一步"), "←", Command::Step(-1)) }
+            { button(Icon::Previous, back, "←", Command::Step(-1)) }
             <button type="button" class="play" aria-label={play_label} title={format!("{play_label} ({space})")}
                 onclick={ui.on_play(Command::PlayPause)}>{ icon(play) }</button>
-            { button(Icon::Next, word!(lang, "One step forward", "前进一步"), "→", Command::Step(1)) }
+            { button(Icon::Next, forward, "→", Command::Step(1)) }
             { button(Icon::MilestoneOn, word!(lang, "Next milestone", "下一个关键步骤"), "Shift+→", Command::Milestone { forward: true }) }
             { button(Icon::Last, word!(lang, "Last step", "最后一步"), "End", Command::Last) }
         </div>

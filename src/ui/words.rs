@@ -171,3 +171,15 @@ pub(crate) fn no_full_screen(lang: Lang) -> &'static str {
 pub(crate) fn step(step: u32, lang: Lang) -> String {
     say!(lang, "step {}", "第 {} 步", step)
 }
+
+/// How to begin in Watch.
+pub(crate) fn how_to_watch(lang: Lang, is_narrow: bool) -> &'static str {
+    if !is_narrow {
+        return how_to_begin(lang, false);
+    }
+    word!(
+        lang,
+        "Press Play to start. Tap a node to inspect it, and again to inject a fault.",
+        "点击播放开始。点击节点可查看状态，再点一次可注入故障。"
+    )
+}

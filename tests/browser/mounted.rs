@@ -25,8 +25,14 @@ pub(crate) struct Mounted {
 }
 
 impl Mounted {
-    /// Opens a scenario, paused at a step.
+    /// Opens a scenario in Inspect, paused at a step.
     pub(crate) async fn at(scenario: &str, step: u32) -> Mounted {
+        gloo::utils::window()
+            .local_storage()
+            .unwrap()
+            .unwrap()
+            .set_item("lamplight.view", "inspect")
+            .unwrap();
         let root = gloo::utils::document().create_element("div").unwrap();
         gloo::utils::body().append_child(&root).unwrap();
         let run = Rc::new(Remote::new(Box::new(RefCell::new(Host::new(PROTOCOLS, || 0.0)))));

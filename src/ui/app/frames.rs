@@ -10,6 +10,7 @@ use crate::scene::player::{Change, Notice};
 use crate::support::pacing::{Columns, PanelsDue, Part};
 use crate::ui::ask::{Ask, Panel};
 use crate::ui::dom;
+use crate::ui::prefs::Mode;
 use crate::ui::snapshot::InView;
 use crate::ui::words;
 use crate::wire::Remote;
@@ -275,6 +276,7 @@ impl Page {
     pub(super) fn in_view(&self) -> InView {
         let stage = InView { circle: true, ..InView::default() };
         match self.layout {
+            _ if self.mode == Mode::Watch => self.in_watch_view(),
             _ if self.presents => stage,
             Layout::Wide => stage.with(Panel::Diagram).with(Panel::Table(self.table)).with(self.side),
             _ => stage.with(self.only),
@@ -314,7 +316,7 @@ impl Page {
         }
         // Panels that are ready are drawn after this frame, and do not delay a stage that was drawn just before the page's turn.
         let now_ms = if self.are_panels_ready { turn_ms } else { began_ms };
-        match self.pacing.panels_due(now_ms, self.layout == Layout::Wide) {
+        match self.pacing.panels_due(now_ms, self.layout == Layout::Wide && self.mode == Mode::Inspect) {
             PanelsDue::None => self.paint().await,
             PanelsDue::Later => {}
             PanelsDue::NextFrame => self.ask_for_panels(),

@@ -27,6 +27,8 @@ mod frames;
 mod listeners;
 mod page;
 mod view;
+mod watch;
+mod watch_view;
 mod wishes;
 
 use activity::Activity;

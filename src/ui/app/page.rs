@@ -21,7 +21,7 @@ use crate::ui::colours::Colours;
 use crate::ui::diagram::Diagram;
 use crate::ui::dialogs::experiment::Target;
 use crate::ui::dom;
-use crate::ui::prefs::{self, Prefs};
+use crate::ui::prefs::{self, Mode, Prefs};
 use crate::ui::session::{self, Failure, First, Wanted};
 use crate::ui::shared::Shared;
 use crate::ui::snapshot::{InView, Snapshot};
@@ -90,6 +90,11 @@ pub struct Page {
     pub(super) is_fault_said: bool,
     pub(super) shot: Snapshot,
     pub(super) layout: Layout,
+    pub(super) mode: Mode,
+    /// Whether Watch shows the causes and the source of the current step.
+    pub(super) is_why_open: bool,
+    /// Whether Watch shows the selection's fields on the left, or at the top of a narrow window.
+    pub(super) is_aside_at_start: bool,
     pub(super) table: usize,
     pub(super) side: Panel,
     pub(super) only: Panel,
@@ -155,6 +160,9 @@ impl Page {
             is_fault_said: false,
             shot: Snapshot::default(),
             layout: Layout::now(),
+            mode: Mode::load(),
+            is_why_open: false,
+            is_aside_at_start: false,
             table: 0,
             side: Panel::Inspector,
             only: Panel::Diagram,
@@ -206,7 +214,8 @@ impl Page {
             prefs::remember_visit();
             // At the start of a run this stands in the place of the sentence.
             if !self.shot.is_fresh() {
-                self.toast(words::how_to_begin(self.ui.lang, self.layout == Layout::Narrow).to_owned());
+                let hint = if self.mode == Mode::Watch { words::how_to_watch } else { words::how_to_begin };
+                self.toast(hint(self.ui.lang, self.layout == Layout::Narrow).to_owned());
             }
         }
     }
@@ -333,7 +342,10 @@ impl Page {
                 known.prompts = run.prompts(Address::Node(NodeId(node)), lang).await;
             }
             (None, Some(Dialog::Experiment)) => known.experiment = Target::of(run, lang).await,
-            (None, Some(Dialog::Setup)) => (known.settings, known.labels) = run.labelled_settings(lang).await,
+            (None, Some(Dialog::Setup)) => {
+                (known.settings, known.labels) = run.labelled_settings(lang).await;
+                known.groups = run.option_groups(lang).await;
+            }
             _ => {}
         }
     }
@@ -370,7 +382,7 @@ impl Page {
         self.toasts.retain(|toast| toast.text != said);
     }
 
-    async fn refresh_all(&mut self) {
+    pub(super) async fn refresh_all(&mut self) {
         let lang = self.ui.lang;
         let Some(run) = &self.run else { return };
         self.shot.forget_story();
@@ -379,7 +391,7 @@ impl Page {
         let (look_for, notices) = run.introduction(lang).await;
         self.shot.look_for = look_for.map(AttrValue::from);
         self.notices = self.notices.take().filter(|_| !notices.is_empty()).map(|_| notices);
-        if self.in_view().table.is_none() {
+        if self.mode == Mode::Inspect && self.in_view().table.is_none() {
             // The tabs show the names of all tables, so these are needed even where no table is in view.
             self.shot.refresh_panels(run, lang, InView::default().with(Panel::Table(self.table)), 0).await;
         }

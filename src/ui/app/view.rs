@@ -35,6 +35,8 @@ use crate::ui::metrics::MetricsPanel;
 use crate::ui::narration::{Narration, Story};
 use crate::ui::panels::Tabs;
 use crate::ui::pending::PendingList;
+use crate::ui::prefs::Mode;
+use crate::ui::scrubber_labels::Names;
 use crate::ui::sliders;
 use crate::ui::stage::StageView;
 use crate::ui::tables::TableView;
@@ -47,7 +49,10 @@ impl Page {
     /// The page.
     pub(super) fn draw(&self) -> Html {
         let (ui, lang) = (&self.ui, self.ui.lang);
+        let is_watching = self.mode == Mode::Watch;
         let class = match self.layout {
+            Layout::Narrow if is_watching => "page is-watch is-phone",
+            _ if is_watching => "page is-watch",
             // A presentation has its words beside the stage, even where there is room below.
             Layout::Wide | Layout::Medium if self.presents => "page is-short",
             Layout::Wide => "page is-wide",
@@ -58,21 +63,26 @@ impl Page {
         let class = classes!(class, self.presents.then_some("is-presenting"));
         let facts = self.facts();
         let protocol = AttrValue::from(facts.protocol.clone());
+        let parties = self.shot.stage.parties.iter();
+        let names =
+            is_watching.then(|| parties.map(|party| (party.address, party.name.clone())).collect::<Names>());
         let transport = html! {
             <Transport ui={ui.clone()} figures={self.shot.figures} tape={self.shot.tape.clone()}
-                branches={self.shot.branches.clone()} deeds={self.shot.deeds.len()} motion={self.motion.clone()} />
+                branches={self.shot.branches.clone()} deeds={self.shot.deeds.len()} motion={self.motion.clone()}
+                skips_routine={self.skips_routine()} {names} />
         };
         // Panels that still show an earlier moment say so.
         let [middle_busy, side_busy] = self.pacing.old_columns().map(|is_old| is_old.then_some("true"));
         html! {
             <div {class}>
                 <TopBar ui={ui.clone()} cards={self.cards.clone()} {protocol} scenario={facts.scenario.clone()}
-                    nodes={facts.nodes} presents={self.presents} />
+                    nodes={facts.nodes} presents={self.presents} mode={self.mode}
+                    has_one_picker={is_watching && self.layout == Layout::Narrow} />
                 { self.failure() }
                 <main class="columns" aria-label={word!(lang, "Run", "运行")}>
-                    { self.stage() }
+                    { if is_watching { self.watch() } else { self.stage() } }
                     { match self.layout {
-                        _ if self.presents => Html::default(),
+                        _ if self.presents || is_watching => Html::default(),
                         Layout::Wide => html! {
                             <>
                                 <div class="column column-middle" aria-busy={middle_busy}>
@@ -95,7 +105,6 @@ impl Page {
         let (ui, lang) = (&self.ui, self.ui.lang);
         let selection = self.run.as_ref().and_then(|run| run.selection());
         let look_for = self.shot.look_for.clone();
-        let frame = Frame::new(self.shot.stage.clone(), self.shot.annotations.clone());
         let is_there = self.point() == Some(self.shot.figures.cursor);
         html! {
             <section class="column column-stage" aria-label={word!(lang, "Stage", "舞台")}>
@@ -108,14 +117,23 @@ impl Page {
                         // Remarks appear here, over text, because they must not cover anything that can be pressed.
                         <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={self.announcement.clone()} />
                     </div>
-                    <StageView ui={ui.clone()} {frame} circle={self.shot.circle.clone()} {selection} here={self.shot.here()}
-                        is_playing={self.shot.figures.playing} motion={self.motion.clone()} colours={self.colours.clone()} />
+                    { self.stage_view() }
                     { sliders::row(ui, self.shot.annotations.sliders()) }
                     <Narration ui={ui.clone()} sentence={self.shot.sentence.clone()} is_deed={self.shot.is_deed()}
                         is_fresh={self.shot.is_fresh()} is_narrow={self.layout == Layout::Narrow} />
                 </div>
                 { self.hands(selection) }
             </section>
+        }
+    }
+
+    pub(super) fn stage_view(&self) -> Html {
+        let selection = self.run.as_ref().and_then(|run| run.selection());
+        let frame = Frame::new(self.shot.stage.clone(), self.shot.annotations.clone());
+        html! {
+            <StageView ui={self.ui.clone()} {frame} circle={self.shot.circle.clone()} {selection} here={self.shot.here()}
+                is_playing={self.shot.figures.playing} motion={self.motion.clone()} colours={self.colours.clone()}
+                composed={self.mode == Mode::Watch} />
         }
     }
 
@@ -256,7 +274,8 @@ impl Page {
         let Some(run) = &self.run else { return Html::default() };
         let (ui, lang) = (self.ui.clone(), self.ui.lang);
         if let Some((subject, x, y)) = self.menu
-            && let Some((title, items)) = actions::menu(subject, &self.shot.stage, &self.shot.known, lang)
+            && let Some((title, items)) =
+                actions::menu(subject, &self.shot.stage, &self.shot.known, self.mode, lang)
         {
             return html! { <Menu {ui} {title} {items} {x} {y} /> };
         }
@@ -289,11 +308,17 @@ impl Page {
                 html! { <ConditionsDialog {ui} conditions={known.conditions} {refusal} /> }
             }
             Some(Dialog::Setup) => {
-                html! { <SetupDialog {ui} known={known.settings.clone()} labels={known.labels.clone()} wrong={self.wrong.clone()} {refusal} /> }
+                html! { <SetupDialog {ui} known={known.settings.clone()} labels={known.labels.clone()} groups={known.groups.clone()}
+                wrong={self.wrong.clone()} {refusal} /> }
             }
             Some(Dialog::Experiment) => html! { <ExperimentDialog {ui} target={known.experiment.clone()} /> },
             Some(Dialog::Analysis) => html! {
-                <DialogFrame {ui} title={word!(lang, "Analyze", "分析")}>{ self.analysis("tools") }</DialogFrame>
+                <DialogFrame ui={ui.clone()} title={word!(lang, "Analyze", "分析")}>
+                    <button type="button" class="boxed to-experiment" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Experiment))}>
+                        { word!(lang, "Chaos experiment …", "混沌实验……") }
+                    </button>
+                    { self.analysis("tools") }
+                </DialogFrame>
             },
             Some(Dialog::Seed) => html! { <SeedDialog {ui} seed={run.facts().seed} /> },
             Some(Dialog::Deeds) => deeds::dialog(&ui, &self.shot.deeds),

@@ -6,8 +6,10 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::Entry;
 use super::page::{Layout, Page, STORY_STEPS};
+use super::watch::needs_inspect;
 use crate::scene::Command;
 use crate::ui::ask::{Ask, Dialog, Panel};
+use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
 use crate::ui::{diagram, dom, words};
 use crate::wire::{Rebuilt, Source};
@@ -15,11 +17,25 @@ use crate::wire::{Rebuilt, Source};
 impl Page {
     /// Does what somebody asks for. Returns whether the page is drawn anew.
     pub(super) async fn answer(&mut self, ask: Ask) -> bool {
+        let had_menu = self.menu.is_some();
         // Whatever is chosen from a menu closes it.
         if !matches!(ask, Ask::DiagramMoved | Ask::Say(_) | Ask::Hush(_)) {
             self.menu = None;
         }
+        if needs_inspect(&ask) {
+            self.set_mode(Mode::Inspect).await;
+        }
         match ask {
+            Ask::Player(Command::Step(by @ (-1 | 1))) if self.skips_routine() => {
+                self.skip_routine(by > 0).await
+            }
+            Ask::Player(select @ Command::Select(Some(_))) if self.mode == Mode::Watch => {
+                self.place_aside();
+                self.command(select).await;
+                // The panel must not open with the fields of an earlier selection.
+                self.refresh_reading().await;
+                true
+            }
             Ask::Player(command) => self.command(command).await,
             Ask::Open(source) => self.open(Wanted::text(source), Entry::New).await,
             Ask::OpenFile(bytes, length) => {
@@ -87,12 +103,15 @@ impl Page {
                 }
                 true
             }
+            Ask::Close if had_menu && self.mode == Mode::Watch => true,
             Ask::Close => {
                 if self.dialog.take().is_none()
                     && self.failure.take().is_none()
                     && self.notices.take().is_none()
                 {
-                    if self.presents {
+                    if self.aside().is_some() {
+                        self.close_aside().await;
+                    } else if self.presents {
                         self.present(false).await;
                     } else {
                         self.command(Command::Select(None)).await;
@@ -134,6 +153,24 @@ impl Page {
                 if let Some(slowdown) = self.run.as_ref().map(|run| run.state().slowdown) {
                     self.command(Command::Slowdown(slowdown)).await;
                 }
+                true
+            }
+            Ask::Mode(mode) => {
+                self.set_mode(mode).await;
+                true
+            }
+            Ask::SkipsRoutine(skips_routine) => {
+                self.prefs.skips_routine = skips_routine;
+                self.prefs.save();
+                true
+            }
+            Ask::ToggleWhy if !self.is_why_open => {
+                self.is_why_open = true;
+                self.refresh_reading().await;
+                true
+            }
+            Ask::ToggleWhy | Ask::CloseAside => {
+                self.close_aside().await;
                 true
             }
             Ask::Export(export) => self.export(export).await,

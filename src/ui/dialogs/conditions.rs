@@ -10,7 +10,7 @@ use super::{DialogFrame, NumberField, Switch, on_submit};
 use crate::scene::model::Conditions;
 use crate::scene::{Action, Command};
 use crate::sim::{DiskOptions, Intervention, Jitter, LinkOptions, Workload};
-use crate::ui::ask::{Ask, Dialog, Ui};
+use crate::ui::ask::{Ask, Ui};
 use crate::word;
 
 /// What the dialog is drawn from.
@@ -192,9 +192,6 @@ pub(crate) fn ConditionsDialog(props: &ConditionsProps) -> Html {
                 { chaos::fieldset(lang, &form.chaos, &set_chaos) }
                 if let Some(refusal) = &props.refusal { <p class="wrong" role="alert">{ refusal.clone() }</p> }
                 <div class="button-row">
-                    <button type="button" class="boxed" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Experiment))}>
-                        { word!(lang, "Chaos experiment …", "混沌实验……") }
-                    </button>
                     <button type="submit" class="strong" disabled={read.is_none()}>{ word!(lang, "Apply from this step", "从这一步起生效") }</button>
                 </div>
             </form>

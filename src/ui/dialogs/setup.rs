@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::{DialogFrame, on_submit, value};
 use crate::lang::plural;
 use crate::scene::Lang;
+use crate::scene::option_group::OptionGroup;
 use crate::scene::settings::{Setting, SettingValue};
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::option_names::{Labels, with_plain_names};
@@ -26,6 +27,8 @@ pub(crate) struct SetupProps {
     pub known: Vec<Setting>,
     /// The labels of those settings.
     pub labels: Labels,
+    /// The headings that they are grouped under.
+    pub groups: Vec<OptionGroup>,
     /// What was wrong with the last attempt.
     pub wrong: Rc<Vec<WrongSetting>>,
     /// What else was wrong.
@@ -77,6 +80,20 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
         let text = unreadable.get(path).cloned();
         row(path, value, text, wrong, set.clone(), &props.labels)
     };
+    let is_field = |setting: &Setting, name: &String| setting.path.strip_prefix("options.") == Some(name);
+    let is_grouped =
+        |setting| props.groups.iter().flat_map(|group| &group.fields).any(|name| is_field(setting, name));
+    let ungrouped = known.iter().filter(|setting| !is_grouped(setting));
+    let group = |group: &OptionGroup| {
+        let members =
+            group.fields.iter().filter_map(|name| known.iter().find(|setting| is_field(setting, name)));
+        html! {
+            <fieldset class="settings-group">
+                <legend>{ group.heading.clone() }</legend>
+                <div class="settings">{ for members.map(&field) }</div>
+            </fieldset>
+        }
+    };
     // What was wrong and has no field of its own, such as two options that do not fit together.
     let paths: Vec<&str> = known.iter().map(|setting| setting.path.as_str()).collect();
     let is_said = |wrong: &WrongSetting| {
@@ -86,7 +103,8 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
     html! {
         <DialogFrame ui={ui.clone()} title={word!(lang, "Cluster setup", "集群配置")}>
             <form class="conditions" {onsubmit}>
-                <div class="settings">{ for known.iter().map(field) }</div>
+                <div class="settings">{ for ungrouped.map(&field) }</div>
+                { for props.groups.iter().map(group) }
                 for other in others {
                     <p class="wrong" role="alert">{ with_plain_names(&other.text_with_name, &props.labels) }</p>
                 }

@@ -32,6 +32,8 @@ pub(super) struct Input {
     pub pressed: Rc<RefCell<Option<Selection>>>,
     pub drag: UseStateHandle<Option<(Point, Point)>>,
     pub hovered_key: UseStateHandle<Option<u64>>,
+    /// Whether the frame can scroll. A touch then selects when it ends, because a swipe must select nothing.
+    pub scrolls: bool,
 }
 
 impl Input {
@@ -42,11 +44,11 @@ impl Input {
     /// The pointer's position in units of the stage.
     fn point(&self, event: &MouseEvent) -> Point {
         let point = self.with(|picture, _| {
-            let (bounds, scale) =
-                (self.frame.cast::<Element>()?.get_bounding_client_rect(), picture.surface.list().scale);
+            let frame = self.frame.cast::<Element>()?;
+            let (bounds, scale) = (frame.get_bounding_client_rect(), picture.surface.list().scale);
             Some((
                 (f64::from(event.client_x()) - bounds.left()) / scale,
-                (f64::from(event.client_y()) - bounds.top()) / scale,
+                (f64::from(event.client_y()) - bounds.top() + f64::from(frame.scroll_top())) / scale,
             ))
         });
         point.unwrap_or_default()
@@ -126,6 +128,7 @@ impl Input {
             self.target(event).or_else(|| self.key_at(point).filter(|_| is_touch).map(Selection::Key));
         self.pressed.replace(target.filter(|_| target == self.selection));
         match target {
+            Some(_) if is_touch && self.scrolls => {}
             Some(target) => self.select(target),
             None if is_touch => {}
             None => self.drag.set(Some((point, point))),
@@ -146,7 +149,14 @@ impl Input {
         self.hovered_key.set(self.key_at(point).filter(|_| self.target(event).is_none()));
     }
 
-    pub(super) fn pointer_up(&self, _: &PointerEvent) {
+    pub(super) fn pointer_up(&self, event: &PointerEvent) {
+        if self.scrolls
+            && event.pointer_type() == "touch"
+            && let Some(target) =
+                self.target(event).or_else(|| self.key_at(self.point(event)).map(Selection::Key))
+        {
+            return self.select(target);
+        }
         let Some((from, to)) = *self.drag else { return };
         self.drag.set(None);
         if (to.0 - from.0).hypot(to.1 - from.1) < DRAG_MIN {

@@ -48,6 +48,8 @@ pub(crate) struct StageProps {
     pub motion: Shared<Motion>,
     /// The colours, for the canvas.
     pub colours: Rc<Colours>,
+    /// Whether this is Watch's stage, whose picture may be taller than the frame.
+    pub composed: bool,
 }
 
 /// The stage.
@@ -80,9 +82,19 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
 
     let class = classes!("stage", hovered_key.is_some().then_some("is-over-key"));
     let (ui, motion, selection) = (props.ui.clone(), props.motion.clone(), props.selection);
-    let input = Rc::new(Input { ui, motion, frame, slider, selection, pressed, drag, hovered_key });
+    let input = Rc::new(Input {
+        ui,
+        motion,
+        frame,
+        slider,
+        selection,
+        pressed,
+        drag,
+        hovered_key,
+        scrolls: props.composed,
+    });
     html! {
-        <div class="stage-frame" ref={input.frame.clone()} onfocusin={on(&input, Input::focus_in)}>
+        <div class={classes!("stage-frame", props.composed.then_some("is-composed"))} ref={input.frame.clone()} onfocusin={on(&input, Input::focus_in)}>
             if let Some(circle) = &props.circle {
                 <KeySlider ui={props.ui.clone()} circle={circle.clone()} {selection} node={input.slider.clone()} />
             }

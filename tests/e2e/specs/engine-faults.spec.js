@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expectedDigests } from "../../digests/scenario.mjs";
 import { addressWritten, chooseScenario, expect, expectNoAxeViolations, frames, goOn, isSoak, openPage, press, sample, settled, stepBy, stepNow, test } from "../support/lamplight.js";
+import { prefersInspect } from "../support/reader.js";
 
 /** The worker that holds the page's engine. */
 const engineWorker = (page) => page.workers().find((worker) => worker.url().endsWith("/engines.js"));
@@ -23,6 +24,7 @@ test.describe("an engine that stops", () => {
   ], ([lang]) => lang === "zh-CN")) {
     test(`${lang}: is replaced, and what the reader did is not lost`, async ({ browser, site, problems }) => {
       const context = await browser.newContext({ locale: lang, baseURL: site.url });
+      await context.addInitScript(prefersInspect);
       const page = await context.newPage();
       page.on("pageerror", (error) => problems.push(String(error)));
       await openPage(page, "./#raft/leader-crash");

@@ -5,7 +5,7 @@ import { expect, expectNoAxeViolations, openPage, press, stepNow, test } from ".
 
 test("an experiment is corrected, run and replayed by keyboard, and Back returns to the reader's run", async ({ page }) => {
   await openPage(page, "./#raft/first-election?seed=7&step=12");
-  await press(page.getByRole("button", { name: "Conditions", exact: true }), "key");
+  await press(page.getByRole("button", { name: "Find a counterexample" }), "key");
   await press(page.getByRole("button", { name: "Chaos experiment …" }), "key");
   const dialog = page.getByRole("dialog", { name: "Chaos experiment" });
   const field = (name) => dialog.getByRole("textbox", { name });
@@ -43,8 +43,8 @@ test("a long experiment is canceled on a phone, in Chinese, without workers", as
   await page.setViewportSize({ width: 375, height: 667 });
   await openPage(page, "./#raft/calm");
   await page.getByRole("button", { name: /^文 \/ A/ }).click();
-  await page.getByRole("button", { name: "环境", exact: true }).click();
-  await page.getByRole("button", { name: "混沌实验……" }).click();
+  await page.getByRole("button", { name: "更多", exact: true }).click();
+  await page.getByRole("menuitem", { name: "混沌实验……" }).click();
   const dialog = page.getByRole("dialog", { name: "混沌实验" });
   await dialog.getByRole("textbox", { name: "容忍的中断时长" }).fill("");
   await dialog.getByRole("textbox", { name: "种子数" }).fill("10000");

@@ -1,7 +1,7 @@
 // A real Firefox, driven over WebDriver BiDi: Playwright's own is a patched one that has to be downloaded.
 
 import puppeteer from "puppeteer-core";
-import { beenHere } from "./reader.js";
+import { beenHere, prefersInspect } from "./reader.js";
 
 /** Starts Firefox with these preferences. */
 export function startFirefox(preferences = {}) {
@@ -32,6 +32,7 @@ export async function openInFirefox(browser, address, problems = [], viewport = 
     if (!/unknown command/.test(error.message)) throw error;
   });
   await page.evaluateOnNewDocument(beenHere);
+  await page.evaluateOnNewDocument(prefersInspect);
   page.on("console", (message) => {
     if (message.type() === "error") problems.push(`console: ${message.text()}`);
   });

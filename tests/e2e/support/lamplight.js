@@ -12,7 +12,7 @@ import AxeBuilder from "@axe-core/playwright";
 import { test as base, expect } from "@playwright/test";
 import { serve } from "../../../src/site/serve.mjs";
 import { startFirefox } from "./firefox.js";
-import { beenHere, frames, settled } from "./reader.js";
+import { beenHere, frames, prefersInspect, settled } from "./reader.js";
 
 /** The built page; `PAGE=target/dev-page` tries another build. */
 export const folder = decodeURIComponent(new URL(`../../../${process.env.PAGE || "dist"}`, import.meta.url).pathname);
@@ -97,8 +97,12 @@ export const test = base.extend({
   /** Whether somebody comes for the first time, and so to the first page if no link leads them. */
   isNew: [false, { option: true }],
 
+  /** Whether the workbench starts in Inspect instead of its default, Watch. */
+  startsInInspect: [true, { option: true }],
+
   // Every page of the test is watched, those that a link or a script opens included.
-  context: async ({ context, problems, isNew }, use) => {
+  context: async ({ context, problems, isNew, startsInInspect }, use) => {
+    if (startsInInspect) await context.addInitScript(prefersInspect);
     if (!isNew) await context.addInitScript(beenHere);
     // A machine that is so many times slower finds tests that look too soon: `SLOWER=4 make test STAGES=e2e`.
     const slower = Number(process.env.SLOWER ?? 1);

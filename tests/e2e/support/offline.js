@@ -7,7 +7,7 @@ import { basename, dirname, join } from "node:path";
 import { test as base, expect } from "@playwright/test";
 import { addOfflineSupport } from "../../../src/site/offline.mjs";
 import { folder, openPage, stepBy } from "./lamplight.js";
-import { beenHere } from "./reader.js";
+import { beenHere, prefersInspect } from "./reader.js";
 import { startHost } from "./static-host.js";
 
 export { expect, folder };
@@ -58,6 +58,7 @@ export const test = base.extend({
   isNew: [false, { option: true }],
 
   context: async ({ context, isNew }, use) => {
+    await context.addInitScript(prefersInspect);
     if (!isNew) await context.addInitScript(beenHere);
     await use(context);
   },

@@ -10,6 +10,15 @@ export function beenHere() {
   }
 }
 
+/** In the page, before its scripts: a reader who has chosen Inspect, unless the test has made another choice since. */
+export function prefersInspect() {
+  try {
+    if (localStorage.getItem("lamplight.view") === null) localStorage.setItem("lamplight.view", "inspect");
+  } catch {
+    // Without storage the workbench starts in Watch.
+  }
+}
+
 /** Waits until something holds, and says what it was otherwise. */
 export async function waitFor(what, look, milliseconds = 60_000) {
   const end = Date.now() + milliseconds;

@@ -1,0 +1,90 @@
+//! Switching between Watch and Inspect, and the state of Watch's panel.
+
+use super::page::{Layout, Page};
+use crate::scene::{Command, Selection};
+use crate::ui::ask::Ask;
+use crate::ui::diagram::Diagram;
+use crate::ui::dom;
+use crate::ui::prefs::Mode;
+use crate::ui::snapshot::InView;
+use crate::ui::watch::caption::WHY_ID;
+
+/// The panel that Watch shows with the stage.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Aside {
+    /// The causes and the source of the current step.
+    Why,
+    /// The fields of what is selected.
+    Fields(Selection),
+}
+
+/// Whether a request is for something that only Inspect shows.
+pub(super) fn needs_inspect(ask: &Ask) -> bool {
+    matches!(ask, Ask::Panel(_) | Ask::Compare(_) | Ask::Search | Ask::Player(Command::Manual(true)))
+}
+
+impl Page {
+    pub(super) async fn set_mode(&mut self, mode: Mode) {
+        if mode == self.mode {
+            return;
+        }
+        (self.mode, self.is_why_open) = (mode, false);
+        mode.save();
+        // Watch does not keep the diagram up to date.
+        self.diagram.with(Diagram::reset);
+        self.refresh_all().await;
+    }
+
+    pub(super) fn skips_routine(&self) -> bool {
+        self.mode == Mode::Watch && self.prefs.skips_routine
+    }
+
+    /// Steps to the next or previous step that is not routine. Returns whether the page is drawn anew.
+    pub(super) async fn skip_routine(&mut self, forward: bool) -> bool {
+        let Some(run) = self.run.clone() else { return false };
+        self.is_fault_said = false;
+        let change = run.skip_routine(forward, !self.reduced_motion).await;
+        self.is_unsaid |= change.cursor;
+        let drawn = self.follow(change).await;
+        self.keep_moving();
+        drawn
+    }
+
+    pub(super) fn aside(&self) -> Option<Aside> {
+        match self.run.as_ref()?.selection() {
+            _ if self.mode != Mode::Watch => None,
+            _ if self.is_why_open => Some(Aside::Why),
+            None | Some(Selection::Step(_)) => None,
+            Some(selection) => Some(Aside::Fields(selection)),
+        }
+    }
+
+    pub(super) fn in_watch_view(&self) -> InView {
+        let aside = self.aside();
+        let inspector = matches!(aside, Some(Aside::Fields(_)));
+        InView { circle: true, inspector, why: aside == Some(Aside::Why), ..InView::default() }
+    }
+
+    pub(super) async fn close_aside(&mut self) {
+        // The stage cannot take the focus, because that would select a node and open the panel again.
+        if dom::find(".aside:focus-within").is_some() {
+            self.opener = dom::document().get_element_by_id(WHY_ID);
+        }
+        self.is_why_open = false;
+        self.command(Command::Select(None)).await;
+    }
+
+    /// Shows the fields of a new selection in the half of the stage that does not hold it.
+    pub(super) fn place_aside(&mut self) {
+        self.is_why_open = false;
+        let selected =
+            dom::find(".stage [tabindex='0'] .ring").or_else(|| dom::find(".stage [tabindex='0']"));
+        let (Some(selected), Some(frame)) = (selected, dom::find(".stage-frame")) else { return };
+        let (selected, frame) = (selected.get_bounding_client_rect(), frame.get_bounding_client_rect());
+        self.is_aside_at_start = if self.layout == Layout::Narrow {
+            selected.top() + selected.bottom() > frame.top() + frame.bottom()
+        } else {
+            selected.left() + selected.right() > frame.left() + frame.right()
+        };
+    }
+}

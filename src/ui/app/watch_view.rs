@@ -1,0 +1,87 @@
+//! How Watch is put together: headline, stage, sliders and caption.
+
+use yew::prelude::*;
+
+use super::page::{Layout, Page};
+use super::watch::Aside;
+use crate::scene::Selection;
+use crate::ui::ask::{Ask, Subject};
+use crate::ui::icons::{Icon, icon};
+use crate::ui::narration::Why;
+use crate::ui::source::Source;
+use crate::ui::toasts::Toasts;
+use crate::ui::watch::caption::Caption;
+use crate::ui::watch::fault_buttons::FaultButtons;
+use crate::ui::{inspector, sliders};
+use crate::word;
+
+impl Page {
+    pub(super) fn watch(&self) -> Html {
+        let (ui, lang, shot) = (&self.ui, self.ui.lang, &self.shot);
+        let headline = &shot.stage.headline;
+        let is_there = self.point() == Some(shot.figures.cursor);
+        let aside = self.aside();
+        html! {
+            <section class="watch" aria-label={word!(lang, "Stage", "舞台")}>
+                <div class="watch-head">
+                    <div class="watch-titles">
+                        <p class={classes!("headline", shot.annotations.violated().map(|_| "is-violated"))} title={headline.clone()}>{ headline.clone() }</p>
+                        if let Some(look_for) = &shot.look_for {
+                            <p class={classes!("look-for", is_there.then_some("is-there"))} title={look_for.clone()}>
+                                <strong>{ word!(lang, "Look for", "看点") }</strong>{ " " }{ look_for.clone() }
+                            </p>
+                        }
+                    </div>
+                    <FaultButtons ui={ui.clone()} has_crashed_node={shot.stage.parties.iter().any(|party| !party.up)}
+                        has_cut={!shot.stage.cuts.is_empty()} has_client={self.facts().clients > 0} />
+                </div>
+                <div class="watch-stage">
+                    { self.stage_view() }
+                    <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={self.announcement.clone()} />
+                </div>
+                if let Some(Aside::Fields(selection)) = aside { { self.fields_aside(selection) } }
+                { sliders::row(ui, shot.annotations.sliders()) }
+                <Caption ui={ui.clone()} sentence={shot.sentence.clone().filter(|_| !shot.is_fresh())} is_removable={shot.is_deed()}
+                    is_why_open={self.is_why_open} is_narrow={self.layout == Layout::Narrow} />
+                if aside == Some(Aside::Why) {
+                    <section class="aside aside-why" aria-label={word!(lang, "Causes and source", "起因与源代码")}>
+                        <div class="aside-tools">{ self.close_aside_button() }</div>
+                        <Why ui={ui.clone()} causes={shot.causes.clone()} />
+                        <Source ui={ui.clone()} spots={shot.spots.clone()} />
+                    </section>
+                }
+            </section>
+        }
+    }
+
+    fn fields_aside(&self, selection: Selection) -> Html {
+        let (ui, lang, shot) = (&self.ui, self.ui.lang, &self.shot);
+        let subject = match selection {
+            Selection::Party(address) => Some(Subject::Party(address)),
+            Selection::Message(id) => {
+                shot.stage.messages.iter().any(|message| message.id == id).then_some(Subject::Message(id))
+            }
+            Selection::Step(_) | Selection::Key(_) => None,
+        };
+        html! {
+            <section class={classes!("aside", "aside-fields", self.is_aside_at_start.then_some("is-at-start"))}
+                aria-label={word!(lang, "Inspector", "检查器")} tabindex="0">
+                <div class="aside-tools">
+                    if let Some(subject) = subject {
+                        <button type="button" class="boxed" aria-haspopup="menu" onclick={ui.on_menu(subject)}>{ word!(lang, "Actions", "操作") }</button>
+                    }
+                    { self.close_aside_button() }
+                </div>
+                { inspector::fields(ui, shot.inspection.as_deref(), shot.inspected) }
+            </section>
+        }
+    }
+
+    fn close_aside_button(&self) -> Html {
+        html! {
+            <button type="button" class="quiet" aria-label={word!(self.ui.lang, "Close", "关闭")} onclick={self.ui.on(Ask::CloseAside)}>
+                { icon(Icon::Close) }
+            </button>
+        }
+    }
+}

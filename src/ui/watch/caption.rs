@@ -1,0 +1,74 @@
+//! The sentence below the stage, with its source and the *Why?* button.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::scene::Command;
+use crate::scene::model::Sentence;
+use crate::ui::ask::{Ask, Ui};
+use crate::ui::{dom, words};
+use crate::word;
+
+/// The id of the *Why?* button.
+pub(crate) const WHY_ID: &str = "why-button";
+
+/// What ends the first clause of a sentence, which says who did what.
+const CLAUSE_ENDS: [&str; 9] = [": ", ". ", "; ", ", so ", ", but ", " because ", "：", "。", "，"];
+
+/// What the caption is drawn from.
+#[derive(Properties, PartialEq)]
+pub(crate) struct CaptionProps {
+    /// Language and requests.
+    pub ui: Ui,
+    /// What happened in the current step. Before the run has begun there is none.
+    pub sentence: Option<Rc<Sentence>>,
+    /// Whether the step is the reader's intervention.
+    pub is_removable: bool,
+    /// Whether the causes are shown.
+    pub is_why_open: bool,
+    /// Whether the window is as narrow as a phone's.
+    pub is_narrow: bool,
+}
+
+/// The caption. Its height is fixed, so a long sentence scrolls.
+#[component]
+pub(crate) fn Caption(props: &CaptionProps) -> Html {
+    let (ui, lang) = (&props.ui, props.ui.lang);
+    let text = match &props.sentence {
+        Some(sentence) => {
+            let (clause, rest) = split_first_clause(&sentence.text);
+            html! {
+                <>
+                    <p>
+                        <strong>{ clause.to_owned() }</strong>{ rest.to_owned() }
+                        if props.is_removable {
+                            { " " }
+                            <button type="button" class="link-like" onclick={ui.on_play(Command::Undo(sentence.step))}>
+                                { word!(lang, "Remove this", "移除此干预") }
+                            </button>
+                        }
+                    </p>
+                    if let Some(source) = &sentence.source { { " " }<cite>{ source.clone() }</cite> }
+                </>
+            }
+        }
+        None => html! { <p>{ words::how_to_watch(lang, props.is_narrow) }</p> },
+    };
+    html! {
+        <section class="narration caption" aria-label={word!(lang, "What happened", "发生了什么")}
+            onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
+            <div class="caption-text" tabindex="0">{ text }</div>
+            <button type="button" id={WHY_ID} class="boxed" aria-expanded={props.is_why_open.to_string()} onclick={ui.on(Ask::ToggleWhy)}
+                title={word!(lang, "Show what caused this step, and the code that ran", "显示这一步的起因和运行的代码")}>
+                { word!(lang, "Why?", "为什么？") }
+            </button>
+        </section>
+    }
+}
+
+fn split_first_clause(text: &str) -> (&str, &str) {
+    let end_of = |end: &&str| Some(text.find(end)? + end.chars().next()?.len_utf8());
+    let end = CLAUSE_ENDS.iter().filter_map(end_of).min();
+    end.and_then(|end| text.split_at_checked(end)).unwrap_or((text, ""))
+}

@@ -1,0 +1,4 @@
+//! The components that only Watch has. `app::watch_view` puts them together.
+
+pub(crate) mod caption;
+pub(crate) mod fault_buttons;

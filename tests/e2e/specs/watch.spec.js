@@ -1,0 +1,77 @@
+// Watch, the workbench's default view. The other specs start in Inspect.
+
+import { chooseItem, expect, expectNoAxeViolations, openPage, press, settled, stepBy, stepNow, test } from "../support/lamplight.js";
+
+test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" });
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+/** The part of the window that the stage covers. */
+async function stageShare(page) {
+  const [box, window] = [await page.locator(".stage-frame.is-composed").boundingBox(), page.viewportSize()];
+  return (box.width * box.height) / (window.width * window.height);
+}
+
+test("Watch is the default, shares cursor and selection with Inspect, and the choice is remembered", async ({ page }) => {
+  await openPage(page, "./#raft/leader-crash?step=60");
+  await expect(button(page, "Watch")).toHaveAttribute("aria-pressed", "true");
+  await expect(page.getByRole("tab")).toHaveCount(0);
+  expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
+
+  await page.locator(".stage [data-key=n2]").click();
+  await expect(page.getByRole("region", { name: "Inspector" }).getByRole("heading")).toContainText("n2");
+  await expectNoAxeViolations(page);
+  await press(button(page, "Inspect"), "key");
+  await expect(page.locator(".inspector .fields h2")).toContainText("n2");
+  expect(await stepNow(page)).toBe(60);
+
+  await page.reload();
+  await expect(button(page, "Inspect")).toHaveAttribute("aria-pressed", "true");
+  await openPage(page, "./?view=watch#raft/leader-crash");
+  await expect(button(page, "Watch")).toHaveAttribute("aria-pressed", "true");
+  await page.keyboard.press("/");
+  await expect(page.locator(".search input")).toBeFocused();
+  await expect(page).not.toHaveURL(/view=/);
+});
+
+test("Why? shows causes and source, and stepping skips routine unless told not to", async ({ page }) => {
+  await openPage(page, "./#raft/leader-crash?step=60");
+  await press(button(page, "Why?"), "key");
+  const why = page.getByRole("region", { name: "Causes and source" });
+  await expect(why.getByRole("heading").first()).toHaveText("Why did step 60 happen?");
+  await expect(why.locator(".line.is-marked").first()).toBeVisible();
+  await expectNoAxeViolations(page);
+  await press(why.getByRole("button", { name: "Close" }), "key");
+  await expect(why).toHaveCount(0);
+  await expect(button(page, "Why?")).toBeFocused();
+
+  const stepsOfTenPresses = async () => {
+    const before = await stepNow(page);
+    for (let presses = 0; presses < 10; presses += 1) await stepBy(page, "ArrowRight");
+    return (await stepNow(page)) - before;
+  };
+  expect(await stepsOfTenPresses()).toBeGreaterThan(20);
+  await page.keyboard.press("s");
+  await page.getByText("Every step", { exact: true }).click();
+  await expect(button(page, "One step forward")).toBeVisible();
+  await page.reload();
+  await settled(page);
+  expect(await stepsOfTenPresses()).toBe(10);
+});
+
+test.describe("on a phone, in Chinese and dark", () => {
+  test.use({ viewport: { width: 375, height: 700 }, locale: "zh-CN", colorScheme: "dark" });
+
+  test("the stage fills most of the window, and faults and analysis are in menus", async ({ page }) => {
+    await openPage(page, "./#raft/leader-crash?step=60");
+    expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
+    await press(button(page, "故障"), "key");
+    await press(page.getByRole("menuitem", { name: /^让 n2 崩溃/ }), "key");
+    await expect(button(page, "移除此干预")).toBeVisible();
+    await expectNoAxeViolations(page);
+    await press(button(page, "更多"), "key");
+    await chooseItem(page, "分析……", "key");
+    await press(button(page, "混沌实验……"), "key");
+    await expect(page.getByRole("dialog", { name: "混沌实验" })).toBeVisible();
+  });
+});
