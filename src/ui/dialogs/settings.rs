@@ -56,13 +56,13 @@ pub(crate) fn SettingsDialog(props: &SettingsProps) -> Html {
                 Some(word!(lang, "Periods in which nothing new happens. Playback does not fast-forward while one of your commands is waiting for a response.",
                     "没有新情况发生的时段。你发出的命令在等待响应时不会快进。")),
                 prefs.hurries, &paces, Ask::Hurries) }
+            { group(ui, "units", word!(lang, "Time unit", "时间单位"),
+                Some(word!(lang, "Automatic picks a suitable unit for each virtual time.", "自动：以合适的单位显示每个时间。")),
+                lang, &units, Ask::Lang) }
             { group(ui, "stepping", word!(lang, "Stepping in Watch", "观看模式下的单步"),
                 Some(word!(lang, "Heartbeats and other repeated steps are routine. Inspect always stops at every step.",
                     "心跳等重复发生的步骤属于例行步骤。检查模式总是在每一步停下。")),
                 prefs.skips_routine, &steppings, Ask::SkipsRoutine) }
-            { group(ui, "units", word!(lang, "Time unit", "时间单位"),
-                Some(word!(lang, "Automatic picks a suitable unit for each virtual time.", "自动：以合适的单位显示每个时间。")),
-                lang, &units, Ask::Lang) }
             if !prefs::can_remember() { <p class="hint">{ words::forgets(lang) }</p> }
             if is_painted_here() { <p class="hint">{ words::paints_itself(lang) }</p> }
         </DialogFrame>
