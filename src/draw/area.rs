@@ -54,6 +54,12 @@ impl Area {
         Item::rect((x - half.0, y - half.1), 2.0 * half.0, 2.0 * half.1, corner)
     }
 
+    /// The area of an item, relative to the origin of its parent.
+    pub(super) fn placed(item: &Item) -> Option<Area> {
+        let area = Area::of(&item.shape)?;
+        Some(Area { centre: (item.at.0 + area.centre.0, item.at.1 + area.centre.1), ..area })
+    }
+
     /// The area of a shape, relative to its origin. Paths and groups have none.
     fn of(shape: &Shape) -> Option<Area> {
         match shape {

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::kit::chart::Chart;
 use super::kit::grid::Grid;
+use super::kit::picture::Picture;
 use super::kit::slider::Slider;
 use super::kit::tiers::Tier;
 use super::kit::timeline::Timeline;
@@ -59,6 +60,8 @@ pub struct Annotations {
     pub zones: Vec<Zone>,
     #[doc(hidden)]
     pub pipeline: Vec<Address>,
+    #[doc(hidden)]
+    pub picture: Option<Rc<Picture>>,
 }
 
 /// What a protocol with `Portray::SHOWS_LOAD` shows.

@@ -28,6 +28,9 @@ pub struct View {
     pub partition_line: Option<(Point, Point)>,
     /// Revisions of layers that the caller has already drawn. Those layers come back without items.
     pub known_revisions: Vec<u32>,
+    /// Whether to draw the system's own picture, if it has one, instead of its network.
+    #[doc(hidden)]
+    pub composed: bool,
 }
 
 impl View {

@@ -33,6 +33,8 @@ pub mod key_value;
 mod listing;
 pub mod load;
 pub mod metrics;
+#[doc(hidden)]
+pub mod moment;
 mod notices;
 mod open_error;
 pub mod open_run;
@@ -58,6 +60,8 @@ mod unperformed;
 pub mod warnings;
 pub mod workbench;
 
+#[doc(hidden)]
+pub use lamplight_draw::kit::picture;
 pub use lamplight_draw::kit::{chart, grid, slider, tiers, timeline, tree, zone};
 pub use lamplight_draw::{as_json, circle, circle_svg, ink, model, turn, viewport};
 pub use lamplight_lang::{self as lang, say, word};

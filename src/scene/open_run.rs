@@ -409,6 +409,8 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.recovered.replace(recovered);
         let cluster = self.history.cluster();
         let mut annotations = Annotations::default();
+        annotations.picture =
+            super::moment::picture(cluster, self.circle_now().as_deref(), lang).map(Rc::new);
         annotations.violation = violation;
         annotations.quorum_names = super::stage::quorum_names(cluster, lang);
         annotations.durable = durable;

@@ -14,6 +14,8 @@ use super::facts::{ClusterFactOf, Fact, FactOf, Verb};
 use super::grid::Grid;
 use super::model::Prompt;
 use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
+use super::moment::Moment;
+use super::picture::Picture;
 use super::property::Property;
 use super::slider::Slider;
 use super::tiers::Tier;
@@ -137,6 +139,18 @@ pub trait Portray: Presets {
     /// Conditions worth searching for, each with a label that says what it means.
     fn example_conditions(_lang: Lang) -> Vec<Prompt> {
         Vec::new()
+    }
+
+    /// The system's own picture, which Watch shows. Without one, Watch shows the network, as Inspect does.
+    #[doc(hidden)]
+    fn picture(_moment: &Moment<'_, Self>) -> Option<Picture> {
+        None
+    }
+
+    /// The key field of a message, which its pill shows after its kind: `term 3`.
+    #[doc(hidden)]
+    fn message_gist(_message: &Self::Message, _lang: Lang) -> String {
+        String::new()
     }
 
     /// Where the nodes stand.

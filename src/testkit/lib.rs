@@ -18,6 +18,7 @@ pub mod generated;
 pub mod headlines;
 pub mod layout;
 pub mod narration;
+pub mod pictures;
 pub mod points;
 pub mod properties;
 pub mod rules;
@@ -53,6 +54,12 @@ pub fn digests_are_unchanged<P: Portray>() {
     for (seed, expected) in (0..).zip(committed.split_inclusive('\n')).step_by(5) {
         assert_eq!(digests::line::<P>(seed), expected, "{path}");
     }
+}
+
+/// The protocol's own picture, if it has one, has no layout defects.
+pub fn picture_is_legible<P: Portray>() {
+    let defects = pictures::defects_in(P::POINTS, open::<P>);
+    assert!(defects.is_empty(), "{} layout defects:\n{}", defects.len(), defects.join("\n"));
 }
 
 /// Every field of the setup dialog has a label, and the label is translated.
@@ -118,6 +125,11 @@ macro_rules! conformance {
             #[test]
             fn every_layout_is_legible() {
                 $crate::layout::check::<$protocol>();
+            }
+
+            #[test]
+            fn the_picture_is_legible_after_any_intervention() {
+                $crate::picture_is_legible::<$protocol>();
             }
 
             #[test]

@@ -2,6 +2,9 @@
 
 pub mod chart;
 pub mod grid;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "not released yet; obvious fields and builders have no comment")]
+pub mod picture;
 pub mod slider;
 pub mod tiers;
 pub mod timeline;

@@ -156,7 +156,7 @@ fn plot(chart: &Chart, top: f64, (right, height): Point, lang: Lang, items: &mut
 }
 
 /// The top of an axis that shows this value: 1, 2, 4, 6 or 8 times a power of ten.
-fn ceiling(value: i64) -> i64 {
+pub(super) fn ceiling(value: i64) -> i64 {
     let unit = 10_i64.pow(value.ilog10());
     [1, 2, 4, 6, 8, 10]
         .map(|factor| unit.saturating_mul(factor))
@@ -166,7 +166,7 @@ fn ceiling(value: i64) -> i64 {
 }
 
 /// A fixed-point value in few characters: `0.25`, `12.5`, `1200`, `15k`. It keeps at least three digits, and is rounded.
-fn number(value: i64, decimals: u8) -> String {
+pub(super) fn number(value: i64, decimals: u8) -> String {
     let (mut digits, mut decimals, mut suffix) = (value.unsigned_abs(), u32::from(decimals.min(9)), "");
     for (least, places, name) in [(1_000_000_000, 9, "G"), (1_000_000, 6, "M"), (10_000, 3, "k")] {
         if suffix.is_empty() && digits / 10_u64.pow(decimals) >= least {

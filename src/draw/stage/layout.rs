@@ -7,6 +7,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::arrangement::Arrangement;
+use super::composed::{self, Composed};
 use super::hash_ring::HashRing;
 use super::{charts, grid, timeline, tree};
 use crate::area::Area;
@@ -131,6 +132,7 @@ pub struct StageLayout {
     pub(super) clients: Vec<Slot>,
     pub(super) ring: Option<HashRing>,
     pub(super) arrangement: Option<Rc<dyn Arrangement>>,
+    pub(super) composed: Option<Composed>,
     /// The routes found so far, by sender and receiver.
     pub(super) routes: RefCell<SortedMap<(Address, Address), Vec<Point>>>,
 }
@@ -143,7 +145,6 @@ impl StageLayout {
 
     /// Divides the viewport, without placing any party.
     fn empty(inputs: Inputs, view: &View) -> StageLayout {
-        let bounded = |side: f64| if side.is_nan() { SIDE_MIN } else { side.clamp(SIDE_MIN, SIDE_MAX) };
         let (width, height) = (bounded(view.width), bounded(view.height));
         let unscaled = if inputs.has_tiers { TIERS_UNSCALED_MAX } else { UNSCALED_MAX };
         let scale = (width / unscaled.0).min(height / unscaled.1).clamp(1.0, SCALE_MAX);
@@ -200,6 +201,26 @@ impl StageLayout {
 
     /// Like [`StageLayout::update`], and also reserves space for the frame's annotations.
     pub fn update_for(&mut self, frame: &Frame, has_ring: bool, view: &View) {
+        if let Some(picture) = frame.annotations.picture.as_ref().filter(|_| view.composed) {
+            let (width, height) = (bounded(view.width), bounded(view.height));
+            let scale = (width / composed::UNSCALED_MAX.0).min(height / composed::UNSCALED_MAX.1);
+            let scale = scale.clamp(1.0, SCALE_MAX).min(width / composed::WIDTH_MIN);
+            let composed =
+                Composed::new(picture, frame, view, (width / scale, height / scale), self.composed.take());
+            let slots = composed.places().map(|(address, body)| Slot { address, body, annex: None });
+            let (nodes, clients) = slots.partition(|slot| slot.address.node().is_some());
+            let (size, ring) = (composed.size, composed.keys);
+            *self = StageLayout {
+                scale,
+                size,
+                nodes,
+                clients,
+                ring,
+                composed: Some(composed),
+                ..StageLayout::default()
+            };
+            return;
+        }
         let timeline_rows = frame.annotations.timeline().map_or(0, |timeline| timeline.rows.len());
         let has_tree = frame.annotations.tree().is_some();
         let has_charts = !frame.annotations.charts().is_empty();
@@ -379,6 +400,10 @@ impl StageLayout {
         });
         (if left.len() <= right.len() { left } else { right }).iter().map(|slot| slot.address).collect()
     }
+}
+
+fn bounded(side: f64) -> f64 {
+    if side.is_nan() { SIDE_MIN } else { side.clamp(SIDE_MIN, SIDE_MAX) }
 }
 
 /// The levels of detail to try, richest first.

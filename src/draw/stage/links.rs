@@ -23,6 +23,9 @@ impl StageLayout {
 
     /// The link at a point. If it is cut, the result has the direction of the cut.
     pub fn link_at(&self, stage: &Stage, point: Point) -> Option<Cut> {
+        if let Some(composed) = &self.composed {
+            return composed.link_at(stage, point, REACH);
+        }
         if let Some(arrangement) = &self.arrangement {
             return arrangement.link_at(stage, point, REACH);
         }

@@ -18,6 +18,9 @@ const SPARSE_NODES_MAX: usize = 24;
 impl StageLayout {
     /// The layer of messages alone, for a view that refreshes it more often than the nodes.
     pub fn messages(&self, messages: &[Message], view: &View) -> Layer {
+        if let Some(composed) = &self.composed {
+            return composed.messages(messages, view);
+        }
         let dense = messages.len() > SPARSE_MESSAGES_MAX || self.nodes.len() > SPARSE_NODES_MAX;
         let radius = self.message_radius();
         let are_dots = dense && radius < LETTER_RADIUS_MIN;
@@ -57,7 +60,7 @@ fn flight(message: &Message, route: &[Point]) -> Motion {
     Motion::new(Effect::Travel, &half, sent_us, to_us)
 }
 
-fn tooltip(message: &Message) -> String {
+pub(super) fn tooltip(message: &Message) -> String {
     let Message { kind, description, .. } = message;
     match description.get(..kind.len()) {
         _ if description.is_empty() => kind.to_string(),

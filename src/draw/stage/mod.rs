@@ -4,6 +4,7 @@ mod annex;
 mod arrangement;
 mod cards;
 mod charts;
+mod composed;
 mod glyphs;
 mod grid;
 pub(crate) mod hash_ring;
@@ -42,6 +43,21 @@ impl StageLayout {
 
     /// Draws the frame that this layout was computed for.
     pub fn draw(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> DisplayList {
+        let layers = match &self.composed {
+            Some(composed) => composed.layers(frame, circle, view),
+            None => self.network(frame, circle, view),
+        };
+        let label = word!(view.lang, "Cluster: nodes, clients and messages", "集群：节点、客户端与消息");
+        DisplayList {
+            scale: self.scale,
+            now_us: frame.stage.now_us,
+            layers,
+            ..DisplayList::new(self.size.0, self.size.1, label)
+        }
+    }
+
+    /// The layers of a stage that shows the network.
+    fn network(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> Vec<Layer> {
         let stage = &frame.stage;
         let (mut layers, mut labels) = match (self.ring, circle, &self.arrangement) {
             (_, _, Some(arrangement)) => (Vec::new(), arrangement.labels()),
@@ -81,12 +97,6 @@ impl StageLayout {
         if !frame.annotations.charts().is_empty() {
             layers.push(Layer::new("charts", charts::charts(self, frame.annotations.charts(), view.lang)));
         }
-        let label = word!(view.lang, "Cluster: nodes, clients and messages", "集群：节点、客户端与消息");
-        DisplayList {
-            scale: self.scale,
-            now_us: stage.now_us,
-            layers,
-            ..DisplayList::new(self.size.0, self.size.1, label)
-        }
+        layers
     }
 }

@@ -227,7 +227,7 @@ pub(super) fn timers(layout: &StageLayout, stage: &Stage, circle: Option<&Circle
 }
 
 /// The outline of an area, clockwise from the top.
-fn perimeter(area: Area) -> Path {
+pub(super) fn perimeter(area: Area) -> Path {
     let Area { centre: (x, y), half, corner: radius } = area;
     let mut path = Path::through([(x, y - half.1)]);
     if area.is_circle() {

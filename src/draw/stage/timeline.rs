@@ -86,7 +86,7 @@ pub(super) fn timeline(layout: &StageLayout, timeline: &Timeline, lang: Lang) ->
 }
 
 /// A bar that starts at `left` and is centered on `y`.
-fn bar(kind: &BarKind, (left, y): Point, width: f64, height: f64) -> Item {
+pub(super) fn bar(kind: &BarKind, (left, y): Point, width: f64, height: f64) -> Item {
     let (line, width, top) = (Paint::line(kind.tone), width.max(1.5), y - height / 2.0);
     match kind.style {
         BarStyle::Dashed => Item::line((left, y), (left + width, y)).stroke(line, 1.6).dash(3.0, 2.5),

@@ -1,0 +1,254 @@
+//! A system's own picture, as a tree of parts. `Portray::picture` returns one.
+//!
+//! A picture has no pixel positions: the same tree is laid out for a phone and for a projector. Widths come from the
+//! parent and heights from the structure, never from the text. So a picture stays still during a run if its structure
+//! does: return the same parts, rows and lines at every step, and leave those empty that have nothing to say.
+
+mod lanes;
+mod parts;
+mod plot;
+
+use serde::{Deserialize, Serialize};
+
+pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Tile};
+pub use parts::{
+    Card, CardStyle, Figure, Glyph, Peer, Queue, Ring, RingArc, RingStop, Steps, StepsRow, Tally, Text, Vote,
+    VoteState,
+};
+pub use plot::{Plot, Threshold};
+
+use super::timeline::{BarStyle, Timeline};
+use super::tree::TreeView;
+use crate::model::Tone;
+use crate::sim::{Address, EventId};
+
+/// Everything on the stage except the messages, which the layout adds between the machines.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Picture {
+    pub root: Block,
+    /// The family's marks with their meanings. The layout adds those of messages, faults and the current step.
+    pub key: Vec<(Symbol, Label)>,
+    /// The usual paths of traffic, drawn as faint lines.
+    #[serde(default)]
+    pub links: Vec<(Address, Address)>,
+    /// The key field of each message in flight.
+    pub gists: Vec<(EventId, String)>,
+}
+
+impl Picture {
+    pub fn new(root: Block) -> Picture {
+        Picture { root, key: Vec::new(), links: Vec::new(), gists: Vec::new() }
+    }
+
+    /// Adds faint lines from one machine to each of the others.
+    pub fn link(mut self, from: Address, to: impl IntoIterator<Item = Address>) -> Picture {
+        self.links.extend(to.into_iter().map(|to| (from, to)));
+        self
+    }
+
+    /// Adds an entry to the key.
+    pub fn explain(mut self, symbol: Symbol, meaning: impl Into<Label>) -> Picture {
+        self.key.push((symbol, meaning.into()));
+        self
+    }
+}
+
+/// A mark, as the key shows it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Symbol {
+    /// With the tone of an era or an owner, it shows several such colors.
+    Tile(Fill, Tone),
+    /// A tile with this text, to explain what the text of tiles means.
+    Sample(String),
+    /// The small text in the corner of a tile.
+    Corner(String),
+    /// The bar beneath tiles that are on disk.
+    Disk,
+    Pointer(PointerShape, Tone),
+    Glyph(Glyph, Tone),
+    /// The arc around a [`Peer`].
+    Timer,
+    /// The box of a [`Queue`]'s worker.
+    Worker,
+    Bar(BarStyle, Tone),
+    /// A solid or dashed arrow, as on a [`Ring`].
+    Arrow {
+        tone: Tone,
+        dashed: bool,
+    },
+}
+
+/// A text with a shorter form for where it does not fit.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Label {
+    pub text: String,
+    pub short: Option<String>,
+}
+
+impl Label {
+    /// An empty `short` leaves the text out where it does not fit.
+    pub fn or(text: impl Into<String>, short: impl Into<String>) -> Label {
+        Label { text: text.into(), short: Some(short.into()) }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.text.is_empty()
+    }
+}
+
+impl From<String> for Label {
+    fn from(text: String) -> Label {
+        Label { text, short: None }
+    }
+}
+
+impl From<&str> for Label {
+    fn from(text: &str) -> Label {
+        text.to_owned().into()
+    }
+}
+
+/// What a block shows.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Part {
+    /// Blocks side by side, centered vertically.
+    Row(Vec<Block>),
+    Column(Vec<Block>),
+    /// A row on a wide stage, and a column on a narrow one.
+    Flow(Vec<Block>),
+    /// Equal blocks in as many columns as fit.
+    Wrap {
+        min_width: u16,
+        blocks: Vec<Block>,
+    },
+    /// Nothing. In a row, it takes its share of the width.
+    Space,
+    Card(Card),
+    Text(Text),
+    Figure(Figure),
+    Lanes(Lanes),
+    Tally(Tally),
+    /// Equal peers on a ring, with their timers. It drops detail as their number grows.
+    Peers(Vec<Peer>),
+    Steps(Steps),
+    Queue(Queue),
+    Plot(Plot),
+    /// Its kinds of bar join the key. The first field is a title.
+    Timeline(Label, Timeline),
+    Tree(TreeView),
+    Ring(Ring),
+    /// The ranges and keys of `Portray::circle`, which the reader can point at.
+    Keys,
+}
+
+/// On which stages a block is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Shown {
+    Always,
+    /// From 900 px.
+    Wide,
+    Narrow,
+}
+
+/// When a block is left out because the picture is higher than the stage.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+pub enum Importance {
+    /// First.
+    Aside,
+    /// After the asides.
+    Secondary,
+    /// Never: the stage scrolls instead.
+    Essential,
+}
+
+/// A part with its place in its parent.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Block {
+    pub part: Part,
+    /// Its share of a row's width. The default is 1.
+    pub weight: u8,
+    /// Its width in a row, in place of a share.
+    pub width: Option<u16>,
+    /// The space between its children when they are side by side. A message's pill needs 110 to 190.
+    pub gap_x: u16,
+    /// The space between its children when they are stacked. A message's pill needs 32.
+    pub gap_y: u16,
+    pub shown: Shown,
+    pub importance: Importance,
+}
+
+impl From<Part> for Block {
+    fn from(part: Part) -> Block {
+        let (shown, importance) = (Shown::Always, Importance::Essential);
+        Block { part, weight: 1, width: None, gap_x: 12, gap_y: 8, shown, importance }
+    }
+}
+
+macro_rules! blocks_from {
+    ($($part:ident),*) => {$(
+        impl From<$part> for Block {
+            fn from(part: $part) -> Block {
+                Part::$part(part).into()
+            }
+        }
+
+        impl $part {
+            pub fn block(self) -> Block {
+                self.into()
+            }
+        }
+    )*};
+}
+
+blocks_from!(Card, Text, Figure, Lanes, Tally, Steps, Queue, Plot, Ring);
+
+impl Block {
+    pub fn row(blocks: Vec<Block>) -> Block {
+        Part::Row(blocks).into()
+    }
+
+    pub fn column(blocks: Vec<Block>) -> Block {
+        Part::Column(blocks).into()
+    }
+
+    pub fn flow(blocks: Vec<Block>) -> Block {
+        Part::Flow(blocks).into()
+    }
+
+    pub fn wrap(min_width: u16, blocks: Vec<Block>) -> Block {
+        Part::Wrap { min_width, blocks }.into()
+    }
+
+    /// One arrangement for wide stages and another for narrow ones.
+    pub fn either(wide: Block, narrow: Block) -> Block {
+        Block::column(vec![wide.wide_only(), narrow.narrow_only()])
+    }
+
+    pub fn weight(self, weight: u8) -> Block {
+        Block { weight, ..self }
+    }
+
+    pub fn width(self, width: u16) -> Block {
+        Block { width: Some(width), ..self }
+    }
+
+    pub fn gaps(self, gap_x: u16, gap_y: u16) -> Block {
+        Block { gap_x, gap_y, ..self }
+    }
+
+    pub fn wide_only(self) -> Block {
+        Block { shown: Shown::Wide, ..self }
+    }
+
+    pub fn narrow_only(self) -> Block {
+        Block { shown: Shown::Narrow, ..self }
+    }
+
+    pub fn aside(self) -> Block {
+        Block { importance: Importance::Aside, ..self }
+    }
+
+    pub fn secondary(self) -> Block {
+        Block { importance: Importance::Secondary, ..self }
+    }
+}

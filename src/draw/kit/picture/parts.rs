@@ -1,0 +1,221 @@
+//! The small parts of a picture.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Block, Label, Tile};
+use crate::model::Tone;
+use crate::sim::Address;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum CardStyle {
+    Main,
+    /// A machine that is not the point of the picture.
+    Supporting,
+    /// A rack or another group. Messages pass through it.
+    Zone,
+}
+
+/// A machine with its state inside. The layout shows whether it is down, paused, partitioned, selected or acting.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Card {
+    /// The machines that it stands for: usually one, and several for a summary such as `12 more servers`. Messages to or
+    /// from a machine that is not in the picture are not drawn.
+    pub addresses: Vec<Address>,
+    /// Its role, such as `broker 2`. The layout adds the address where there is room.
+    pub title: Label,
+    /// Shown after the title in a card of 230 px or more, and below it otherwise. `None` takes no space. The layout
+    /// replaces it while the machine is down or paused.
+    pub status: Option<Label>,
+    /// The color of the status. [`Tone::Leader`] and [`Tone::Bad`] also color the border.
+    pub tone: Tone,
+    pub style: CardStyle,
+    /// Stacked inside it, with 10 px of padding.
+    pub body: Vec<Block>,
+}
+
+impl Card {
+    pub fn new(addresses: impl IntoIterator<Item = Address>, title: impl Into<Label>) -> Card {
+        let (addresses, title) = (addresses.into_iter().collect(), title.into());
+        Card { addresses, title, status: None, tone: Tone::Plain, style: CardStyle::Main, body: Vec::new() }
+    }
+
+    pub fn status(self, status: impl Into<Label>, tone: Tone) -> Card {
+        Card { status: Some(status.into()), tone, ..self }
+    }
+
+    pub fn style(self, style: CardStyle) -> Card {
+        Card { style, ..self }
+    }
+
+    pub fn with(mut self, block: impl Into<Block>) -> Card {
+        self.body.push(block.into());
+        self
+    }
+}
+
+/// Text that wraps into a fixed number of lines of 16 px.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Text {
+    pub label: Label,
+    pub lines: u8,
+    /// [`Tone::Plain`] is muted, unless the text is bold.
+    pub tone: Tone,
+    pub bold: bool,
+    pub centered: bool,
+}
+
+impl Text {
+    pub fn new(label: impl Into<Label>) -> Text {
+        Text { label: label.into(), lines: 1, tone: Tone::Plain, bold: false, centered: false }
+    }
+
+    pub fn lines(self, lines: u8) -> Text {
+        Text { lines, ..self }
+    }
+
+    pub fn tone(self, tone: Tone) -> Text {
+        Text { tone, ..self }
+    }
+
+    pub fn bold(self) -> Text {
+        Text { bold: true, ..self }
+    }
+
+    pub fn centered(self) -> Text {
+        Text { centered: true, ..self }
+    }
+}
+
+/// A large number followed by its unit, 26 px high.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Figure {
+    pub value: String,
+    pub unit: Label,
+    pub tone: Tone,
+}
+
+impl Figure {
+    pub fn new(value: impl ToString, unit: impl Into<Label>, tone: Tone) -> Figure {
+        Figure { value: value.to_string(), unit: unit.into(), tone }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+pub enum VoteState {
+    /// Solid, with a check mark.
+    Yes,
+    /// Outlined in the tally's color.
+    Pending,
+    /// Outlined in gray.
+    Silent,
+    /// Outlined in red, with a cross.
+    No,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Vote {
+    pub name: Label,
+    pub state: VoteState,
+    /// Up to two lines below it, which say what the state means: `granted`, `crashed`.
+    pub note: Label,
+}
+
+/// Votes that count toward a line, about 90 px high. The layout sorts them by state, and drops their text if they are many.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Tally {
+    pub title: Label,
+    pub votes: Vec<Vote>,
+    /// How many votes are before the line.
+    pub needed: u16,
+    /// The line's label, such as `majority: 3 of 5`.
+    pub threshold: Label,
+    pub tone: Tone,
+}
+
+/// One of several equal machines on a ring. Five of them need 190 px of height, and use up to 440.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Peer {
+    pub address: Address,
+    pub name: String,
+    /// A word, such as `follower`.
+    pub role: Label,
+    /// A figure, such as `term 3`.
+    pub detail: Label,
+    pub tone: Tone,
+    /// A remark beside it, such as `voted for n2`. Left out where it has no room.
+    pub tag: Label,
+    pub tag_tone: Tone,
+}
+
+/// Progress through named phases, with a row of 20 px for each machine.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Steps {
+    pub phases: Vec<Label>,
+    pub rows: Vec<StepsRow>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct StepsRow {
+    pub name: String,
+    /// The index of its phase; `None` if it is in none.
+    pub phase: Option<u8>,
+    pub tone: Tone,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Glyph {
+    Dot,
+    HollowDot,
+    Diamond,
+    Cross,
+    /// A free place.
+    Speck,
+}
+
+/// Items that wait in a tray, with those in service in boxes at its right end. It is 22 to 28 px high.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Queue {
+    /// The next one to be served first. Those that do not fit are counted.
+    pub waiting: Vec<(Glyph, Tone)>,
+    /// How many more wait behind those.
+    #[serde(default)]
+    pub more: u32,
+    /// How many can wait. Free places are drawn as specks.
+    pub capacity: u16,
+    /// One for each worker, up to four.
+    pub serving: Vec<Option<(Glyph, Tone)>>,
+}
+
+/// A hash ring with a few labeled places, 230 to 440 px high. Positions are in 65,536ths of a turn, clockwise from the top.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Ring {
+    /// Back to front.
+    pub arcs: Vec<RingArc>,
+    /// In order of importance: a label that has no room is left out. Stops that would overlap move apart, keeping their order.
+    pub stops: Vec<RingStop>,
+    /// Up to four lines in the middle. The first is bold.
+    pub center: Vec<(Label, Tone)>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct RingArc {
+    pub from: u16,
+    pub to: u16,
+    pub tone: Tone,
+    /// An arrow inside the ring, instead of a band on it.
+    pub arrow: bool,
+    pub dashed: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct RingStop {
+    pub position: u16,
+    /// A machine is a disc with its name inside. Anything else, such as a key, is a diamond with its name outside.
+    pub address: Option<Address>,
+    pub name: String,
+    pub tone: Tone,
+    /// A line outside the ring, such as `replica 2`.
+    pub caption: Label,
+    /// Up to two tiles below the caption.
+    pub tiles: Vec<Tile>,
+}

@@ -1,0 +1,224 @@
+//! Cards, and the frame that every machine has: its faults, its selection and the mark of the current step.
+
+use super::containers;
+use super::rect::{Extent, Rect};
+use super::sheet::{BOLD, LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font, whole};
+use crate::area::Area;
+use crate::kit::picture::{Card, CardStyle, Label};
+use crate::list::{Anchor, Item, Shape};
+use crate::model::{Party, Tone};
+use crate::palette::Paint;
+use crate::sim::Address;
+use crate::stage::glyphs;
+use crate::{Selection, word};
+
+pub(super) const CORNER: f64 = 9.0;
+const PADDING: f64 = 10.0;
+const BODY_GAP: f64 = 4.0;
+/// A narrower card has its status on a line of its own.
+const ONE_LINE_MIN: f64 = 230.0;
+/// The space above and below the contents, together.
+const FRAME: Extent = Extent::new(12.0, 22.0);
+
+fn header_height(card: &Card, width: f64) -> f64 {
+    TITLE_LINE + if card.status.is_some() && width < ONE_LINE_MIN { LINE } else { 0.0 }
+}
+
+pub(super) fn extent(sheet: &Sheet<'_>, card: &Card, width: f64) -> Extent {
+    let body = containers::column_extent(sheet, &card.body, BODY_GAP, width - 2.0 * PADDING);
+    let gap = if body.max > 0.0 { BODY_GAP } else { 0.0 };
+    FRAME + Extent::fixed(header_height(card, width) + gap) + body
+}
+
+pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
+    let mut inner = rect.inset(PADDING, FRAME.at(extent(sheet, card, rect.width).share(rect.height)) / 2.0);
+    let head = inner.take_top(header_height(card, rect.width));
+    inner.take_top(BODY_GAP);
+    let heading = Heading {
+        addresses: &card.addresses,
+        title: &card.title,
+        status: card.status.as_ref(),
+        tone: card.tone,
+    };
+    if card.style == CardStyle::Zone {
+        sheet.zones.push(rect.item(CORNER + 2.0).class("zone").stroke(Paint::Edge, 1.0));
+        let used = heading.draw(sheet, head);
+        sheet.occupy(Rect { width: used, ..head });
+        return containers::column(sheet, &card.body, BODY_GAP, inner);
+    }
+    let look = Look::card(card.tone, card.style == CardStyle::Supporting);
+    machine(sheet, &card.addresses, rect.area(CORNER), look, |sheet| {
+        heading.draw(sheet, head);
+        containers::column(sheet, &card.body, BODY_GAP, inner);
+    });
+}
+
+/// A machine's name and status.
+pub(super) struct Heading<'a> {
+    pub addresses: &'a [Address],
+    pub title: &'a Label,
+    pub status: Option<&'a Label>,
+    pub tone: Tone,
+}
+
+impl Heading<'_> {
+    /// Draws it on two lines if the box has room for them. Returns the width that it used.
+    pub(super) fn draw(&self, sheet: &mut Sheet<'_>, mut rect: Rect) -> f64 {
+        let party = sole_party(sheet, self.addresses);
+        let fault = party.and_then(|party| fault(sheet, party)).map(|fault| Label::or(fault, ""));
+        let tone = if fault.is_some() { Tone::Bad } else { self.tone };
+        let (none, font) = (Label::default(), note_font(tone));
+        let status = fault.as_ref().or(self.status).unwrap_or(&none);
+        let has_two_lines = rect.height >= TITLE_LINE + LINE - 4.0;
+        let mut first = rect.take_top(if has_two_lines { rect.height * 0.55 } else { rect.height });
+        let left = first.x;
+        let ink = if sheet.is_down { Paint::Muted } else { Paint::Ink };
+        // Sentences and scripts use the address, so a shorter title is better than none.
+        let address =
+            party.map(|party| party.address.to_string()).filter(|address| !self.title.text.contains(address));
+        let address_width = address.as_ref().map_or(0.0, |address| TEXT.width(address) + 5.0);
+        let title = whole(self.title, TITLE, first.width - address_width).filter(|title| !title.is_empty());
+        let title = title.map_or_else(|| fit(self.title, TITLE, first.width), str::to_owned);
+        let place = first.take_left(TITLE.width(&title));
+        sheet.push(line((place.x, place.center().1), title, TITLE, Anchor::Start).class("name").fill(ink));
+        let shortest = status.short.as_ref().unwrap_or(&status.text);
+        let reserved = if has_two_lines || shortest.is_empty() { 0.0 } else { font.width(shortest) + 8.0 };
+        if let Some(address) = address.filter(|_| address_width + reserved <= first.width) {
+            let place = first.take_left(address_width);
+            sheet
+                .push(line((place.right(), place.center().1), address, TEXT, Anchor::End).fill(Paint::Muted));
+        }
+        if has_two_lines {
+            return sheet.write(rect, status, font, Anchor::Start, Paint::text(tone)).max(first.x - left);
+        }
+        first.take_left(8.0);
+        first.x - left + sheet.write(first, status, font, Anchor::Start, Paint::text(tone))
+    }
+}
+
+pub(super) fn sole_party<'a>(sheet: &Sheet<'a>, addresses: &[Address]) -> Option<&'a Party> {
+    if let [address] = addresses { sheet.party(*address) } else { None }
+}
+
+/// What keeps a machine from working, in a word.
+pub(super) fn fault<'a>(sheet: &Sheet<'_>, party: &'a Party) -> Option<&'a str> {
+    if party.up {
+        party.paused.then_some(word!(sheet.view.lang, "paused", "已暂停"))
+    } else {
+        Some(&party.role)
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Look {
+    pub fill: Paint,
+    pub border: Paint,
+    pub border_width: f64,
+}
+
+impl Look {
+    pub(super) fn card(tone: Tone, is_supporting: bool) -> Look {
+        let fill = if is_supporting { Paint::Soft } else { Paint::Raised };
+        match tone {
+            Tone::Leader | Tone::Bad => Look { fill, border: Paint::line(tone), border_width: 2.0 },
+            _ => Look { fill, border: Paint::Edge, border_width: 1.0 },
+        }
+    }
+
+    pub(super) fn disc(tone: Tone) -> Look {
+        Look { fill: Paint::soft(tone), border: Paint::line(tone), border_width: 1.8 }
+    }
+}
+
+/// Draws a machine's frame around its contents, as one selectable item.
+pub(super) fn machine(
+    sheet: &mut Sheet<'_>,
+    addresses: &[Address],
+    area: Area,
+    look: Look,
+    contents: impl FnOnce(&mut Sheet<'_>),
+) {
+    let (view, party) = (sheet.view, sole_party(sheet, addresses));
+    let is_any = |address: Option<Address>| address.is_some_and(|address| addresses.contains(&address));
+    let is_selected = party.is_some_and(|party| view.selection == Some(Selection::Party(party.address)));
+    let is_pointed = view.highlighted.iter().any(|address| addresses.contains(address));
+    let (is_acting, is_down) = (is_any(view.acting), party.is_some_and(|party| !party.up));
+    let is_paused = party.is_some_and(|party| party.paused);
+
+    let outside = std::mem::take(&mut sheet.items);
+    if is_acting {
+        sheet.push(area.grown(3.0).item().key("step").stroke(Paint::Amber, 6.0).opacity(0.35));
+    }
+    let ring = area.grown(3.0).item().key("ring").class("ring");
+    sheet.push(if is_selected || is_pointed { ring.stroke(Paint::Ink, 2.0) } else { ring });
+    let body = area.item().key("body").class("body");
+    sheet.push(match () {
+        () if is_down => body.fill(Paint::Paper).stroke(Paint::Absent, 1.5).dash(4.0, 4.0),
+        () if is_paused => body.fill(Paint::Soft).stroke(Paint::Absent, 1.5).dash(10.0, 4.0),
+        () => body.fill(look.fill).stroke(look.border, look.border_width),
+    });
+    let around = (sheet.is_inside, sheet.is_down);
+    (sheet.is_inside, sheet.is_down) = (true, is_down || sheet.is_down);
+    contents(sheet);
+    (sheet.is_inside, sheet.is_down) = around;
+    let mut items = std::mem::replace(&mut sheet.items, outside);
+
+    if !sheet.is_inside {
+        sheet.obstacles.push(area);
+    }
+    if !addresses.is_empty() {
+        sheet.machines.push(Machine { addresses: addresses.to_vec(), area });
+    }
+    let Some(party) = party else { return sheet.push(Item::group(items).class("card")) };
+    let name = items.iter().find(|item| item.class == "name").and_then(|item| match &item.shape {
+        Shape::Text { text, .. } if !party.description.contains(text) => Some(text),
+        _ => None,
+    });
+    let description =
+        name.map_or_else(|| party.description.clone(), |name| format!("{name}: {}", party.description));
+    if area.half.1 >= 12.0 {
+        let tag = sheet
+            .sides
+            .tag(party.address, view.lang)
+            .map(|(text, tone)| side_tag(&text, tone, area, &items, &sheet.items));
+        items.extend(tag);
+    }
+    let flags = [
+        (party.address.node().is_none(), "is-client"),
+        (is_down, "is-down"),
+        (is_paused, "is-paused"),
+        (is_selected, "is-selected"),
+        (is_acting, "is-here"),
+        (is_pointed, "is-pointed"),
+    ];
+    let group =
+        Item::group(items).key(party.address.to_string()).class(glyphs::class("party", party.tone, &flags));
+    sheet.push(group.target(Selection::Party(party.address), &description, is_selected).tooltip(description));
+}
+
+/// The machine's side of a partition, on the first place of its border that covers no text.
+fn side_tag(text: &str, tone: Tone, area: Area, contents: &[Item], around: &[Item]) -> Item {
+    let (rect, width) = (Rect::of(area), BOLD.width(text) + 8.0);
+    let xs = if rect.width < 110.0 {
+        vec![area.centre.0]
+    } else {
+        let places = ((rect.width - width - 16.0) / 12.0) as u16;
+        (0..=places.min(60)).map(|at| rect.right() - width / 2.0 - 8.0 - 12.0 * f64::from(at)).collect()
+    };
+    let ys = [rect.y - if rect.width < 110.0 { 3.0 } else { 0.0 }, rect.bottom(), rect.y + 8.0];
+    let places = || ys.into_iter().flat_map(|y| xs.iter().map(move |x| Rect::around((*x, y), width, 14.0)));
+    let neighbors = around.iter().flat_map(Item::children);
+    let neighbors = neighbors.clone().chain(neighbors.flat_map(Item::children));
+    let texts = contents
+        .iter()
+        .chain(around)
+        .chain(neighbors)
+        .filter(|item| matches!(item.shape, Shape::Text { .. }));
+    let texts: Vec<Area> = texts.filter_map(Area::placed).collect();
+    let free = places().find(|place| texts.iter().all(|text| text.gap(place.area(0.0)) >= 0.0));
+    let place = free.or_else(|| places().next()).unwrap_or(rect);
+    let pill = place.item(7.0).fill(Paint::solid(tone));
+    Item::group(vec![pill, line(place.center(), text, BOLD, Anchor::Middle).fill(Paint::on(tone))])
+        .key("side")
+        .class("side")
+}

@@ -1,0 +1,140 @@
+//! Shows a partition as sides where it has them, and as single cut links otherwise.
+
+use super::messages::arrowhead;
+use super::routes::{Routes, midway};
+use super::sheet::Machine;
+use crate::list::Item;
+use crate::model::{Stage, Tone};
+use crate::palette::Paint;
+use crate::path::Path;
+use crate::sim::Address;
+use crate::stage::glyphs;
+use crate::{Lang, say, word};
+
+pub(super) const CUT_CLASS: &str = "link is-cut";
+/// More cut links than this would hide the picture.
+pub(super) const CUT_LINKS_MAX: usize = 16;
+
+/// The groups of nodes that reach each other and no other node. Empty if the cuts do not divide the nodes in that way.
+#[derive(Default)]
+pub(super) struct Sides(Vec<Vec<Address>>);
+
+impl Sides {
+    pub(super) fn of(stage: &Stage) -> Sides {
+        let between_nodes = || stage.cuts.iter().filter(|cut| cut.from.node().and(cut.to.node()).is_some());
+        if between_nodes().next().is_none() || between_nodes().any(|cut| !cut.both_ways) {
+            return Sides::default();
+        }
+        let nodes: Vec<Address> =
+            stage.parties.iter().map(|party| party.address).filter(|at| at.node().is_some()).collect();
+        let index = |address: Address| address.node().map_or(0, |node| node.index());
+        let mut is_cut = vec![vec![false; nodes.len()]; nodes.len()];
+        for (a, b) in between_nodes().flat_map(|cut| [(cut.from, cut.to), (cut.to, cut.from)]) {
+            if let Some(cell) = is_cut.get_mut(index(a)).and_then(|row| row.get_mut(index(b))) {
+                *cell = true;
+            }
+        }
+        let mut sides: Vec<Vec<Address>> = Vec::new();
+        for (node, row) in nodes.iter().zip(&is_cut) {
+            let reached: Vec<Address> =
+                nodes.iter().zip(row).filter(|(_, cut)| !**cut).map(|(other, _)| *other).collect();
+            match sides.iter().find(|side| side.contains(node)) {
+                Some(side) if *side == reached => {}
+                None if reached.first() == Some(node) => sides.push(reached),
+                _ => return Sides::default(),
+            }
+        }
+        Sides(sides)
+    }
+
+    pub(super) fn exist(&self) -> bool {
+        !self.0.is_empty()
+    }
+
+    /// The name and color of a machine's side. The rest of a cluster from which single nodes are cut off has none.
+    pub(super) fn tag(&self, address: Address, lang: Lang) -> Option<(String, Tone)> {
+        let side = self.0.iter().find(|side| side.contains(&address))?;
+        if side.len() == 1 {
+            return Some((word!(lang, "cut off", "已隔离").to_owned(), Tone::Bad));
+        }
+        let groups = || self.0.iter().filter(|side| side.len() > 1);
+        let index = groups().position(|group| group == side).filter(|_| groups().count() > 1)?;
+        let (number, tone) = (index + 1, if index.is_multiple_of(2) { Tone::Bad } else { Tone::Plain });
+        Some((say!(lang, "side {number}", "分区 {number}"), tone))
+    }
+
+    /// The cut links that the tags do not show.
+    pub(super) fn cut_links(&self, stage: &Stage, machines: &[Machine], routes: &Routes) -> Vec<Item> {
+        let find = |address| machines.iter().find(|machine| machine.addresses.contains(&address));
+        let mut drawn = Vec::new();
+        let mut items = Vec::new();
+        for cut in
+            stage.cuts.iter().filter(|cut| !self.exist() || cut.from.node().and(cut.to.node()).is_none())
+        {
+            let Some((from, to)) = find(cut.from).zip(find(cut.to)).map(|(from, to)| (from.area, to.area))
+            else {
+                continue;
+            };
+            if from == to || drawn.contains(&(from, to)) || drawn.len() == CUT_LINKS_MAX {
+                continue;
+            }
+            drawn.push((from, to));
+            let route = routes.between(from, to);
+            let line =
+                Item::path(Path::through(route.iter().copied())).stroke(Paint::Bad, 1.0).dash(3.0, 5.0);
+            let mut parts = vec![line.opacity(0.7), glyphs::cross(5.0).at(midway(&route, 0.5))];
+            parts.extend(arrowhead(&route, Paint::Bad).filter(|_| !cut.both_ways));
+            items.push(Item::group(parts).class(CUT_CLASS));
+        }
+        items
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Sides;
+    use crate::Lang;
+    use crate::model::{Cut, Outline, Party, Stage, Tone};
+    use crate::protocol::NodeId;
+    use crate::sim::Address;
+
+    fn tags(nodes: u16, cuts: &[(u16, u16)]) -> Vec<String> {
+        let node = |index| Address::Node(NodeId(index));
+        let party = |index| Party {
+            address: node(index),
+            name: String::new(),
+            x: 0.0,
+            y: 0.0,
+            outline: Outline::Disc,
+            tone: Tone::Plain,
+            role: String::new(),
+            figure: String::new(),
+            up: true,
+            paused: false,
+            timer: None,
+            tail: Vec::new(),
+            badge: None,
+            is_locked: false,
+            unsynced: false,
+            description: String::new(),
+        };
+        let cuts = cuts.iter().map(|(a, b)| Cut { from: node(*a), to: node(*b), both_ways: true }).collect();
+        let sides = Sides::of(&Stage { parties: (0..nodes).map(party).collect(), cuts, ..Stage::default() });
+        (0..nodes)
+            .map(|index| sides.tag(node(index), Lang::En).map(|(name, _)| name).unwrap_or_default())
+            .collect()
+    }
+
+    #[test]
+    fn a_partition_has_sides() {
+        assert_eq!(tags(4, &[(0, 2), (0, 3), (1, 2), (1, 3)]), ["side 1", "side 1", "side 2", "side 2"]);
+        assert_eq!(tags(3, &[(0, 1), (1, 2)]), ["", "cut off", ""]);
+    }
+
+    #[test]
+    fn a_node_that_reaches_both_ends_of_a_cut_leaves_no_sides() {
+        for cut in [(0, 1), (0, 2), (1, 2)] {
+            assert_eq!(tags(3, &[cut]), ["", "", ""]);
+        }
+    }
+}

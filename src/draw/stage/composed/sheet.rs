@@ -1,0 +1,206 @@
+//! What the parts draw on, and the text styles that they share.
+
+use super::partition::Sides;
+use super::rect::Rect;
+use crate::area::Area;
+use crate::frame::Frame;
+use crate::kit::picture::{Importance, Label};
+use crate::list::{Anchor, Font, Item};
+use crate::model::{Party, Tone};
+use crate::palette::Paint;
+use crate::path::Point;
+use crate::sim::Address;
+use crate::stage::hash_ring::HashRing;
+use crate::view::View;
+
+pub(super) const TEXT: Font = Font::regular(12.0);
+pub(super) const BOLD: Font = Font::bold(12.0);
+pub(super) const TITLE: Font = Font::bold(13.0);
+/// The height of a line of text, and of a title.
+pub(super) const LINE: f64 = 16.0;
+pub(super) const TITLE_LINE: f64 = 20.0;
+
+/// A place where messages start and end.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Machine {
+    pub addresses: Vec<Address>,
+    pub area: Area,
+}
+
+pub(super) struct Sheet<'a> {
+    pub frame: &'a Frame,
+    pub view: &'a View,
+    pub is_wide: bool,
+    pub least_importance: Importance,
+    pub sides: Sides,
+    /// Whether the current part is inside a machine, and whether that machine is down.
+    pub is_inside: bool,
+    pub is_down: bool,
+    pub zones: Vec<Item>,
+    pub items: Vec<Item>,
+    pub timers: Vec<Item>,
+    pub machines: Vec<Machine>,
+    /// What messages go around.
+    pub obstacles: Vec<Area>,
+    pub keys: Option<HashRing>,
+    /// The box of the last chart and its plot area, so that a timeline below it can share its time axis.
+    pub last_plot: Option<(Rect, Rect)>,
+}
+
+impl<'a> Sheet<'a> {
+    pub(super) fn new(frame: &'a Frame, view: &'a View, is_wide: bool) -> Sheet<'a> {
+        Sheet {
+            frame,
+            view,
+            is_wide,
+            least_importance: Importance::Aside,
+            sides: Sides::of(&frame.stage),
+            is_inside: false,
+            is_down: false,
+            zones: Vec::new(),
+            items: Vec::new(),
+            timers: Vec::new(),
+            machines: Vec::new(),
+            obstacles: Vec::new(),
+            keys: None,
+            last_plot: None,
+        }
+    }
+
+    pub(super) fn party(&self, address: Address) -> Option<&'a Party> {
+        let parties = &self.frame.stage.parties;
+        let by_number = address.node().and_then(|node| parties.get(node.index()));
+        by_number.into_iter().chain(parties).find(|party| party.address == address)
+    }
+
+    pub(super) fn push(&mut self, item: Item) {
+        self.items.push(item);
+    }
+
+    /// Keeps messages out of a box.
+    pub(super) fn occupy(&mut self, rect: Rect) {
+        if !self.is_inside {
+            self.obstacles.push(rect.area(0.0));
+        }
+    }
+
+    /// The state of a machine that is down is gray, except for what is harmful.
+    pub(super) fn tone(&self, tone: Tone) -> Tone {
+        if self.is_down && tone != Tone::Bad { Tone::Absent } else { tone }
+    }
+
+    /// Writes one line, centered vertically in a box, and returns its width.
+    pub(super) fn write(
+        &mut self,
+        rect: Rect,
+        label: &Label,
+        font: Font,
+        anchor: Anchor,
+        paint: Paint,
+    ) -> f64 {
+        let text = fit(label, font, rect.width);
+        let width = font.width(&text);
+        if !text.is_empty() {
+            let x = match anchor {
+                Anchor::Start => rect.x,
+                Anchor::Middle => rect.center().0,
+                Anchor::End => rect.right(),
+            };
+            let tooltip = if text == label.text { "" } else { label.text.as_str() };
+            self.push(line((x, rect.center().1), text, font, anchor).fill(paint).tooltip(tooltip));
+        }
+        width
+    }
+
+    /// Writes as many lines as the box holds, centered vertically in it or from its top.
+    pub(super) fn write_lines(&mut self, rect: Rect, label: &Label, style: Paragraph) {
+        let lines = wrap(label, style.font, rect.width, style.lines_in(rect));
+        let free = rect.height - lines.len() as f64 * style.leading;
+        let mut rest = Rect { y: rect.y + if style.from_top { 0.0 } else { free / 2.0 }, ..rect };
+        for text in lines {
+            self.write(rest.take_top(style.leading), &text.into(), style.font, style.anchor, style.paint);
+        }
+    }
+
+    /// Like [`Sheet::write_lines`], but leaves the text out rather than cut it.
+    pub(super) fn write_whole_lines(&mut self, rect: Rect, label: &Label, style: Paragraph) {
+        if wrap_whole(label, style.font, rect.width, style.lines_in(rect)).is_some() {
+            self.write_lines(rect, label, style);
+        }
+    }
+
+    /// Writes a title above a part, unless it is empty.
+    pub(super) fn title(&mut self, rect: &mut Rect, title: &Label) {
+        if !title.is_empty() {
+            self.write(rect.take_top(TITLE_LINE), title, TITLE, Anchor::Start, Paint::Ink);
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Paragraph {
+    pub font: Font,
+    pub anchor: Anchor,
+    pub paint: Paint,
+    pub leading: f64,
+    pub from_top: bool,
+}
+
+impl Paragraph {
+    fn lines_in(self, rect: Rect) -> usize {
+        (((rect.height + 2.0) / self.leading) as usize).max(1)
+    }
+
+    /// A note: muted, or bold in the color of its tone.
+    pub(super) fn note(tone: Tone, anchor: Anchor) -> Paragraph {
+        Paragraph { font: note_font(tone), anchor, paint: Paint::text(tone), leading: 14.0, from_top: false }
+    }
+}
+
+pub(super) fn note_font(tone: Tone) -> Font {
+    if tone == Tone::Bad { BOLD } else { TEXT }
+}
+
+pub(super) fn title_height(title: &Label) -> f64 {
+    if title.is_empty() { 0.0 } else { TITLE_LINE }
+}
+
+/// A line of text whose middle is at this height.
+pub(super) fn line((x, y): Point, text: impl Into<String>, font: Font, anchor: Anchor) -> Item {
+    Item::text((x, y + 0.35 * font.size), text, font, anchor)
+}
+
+pub(super) fn forms(label: &Label) -> impl Iterator<Item = &str> {
+    std::iter::once(label.text.as_str()).chain(label.short.as_deref())
+}
+
+/// The longest form of a label that fits whole.
+pub(super) fn whole(label: &Label, font: Font, width: f64) -> Option<&str> {
+    forms(label).find(|text| font.width(text) <= width)
+}
+
+/// The longest form of a label that fits, or its shortest one with an ellipsis.
+pub(super) fn fit(label: &Label, font: Font, width: f64) -> String {
+    match whole(label, font, width) {
+        Some(text) => text.to_owned(),
+        None => font.fit(label.short.as_ref().unwrap_or(&label.text), width),
+    }
+}
+
+fn wrap_whole(label: &Label, font: Font, width: f64, lines_max: usize) -> Option<Vec<&str>> {
+    let splits_no_word =
+        |text: &&str| text.split(' ').all(|word| !word.is_ascii() || font.width(word) <= width);
+    forms(label)
+        .filter(splits_no_word)
+        .map(|text| font.wrap(text, width))
+        .find(|lines| lines.len() <= lines_max)
+}
+
+fn wrap(label: &Label, font: Font, width: f64, lines_max: usize) -> Vec<String> {
+    if let Some(lines) = wrap_whole(label, font, width, lines_max) {
+        return lines.into_iter().map(str::to_owned).collect();
+    }
+    let lines = font.wrap(label.short.as_ref().unwrap_or(&label.text), width);
+    let (kept, rest) = lines.split_at((lines_max - 1).min(lines.len().saturating_sub(2)));
+    kept.iter().map(|text| (*text).to_owned()).chain([font.fit(&rest.join(" "), width)]).collect()
+}

@@ -1,0 +1,192 @@
+//! Text, figures, phase tracks, queues and trees.
+
+use super::rect::{Extent, Rect};
+use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, line, whole};
+use super::tiles::glyph;
+use crate::kit::picture::{Figure, Glyph, Label, Queue, Steps, Text};
+use crate::kit::tree::{Marker, TreeView};
+use crate::list::{Anchor, Font, Item};
+use crate::model::Tone;
+use crate::palette::Paint;
+use crate::path::{Path, Point};
+use crate::say;
+
+pub(super) const FIGURE: Extent = Extent::fixed(26.0);
+pub(super) const QUEUE: Extent = Extent::new(22.0, 30.0);
+pub(super) const TREE: Extent = Extent::new(100.0, 260.0);
+const TREE_ROW: f64 = 20.0;
+const INDENT: f64 = 14.0;
+
+pub(super) fn text(sheet: &mut Sheet<'_>, text: &Text, rect: Rect) {
+    sheet.occupy(rect);
+    let style = Paragraph {
+        font: if text.bold { BOLD } else { TEXT },
+        anchor: if text.centered { Anchor::Middle } else { Anchor::Start },
+        paint: if text.bold && text.tone == Tone::Plain {
+            Paint::Ink
+        } else {
+            Paint::text(sheet.tone(text.tone))
+        },
+        leading: LINE,
+        from_top: true,
+    };
+    sheet.write_lines(rect, &text.label, style);
+}
+
+pub(super) fn figure(sheet: &mut Sheet<'_>, figure: &Figure, mut rect: Rect) {
+    sheet.occupy(rect);
+    let paint = if figure.tone == Tone::Plain { Paint::Ink } else { Paint::text(sheet.tone(figure.tone)) };
+    let unit = TEXT.width(figure.unit.short.as_ref().unwrap_or(&figure.unit.text)) + 6.0;
+    let mut fonts = [21.0, 16.0].map(Font::bold).into_iter();
+    let font = fonts.find(|font| font.width(&figure.value) + unit <= rect.width).unwrap_or(BOLD);
+    let value = font.fit(&figure.value, rect.width);
+    let place = rect.take_left(font.width(&value) + 6.0);
+    sheet.push(line((place.x, place.center().1), value, font, Anchor::Start).class("value").fill(paint));
+    sheet.write(
+        Rect { y: rect.y + 0.35 * (font.size - TEXT.size), ..rect },
+        &figure.unit,
+        TEXT,
+        Anchor::Start,
+        Paint::Muted,
+    );
+}
+
+pub(super) fn steps_extent(steps: &Steps) -> Extent {
+    Extent::fixed(LINE) + Extent::new(16.0, 24.0).times(steps.rows.len())
+}
+
+pub(super) fn steps(sheet: &mut Sheet<'_>, steps: &Steps, mut rect: Rect) {
+    sheet.occupy(rect);
+    let names =
+        steps.rows.iter().map(|row| BOLD.width(&row.name) + 6.0).fold(0.0, f64::max).min(rect.width / 3.0);
+    let (left, pitch) = (rect.x + names, (rect.width - names) / steps.phases.len().max(1) as f64);
+    let x = |phase: usize| left + pitch * (phase as f64 + 0.5);
+    let header = rect.take_top(LINE);
+    for (at, phase) in steps.phases.iter().enumerate() {
+        sheet.write(
+            Rect::around((x(at), header.center().1), pitch - 2.0, LINE),
+            phase,
+            TEXT,
+            Anchor::Middle,
+            Paint::Muted,
+        );
+    }
+    let height = rect.height / steps.rows.len().max(1) as f64;
+    for row in &steps.rows {
+        let strip = rect.take_top(height);
+        let (y, paint) = (strip.center().1, Paint::line(row.tone));
+        sheet.write(
+            Rect { width: names, ..strip },
+            &row.name.as_str().into(),
+            BOLD,
+            Anchor::Start,
+            Paint::Ink,
+        );
+        sheet.push(
+            Item::line((x(0), y), (x(steps.phases.len().saturating_sub(1)), y)).stroke(Paint::Edge, 2.0),
+        );
+        let reached = row.phase.map(usize::from);
+        sheet.items.extend(reached.map(|phase| Item::line((x(0), y), (x(phase), y)).stroke(paint, 2.0)));
+        for at in 0..steps.phases.len() {
+            sheet.push(match reached {
+                Some(phase) if at == phase => Item::circle((x(at), y), 6.5).fill(Paint::solid(row.tone)),
+                Some(phase) if at < phase => Item::circle((x(at), y), 3.0).fill(paint),
+                _ => Item::circle((x(at), y), 3.0).fill(Paint::Paper).stroke(Paint::Absent, 1.0),
+            });
+        }
+    }
+}
+
+pub(super) fn queue(sheet: &mut Sheet<'_>, queue: &Queue, mut rect: Rect) {
+    sheet.occupy(rect);
+    let (side, y) = (rect.height, rect.center().1);
+    let serving = queue.serving.get(..4).unwrap_or(&queue.serving);
+    let waiting = queue.waiting.len().saturating_add(queue.more as usize);
+    let places = usize::from(queue.capacity).max(waiting).max(1);
+    let tray =
+        rect.take_left((rect.width - (side + 4.0) * serving.len() as f64).min(12.0 + 18.0 * places as f64));
+    sheet.push(tray.item(side / 2.0).class("tray").fill(Paint::Soft));
+    let pitch = ((tray.width - 12.0) / places as f64).clamp(9.0, 18.0);
+    let fitting = ((tray.width - 12.0) / pitch + 0.01) as usize;
+    let shown = if waiting > fitting.min(queue.waiting.len()) {
+        fitting.saturating_sub(5).min(queue.waiting.len())
+    } else {
+        fitting.min(places)
+    };
+    for at in 0..shown {
+        let (shape, tone) = queue.waiting.get(at).copied().unwrap_or((Glyph::Speck, Tone::Absent));
+        let center = (tray.right() - 6.0 - pitch * (at as f64 + 0.5), y);
+        sheet.push(glyph(shape, sheet.tone(tone), center, (pitch * 0.34).min(5.0)));
+    }
+    if waiting > shown {
+        let more = Label::or(format!("+{}", waiting - shown), "");
+        sheet.write(
+            Rect::new(tray.x + 6.0, tray.y, tray.width - 12.0 - pitch * shown as f64, side),
+            &more,
+            TEXT,
+            Anchor::Start,
+            Paint::Muted,
+        );
+    }
+    for worker in serving {
+        rect.take_left(4.0);
+        let place = rect.take_left(side);
+        sheet.push(place.item(7.0).fill(Paint::Raised).stroke(Paint::Ink, 1.3));
+        sheet.items.extend(worker.map(|(shape, tone)| glyph(shape, tone, place.center(), 5.0)));
+    }
+}
+
+pub(super) fn marker(marker: Marker, center: Point) -> Item {
+    let dot = Item::circle(center, 4.0);
+    match marker {
+        Marker::Solid => dot.fill(Paint::Ink),
+        Marker::Hollow => dot.fill(Paint::Paper).stroke(Paint::Ink, 1.4),
+        Marker::Absent => dot.fill(Paint::Paper).stroke(Paint::Absent, 1.4).dash(2.0, 2.0),
+    }
+}
+
+pub(super) fn tree(sheet: &mut Sheet<'_>, tree: &TreeView, mut rect: Rect) {
+    sheet.occupy(rect);
+    sheet.title(&mut rect, &tree.title.as_str().into());
+    let room = (rect.height / TREE_ROW) as usize;
+    let shown = if tree.rows.len() > room || tree.omitted > 0 {
+        room.saturating_sub(1).min(tree.rows.len())
+    } else {
+        tree.rows.len()
+    };
+    // The height of the last row at each depth, from which the next deeper row hangs.
+    let mut parents: Vec<f64> = Vec::new();
+    for row in tree.rows.iter().take(shown) {
+        let mut strip = rect.take_top(TREE_ROW);
+        if row.is_recent {
+            sheet.push(strip.item(5.0).fill(Paint::Soft));
+        }
+        let depth = usize::from(row.depth.min(5));
+        let (x, y) = (strip.x + 7.0 + INDENT * depth as f64, strip.center().1);
+        parents.truncate(depth);
+        let branch =
+            parents.last().map(|top| Path::through([(x - INDENT, top + 5.0), (x - INDENT, y), (x - 5.0, y)]));
+        sheet.items.extend(branch.map(|path| Item::path(path).stroke(Paint::Absent, 1.0)));
+        parents.push(y);
+        sheet.push(marker(row.marker, (x, y)).tooltip(&row.hint));
+        strip.take_left(x + 9.0 - strip.x);
+        let name = BOLD.fit(&row.name, strip.width);
+        let place = strip.take_left(BOLD.width(&name) + 8.0);
+        let ink = if row.marker == Marker::Absent { Paint::Muted } else { Paint::Ink };
+        sheet.push(line((place.x, y), name, BOLD, Anchor::Start).class("value").fill(ink).tooltip(&row.hint));
+        let observers = Label::from(format!("{}: {}", tree.observer_label, row.observers.join(", ")));
+        if let Some(text) = whole(&observers, TEXT, strip.width).filter(|_| !row.observers.is_empty()) {
+            strip.width -= sheet.write(strip, &text.into(), TEXT, Anchor::End, Paint::Contender) + 6.0;
+        }
+        sheet.push(
+            line((strip.x, y), TEXT.fit(&row.value, strip.width), TEXT, Anchor::Start)
+                .class("value")
+                .fill(Paint::Muted),
+        );
+    }
+    let more = tree.rows.len() - shown + tree.omitted as usize;
+    if more > 0 {
+        let text = say!(sheet.view.lang, "and {more} more", "另有 {more} 个");
+        sheet.write(rect.take_top(TREE_ROW), &text.into(), TEXT, Anchor::Start, Paint::Muted);
+    }
+}

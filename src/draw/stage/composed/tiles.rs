@@ -1,0 +1,102 @@
+//! Tiles, pointers and glyphs, which the parts and the key share.
+
+use super::rect::Rect;
+use super::sheet::{BOLD, Sheet, TEXT, fit, line, whole};
+use crate::kit::picture::{Fill, Glyph, PointerShape, Tile};
+use crate::list::{Anchor, Font, Item};
+use crate::model::Tone;
+use crate::palette::Paint;
+use crate::path::{Path, Point};
+
+const LARGE: Font = Font::regular(14.0);
+/// Lower tiles have no text.
+const TEXT_HEIGHT_MIN: f64 = 15.0;
+
+/// Paints a tile's box.
+pub(super) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
+    match fill {
+        Fill::Filled if matches!(tone, Tone::Absent | Tone::Plain) => {
+            item.fill(Paint::Soft).stroke(Paint::Edge, 1.0)
+        }
+        Fill::Filled => item.fill(Paint::soft(tone)).stroke(Paint::line(tone), 1.0),
+        Fill::Outlined => item.fill(Paint::Raised).stroke(Paint::line(tone), 1.4).dash(3.5, 2.5),
+        Fill::Solid if matches!(tone, Tone::Era(_) | Tone::Owner(_)) => {
+            item.fill(Paint::soft(tone)).stroke(Paint::line(tone), 2.5)
+        }
+        Fill::Solid => item.fill(Paint::solid(tone)),
+        Fill::Bare => item,
+    }
+}
+
+pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
+    let tone = sheet.tone(tile.tone);
+    let tooltip = if tile.hint.is_empty() { &tile.text.text } else { &tile.hint };
+    sheet.push(painted(rect.item(4.0).class("tile"), tile.fill, tone).tooltip(tooltip));
+    if rect.height < TEXT_HEIGHT_MIN {
+        return;
+    }
+    let ink = match (tile.fill, tone) {
+        (Fill::Solid, _) => Paint::on(tone),
+        (Fill::Bare, _) | (_, Tone::Bad | Tone::Absent) => Paint::text(tone),
+        _ => Paint::Ink,
+    };
+    let mut room = rect.inset(2.0, 0.0);
+    if !tile.corner.is_empty() {
+        let (width, paint) =
+            (TEXT.width(&tile.corner), if tile.fill == Fill::Solid { ink } else { Paint::Muted });
+        let is_beside = whole(&tile.text, TEXT, room.width - width - 5.0).is_some();
+        let is_above = rect.height >= 28.0 && width + 2.0 <= room.width;
+        if is_beside || is_above {
+            sheet.push(line((rect.x + 3.0, rect.y + 8.0), &tile.corner, TEXT, Anchor::Start).fill(paint));
+            if is_above {
+                room.take_top((38.0 - rect.height).clamp(0.0, 2.0) + 9.0)
+            } else {
+                room.take_left(width + 4.0)
+            };
+        }
+    }
+    let is_large = room.height >= 26.0 && LARGE.width(&tile.text.text) <= room.width - 4.0;
+    let is_bold = tile.fill == Fill::Solid && BOLD.width(&tile.text.text) <= room.width;
+    let font = if is_bold {
+        BOLD
+    } else if is_large {
+        LARGE
+    } else {
+        TEXT
+    };
+    let text = fit(&tile.text, font, room.width);
+    if !text.is_empty() {
+        sheet.push(line(room.center(), text, font, Anchor::Middle).class("value").fill(ink).tooltip(tooltip));
+    }
+}
+
+/// A pointer at `x`. A line reaches from `top` to `bottom`, and a triangle has its tip at `top`.
+pub(super) fn pointer(shape: PointerShape, tone: Tone, x: f64, top: f64, bottom: f64) -> Item {
+    let paint = if tone == Tone::Plain { Paint::Ink } else { Paint::line(tone) };
+    let triangle =
+        Item::path(Path::through([(x, top), (x - 5.0, top - 8.0), (x + 5.0, top - 8.0), (x, top)]));
+    match shape {
+        PointerShape::Line => Item::line((x, top), (x, bottom)).stroke(paint, 2.2).round(),
+        PointerShape::Triangle => triangle.fill(paint).stroke(paint, 1.2),
+        PointerShape::HollowTriangle => triangle.fill(Paint::Raised).stroke(paint, 1.4),
+    }
+    .class("pointer")
+}
+
+pub(super) fn disk_bar(left: f64, right: f64, y: f64) -> Item {
+    Item::line((left, y), (right, y)).class("on-disk").stroke(Paint::Muted, 3.0).round()
+}
+
+pub(super) fn glyph(glyph: Glyph, tone: Tone, (x, y): Point, size: f64) -> Item {
+    let paint = Paint::line(tone);
+    match glyph {
+        Glyph::Dot => Item::circle((x, y), size).fill(paint),
+        Glyph::HollowDot => Item::circle((x, y), size - 0.7).stroke(paint, 1.4),
+        Glyph::Diamond => {
+            let arm = size * 1.2;
+            Item::path(Path::through([(x, y - arm), (x + arm, y), (x, y + arm), (x - arm, y)])).fill(paint)
+        }
+        Glyph::Cross => Item::path(Path::cross((x, y), size * 0.85)).stroke(paint, 1.8).round(),
+        Glyph::Speck => Item::circle((x, y), 1.4).fill(Paint::Absent),
+    }
+}
