@@ -223,7 +223,7 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         ),
         R::Chosen { ballot, count } => say!(
             lang,
-            "{node} counts a quorum ({count}) of Accepted responses for ballot {ballot} and learns that its value is chosen.",
+            "{node} counts a quorum ({count}) of Accepted responses for ballot {ballot} and learns that the ballot's value is chosen.",
             "{node} 统计到提案 {ballot} 有 {count} 个 Accepted，达到法定人数，于是认定该值已选定。"
         ),
         R::ChosenHeard { ballot } => say!(
