@@ -1,6 +1,7 @@
 //! Both kinds of Paxos, drawn and told.
 
 pub mod multi;
+mod picture;
 mod properties;
 pub mod synod;
 

@@ -17,6 +17,7 @@ mod paxos_extremes;
 mod paxos_multi;
 mod paxos_run;
 mod paxos_synod;
+mod pictures;
 mod scenarios_multi;
 mod scenarios_synod;
 mod step_checkers;

@@ -4,6 +4,7 @@ mod facts;
 pub mod headline;
 mod messages;
 mod option_labels;
+mod picture;
 mod reasons;
 mod tables;
 
@@ -13,6 +14,8 @@ use lamplight_scene::Lang;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::trace;
@@ -117,6 +120,14 @@ impl Portray for Synod {
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         option_labels::label(field, lang)
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        picture::gist(message, lang)
     }
 
     fn face(kind: u8) -> Face {

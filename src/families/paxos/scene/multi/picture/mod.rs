@@ -1,0 +1,163 @@
+//! The picture of Multi-Paxos: the nodes' slots above the row of chosen values, and the quorum that is forming.
+
+mod nodes;
+mod notes;
+mod tallies;
+
+use std::ops::RangeInclusive;
+
+use lamplight_protocol::key_value::Command;
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Fill, Label, Lanes, Picture, Symbol};
+use lamplight_scene::{Lang, say, word};
+
+use crate::protocol::multi::{Leading, Message, MultiPaxos, Role, Slot, Value};
+use crate::protocol::{Ballot, Quorums};
+use crate::scene::picture::{ballot_key, beside_clients, clients, clipped};
+
+const WIDE_SLOTS: u64 = 6;
+const NARROW_SLOTS: u64 = 4;
+/// A longer value appears only in the tooltip.
+const VALUE_BYTES_MAX: usize = 3;
+
+/// The facts that several parts of the picture need.
+struct Log<'a> {
+    moment: &'a Moment<'a, MultiPaxos>,
+    lang: Lang,
+    acceptors: NodeSet,
+    quorums: Quorums,
+    /// The highest ballot with which a running node leads or tries to.
+    ballot: Option<Ballot>,
+    /// The leader with the highest ballot.
+    leader: Option<&'a Leading>,
+    /// The highest slot that any node has heard of.
+    last: Slot,
+    /// The highest slot that any running node has applied.
+    applied: Slot,
+}
+
+impl<'a> Log<'a> {
+    fn of(moment: &'a Moment<'a, MultiPaxos>) -> Log<'a> {
+        let nodes = moment.cluster.setup().nodes;
+        let up = || moment.cluster.nodes().iter().flatten();
+        let leader = up().filter_map(leading).max_by_key(|leading| leading.ballot);
+        let held = moment.node_ids().filter_map(|id| moment.state(id)).map(|node| node.slots().last());
+        Log {
+            moment,
+            lang: moment.lang,
+            acceptors: moment.options().acceptors(nodes),
+            quorums: moment.options().quorums(nodes),
+            ballot: up().filter_map(|node| node.role().ballot()).max(),
+            leader,
+            last: held.chain(leader.map(|leader| leader.next.saturating_sub(1))).max().unwrap_or(0),
+            applied: up().map(MultiPaxos::applied).max().unwrap_or(0),
+        }
+    }
+
+    fn up(&self) -> impl Iterator<Item = (NodeId, &'a MultiPaxos)> + use<'a> {
+        let cluster = self.moment.cluster;
+        self.moment.node_ids().filter_map(move |id| Some((id, cluster.node(id)?)))
+    }
+
+    /// The last `count` slots, or the first `count` while the log is shorter.
+    fn window(&self, count: u64) -> RangeInclusive<Slot> {
+        let last = self.last.max(count);
+        last - count + 1..=last
+    }
+
+    fn chosen(&self, slot: Slot) -> Option<&'a Value> {
+        self.moment.cluster.monitor().chosen(slot).map(|chosen| &chosen.value)
+    }
+
+    /// The first slot that the leader believes to be free, if a lower ballot has chosen a value for it.
+    fn missed(&self) -> Option<Slot> {
+        let leader = self.leader?;
+        let chosen = self.moment.cluster.monitor().chosen(leader.next)?;
+        (chosen.ballot < leader.ballot).then_some(leader.next)
+    }
+
+    /// A second value that a quorum has accepted, which violates agreement.
+    fn also_chosen(&self, slot: Slot) -> Option<&'a Value> {
+        let chosen = self.chosen(slot)?;
+        let votes = self.moment.cluster.monitor().votes(slot);
+        votes
+            .filter(|(_, by)| by.len() >= self.quorums.phase_2)
+            .map(|(it, _)| &it.value)
+            .find(|it| *it != chosen)
+    }
+}
+
+fn leading(node: &MultiPaxos) -> Option<&Leading> {
+    match node.role() {
+        Role::Leading(leading) => Some(leading),
+        _ => None,
+    }
+}
+
+fn command_text(command: &Command) -> String {
+    clipped(&match command {
+        Command::Get { key } => format!("get {key}"),
+        Command::Put { key, value } if value.len() <= VALUE_BYTES_MAX => format!("{key}={value}"),
+        Command::Put { key, .. } => format!("put {key}"),
+        Command::Delete { key } => format!("delete {key}"),
+        Command::CompareAndSet { key, .. } => format!("swap {key}"),
+    })
+}
+
+fn short_text(value: &Value, lang: Lang) -> String {
+    match value {
+        Value::NoOp => say!(lang, "no-op", "空操作"),
+        Value::Command(command) => command_text(&command.command),
+    }
+}
+
+pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
+    let (log, lang) = (Log::of(moment), moment.lang);
+    let part = |slots: u64| {
+        let lanes = Lanes { note_width: 150, ..nodes::lanes(&log, log.window(slots)) };
+        let notes = notes::of(&log, log.window(slots));
+        (lanes.block(), notes)
+    };
+    let (lanes, notes) = part(WIDE_SLOTS);
+    let mut panel = vec![tallies::phase_1(&log).block(), tallies::phase_2(&log).block()];
+    panel.extend(notes.map(|note| note.text().lines(3).block()));
+    let nodes = beside_clients(clients(moment.cluster, command_text, lang), lanes);
+    let wide = Block::row(vec![nodes.weight(10), Block::column(panel).gaps(0, 12).weight(3)]).gaps(28, 0);
+    let (lanes, notes) = part(NARROW_SLOTS);
+    let notes = Block::column(notes.map(|note| note.text().block()).into()).gaps(0, 0);
+    let (ballot, meaning) = ballot_key(lang);
+    Picture::new(Block::either(wide, Block::column(vec![lanes, notes]).gaps(0, 0)))
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Member),
+            Label::or(word!(lang, "known to be chosen", "已知选定"), word!(lang, "chosen", "已选定")),
+        )
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "accepted", "已接受"))
+        .explain(ballot, meaning)
+}
+
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    match message {
+        Message::Prepare { ballot, .. }
+        | Message::Heartbeat { ballot, .. }
+        | Message::StillFollowing { ballot, .. }
+        | Message::Canvass { ballot }
+        | Message::WouldPromise { ballot } => ballot.to_string(),
+        Message::Promise { reports, .. } => match &**reports {
+            [] => say!(lang, "no values", "没有值"),
+            [report] => say!(lang, "reports slot {}", "报告槽位 {}", report.slot),
+            reports => say!(lang, "reports {} slots", "报告 {} 个槽位", reports.len()),
+        },
+        Message::Accept { slot, .. } | Message::Accepted { slot, .. } | Message::Decision { slot, .. } => {
+            say!(lang, "slot {slot}", "槽位 {slot}")
+        }
+        Message::Refused { promised, .. } => say!(lang, "promised {promised}", "已承诺 {promised}"),
+        Message::CatchUp { from: first } | Message::Decisions { first, .. } => {
+            say!(lang, "from slot {first}", "自槽位 {first}")
+        }
+        Message::Snapshot { through, .. } | Message::SnapshotMore { through, .. } => {
+            say!(lang, "to slot {through}", "至槽位 {through}")
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! One row of slots for each node, and the row of chosen values.
+
+use std::ops::RangeInclusive;
+
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use super::{Log, short_text};
+use crate::protocol::multi::{MultiPaxos, Role, Slot};
+use crate::scene::multi::slots;
+use crate::scene::picture::{Note, ballot_tone, quarantined, reachable, with_rows};
+
+/// A smaller lag is only the messages in flight.
+const LAG_MIN: u64 = 4;
+
+pub(super) fn lanes(log: &Log, window: RangeInclusive<Slot>) -> Lanes {
+    let (lang, nodes) = (log.lang, log.moment.cluster.setup().nodes);
+    let shown = with_rows(nodes, log.ballot.map(|ballot| ballot.node));
+    let mut rows: Vec<Lane> = shown.iter().map(|id| row(log, id, window.clone())).collect();
+    let rest = NodeSet::all(nodes).without(shown);
+    rows.extend((!rest.is_empty()).then(|| summary(log, rest, window.clone())));
+    let chosen = window.clone().map(|slot| Some(chosen_tile(log, slot))).collect();
+    rows.push(Lane { rule_above: true, ..Lane::new(None, word!(lang, "chosen", "已选定"), chosen) });
+    Lanes {
+        axis: word!(lang, "slot", "槽位").into(),
+        columns: window.map(|slot| slot.to_string()).collect(),
+        rows,
+        machines: true,
+        name_width: 84,
+        tile_width: 60,
+        ..Lanes::default()
+    }
+}
+
+fn row(log: &Log, id: NodeId, window: RangeInclusive<Slot>) -> Lane {
+    let lang = log.lang;
+    let node = log.moment.state(id);
+    let (role, tone) = match log.moment.cluster.node(id).map(MultiPaxos::role) {
+        Some(Role::Leading(_)) => (word!(lang, "leader", "领导者"), Tone::Leader),
+        Some(Role::Recording { .. } | Role::Preparing(_)) => {
+            (word!(lang, "proposer", "提议者"), Tone::Contender)
+        }
+        _ if log.acceptors.contains(id) => (word!(lang, "acceptor", "接受者"), Tone::Member),
+        _ => (word!(lang, "learner", "学习者"), Tone::Member),
+    };
+    let gap = |slot| (slot <= log.last).then(|| Tile::new("–", Fill::Bare, Tone::Absent));
+    let tiles = window.map(|slot| tile(log, node?, slot).or_else(|| gap(slot))).collect();
+    let note = node.and_then(|node| note(log, id, node)).unwrap_or_else(Note::none);
+    Lane::new(Some(Address::Node(id)), id.to_string(), tiles).status(role, tone).note(note.label, note.tone)
+}
+
+fn tile(log: &Log, node: &MultiPaxos, slot: Slot) -> Option<Tile> {
+    let lang = log.lang;
+    if slot <= node.slots().trimmed() {
+        let text = word!(lang, "snapshot", "快照");
+        return Some(Tile::new(text, Fill::Filled, Tone::Plain).hint(slots::cell(node, slot, lang).hint));
+    }
+    let state = node.slots().get(slot)?;
+    let accepted = state.accepted.as_ref();
+    let value = state.chosen.as_ref().or(accepted.map(|accepted| &accepted.value))?;
+    // The node's own ballot says nothing about the chosen value if it accepted another one.
+    let ballot = accepted.filter(|accepted| accepted.value == *value).map(|accepted| accepted.ballot);
+    let is_wrong =
+        log.also_chosen(slot).is_some() || (state.chosen.is_some() && log.chosen(slot) != Some(value));
+    let tone = if is_wrong { Tone::Bad } else { ballot.map_or(Tone::Plain, ballot_tone) };
+    let fill = if state.chosen.is_some() { Fill::Filled } else { Fill::Outlined };
+    let corner = ballot.map(|ballot| ballot.to_string()).unwrap_or_default();
+    Some(
+        Tile::new(short_text(value, lang), fill, tone)
+            .corner(corner)
+            .hint(slots::cell(node, slot, lang).hint),
+    )
+}
+
+fn chosen_tile(log: &Log, slot: Slot) -> Tile {
+    let lang = log.lang;
+    match log.chosen(slot) {
+        Some(_) if log.also_chosen(slot).is_some() => {
+            Tile::new(Label::or(word!(lang, "2 values", "两个值"), "2!"), Fill::Solid, Tone::Bad)
+        }
+        Some(value) => Tile::new(short_text(value, lang), Fill::Solid, Tone::Good),
+        None if slot > log.last => Tile::new("", Fill::Bare, Tone::Plain),
+        None => Tile::new(word!(lang, "not yet", "尚未"), Fill::Bare, Tone::Plain),
+    }
+}
+
+fn note(log: &Log, id: NodeId, node: &MultiPaxos) -> Option<Note> {
+    let (cluster, lang) = (log.moment.cluster, log.lang);
+    if node.is_out() {
+        return Some(quarantined(lang));
+    }
+    cluster.node(id)?;
+    let Some(ballot) = node.role().ballot() else { return follower_note(log, id, node) };
+    let is_leader = matches!(node.role(), Role::Leading(_));
+    let needed = if is_leader { log.quorums.phase_2 } else { log.quorums.phase_1 };
+    let reached = reachable(cluster, id, log.acceptors).len();
+    Some(if reached < needed {
+        Note::or(
+            say!(
+                lang,
+                "stuck: reaches {reached} acceptors, needs {needed}",
+                "受阻：连通 {reached} 个接受者，需要 {needed} 个"
+            ),
+            say!(lang, "reaches no quorum", "连不上法定人数"),
+            Tone::Bad,
+        )
+    } else if let Some(higher) = log.ballot.filter(|highest| *highest > ballot) {
+        Note::or(
+            say!(lang, "ballot {ballot}, unaware of {higher}", "编号 {ballot}，尚不知道 {higher}"),
+            say!(lang, "old ballot {ballot}", "旧编号 {ballot}"),
+            Tone::Bad,
+        )
+    } else if is_leader && log.missed().is_some() {
+        Note::new(say!(lang, "missed chosen slots", "漏掉了已选定的槽位"), Tone::Bad)
+    } else if is_leader {
+        Note::new(say!(lang, "ballot {ballot}", "编号 {ballot}"), Tone::Leader)
+    } else {
+        Note::new(say!(lang, "prepares {ballot}", "准备 {ballot}"), Tone::Contender)
+    })
+}
+
+fn follower_note(log: &Log, id: NodeId, node: &MultiPaxos) -> Option<Note> {
+    let lang = log.lang;
+    let leader = log.leader.map(|leader| leader.ballot.node);
+    if let Some(leader) = leader.filter(|it| reachable(log.moment.cluster, id, NodeSet::of(*it)).is_empty()) {
+        return Some(Note::new(say!(lang, "cut off from {leader}", "与 {leader} 不连通"), Tone::Bad));
+    }
+    let lag = log.applied.saturating_sub(node.applied());
+    if lag >= LAG_MIN {
+        return Some(Note::new(say!(lang, "{lag} slots behind", "落后 {lag} 个槽位"), Tone::Contender));
+    }
+    if node.canvass().is_some() {
+        return Some(Note::new(say!(lang, "in pre-election", "正在预选"), Tone::Contender));
+    }
+    let promised = node.promised()?;
+    Some(Note::new(say!(lang, "promised {promised}", "已承诺 {promised}"), Tone::Plain))
+}
+
+/// For each slot, counts the nodes without a row of their own that hold a value.
+fn summary(log: &Log, rest: NodeSet, window: RangeInclusive<Slot>) -> Lane {
+    let lang = log.lang;
+    let tile = |slot: Slot| {
+        let holds = |node: &&MultiPaxos| {
+            let slots = node.slots();
+            slot <= slots.trimmed() || slots.accepted(slot).is_some() || slots.chosen(slot).is_some()
+        };
+        let count = rest.iter().filter_map(|id| log.moment.state(id)).filter(holds).count();
+        (slot <= log.last).then(|| Tile::new(format!("{count}/{}", rest.len()), Fill::Bare, Tone::Plain))
+    };
+    let name = Label::or(say!(lang, "{} more", "另外 {} 个", rest.len()), format!("+{}", rest.len()));
+    Lane::new(None, name, window.map(tile).collect()).note(word!(lang, "hold a value", "持有值"), Tone::Plain)
+}

@@ -1,0 +1,220 @@
+//! What the pictures of Paxos and Multi-Paxos have in common.
+
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Card, CardStyle, Label, Symbol, Tally, Text, Vote, VoteState};
+use lamplight_scene::{Lang, Portray, say, telling, word};
+use lamplight_sim::client::Client;
+use lamplight_sim::{Address, Cluster, Intervention, InterventionOf};
+
+use crate::protocol::{Ballot, Quorums};
+
+/// The most rows of nodes, including the row that summarizes the others.
+const ROWS_MAX: u16 = 5;
+/// The most cards of clients, including the card that summarizes the others.
+const CLIENTS_MAX: usize = 4;
+
+/// A remark and its color.
+#[derive(Clone, Debug)]
+pub(super) struct Note {
+    pub label: Label,
+    pub tone: Tone,
+}
+
+impl Note {
+    pub(super) fn new(label: impl Into<Label>, tone: Tone) -> Note {
+        Note { label: label.into(), tone }
+    }
+
+    pub(super) fn or(text: String, short: String, tone: Tone) -> Note {
+        Note::new(Label::or(text, short), tone)
+    }
+
+    pub(super) fn none() -> Note {
+        Note::new("", Tone::Plain)
+    }
+
+    pub(super) fn text(self) -> Text {
+        Text::new(self.label).tone(self.tone)
+    }
+}
+
+/// Competing ballots often share their round, so the color follows the proposer.
+pub(super) fn ballot_tone(ballot: Ballot) -> Tone {
+    Tone::Era(u64::from(ballot.node.0))
+}
+
+pub(super) fn ballot_key(lang: Lang) -> (Symbol, Label) {
+    let meaning = word!(lang, "ballot: round 2, by n1", "提案编号：n1 的第 2 轮");
+    (Symbol::Corner("2.n1".to_owned()), Label::or(meaning, word!(lang, "ballot", "提案编号")))
+}
+
+/// Cuts a client's text, so that a note that quotes it still fits.
+pub(super) fn clipped(text: &str) -> String {
+    const WIDTH_MAX: usize = 9;
+    let mut width = 0;
+    let fits = |c: &char| {
+        width += if c.is_ascii() { 1 } else { 2 };
+        width <= WIDTH_MAX
+    };
+    let kept: String = text.chars().take_while(fits).collect();
+    if kept.len() < text.len() { kept + "…" } else { kept }
+}
+
+/// Up to three names, or else their number.
+pub(super) fn names(nodes: NodeSet, lang: Lang) -> String {
+    match nodes.len() {
+        count @ 4.. => say!(lang, "{count} nodes", "{count} 个节点"),
+        _ => telling::listed(&nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang),
+    }
+}
+
+/// The nodes that get a row. In a large cluster, the last of these rows goes to the node in charge.
+pub(super) fn with_rows(nodes: u16, in_charge: Option<NodeId>) -> NodeSet {
+    if nodes <= ROWS_MAX {
+        return NodeSet::all(nodes);
+    }
+    let mut shown = NodeSet::all(ROWS_MAX - 2);
+    shown.insert(in_charge.filter(|node| !shown.contains(*node)).unwrap_or(NodeId(ROWS_MAX - 2)));
+    shown
+}
+
+/// The nodes among `others` that are up and can exchange messages with `node`.
+pub(super) fn reachable<P: Portray>(cluster: &Cluster<P>, node: NodeId, others: NodeSet) -> NodeSet {
+    let is_open = |from, to| from == to || cluster.network().is_open(Address::Node(from), Address::Node(to));
+    let is_reachable =
+        |other: &NodeId| cluster.node(*other).is_some() && is_open(node, *other) && is_open(*other, node);
+    others.iter().filter(is_reachable).collect()
+}
+
+pub(super) fn quarantined(lang: Lang) -> Note {
+    Note::or(
+        say!(lang, "lost its data, so it may not vote", "数据已丢失，不能投票"),
+        say!(lang, "lost its data", "数据已丢失"),
+        Tone::Bad,
+    )
+}
+
+/// What is unusual about the quorum sizes, if anything is.
+pub(super) fn quorum_note(quorums: Quorums, acceptors: u16, lang: Lang) -> Option<Note> {
+    let Quorums { phase_1, phase_2 } = quorums;
+    if !quorums.intersect(acceptors) {
+        return Some(Note::or(
+            say!(
+                lang,
+                "Quorums of {phase_1} (phase 1) and {phase_2} (phase 2) among {acceptors} acceptors need not overlap.",
+                "{acceptors} 个接受者中，阶段一的 {phase_1} 个与阶段二的 {phase_2} 个可能不相交。"
+            ),
+            say!(
+                lang,
+                "Quorums of {phase_1} and {phase_2} in {acceptors} need not overlap.",
+                "法定人数 {phase_1} + {phase_2} ≤ {acceptors}，可能不相交。"
+            ),
+            Tone::Bad,
+        ));
+    }
+    (quorums != Quorums::new(acceptors, None, None)).then(|| {
+        Note::or(
+            say!(
+                lang,
+                "Flexible quorums: phase 1 needs {phase_1} of {acceptors} and phase 2 needs {phase_2}, so they always overlap.",
+                "灵活法定人数：{acceptors} 个中阶段一需 {phase_1} 个，阶段二需 {phase_2} 个，必然相交。"
+            ),
+            say!(
+                lang,
+                "Phase 1 needs {phase_1} of {acceptors}; phase 2 needs {phase_2}.",
+                "{acceptors} 个中阶段一需 {phase_1} 个，阶段二需 {phase_2} 个。"
+            ),
+            Tone::Plain,
+        )
+    })
+}
+
+pub(super) fn duel_note(rivals: NodeSet, back_off: bool, lang: Lang) -> Note {
+    let rivals = names(rivals, lang);
+    if back_off {
+        let text = say!(lang, "{rivals} compete: the higher ballot wins.", "{rivals} 在竞争：编号高者胜出。");
+        return Note::new(text, Tone::Contender);
+    }
+    Note::or(
+        say!(
+            lang,
+            "{rivals} compete without backoff, so they can preempt each other forever.",
+            "{rivals} 在竞争且没有退避，可能永远互相抢占。"
+        ),
+        say!(lang, "No backoff: {rivals} may duel forever.", "没有退避：{rivals} 可能一直抢占。"),
+        Tone::Bad,
+    )
+}
+
+pub(super) fn vote(node: NodeId, state: VoteState, note: impl Into<Label>) -> Vote {
+    Vote { name: node.to_string().into(), state, note: note.into() }
+}
+
+/// The vote of an acceptor that has not agreed to `ballot`. `promised` is its promise.
+pub(super) fn missing_vote<P: Portray>(
+    cluster: &Cluster<P>,
+    node: NodeId,
+    ballot: Option<Ballot>,
+    promised: Option<Ballot>,
+    lang: Lang,
+) -> Vote {
+    let Some(ballot) = ballot else { return vote(node, VoteState::Silent, "") };
+    let is_open = |from, to| from == to || cluster.network().is_open(Address::Node(from), Address::Node(to));
+    let (state, note) = match promised.filter(|promised| *promised > ballot) {
+        _ if cluster.node(node).is_none() => (VoteState::Silent, say!(lang, "down", "已停机")),
+        Some(higher) => (VoteState::No, say!(lang, "promised {higher}", "已承诺 {higher}")),
+        None if is_open(node, ballot.node) && is_open(ballot.node, node) => {
+            (VoteState::Silent, String::new())
+        }
+        None => (VoteState::Silent, say!(lang, "cut off", "不连通")),
+    };
+    vote(node, state, Label::or(note, ""))
+}
+
+pub(super) fn tally(title: Label, votes: Vec<Vote>, needed: u16, tone: Tone, lang: Lang) -> Tally {
+    let all = votes.len();
+    let threshold = Label::or(
+        say!(lang, "quorum: {needed} of {all}", "法定人数：{needed}/{all}"),
+        format!("{needed}/{all}"),
+    );
+    Tally { title, votes, needed, threshold, tone }
+}
+
+/// A small card for each client that sends anything. `request_text` says what a client asks for.
+pub(super) fn clients<P: Portray>(
+    cluster: &Cluster<P>,
+    request_text: impl Fn(&P::Command) -> String,
+    lang: Lang,
+) -> Vec<Block> {
+    let is_used = |client: &&Client<P>| {
+        let is_its = |act: &InterventionOf<P>| matches!(act, Intervention::Command { client: id, .. } if *id == client.id);
+        cluster.workload().is_some()
+            || client.issued > 0
+            || cluster.setup().script.iter().any(|scripted| is_its(&scripted.act))
+    };
+    let used: Vec<&Client<P>> = cluster.clients().iter().filter(is_used).collect();
+    let single = if used.len() > CLIENTS_MAX { CLIENTS_MAX - 1 } else { CLIENTS_MAX };
+    let card = |client: &&Client<P>| {
+        let status = match &client.outstanding {
+            Some(outstanding) => request_text(&outstanding.command),
+            None if client.done > 0 => say!(lang, "answered", "已获响应"),
+            None => say!(lang, "idle", "空闲"),
+        };
+        let title =
+            Label::or(say!(lang, "client {}", "客户端 {}", client.id.index() + 1), client.id.to_string());
+        Card::new([Address::Client(client.id)], title).status(Label::or(status, ""), Tone::Plain)
+    };
+    let mut cards: Vec<Card> = used.iter().take(single).map(card).collect();
+    if let Some(rest) = used.get(single..).filter(|rest| !rest.is_empty()) {
+        let title = Label::or(say!(lang, "{} more", "另外 {} 个", rest.len()), format!("+{}", rest.len()));
+        let addresses = rest.iter().map(|client| Address::Client(client.id));
+        cards.push(Card::new(addresses, title).status(word!(lang, "clients", "客户端"), Tone::Plain));
+    }
+    cards.into_iter().map(|card| card.style(CardStyle::Supporting).block()).collect()
+}
+
+/// The clients to the left of the nodes, with room for messages. The place is kept even if no client sends yet.
+pub(super) fn beside_clients(clients: Vec<Block>, nodes: Block) -> Block {
+    Block::row(vec![Block::column(clients).gaps(0, 16).width(116), nodes]).gaps(120, 0)
+}

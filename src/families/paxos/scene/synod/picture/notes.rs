@@ -1,0 +1,140 @@
+//! The picture's sentences: what is chosen, what is in the way, and why the proposer uses the value that it does.
+
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
+use lamplight_scene::say;
+
+use super::Decree;
+use crate::protocol::synod::{Phase, Proposal};
+use crate::scene::picture::{Note, clipped, duel_note, names, quorum_note};
+
+pub(super) fn verdict(decree: &Decree) -> Note {
+    let lang = decree.lang;
+    let Some(chosen) = decree.chosen else {
+        return Note::new(say!(lang, "No value is chosen yet.", "尚未选定任何值。"), Tone::Plain);
+    };
+    let (value, ballot) = (clipped(&chosen.value), chosen.ballot);
+    if let Some(other) = decree.also_chosen.map(|other| clipped(&other.value)) {
+        return Note::or(
+            say!(
+                lang,
+                "Agreement is violated: both {value} and {other} are chosen.",
+                "一致性被破坏：{value} 和 {other} 都被选定。"
+            ),
+            say!(lang, "Two values chosen: {value}, {other}", "选定了两个值：{value}、{other}"),
+            Tone::Bad,
+        );
+    }
+    let by = names(decree.proposal(ballot).map_or(NodeSet::EMPTY, |(_, by)| by), lang);
+    Note::or(
+        say!(
+            lang,
+            "Chosen: {value}. A quorum ({by}) accepted it in ballot {ballot}.",
+            "已选定 {value}：法定人数（{by}）在编号 {ballot} 下接受了它。"
+        ),
+        say!(lang, "Chosen: {value}, by a quorum in {ballot}", "已选定 {value}（编号 {ballot}）"),
+        Tone::Good,
+    )
+}
+
+pub(super) fn cause(decree: &Decree) -> Note {
+    let (moment, lang) = (decree.moment, decree.lang);
+    if let Some((id, ballot)) = decree.acceptors.iter().find_map(|id| Some((id, decree.forgotten(id)?))) {
+        return Note::or(
+            say!(
+                lang,
+                "{id} no longer refuses ballots below {ballot}, which endangers agreement.",
+                "{id} 不再拒绝低于 {ballot} 的提案，一致性有危险。"
+            ),
+            say!(lang, "Unsafe: {id} may accept an older ballot.", "不安全：{id} 可能接受更早的提案。"),
+            Tone::Bad,
+        );
+    }
+    let is_busy = |id: &NodeId| moment.cluster.node(*id).is_some_and(|node| node.proposer().is_busy());
+    let rivals: NodeSet = moment.node_ids().filter(is_busy).collect();
+    if decree.chosen.is_none() && rivals.len() > 1 {
+        return duel_note(rivals, moment.options().back_off, lang);
+    }
+    let (needed, all) = (decree.quorums.phase_2, decree.acceptors.len());
+    quorum_note(decree.quorums, all, lang).unwrap_or_else(|| {
+        let short = say!(
+            lang,
+            "Each phase needs {needed} of the {all} acceptors.",
+            "每个阶段需要 {all} 个接受者中的 {needed} 个。"
+        );
+        let proposers = moment.options().proposers(moment.cluster.setup().nodes);
+        if !proposers.without(decree.acceptors).is_empty() {
+            return Note::new(short, Tone::Plain);
+        }
+        let text = say!(lang, "{short} Proposers are acceptors too.", "{short}提议者同时也是接受者。");
+        Note::or(text, short, Tone::Plain)
+    })
+}
+
+/// Why the highest ballot carries its value.
+pub(super) fn adoption(decree: &Decree) -> Note {
+    let lang = decree.lang;
+    let Some(ballot) = decree.highest() else { return Note::none() };
+    if let Some((proposal, _)) = decree.proposal(ballot) {
+        return proposed(decree, proposal);
+    }
+    let proposer = ballot.node;
+    let text = match decree.moment.cluster.node(proposer).map(|node| &node.proposer().phase) {
+        Some(Phase::Preparing { highest: Some(reported), .. }) => {
+            let (value, from) = (clipped(&reported.value), reported.ballot);
+            let text = say!(
+                lang,
+                "A promise reports {value} from {from}. {proposer} must adopt the value of the highest ballot reported.",
+                "有承诺报告了 {from} 的 {value}。{proposer} 必须沿用所报告的编号最高的值。"
+            );
+            return Note::new(text, Tone::Contender);
+        }
+        Some(Phase::Preparing { .. } | Phase::Recording { .. }) => say!(
+            lang,
+            "{proposer} may propose its own value only if no promise reports an accepted one.",
+            "只有当承诺都没有报告已接受的值时，{proposer} 才能提议自己的值。"
+        ),
+        _ => String::new(),
+    };
+    Note::new(text, Tone::Plain)
+}
+
+fn proposed(decree: &Decree, proposal: &Proposal) -> Note {
+    let lang = decree.lang;
+    let (proposer, value) = (proposal.ballot.node, clipped(&proposal.value));
+    let is_lower = |other: &Proposal| other.ballot < proposal.ballot;
+    if let Some(chosen) = decree.chosen.filter(|chosen| is_lower(chosen) && chosen.value != proposal.value) {
+        let (other, ballot) = (clipped(&chosen.value), chosen.ballot);
+        let text = say!(
+            lang,
+            "{proposer} proposed {value}, although the lower ballot {ballot} has chosen {other}.",
+            "{proposer} 提议了 {value}，但更低的编号 {ballot} 已选定 {other}。"
+        );
+        return Note::new(text, Tone::Bad);
+    }
+    let accepted =
+        || decree.votes().filter(|(other, by)| is_lower(other) && !by.is_empty()).map(|(other, _)| other);
+    if let Some(from) = accepted().filter(|other| other.value == proposal.value).last().map(|it| it.ballot) {
+        let text = say!(
+            lang,
+            "{proposer} proposed {value} again, as in {from}: a proposer must adopt the latest value that its promises report.",
+            "{proposer} 再次提议 {from} 的值 {value}：提议者必须沿用承诺所报告的最新的值。"
+        );
+        return Note::new(text, Tone::Contender);
+    }
+    // With this rule broken, the state does not tell whether a promise reported a value.
+    if decree.moment.options().break_rules.ignore_accepted_value && accepted().next().is_some() {
+        let text = say!(
+            lang,
+            "{proposer} proposed its own value, {value}. It ignores what promises report.",
+            "{proposer} 提议了自己的值 {value}。它不理会承诺报告的值。"
+        );
+        return Note::new(text, Tone::Bad);
+    }
+    let text = say!(
+        lang,
+        "The promises that {proposer} counted reported no value, so it proposed its own: {value}.",
+        "{proposer} 计入的承诺都没有报告值，因此它提议了自己的值 {value}。"
+    );
+    Note::new(text, Tone::Plain)
+}
