@@ -4,6 +4,7 @@ mod controls;
 mod facts;
 mod matrix;
 mod messages;
+mod picture;
 mod properties;
 mod reasons;
 mod words;
@@ -13,6 +14,8 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Prompt, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -110,6 +113,14 @@ impl Portray for Swim {
 
     fn sliders(cluster: &Cluster<Self>, lang: Lang) -> Vec<Slider> {
         vec![controls::slider(cluster, lang)]
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        picture::gist(message, lang)
     }
 
     fn face(kind: u8) -> Face {

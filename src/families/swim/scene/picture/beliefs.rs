@@ -1,0 +1,97 @@
+//! The matrix of who believes what. Each column ends in the truth about its node.
+
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use super::{Group, Subject, Truth};
+use crate::protocol::State;
+use crate::scene::words;
+
+pub(super) fn matrix(group: &Group, rows_max: u16) -> Lanes {
+    let (lang, nodes) = (group.lang, group.cluster.setup().nodes);
+    let shown = NodeSet::all(if nodes <= rows_max { nodes } else { rows_max - 1 });
+    let mut rows: Vec<Lane> = shown.iter().map(|id| row(group, id)).collect();
+    let rest = NodeSet::all(nodes).without(shown);
+    rows.extend((!rest.is_empty()).then(|| summary(group, rest)));
+    let truth = |it: &Subject| Some(Tile::new(it.truth.text(lang), Fill::Solid, it.truth.tone()));
+    let truths = group.subjects.iter().map(truth).collect();
+    rows.push(Lane { rule_above: true, ..Lane::new(None, word!(lang, "truth", "实际"), truths) });
+    Lanes {
+        axis: word!(lang, "about", "对象").into(),
+        columns: group.subjects.iter().map(|subject| subject.id.to_string()).collect(),
+        focus: Some(group.focus().map_or(0, |subject| subject.id.0)),
+        rows,
+        name_width: if nodes <= 5 { 62 } else { 70 },
+        tile_width: if nodes <= 5 { 50 } else { 60 },
+        ..Lanes::default()
+    }
+}
+
+fn row(group: &Group, id: NodeId) -> Lane {
+    let name = Label::or(say!(group.lang, "{id} sees", "{id} 认为"), id.to_string());
+    Lane::new(Some(Address::Node(id)), name, group.subjects.iter().map(|of| tile(group, id, of)).collect())
+}
+
+/// How a belief compares with the truth.
+fn style(state: State, truth: Truth) -> (Fill, Tone) {
+    match (state, truth.is_gone()) {
+        (State::Suspect, _) => (Fill::Filled, Tone::Leader),
+        (State::Alive, false) => (Fill::Filled, Tone::Good),
+        (State::Dead | State::Left, true) => (Fill::Filled, Tone::Absent),
+        (State::Dead, false) if truth == Truth::Up => (Fill::Solid, Tone::Bad),
+        // As in the count of false positives, a slow or paused node is not healthy.
+        (State::Dead, false) if truth != Truth::Starting => (Fill::Filled, Tone::Contender),
+        _ => (Fill::Outlined, Tone::Bad),
+    }
+}
+
+fn tile(group: &Group, id: NodeId, subject: &Subject) -> Option<Tile> {
+    let (lang, of) = (group.lang, subject.id);
+    let node = group.cluster.node(id).filter(|_| group.observers.contains(id))?;
+    let belief = *node.view().get(of.index())?;
+    let state = if of == id { word!(lang, "itself", "自身") } else { words::state(belief.state, lang) };
+    let clock_us = group.cluster.host(id)?.process_us(group.cluster.now_us());
+    let phi = node.phi(of, clock_us, group.options).filter(|_| of != id && belief.state == State::Alive);
+    let text = match (phi, belief.incarnation) {
+        (Some(phi), _) => {
+            let tenths = ((phi * 10.0) as u32).min(9_999);
+            Label::or(format!("φ {}.{}", tenths / 10, tenths % 10), format!("φ{}", tenths / 10))
+        }
+        (None, 0) if belief.state == State::Suspect => Label::or(state, word!(lang, "dead?", "可疑")),
+        (None, 0) => state.into(),
+        (None, number) if belief.state == State::Suspect => {
+            Label::or(format!("{state} #{number}"), word!(lang, "dead?", "可疑"))
+        }
+        (None, number) if of == id => Label::or(format!("{state} #{number}"), format!("#{number}")),
+        (None, number) => Label::or(format!("{state} #{number}"), state),
+    };
+    if of == id {
+        return Some(Tile::new(text, Fill::Bare, Tone::Plain));
+    }
+    let (fill, tone) = style(belief.state, subject.truth);
+    let entry = if group.options.detector.probes() { words::belief(belief, lang) } else { state.to_owned() };
+    Some(Tile::new(text, fill, tone).hint(say!(
+        lang,
+        "{id} lists {of} as {entry}",
+        "{id} 将 {of} 记为{entry}"
+    )))
+}
+
+/// For each column, counts the gravest belief among the nodes that have no row of their own.
+fn summary(group: &Group, rest: NodeSet) -> Lane {
+    let lang = group.lang;
+    let tile = |it: &Subject| {
+        let beliefs =
+            [(State::Dead, it.dead_for), (State::Suspect, it.suspected_by), (State::Alive, it.alive_for)];
+        let counts = beliefs.map(|(state, by)| (state, by.len() - by.without(rest).len()));
+        let (state, count) = counts.into_iter().find(|(_, count)| *count > 0)?;
+        let (fill, tone) = style(state, it.truth);
+        let text = Label::or(format!("{count} {}", words::state(state, lang)), count.to_string());
+        Some(Tile::new(text, fill, tone))
+    };
+    let name = Label::or(say!(lang, "{} more", "另外 {} 个", rest.len()), format!("+{}", rest.len()));
+    Lane::new(None, name, group.subjects.iter().map(tile).collect())
+}

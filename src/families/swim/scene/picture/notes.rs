@@ -1,0 +1,271 @@
+//! The picture's sentences: how the beliefs differ from the truth, what disturbs the detector, and how it is set.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Label, Text};
+use lamplight_scene::{Lang, say};
+use lamplight_sim::Address;
+
+use super::{Group, Subject, Truth};
+use crate::protocol::{Detector, State};
+
+fn duration(us: u64) -> String {
+    match us / 1_000 {
+        ms @ ..10_000 => format!("{ms} ms"),
+        ms => format!("{} s", ms / 1_000),
+    }
+}
+
+fn note(text: String, short: String, tone: Tone) -> Text {
+    Text::new(Label::or(text, short)).tone(tone)
+}
+
+pub(super) fn verdict(group: &Group) -> Text {
+    let lang = group.lang;
+    let Some(subject) = group.focus() else {
+        let text = say!(lang, "No node is suspected or listed as dead.", "没有节点被怀疑或被记为死亡。");
+        return Text::new(text).tone(Tone::Good).bold();
+    };
+    let Subject { id, truth, alive_for, suspected_by, dead_for } = *subject;
+    let all = group.observers.len() - u16::from(group.observers.contains(id));
+    let (dead, suspected) = (dead_for.len(), suspected_by.len());
+    let unaware = alive_for.len() + suspected;
+    let fact = fact(id, truth, lang);
+    // The focus is on a healthy node if any is listed as dead.
+    if dead > 0 && matches!(truth, Truth::Slow | Truth::Paused) {
+        let state = truth.text(lang);
+        return note(
+            say!(
+                lang,
+                "{id} is {state}, and listed as dead by {dead} of {all} peers. No healthy node is.",
+                "{id} {state}，被 {dead}/{all} 个节点记为死亡。没有健康节点被判死。"
+            ),
+            say!(lang, "No healthy node is listed as dead.", "没有健康节点被记为死亡。"),
+            Tone::Contender,
+        )
+        .bold();
+    }
+    let (text, tone) = match truth.is_gone() {
+        false if dead > 0 => (
+            say!(
+                lang,
+                "{fact}, but listed as dead by {dead} of {all} peers.",
+                "{fact}，却被 {dead}/{all} 个节点记为死亡。"
+            ),
+            Tone::Bad,
+        ),
+        false => (
+            say!(
+                lang,
+                "{fact}, but suspected by {suspected} of {all} peers.",
+                "{fact}，却被 {suspected}/{all} 个节点怀疑。"
+            ),
+            Tone::Contender,
+        ),
+        true if unaware > 0 => (
+            say!(
+                lang,
+                "{fact}: unconfirmed by {unaware} of {all} peers.",
+                "{fact}，仍被 {unaware}/{all} 个节点视为成员。"
+            ),
+            Tone::Contender,
+        ),
+        true if all == 0 => (say!(lang, "No member is running.", "没有成员在运行。"), Tone::Plain),
+        true => (say!(lang, "{fact}, and every member knows.", "{fact}，所有成员都已知道。"), Tone::Good),
+    };
+    Text::new(Label::or(text, fact)).tone(tone).bold()
+}
+
+fn fact(id: NodeId, truth: Truth, lang: Lang) -> String {
+    match truth {
+        Truth::Down => say!(lang, "{id} has crashed", "{id} 已崩溃"),
+        Truth::Left => say!(lang, "{id} has left", "{id} 已退出"),
+        Truth::Paused => say!(lang, "{id} is paused", "{id} 只是暂停"),
+        Truth::Starting => say!(lang, "{id} is starting", "{id} 正在启动"),
+        Truth::Up | Truth::Slow => say!(lang, "{id} is up", "{id} 在运行"),
+    }
+}
+
+pub(super) fn cause(group: &Group) -> Text {
+    let cause = slow_node(group).or_else(|| cut(group)).or_else(|| lasting_split(group));
+    cause.or_else(|| jitter(group)).unwrap_or_else(|| record(group))
+}
+
+fn slow_node(group: &Group) -> Option<Text> {
+    let lang = group.lang;
+    let id = group.subjects.iter().find(|subject| subject.truth == Truth::Slow)?.id;
+    let node = group.cluster.node(id)?;
+    let stall = duration(u64::from(node.slow_ms()) * 1_000);
+    Some(match node.health() + 1 {
+        1 => note(
+            say!(
+                lang,
+                "{id} is slow: it sends and receives only once every {stall}.",
+                "{id} 很慢：每 {stall} 才收发一次消息。"
+            ),
+            say!(lang, "{id} handles messages only every {stall}.", "{id} 每 {stall} 才收发一次消息。"),
+            Tone::Bad,
+        ),
+        factor => note(
+            say!(
+                lang,
+                "{id} is slow. Lifeguard makes it doubt itself and probe {factor}× less often.",
+                "{id} 很慢。Lifeguard 让它怀疑自己，把探测周期延长到 {factor} 倍。"
+            ),
+            say!(
+                lang,
+                "{id} doubts itself, and probes {factor}× less often.",
+                "{id} 怀疑自己，探测周期延长到 {factor} 倍。"
+            ),
+            Tone::Contender,
+        ),
+    })
+}
+
+fn cut(group: &Group) -> Option<Text> {
+    let (network, lang) = (group.cluster.network(), group.lang);
+    if network.is_whole() {
+        return None;
+    }
+    let is_open = |from, to| from == to || network.is_open(Address::Node(from), Address::Node(to));
+    let ids = || group.subjects.iter().map(|subject| subject.id);
+    let (from, to) = ids().find_map(|from| Some((from, ids().find(|to| !is_open(from, *to))?)))?;
+    if !is_open(to, from) && !ids().any(|via| is_open(from, via) && is_open(via, to)) {
+        let text = say!(lang, "A partition separates {from} from {to}.", "网络分区隔开了 {from} 和 {to}。");
+        return Some(Text::new(text).tone(Tone::Bad));
+    }
+    let lost = say!(lang, "Messages from {from} to {to} are lost.", "从 {from} 到 {to} 的消息会丢失。");
+    Some(match group.cluster.monitor().quality.indirect_acks {
+        0 => Text::new(lost).tone(Tone::Bad),
+        count => note(
+            say!(
+                lang,
+                "{lost} Probes that succeeded through a third node: {count}.",
+                "{lost}经第三个节点成功的探测：{count} 次。"
+            ),
+            say!(
+                lang,
+                "{from} → {to} is cut. Acks via other nodes: {count}.",
+                "{from} → {to} 断开。经转发的 Ack：{count} 个。"
+            ),
+            Tone::Contender,
+        ),
+    })
+}
+
+fn lasting_split(group: &Group) -> Option<Text> {
+    let lang = group.lang;
+    let is_split = group.subjects.iter().any(|it| it.truth == Truth::Up && !it.dead_for.is_empty());
+    (is_split && group.options.detector.probes() && group.options.break_rules.never_contact_the_dead).then(
+        || {
+            note(
+                say!(
+                    lang,
+                    "The network is whole, but nodes never contact those that they list as dead.",
+                    "网络是连通的，但节点从不联系已记为死亡的节点。"
+                ),
+                say!(
+                    lang,
+                    "No link is cut, but the dead are never contacted.",
+                    "网络连通，但从不联系已判死的节点。"
+                ),
+                Tone::Bad,
+            )
+        },
+    )
+}
+
+fn jitter(group: &Group) -> Option<Text> {
+    let (lang, jitter_us) = (group.lang, group.cluster.network().options().jitter_us_mean);
+    let (jitter, mistakes) = (duration(jitter_us), group.cluster.monitor().quality.false_positives);
+    (jitter_us >= group.options.period_us / 10 && jitter_us >= 1_000).then(|| {
+        note(
+            say!(
+                lang,
+                "Jitter delays messages by {jitter} on average. False alarms so far: {mistakes}.",
+                "网络抖动使消息平均延迟 {jitter}。累计误报：{mistakes} 次。"
+            ),
+            say!(
+                lang,
+                "Mean jitter: {jitter}. False alarms: {mistakes}.",
+                "平均抖动 {jitter}。误报 {mistakes} 次。"
+            ),
+            if mistakes > 0 { Tone::Bad } else { Tone::Plain },
+        )
+    })
+}
+
+/// How the detector has done so far.
+fn record(group: &Group) -> Text {
+    let (lang, quality) = (group.lang, &group.cluster.monitor().quality);
+    let mistakes = quality.false_positives;
+    let short = say!(lang, "False alarms: {mistakes}.", "误报 {mistakes} 次。");
+    let has_left = |it: &Subject| {
+        let lists_as_left =
+            |id| group.cluster.node(id)?.view().get(it.id.index()).filter(|it| it.state == State::Left);
+        it.truth == Truth::Left && group.observers.iter().any(|id| lists_as_left(id).is_some())
+    };
+    let text = match (quality.detection_us.map(duration), quality.refutations) {
+        _ if group.focus().is_some_and(has_left) => {
+            say!(lang, "It announced that it was leaving.", "它主动宣布了退出。")
+        }
+        (Some(took), _) => say!(lang, "Detection took {took}. {short}", "检测用时 {took}。{short}"),
+        (None, count @ 1..) => {
+            say!(lang, "Accusations refuted: {count}. {short}", "已反驳 {count} 次指控。{short}")
+        }
+        (None, 0) => short.clone(),
+    };
+    note(text, short, Tone::Plain)
+}
+
+pub(super) fn detector(group: &Group) -> Label {
+    let (options, lang) = (group.options, group.lang);
+    let (period, timeout) = (duration(options.period_us), duration(options.timeout_us));
+    let (threshold, helpers) = (options.phi_threshold, options.indirect_probes);
+    let name = match options.detector {
+        Detector::Heartbeat => {
+            return Label::or(
+                say!(
+                    lang,
+                    "Heartbeats every {period}. A node is dead after {timeout} of silence.",
+                    "每 {period} 一次心跳。静默 {timeout} 即判为死亡。"
+                ),
+                say!(lang, "Heartbeats, with a fixed timeout of {timeout}", "心跳，固定超时 {timeout}"),
+            );
+        }
+        Detector::Phi => {
+            return Label::or(
+                say!(
+                    lang,
+                    "Heartbeats every {period}. φ grows with unusual silence; at {threshold}, a node is dead.",
+                    "每 {period} 一次心跳。静默越反常 φ 越大，达到 {threshold} 即判为死亡。"
+                ),
+                say!(
+                    lang,
+                    "Heartbeats. A node is dead at φ = {threshold}.",
+                    "心跳。φ 达到 {threshold} 即判为死亡。"
+                ),
+            );
+        }
+        Detector::Swim => "SWIM",
+        Detector::Lifeguard => "Lifeguard",
+    };
+    match options.suspicion_periods {
+        0 => Label::or(
+            say!(
+                lang,
+                "{name} without suspicion: one failed probe marks a node dead. Indirect probes: {helpers}.",
+                "{name}，没有怀疑机制：一次探测失败即判为死亡。间接探测：{helpers} 个。"
+            ),
+            say!(lang, "No suspicion: one failed probe means dead.", "没有怀疑机制：一次探测失败即判死。"),
+        ),
+        _ => Label::or(
+            say!(
+                lang,
+                "{name}: a failed probe makes a suspect, which has time to refute. Indirect probes: {helpers}.",
+                "{name}：探测失败先记为可疑，对方有时间反驳。间接探测：{helpers} 个。"
+            ),
+            say!(lang, "{name}, with {helpers} indirect probes", "{name}，{helpers} 个间接探测"),
+        ),
+    }
+}

@@ -1,0 +1,27 @@
+//! The picture at a scenario's point states the facts that the scenario is about.
+
+use lamplight_scene::Lang;
+use lamplight_scene::scenario::Presets;
+use lamplight_swim::Swim;
+
+fn assert_shows(id: &str, facts: &[&str]) {
+    let (_, point) = Swim::POINTS.iter().find(|(name, _)| *name == id).unwrap();
+    let mut bench = lamplight_testkit::open::<Swim>(id);
+    let condition = bench.condition(point).unwrap();
+    let step = bench.until(&condition, 1, 6_000).unwrap();
+    bench.seek(step);
+    let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
+    for fact in facts {
+        assert!(picture.contains(fact), "{id} does not show {fact:?}: {picture}");
+    }
+}
+
+#[test]
+fn a_detected_crash_is_shown_as_known_to_all() {
+    assert_shows("swim/crash", &["n4 has crashed, and every member knows", "False alarms: 0"]);
+}
+
+#[test]
+fn a_false_alarm_is_shown_with_its_cause() {
+    assert_shows("swim/slow-node", &["n2 is up, but", "n1 is slow"]);
+}
