@@ -66,6 +66,19 @@ impl Producer {
             .count()
     }
 
+    /// The records that wait to be sent or acknowledged.
+    #[cfg(feature = "scene")]
+    pub(crate) fn unacknowledged(&self) -> impl Iterator<Item = Item> {
+        let records = self.buffers.iter().flat_map(|buffer| &buffer.records);
+        records.filter(|record| record.outcome.is_none()).map(|record| record.item)
+    }
+
+    /// How many of its first records are all acknowledged, or with `acks=0`, sent.
+    #[cfg(feature = "scene")]
+    pub(crate) fn settled(&self) -> u32 {
+        self.unacknowledged().map(|item| item.serial).min().unwrap_or(self.serial)
+    }
+
     pub(super) fn handle(&mut self, input: Input<Queue>, cx: &mut Context) {
         let mut is_timeout = false;
         match input {

@@ -116,6 +116,50 @@ pub(super) fn content(message: &Message, lang: Lang) -> String {
     }
 }
 
+/// The one field that a message's pill shows. Partition 0 is not named, because it is usually the only one.
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    let of = |partition: u8, text: String| if partition == 0 { text } else { format!("p{partition} {text}") };
+    match message {
+        Message::Produce(produce) | Message::ProduceResponse(produce, Ok(_)) => {
+            of(produce.partition, produce.item.to_string())
+        }
+        Message::ProduceResponse(_, Err(_)) | Message::FetchResponse(_, Fetched::Refused(_)) => {
+            say!(lang, "refused", "拒绝")
+        }
+        Message::Fetch(fetch) if fetch.consumer.is_some_and(|epochs| epochs.wants_latest) => {
+            of(fetch.partition, say!(lang, "latest offset", "最新位移"))
+        }
+        Message::Fetch(fetch) => of(fetch.partition, say!(lang, "from {}", "从 {} 起", fetch.offset)),
+        Message::FetchResponse(fetch, fetched) => {
+            let text = match fetched {
+                Fetched::Records(entries, high_watermark) => match entries.as_slice() {
+                    [] => say!(lang, "watermark {high_watermark}", "高水位 {high_watermark}"),
+                    [only] => only.item.to_string(),
+                    [first, .., last] => format!("{}…{}", first.item, last.item),
+                },
+                Fetched::Diverged(Some(epoch), end) => {
+                    say!(lang, "epoch {epoch} ends at {end}", "纪元 {epoch} 结束于 {end}")
+                }
+                Fetched::Latest(_, offset) => say!(lang, "offset {offset}", "位移 {offset}"),
+                _ => say!(lang, "logs diverge", "日志有分歧"),
+            };
+            of(fetch.partition, text)
+        }
+        Message::AlterPartition(request) => {
+            let sign = if request.joins_in.is_some() { '+' } else { '−' };
+            of(request.partition, format!("{sign} broker {}", request.follower.0 + 1))
+        }
+        Message::OffsetCommit(commit) => of(commit.partition, commit.offset.to_string()),
+        Message::Raft(message) => say!(lang, "term {}", "任期 {}", message.term()),
+        Message::Metadata(_)
+        | Message::BrokerRegistration(_)
+        | Message::BrokerHeartbeat(..)
+        | Message::MetadataRequest
+        | Message::JoinGroup(..)
+        | Message::GroupHeartbeat(_) => String::new(),
+    }
+}
+
 pub(super) fn text(message: &Message, lang: Lang) -> String {
     say!(lang, "{}: {}", "{}：{}", kind_name(message.kind()), content(message, lang))
 }

@@ -1,7 +1,9 @@
 //! How the queue is drawn and narrated.
 
+mod controller_raft;
 mod facts;
 mod messages;
+mod picture;
 mod properties;
 mod reasons;
 mod ribbons;
@@ -10,6 +12,8 @@ use lamplight_protocol::{NodeId, NodeSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -172,6 +176,14 @@ impl Portray for Queue {
 
     fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {
         Some(ribbons::grid(cluster, lang))
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
     }
 
     fn face(kind: u8) -> Face {

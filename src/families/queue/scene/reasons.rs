@@ -251,10 +251,7 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             it!("seeks to offset {offset} of p{partition}.", "定位到 p{partition} 的位移 {offset}。")
         }
         R::HasNothingToSeek => it!("has no partition that waits for a seek.", "没有等待 seek 的分区。"),
-        R::Raft(_) => it!(
-            "takes a step of Raft, which replicates the metadata.",
-            "执行 Raft 的一步；元数据由 Raft 复制。"
-        ),
+        R::Raft(reason) => super::controller_raft::predicate(&reason, lang),
     };
     format!("{node} {predicate}")
 }

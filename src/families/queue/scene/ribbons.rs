@@ -59,14 +59,17 @@ fn keys(has_group: bool, lang: Lang) -> Vec<GridKey> {
 }
 
 /// A running broker's replica, or what a crashed broker's disk holds.
-fn replica(cluster: &Cluster<Queue>, node: NodeId, partition: u8) -> Option<Replica> {
+pub(super) fn replica(cluster: &Cluster<Queue>, node: NodeId, partition: u8) -> Option<Replica> {
     if let Some(process) = cluster.node(node) {
         return process.broker()?.replica(partition).cloned();
     }
     let disk = &cluster.host(node)?.disk;
     let mut replica = Replica::recover(partition, &wal::recover(&disk.bytes()));
-    let durable = Replica::recover(partition, &wal::recover(&disk.durable_bytes(0)));
-    replica.flushed = durable.log.end();
+    replica.flushed = if disk.has_unsynced() {
+        Replica::recover(partition, &wal::recover(&disk.durable_bytes(0))).log.end()
+    } else {
+        replica.log.end()
+    };
     Some(replica)
 }
 

@@ -6,6 +6,7 @@ mod checkers;
 mod field;
 mod headlines;
 mod oracle;
+mod picture;
 mod scenarios;
 mod seeds;
 

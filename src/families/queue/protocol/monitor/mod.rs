@@ -98,6 +98,13 @@ impl QueueMonitor {
         self.partitions.iter().map(|(_, deliveries)| deliveries.processed()).sum()
     }
 
+    /// Whether a committed offset has ever moved backward without a truncation to excuse it.
+    #[cfg(feature = "scene")]
+    pub(crate) fn has_offset_moved_backward(&self) -> bool {
+        let kind = Violation::MonotonicOffsets { partition: 0, from: 0, to: 0 };
+        self.reported.contains(&std::mem::discriminant(&kind))
+    }
+
     /// Records where a leader's response lets a consumer move its position.
     fn observe_reset(&mut self, fetch: &Fetch, fetched: &Fetched, options: &Options) -> Option<()> {
         let (ledger, deliveries) = self.partitions.get_mut(usize::from(fetch.partition))?;

@@ -62,6 +62,12 @@ impl Ledger {
         self.forgotten_losses + self.at_risk.iter().filter(|record| record.is_lost).count() as u64
     }
 
+    /// The most recent of the lost records.
+    #[cfg(feature = "scene")]
+    pub(crate) fn lost_items(&self) -> impl Iterator<Item = Item> {
+        self.at_risk.iter().filter(|record| record.is_lost).map(|record| record.item)
+    }
+
     pub(super) fn on_election(&mut self, election: Election, leader: NodeId, epoch: u32) {
         let may_lose = match election {
             Election::Isr | Election::Elr => false,

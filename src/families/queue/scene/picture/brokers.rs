@@ -1,0 +1,248 @@
+//! A broker as its log, with a note on how that log differs from what it should be.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::lang::plural;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Fill, Label, Lane, Pointer, PointerShape, Tile};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use super::partition::Shown;
+use super::{Note, broker_name, listed, note};
+use crate::protocol::broker::Replica;
+use crate::protocol::{Acks, Item};
+
+pub(super) fn lane(shown: &Shown<'_>, node: NodeId, labels_pointers: bool) -> Lane {
+    let lang = shown.lang;
+    let lane =
+        Lane { labels_pointers, ..Lane::new(Some(Address::Node(node)), broker_name(node), Vec::new()) };
+    let Some(replica) = shown.replica(node) else {
+        return lane.note(word!(lang, "no replica", "没有副本"), Tone::Plain);
+    };
+    let high_watermark = replica.high_watermark;
+    let label = Label::or(say!(lang, "high watermark {high_watermark}", "高水位 {high_watermark}"), "");
+    let line = |after| Pointer::new(after, PointerShape::Line, Tone::Plain, label);
+    let (status, tone) = status(shown, node, replica);
+    let mut tiles: Vec<_> = shown.offsets().map(|offset| tile(shown, replica, offset)).collect();
+    let (remark, remark_tone) = if shown.leader().is_some() && shown.state.leader == Some(node) {
+        // In a longer log, other records may have taken the offsets of the lost ones.
+        if replica.log.end() == 0 && shown.offsets().start == 0 {
+            let label = |item| Label::or(say!(lang, "{item} lost", "{item} 丢失"), format!("{item}"));
+            tiles = Vec::from_iter(
+                shown.lost().next().map(|item| Some(Tile::new(label(item), Fill::Outlined, Tone::Bad))),
+            );
+        }
+        leader_note(shown, replica)
+    } else {
+        follower_note(shown, node, replica)
+    };
+    Lane {
+        tiles,
+        on_disk: shown.columns_before(replica.flushed),
+        pointers: Vec::from_iter(shown.column(high_watermark).map(line)),
+        ..lane.status(status, tone).note(remark, remark_tone)
+    }
+}
+
+fn tile(shown: &Shown<'_>, replica: &Replica, offset: u64) -> Option<Tile> {
+    let entry = replica.log.get(offset)?;
+    let (item, epoch) = (entry.item, entry.epoch);
+    let fill = if offset < replica.high_watermark { Fill::Filled } else { Fill::Outlined };
+    let is_harmful = diverges(shown, replica, offset) || misplacement(shown, replica, offset).is_some();
+    let hint = say!(
+        shown.lang,
+        "offset {offset}: record {item}, epoch {epoch}",
+        "位移 {offset}：记录 {item}，纪元 {epoch}"
+    );
+    let tone = if is_harmful { Tone::Bad } else { Tone::Era(epoch.into()) };
+    Some(Tile::new(item.to_string(), fill, tone).corner(epoch).hint(hint))
+}
+
+fn diverges(shown: &Shown<'_>, replica: &Replica, offset: u64) -> bool {
+    shown.leader().is_some_and(|leader| leader.log.get(offset) != replica.log.get(offset))
+}
+
+enum Misplacement {
+    Duplicate(Item),
+    Late { item: Item, after: Item },
+}
+
+/// Compares a record with the same producer's earlier records in view.
+fn misplacement(shown: &Shown<'_>, replica: &Replica, offset: u64) -> Option<Misplacement> {
+    let item = replica.log.get(offset)?.item;
+    let mut earlier =
+        (shown.offsets().start..offset).filter_map(|offset| Some(replica.log.get(offset)?.item));
+    if earlier.clone().any(|other| other == item) {
+        return Some(Misplacement::Duplicate(item));
+    }
+    let after = earlier.find(|other| other.producer == item.producer && other.sequence > item.sequence)?;
+    Some(Misplacement::Late { item, after })
+}
+
+fn status(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
+    let lang = shown.lang;
+    let is_registered = shown.cluster.node(node).and_then(|it| it.broker()?.epoch).is_some();
+    let (text, tone) = if shown.cluster.node(node).is_none() {
+        (word!(lang, "not running", "未运行"), Tone::Absent)
+    } else if replica.is_leader() && replica.state.leader_epoch == shown.state.leader_epoch {
+        (word!(lang, "leader", "领导者"), Tone::Leader)
+    } else if replica.is_leader() {
+        return (
+            Label::or(word!(lang, "stale leader", "过期的领导者"), word!(lang, "stale", "过期")),
+            Tone::Bad,
+        );
+    } else if !is_registered {
+        (word!(lang, "starting", "启动中"), Tone::Contender)
+    } else if shown.state.leader == Some(node) {
+        (word!(lang, "elected", "已当选"), Tone::Contender)
+    } else if shown.state.isr.contains(node) {
+        let text = word!(lang, "in-sync follower", "同步的跟随者");
+        return (Label::or(text, word!(lang, "in sync", "同步")), Tone::Member);
+    } else {
+        (word!(lang, "out of sync", "未同步"), Tone::Contender)
+    };
+    (text.into(), tone)
+}
+
+fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
+    let (options, lang) = (shown.options, shown.lang);
+    if let Some(lost) = listed(shown.lost(), lang) {
+        return note(
+            say!(lang, "{lost} lost: not in the leader's log", "{lost} 已丢失：不在领导者的日志中"),
+            say!(lang, "lost: {lost}", "丢失：{lost}"),
+            Tone::Bad,
+        );
+    }
+    match shown.offsets().find_map(|offset| misplacement(shown, replica, offset)) {
+        Some(Misplacement::Duplicate(item)) => {
+            return note(
+                say!(lang, "duplicate: {item} was appended again", "重复：{item} 被再次追加"),
+                say!(lang, "duplicate {item}", "{item} 重复"),
+                Tone::Bad,
+            );
+        }
+        Some(Misplacement::Late { item, after }) => {
+            return note(
+                say!(lang, "out of order: {item} was sent before {after}", "乱序：{item} 先于 {after} 发出"),
+                say!(lang, "{item} out of order", "{item} 乱序"),
+                Tone::Bad,
+            );
+        }
+        None => {}
+    }
+    let (in_sync, needed) = (replica.state.isr.len(), options.min_insync_replicas);
+    if in_sync < needed && options.acks == Acks::All {
+        return note(
+            say!(
+                lang,
+                "refuses writes: {in_sync} in sync, {needed} required",
+                "拒绝写入：{in_sync} 个同步，需要 {needed} 个"
+            ),
+            say!(lang, "refuses writes", "拒绝写入"),
+            Tone::Contender,
+        );
+    }
+    if in_sync < needed
+        && !options.break_rules.commit_below_min_isr
+        && replica.high_watermark < replica.log.end()
+    {
+        return note(
+            say!(
+                lang,
+                "cannot commit: {in_sync} in sync, {needed} required",
+                "无法提交：{in_sync} 个同步，需要 {needed} 个"
+            ),
+            say!(lang, "cannot commit", "无法提交"),
+            Tone::Contender,
+        );
+    }
+    let uncommitted = replica.log.iter_from(replica.high_watermark).map(|entry| entry.item);
+    if let Some(items) = listed(uncommitted, lang) {
+        return note(
+            say!(lang, "waits for in-sync replicas to fetch {items}", "等待同步副本拉取 {items}"),
+            say!(lang, "uncommitted: {items}", "未提交：{items}"),
+            Tone::Plain,
+        );
+    }
+    let retries = shown.cluster.monitor().deduplications;
+    if retries > 0 && options.partitions == 1 {
+        return note(
+            say!(
+                lang,
+                "retries recognized, not appended again: {retries}",
+                "已识别、未重复追加的重试：{retries}"
+            ),
+            say!(lang, "retry deduplicated", "重试已去重"),
+            Tone::Good,
+        );
+    }
+    if replica.log.end() == 0 {
+        return (word!(lang, "no records", "没有记录").into(), Tone::Plain);
+    }
+    note(
+        say!(lang, "all its records are committed", "它的记录都已提交"),
+        say!(lang, "all committed", "都已提交"),
+        Tone::Good,
+    )
+}
+
+fn follower_note(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
+    let (rules, lang) = (&shown.options.break_rules, shown.lang);
+    let Some(leader) = shown.leader() else { return leaderless_note(shown, node, replica) };
+    let divergent = shown.offsets().filter(|offset| diverges(shown, replica, *offset));
+    if let Some(items) = listed(divergent.filter_map(|offset| Some(replica.log.get(offset)?.item)), lang) {
+        // With these rules broken, a follower may never notice.
+        if rules.ignore_epoch_gaps || rules.truncate_to_high_watermark {
+            return note(
+                say!(lang, "diverges from the leader's log at {items}", "在 {items} 处与领导者的日志有分歧"),
+                say!(lang, "diverged", "有分歧"),
+                Tone::Bad,
+            );
+        }
+        return note(
+            say!(lang, "{items} will be truncated to match the leader", "{items} 将被截断，以与领导者一致"),
+            say!(lang, "will be truncated", "将被截断"),
+            Tone::Bad,
+        );
+    }
+    match leader.log.end().saturating_sub(replica.log.end()) {
+        0 if leader.log.end() == 0 && shown.cluster.node(node).is_none() => note(
+            say!(lang, "no records on its disk", "磁盘上没有记录"),
+            say!(lang, "empty", "空"),
+            Tone::Plain,
+        ),
+        0 if leader.log.end() == 0 => (word!(lang, "no records", "没有记录").into(), Tone::Plain),
+        0 => note(
+            say!(lang, "matches the leader", "与领导者一致"),
+            say!(lang, "up to date", "已追上"),
+            Tone::Plain,
+        ),
+        behind => note(
+            say!(lang, "{behind} record{} behind", "落后 {behind} 条记录{:.0}", plural(behind)),
+            say!(lang, "{behind} behind", "落后 {behind} 条"),
+            Tone::Plain,
+        ),
+    }
+}
+
+/// Without a leader to compare with, what matters is whether this replica would be a safe choice.
+fn leaderless_note(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
+    let lang = shown.lang;
+    let partition = shown.cluster.monitor().partitions.get(usize::from(shown.number));
+    let missing = partition.into_iter().flat_map(|(ledger, _)| ledger.committed.iter_from(replica.log.end()));
+    if let Some(items) = listed(missing.map(|entry| entry.item), lang) {
+        return note(
+            say!(lang, "lacks committed {items}", "缺少已提交的 {items}"),
+            say!(lang, "lacks {items}", "缺少 {items}"),
+            Tone::Bad,
+        );
+    }
+    if shown.state.elr.contains(node) {
+        return note(
+            say!(lang, "still eligible to lead", "仍有资格当选"),
+            say!(lang, "eligible", "有资格"),
+            Tone::Plain,
+        );
+    }
+    (Label::default(), Tone::Plain)
+}

@@ -1,0 +1,163 @@
+//! The queue in Watch: the brokers' logs of one partition, between the producer and the consumers.
+
+mod brokers;
+mod group;
+mod partition;
+mod sides;
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Card, Fill, Label, Lanes, Picture, PointerShape, Symbol, Text};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::Address;
+
+use self::partition::Shown;
+use super::properties::rule_text;
+use crate::protocol::{Item, Queue};
+
+/// More brokers than this share one card, because there is no room for messages between them.
+const BROKER_CARDS_MAX: u16 = 3;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Width {
+    Wide,
+    Narrow,
+}
+
+/// A remark and its color.
+type Note = (Label, Tone);
+
+pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
+    let (shown, lang) = (Shown::new(moment), moment.lang);
+    let mut blocks = Vec::from_iter(broken_rule(moment));
+    blocks.push(Block::either(wide(&shown), narrow(&shown)));
+    let picture = with_links(Picture::new(Block::column(blocks)), &shown)
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Era(0)),
+            Label::or(word!(lang, "committed record", "已提交的记录"), word!(lang, "committed", "已提交")),
+        )
+        .explain(
+            Symbol::Tile(Fill::Outlined, Tone::Era(0)),
+            Label::or(
+                word!(lang, "not known to be committed", "尚不知已提交"),
+                word!(lang, "unconfirmed", "尚未确定"),
+            ),
+        )
+        .explain(
+            Symbol::Corner("0".to_owned()),
+            Label::or(word!(lang, "leader epoch", "领导者纪元"), word!(lang, "epoch", "纪元")),
+        )
+        .explain(Symbol::Pointer(PointerShape::Line, Tone::Plain), word!(lang, "high watermark", "高水位"))
+        .explain(
+            Symbol::Disk,
+            Label::or(word!(lang, "flushed to disk", "已刷盘"), word!(lang, "on disk", "已刷盘")),
+        );
+    if moment.options().consumers == 0 {
+        return picture;
+    }
+    picture
+        .explain(
+            Symbol::Pointer(PointerShape::Triangle, Tone::Contender),
+            word!(lang, "committed offset", "已提交位移"),
+        )
+        .explain(
+            Symbol::Pointer(PointerShape::HollowTriangle, Tone::Contender),
+            word!(lang, "position", "消费位置"),
+        )
+}
+
+/// Records flow from the producers through the leader to the consumers that read the partition.
+fn with_links(picture: Picture, shown: &Shown<'_>) -> Picture {
+    let Some(leader) = shown.state.leader else { return picture };
+    let producer = NodeId(shown.options.producer_nodes().start);
+    picture
+        .link(Address::Node(producer), [Address::Node(leader)])
+        .link(Address::Node(leader), group::readers(shown))
+}
+
+fn wide(shown: &Shown<'_>) -> Block {
+    let mut left = vec![sides::controller(shown, Width::Wide), sides::producer(shown, Width::Wide)];
+    left.extend(sides::clients(shown));
+    let mut columns = vec![Block::column(left).gaps(12, 28).weight(3), logs(shown, Width::Wide).weight(11)];
+    if shown.options.consumers > 0 {
+        let mut right = vec![group::policy(shown).secondary()];
+        right.extend(group::consumers(shown, Width::Wide));
+        columns.push(Block::column(right).weight(3));
+    }
+    Block::row(columns).gaps(80, 8)
+}
+
+fn narrow(shown: &Shown<'_>) -> Block {
+    let top = vec![sides::producer(shown, Width::Narrow), sides::controller(shown, Width::Narrow)];
+    let mut rows = vec![Block::row(top).gaps(8, 8), logs(shown, Width::Narrow)];
+    if shown.options.consumers > 0 {
+        rows.push(group::policy(shown).aside());
+        rows.push(Block::row(group::consumers(shown, Width::Narrow)).gaps(8, 8).secondary());
+    }
+    Block::column(rows)
+}
+
+/// A row for each broker, and below them what the group has processed.
+fn logs(shown: &Shown<'_>, width: Width) -> Block {
+    let (options, lang) = (shown.options, shown.lang);
+    let machines = options.brokers <= BROKER_CARDS_MAX;
+    let labels_pointers = machines && (width == Width::Wide || options.brokers == 1);
+    let ids = (0..options.brokers).map(NodeId);
+    let mut rows: Vec<_> = ids.clone().map(|node| brokers::lane(shown, node, labels_pointers)).collect();
+    rows.extend((options.consumers > 0).then(|| group::lane(shown)));
+    let lanes = Lanes {
+        axis: word!(lang, "offset", "位移").into(),
+        columns: shown.offsets().map(|offset| offset.to_string()).collect(),
+        rows,
+        machines,
+        name_width: 120,
+        tile_width: 36,
+        note_width: 200,
+        ..Lanes::default()
+    };
+    let logs = if machines {
+        lanes.block()
+    } else {
+        Card::new(ids.map(Address::Node), word!(lang, "brokers", "broker")).with(lanes).block()
+    };
+    if options.partitions == 1 {
+        return logs;
+    }
+    let number = shown.number;
+    let title = say!(lang, "Partition {number} (p{number})", "分区 {number}（p{number}）");
+    let mut blocks = vec![Text::new(title).bold().block(), logs];
+    let others = (0..options.partitions).filter(|other| *other != number);
+    blocks.push(Block::column(others.map(|other| shown.summary(other).block()).collect()).gaps(0, 0).aside());
+    Block::column(blocks).gaps(12, 4)
+}
+
+fn broken_rule(moment: &Moment<'_, Queue>) -> Option<Block> {
+    let lang = moment.lang;
+    let rule = moment.options().first_broken_rule()?;
+    let (name, text) = (rule.name, rule_text(rule.name, lang).unwrap_or(rule.meaning).trim());
+    let label = Label::or(
+        say!(lang, "Broken on purpose: {text}", "故意违反规则：{text}"),
+        say!(lang, "Broken: {}", "违反规则：{}", name.replace('_', " ")),
+    );
+    Some(Text::new(label).tone(Tone::Bad).block())
+}
+
+fn broker_name(node: NodeId) -> String {
+    format!("broker {}", node.0 + 1)
+}
+
+/// One or two records by name, or the first of more.
+fn listed(items: impl IntoIterator<Item = Item>, lang: Lang) -> Option<String> {
+    let mut items = items.into_iter();
+    let first = items.next()?;
+    Some(match (items.next(), items.next()) {
+        (None, _) => first.to_string(),
+        (Some(second), None) => say!(lang, "{first}, {second}", "{first}、{second}"),
+        (Some(_), Some(_)) => say!(lang, "{first} etc.", "{first} 等"),
+    })
+}
+
+fn note(text: String, short: String, tone: Tone) -> Note {
+    (Label::or(text, short), tone)
+}

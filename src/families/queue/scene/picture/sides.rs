@@ -1,0 +1,133 @@
+//! The cards of the producers, the controllers and the clients.
+
+use std::ops::Range;
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Card, CardStyle, Label, Text};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use super::partition::Shown;
+use super::{Width, broker_name, listed};
+use crate::protocol::{Acks, Item, Queue, Role};
+
+fn addresses(nodes: Range<u16>) -> impl Iterator<Item = Address> {
+    nodes.map(|node| Address::Node(NodeId(node)))
+}
+
+fn record_name(serial: u32) -> String {
+    Item { producer: 0, sequence: 0, serial, key: 0 }.to_string()
+}
+
+fn lines(texts: Vec<Text>) -> Block {
+    Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 1)
+}
+
+pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
+    let (options, lang) = (shown.options, shown.lang);
+    let title = match options.producers {
+        1 => say!(lang, "producer", "生产者"),
+        count => say!(lang, "{count} producers", "{count} 个生产者"),
+    };
+    let acks = match options.acks {
+        Acks::Zero => "acks = 0",
+        Acks::One => "acks = 1",
+        Acks::All => "acks = all",
+    };
+    let setting = if options.idempotent {
+        Label::or(say!(lang, "{acks}, idempotent", "{acks}，幂等"), acks)
+    } else {
+        acks.into()
+    };
+    let producers: Vec<_> = options
+        .producer_nodes()
+        .filter_map(|node| match shown.cluster.node(NodeId(node)) {
+            Some(Queue(Role::Producer(producer))) => Some(producer),
+            _ => None,
+        })
+        .collect();
+    let pending = || producers.iter().flat_map(|producer| producer.unacknowledged());
+    let done = match producers.as_slice() {
+        [producer] => producer.settled().checked_sub(1).map(|last| match last {
+            0 => record_name(0),
+            _ => format!("{}–{}", record_name(0), record_name(last)),
+        }),
+        _ => None,
+    };
+    let done = done.map(|items| match options.acks {
+        Acks::Zero => Label::or(say!(lang, "{items} sent", "{items} 已发送"), ""),
+        _ => Label::or(
+            say!(lang, "{items} acknowledged", "{items} 已获确认"),
+            say!(lang, "{items} acked", "{items} 已确认"),
+        ),
+    });
+    let waiting = listed(pending(), lang).map(|items| {
+        Label::or(
+            say!(lang, "{items} unacknowledged", "{items} 未获确认"),
+            say!(lang, "waits: {items}", "等待 {items}"),
+        )
+    });
+    let mut texts = vec![Text::new(setting)];
+    if width == Width::Narrow {
+        texts.push(Text::new(waiting.or(done).unwrap_or_default()));
+    } else {
+        let lost = listed(shown.lost(), lang).map(|items| say!(lang, "lost: {items}", "已丢失：{items}"));
+        texts.push(Text::new(done.unwrap_or_default()).bold());
+        texts.push(match lost {
+            Some(lost) => Text::new(lost).tone(Tone::Bad).bold(),
+            None => Text::new(waiting.unwrap_or_default()),
+        });
+    }
+    Card::new(addresses(options.producer_nodes()), title).with(lines(texts)).block()
+}
+
+pub(super) fn controller(shown: &Shown<'_>, width: Width) -> Block {
+    let (options, state, lang) = (shown.options, shown.state, shown.lang);
+    let nodes = options.first_controller()..shown.cluster.setup().nodes;
+    let title = match nodes.len() {
+        1 => say!(lang, "controller", "控制器"),
+        count => say!(lang, "{count} controllers", "{count} 个控制器"),
+    };
+    let epoch = state.leader_epoch;
+    let leader = match state.leader.map(broker_name) {
+        Some(leader) => Text::new(Label::or(
+            say!(lang, "{leader} leads epoch {epoch}", "{leader} 领导纪元 {epoch}"),
+            say!(lang, "{leader} leads", "{leader} 领导"),
+        )),
+        None => Text::new(word!(lang, "no leader", "没有领导者")).tone(Tone::Bad).bold(),
+    };
+    let (in_sync, needed) = (state.isr.len(), options.min_insync_replicas);
+    let isr = Text::new(Label::or(
+        say!(lang, "{in_sync} in sync (ISR), min. {needed}", "同步副本（ISR）{in_sync}，至少 {needed}"),
+        say!(lang, "{in_sync} in sync, min. {needed}", "同步 {in_sync}，至少 {needed}"),
+    ));
+    let policy = if options.unclean_election {
+        Some(Label::or(
+            word!(lang, "unclean election is on", "允许非同步选举"),
+            word!(lang, "unclean election", "非同步选举"),
+        ))
+    } else {
+        options.elect_last_known_leader.then(|| {
+            Label::or(
+                word!(lang, "prefers the last leader", "优先选上一任领导者"),
+                word!(lang, "last leader", "选上一任"),
+            )
+        })
+    };
+    let mut texts = vec![leader];
+    texts.extend((width == Width::Wide || policy.is_none()).then_some(isr));
+    texts.extend(policy.map(|policy| Text::new(policy).tone(Tone::Bad)));
+    Card::new(addresses(nodes), title).style(CardStyle::Supporting).with(lines(texts)).block()
+}
+
+pub(super) fn clients(shown: &Shown<'_>) -> Option<Block> {
+    let (clients, lang) = (shown.cluster.clients(), shown.lang);
+    let title = match clients.len() {
+        0 => return None,
+        1 => say!(lang, "client", "客户端"),
+        count => say!(lang, "{count} clients", "{count} 个客户端"),
+    };
+    let addresses = clients.iter().map(|client| Address::Client(client.id));
+    Some(Card::new(addresses, title).style(CardStyle::Supporting).block().aside())
+}
