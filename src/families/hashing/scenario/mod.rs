@@ -27,7 +27,7 @@ impl Presets for Dynamo {
         ("consistent-hashing/hot-key", "answers >= 16"),
         ("consistent-hashing/hot-key-bounded", "answers >= 16"),
         ("consistent-hashing/weights", "answers >= 1"),
-        ("consistent-hashing/hinted-handoff", "cluster.split and any node.hints >= 1"),
+        ("consistent-hashing/hinted-handoff", "cluster.split and n2.hints >= 2"),
         ("consistent-hashing/siblings", "c3 was answered"),
         ("consistent-hashing/missed-write", "c2 was answered"),
         ("consistent-hashing/no-missed-write", "cluster.split and c2 was answered"),

@@ -11,7 +11,7 @@ use crate::protocol::store::{Dynamo, Options, Place, Status};
 use crate::protocol::{Algorithm, Ketama, Placement, measure};
 
 /// Whether the keys of a range of the circle belong to the point at its end.
-fn has_ranges(algorithm: Algorithm) -> bool {
+pub(super) fn has_ranges(algorithm: Algorithm) -> bool {
     matches!(algorithm, Algorithm::Ring | Algorithm::Ketama | Algorithm::KetamaLibmemcached)
 }
 

@@ -72,6 +72,28 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
     }
 }
 
+/// The one field that a message's pill shows.
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    let keys = |keys: usize| say!(lang, "{keys} key{}", "{keys} 个键{:.0}", plural(keys));
+    match message {
+        Message::Forward { command, .. } => command.key().to_string(),
+        Message::ForwardAnswer { answer, .. } => super::answer_text(answer, lang),
+        Message::Read { place, .. } | Message::Write { place, hint: None, .. } => place.key.to_string(),
+        Message::Write { hint: Some(owner), .. } => say!(lang, "hint for {owner}", "替 {owner} 暂存"),
+        Message::ReadAnswer { siblings, .. } => siblings_text(siblings),
+        Message::Offer { keys: offered, .. } => keys(offered.len()),
+        Message::OfferAnswer { wanted, .. } => say!(lang, "needs {}", "需要 {} 个", wanted.len()),
+        Message::Handoff { items, .. } | Message::Range { items, .. } | Message::Leaves { items, .. } => {
+            keys(items.len())
+        }
+        Message::WriteAnswer { .. }
+        | Message::HandoffAnswer { .. }
+        | Message::Fetch { .. }
+        | Message::Tree { .. }
+        | Message::Gossip { .. } => String::new(),
+    }
+}
+
 fn keys_text(kind: &str, keys: usize, lang: Lang) -> String {
     let s = plural(keys);
     say!(lang, "{kind}: {keys} key{s}", "{kind}：{keys} 个键")

@@ -7,6 +7,7 @@ pub mod headline;
 mod key;
 mod messages;
 mod option_labels;
+mod picture;
 mod properties;
 mod reasons;
 mod tables;
@@ -19,6 +20,8 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Field, Inspection, Quorum, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
@@ -124,6 +127,14 @@ impl Portray for Dynamo {
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         option_labels::label(field, lang)
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
     }
 
     fn face(kind: u8) -> Face {

@@ -21,5 +21,6 @@ mod hashing_limits;
 mod hashing_properties;
 mod hashing_store;
 mod headlines;
+mod picture;
 mod scenarios;
 mod step_rules;

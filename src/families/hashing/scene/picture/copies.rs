@@ -1,0 +1,93 @@
+//! Which nodes hold which versions of a key.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Tile};
+use lamplight_scene::{Lang, say, word};
+
+use crate::protocol::store::{Dynamo, Held, Place, Ring, Siblings, Version};
+
+pub(super) struct Copies<'a> {
+    /// The preference list.
+    pub replicas: Vec<NodeId>,
+    /// The versions that no other version supersedes.
+    pub latest: Siblings,
+    held: Vec<(NodeId, &'a Held)>,
+}
+
+impl<'a> Copies<'a> {
+    /// A crashed node's disk is read only if the node is one of `drawn`, because that is slow.
+    pub(super) fn new(moment: &'a Moment<'_, Dynamo>, ring: &Ring, place: &Place, drawn: &[NodeId]) -> Self {
+        let held = |id| {
+            let node = if drawn.contains(&id) { moment.state(id) } else { moment.cluster.node(id) };
+            Some((id, node?.held(place).filter(|held| !held.siblings.is_empty())?))
+        };
+        let held: Vec<_> = moment.node_ids().filter_map(held).collect();
+        let latest = held.iter().fold(Siblings::default(), |all, (_, held)| all.merge(&held.siblings));
+        Copies { replicas: ring.owners(place, moment.options()), latest, held }
+    }
+
+    pub(super) fn on(&self, node: NodeId) -> Option<&'a Held> {
+        self.held.iter().find(|(other, _)| *other == node).map(|(_, held)| *held)
+    }
+
+    /// Whether a node lacks one of the latest versions.
+    pub(super) fn is_behind(&self, node: NodeId) -> bool {
+        self.latest
+            .iter()
+            .any(|version| self.on(node).is_none_or(|held| !held.siblings.include(&version.dot)))
+    }
+
+    /// Each fallback node with the replica that it keeps the key for.
+    pub(super) fn hints(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+        self.held.iter().flat_map(|(node, held)| held.hints.iter().map(|replica| (*node, *replica)))
+    }
+
+    pub(super) fn tone(&self, node: NodeId) -> Tone {
+        match self.on(node) {
+            Some(held) if !held.hints.is_empty() => Tone::Contender,
+            _ if self.is_behind(node) => Tone::Bad,
+            _ => Tone::Member,
+        }
+    }
+}
+
+pub(super) fn value(version: &Version, lang: Lang) -> &str {
+    if version.is_deleted { word!(lang, "deleted", "已删除") } else { &version.value }
+}
+
+/// A row for each key, and a column for each node.
+pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], nodes: &[NodeId]) -> Block {
+    let lang = moment.lang;
+    let row = |place: &Place| {
+        let copies = Copies::new(moment, ring, place, nodes);
+        let tile = |&node: &NodeId| {
+            let text: Label = match copies.on(node) {
+                Some(Held { hints, .. }) if !hints.is_empty() => {
+                    let replica = hints.first()?;
+                    Label::or(say!(lang, "hint for {replica}", "替 {replica} 暂存"), format!("→ {replica}"))
+                }
+                Some(_) if copies.is_behind(node) => word!(lang, "stale", "过时").into(),
+                Some(_) => word!(lang, "latest", "最新").into(),
+                None if !copies.replicas.contains(&node) => return None,
+                None if copies.latest.is_empty() => {
+                    return Some(Tile::new(word!(lang, "no value", "没有值"), Fill::Outlined, Tone::Absent));
+                }
+                None => return Some(Tile::new(word!(lang, "missing", "缺失"), Fill::Outlined, Tone::Bad)),
+            };
+            Some(Tile::new(text, Fill::Filled, copies.tone(node)))
+        };
+        Lane::new(None, &*place.key, nodes.iter().map(tile).collect())
+    };
+    Lanes {
+        title: word!(lang, "The copies of each key", "各个键的副本").into(),
+        columns: nodes.iter().map(NodeId::to_string).collect(),
+        focus: Some(0),
+        rows: keys.iter().map(row).collect(),
+        name_width: 60,
+        tile_width: 60,
+        ..Lanes::default()
+    }
+    .block()
+}

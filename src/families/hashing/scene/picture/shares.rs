@@ -1,0 +1,289 @@
+//! Each node's share of the keys or of the requests, as a bar of tiles.
+
+use std::cmp::Reverse;
+use std::iter::repeat_n;
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::circle::{Placed, ratio_text};
+use lamplight_scene::lang::plural;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{
+    Block, Card, CardStyle, Fill, Label, Lane, Lanes, Pointer, PointerShape, Text, Tile,
+};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use crate::protocol::store::{Dynamo, Place, Status};
+use crate::scene::role_text;
+
+const COLUMNS: usize = 18;
+/// Up to this many nodes have a card each, with room for messages between them.
+const CARDS_MAX: u16 = 6;
+const WIDE_ROWS_MAX: usize = 12;
+const NARROW_ROWS_MAX: usize = 5;
+
+/// The keys of which a node is the primary, before and after the membership change.
+#[derive(Clone, Copy, Default)]
+struct Share {
+    kept: usize,
+    arrived: usize,
+    awaited: usize,
+    given_up: usize,
+    /// Awaited keys of which it is the primary already.
+    missing: usize,
+    /// Kept keys that it has yet to fetch again after losing its disk.
+    unfilled: usize,
+}
+
+impl Share {
+    fn after(self) -> usize {
+        self.kept + self.arrived + self.awaited
+    }
+}
+
+fn shares(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Vec<Share> {
+    let mut shares = vec![Share::default(); moment.cluster.nodes().len()];
+    for (index, key) in placed.keys.iter().enumerate() {
+        let owners = key.owners;
+        let is_awaited = moment.circle.is_some_and(|circle| circle.is_on_its_way(index));
+        if let Some(share) = shares.get_mut(owners.then.index()) {
+            let refilling = moment.cluster.node(owners.then).filter(|node| node.entry().refilling);
+            let place = || Place { position: key.position, key: key.name.clone() };
+            share.unfilled +=
+                usize::from(!owners.moves() && refilling.is_some_and(|node| node.held(&place()).is_none()));
+            share.kept += usize::from(!owners.moves());
+            share.arrived += usize::from(owners.moves() && !is_awaited);
+            share.awaited += usize::from(is_awaited);
+            share.missing += usize::from(is_awaited && owners.now == owners.then);
+        }
+        if let Some(share) = shares.get_mut(owners.before.index()) {
+            share.given_up += usize::from(owners.moves());
+        }
+    }
+    shares
+}
+
+/// Rounds the running total rather than each segment, so that equal totals give equally long bars.
+fn bar(segments: &[(usize, Fill, Tone)], unit: usize) -> Vec<Option<Tile>> {
+    let (mut tiles, mut total) = (Vec::new(), 0);
+    for &(count, fill, tone) in segments {
+        total += count;
+        let length = ((total + unit / 2) / unit).saturating_sub(tiles.len());
+        tiles.extend(repeat_n(Some(Tile::new("", fill, tone)), length));
+    }
+    tiles
+}
+
+fn even_share(moment: &Moment<'_, Dynamo>, total: usize, members: usize, unit: usize) -> Vec<Pointer> {
+    let Some(mean) = (total + members / 2).checked_div(members).filter(|_| total > 0) else {
+        return Vec::new();
+    };
+    let label = say!(moment.lang, "mean: {mean}", "平均：{mean}");
+    vec![Pointer::new(((mean + unit / 2) / unit).min(COLUMNS) as u16, PointerShape::Line, Tone::Plain, label)]
+}
+
+/// What is unusual about a node, in words and in short.
+fn condition(
+    moment: &Moment<'_, Dynamo>,
+    placed: &Placed,
+    id: NodeId,
+    share: Share,
+) -> Option<(Label, Tone)> {
+    let lang = moment.lang;
+    let short = |text: String, short: &str, tone| Some((Label::or(text, short), tone));
+    let Some(node) = moment.cluster.node(id) else {
+        let is_removed = placed.members.before.contains(&id)
+            && !placed.members.now.contains(&id)
+            && !placed.members.now.is_empty();
+        return if is_removed {
+            short(
+                say!(lang, "down, and no longer a member", "已停机，不再是成员"),
+                word!(lang, "down", "停机"),
+                Tone::Absent,
+            )
+        } else {
+            Some((word!(lang, "not running", "未运行").into(), Tone::Absent))
+        };
+    };
+    let (entry, held) = (node.entry(), node.data().len());
+    let role = role_text(entry, lang);
+    match entry.status {
+        _ if entry.refilling => short(
+            say!(lang, "lost its disk; copies refilled so far: {held}", "磁盘丢失；已恢复 {held} 个副本"),
+            word!(lang, "lost its disk", "磁盘丢失"),
+            Tone::Bad,
+        ),
+        Status::Member if share.missing > 0 && !node.is_recovering() => short(
+            say!(
+                lang,
+                "is primary of {} key{} that it lacks",
+                "是 {} 个键的主节点，却没有它们{:.0}",
+                share.missing,
+                plural(share.missing)
+            ),
+            &say!(lang, "lacks {}", "缺 {} 个", share.missing),
+            Tone::Bad,
+        ),
+        Status::Member if !placed.members.before.contains(&id) => short(
+            say!(lang, "joined, and takes {}", "已加入，接管 {} 个", share.after()),
+            word!(lang, "joined", "已加入"),
+            Tone::Leader,
+        ),
+        Status::Member => None,
+        Status::Joining => short(
+            say!(lang, "joining: {} of {} arrived", "加入中：已到达 {} / {}", share.arrived, share.after()),
+            role,
+            Tone::Leader,
+        ),
+        Status::Leaving => {
+            short(say!(lang, "leaving: hands off its keys", "离开中：正在移交键"), role, Tone::Leader)
+        }
+        Status::Outside if placed.members.before.contains(&id) => short(
+            say!(lang, "has left, and gives up {}", "已离开，让出 {} 个", share.given_up),
+            word!(lang, "has left", "已离开"),
+            Tone::Leader,
+        ),
+        Status::Outside => Some((word!(lang, "not a member", "不是成员").into(), Tone::Plain)),
+    }
+}
+
+pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
+    let (options, lang, shares) = (moment.options(), moment.lang, shares(moment, placed));
+    let longest = shares.iter().map(|share| share.after() + share.given_up).max().unwrap_or(0);
+    let (unit, keys, members) =
+        (longest.div_ceil(COLUMNS).max(1), placed.keys.len(), placed.members.then.len());
+    let row = |(id, share): (NodeId, &Share)| {
+        let segments = [
+            (share.kept - share.unfilled, Fill::Filled, Tone::Owner(id.0)),
+            (share.arrived, Fill::Solid, Tone::Leader),
+            (share.awaited + share.unfilled, Fill::Outlined, Tone::Leader),
+            (share.given_up, Fill::Outlined, Tone::Absent),
+        ];
+        let (before, after) = (share.kept + share.given_up, share.after());
+        let count = if placed.has_change() { format!("{before} → {after}") } else { after.to_string() };
+        let (note, tone) = condition(moment, placed, id, *share).unwrap_or_else(|| {
+            let (ratio, weight) = (ratio_text(after, keys, members), options.weight(id));
+            let text = if placed.has_change() {
+                let (gained, given_up) = (after - share.kept, share.given_up);
+                match (gained, given_up) {
+                    (0, 0) => say!(lang, "unchanged", "不变"),
+                    (0, _) => say!(lang, "gives up {given_up}", "让出 {given_up} 个"),
+                    (_, 0) => say!(lang, "takes {gained}", "接管 {gained} 个"),
+                    _ => say!(
+                        lang,
+                        "gives up {given_up}, takes {gained}",
+                        "让出 {given_up} 个，接管 {gained} 个"
+                    ),
+                }
+            } else if options.weights.is_empty() {
+                say!(lang, "{ratio} × the mean", "平均值的 {ratio} 倍")
+            } else {
+                say!(lang, "weight {weight}: {ratio} × the mean", "权重 {weight}：平均值的 {ratio} 倍")
+            };
+            (Label::or(text, ""), Tone::Plain)
+        });
+        let name = Label::or(format!("{id}: {count}"), format!("{id}: {after}"));
+        Lane::new(Some(Address::Node(id)), name, bar(&segments, unit)).note(note, tone)
+    };
+    let rows: Vec<Lane> = moment.node_ids().zip(&shares).map(row).collect();
+    let counted = say!(lang, "Keys per node", "各节点的键数");
+    let title = match options.settings().virtual_nodes {
+        Some(count) => Label::or(
+            say!(
+                lang,
+                "Keys per node, as primary (1 tile = {unit}) · virtual nodes: {count}",
+                "各节点作为主节点的键数（每格 {unit} 个） · 虚拟节点：{count}"
+            ),
+            say!(lang, "{counted} · virtual nodes: {count}", "{counted} · 虚拟节点：{count}"),
+        ),
+        None => Label::or(
+            say!(
+                lang,
+                "Keys per node, as primary (1 tile = {unit})",
+                "各节点作为主节点的键数（每格 {unit} 个）"
+            ),
+            counted,
+        ),
+    };
+    let lanes = Lanes { title, lines: Some(even_share(moment, keys, members, unit)), rows, ..empty() };
+    let wide = if moment.cluster.setup().nodes <= CARDS_MAX {
+        Lanes { machines: true, ..lanes.clone() }.block()
+    } else {
+        shared_card(moment, lanes.clone(), WIDE_ROWS_MAX)
+    };
+    Block::either(wide, narrow(moment, lanes))
+}
+
+fn empty() -> Lanes {
+    Lanes {
+        columns: vec![String::new(); COLUMNS],
+        focus: Some(0),
+        name_width: 128,
+        tile_width: 11,
+        note_width: 190,
+        ..Lanes::default()
+    }
+}
+
+/// Keeps the rows that have something to report, then the first ones, and counts the others.
+fn shorten(moment: &Moment<'_, Dynamo>, lanes: &mut Lanes, rows_max: usize) {
+    if lanes.rows.len() <= rows_max {
+        return;
+    }
+    let mut rows: Vec<_> = std::mem::take(&mut lanes.rows).into_iter().enumerate().collect();
+    let hidden = rows.len() + 1 - rows_max;
+    rows.sort_by_key(|(_, row)| Reverse(row.note_tone != Tone::Plain));
+    rows.truncate(rows_max - 1);
+    rows.sort_by_key(|(place, _)| *place);
+    lanes.rows = rows.into_iter().map(|(_, row)| row).collect();
+    lanes.rows.push(Lane::new(None, say!(moment.lang, "{hidden} more", "另有 {hidden} 个"), Vec::new()));
+}
+
+fn shared_card(moment: &Moment<'_, Dynamo>, mut lanes: Lanes, rows_max: usize) -> Block {
+    shorten(moment, &mut lanes, rows_max);
+    let title = std::mem::take(&mut lanes.title);
+    Card::new(moment.node_ids().map(Address::Node), title).style(CardStyle::Zone).with(lanes).block()
+}
+
+/// A narrow table has no room for notes, so the most urgent one goes below it.
+fn narrow(moment: &Moment<'_, Dynamo>, mut lanes: Lanes) -> Block {
+    let urgent = moment.node_ids().zip(&lanes.rows).filter(|(_, row)| row.note_tone != Tone::Plain);
+    let remark = urgent.min_by_key(|(_, row)| row.note_tone != Tone::Bad).map(|(id, row)| {
+        let short = row.note.short.as_deref().unwrap_or_default();
+        Text::new(Label::or(format!("{id} {}", row.note.text), format!("{id} {short}"))).tone(row.note_tone)
+    });
+    shorten(moment, &mut lanes, NARROW_ROWS_MAX);
+    let lanes = Lanes { name_width: 104, tile_width: 7, ..lanes };
+    Block::column(vec![lanes.block(), remark.unwrap_or_else(|| Text::new("")).block()]).gaps(0, 2)
+}
+
+/// How many requests each of these nodes has coordinated.
+pub(super) fn of_requests(moment: &Moment<'_, Dynamo>, nodes: &[NodeId], members: usize) -> Block {
+    let lang = moment.lang;
+    let requests = |id| moment.cluster.node(id).map_or(0, Dynamo::coordinated) as usize;
+    let total: usize = moment.node_ids().map(requests).sum();
+    let unit = moment.node_ids().map(requests).max().unwrap_or(0).div_ceil(COLUMNS).max(1);
+    let row = |&id: &NodeId| {
+        let count = requests(id);
+        let is_hot = is_hot(count as u64, total as u64, members);
+        let tiles = bar(&[(count, Fill::Solid, if is_hot { Tone::Bad } else { Tone::Member })], unit);
+        let note = if is_hot { word!(lang, "hot spot", "热点") } else { "" };
+        Lane::new(Some(Address::Node(id)), format!("{id}: {count}"), tiles).note(note, Tone::Bad)
+    };
+    Lanes {
+        title: word!(lang, "Requests coordinated", "已协调的请求").into(),
+        rows: nodes.iter().map(row).collect(),
+        lines: Some(even_share(moment, total, members, unit)),
+        name_width: 70,
+        note_width: 70,
+        ..empty()
+    }
+    .block()
+}
+
+/// Whether a node has coordinated over three times its share of enough requests to tell.
+pub(super) fn is_hot(requests: u64, total: u64, members: usize) -> bool {
+    const REQUESTS_MIN: u64 = 8;
+    total >= REQUESTS_MIN && requests * members as u64 > 3 * total
+}

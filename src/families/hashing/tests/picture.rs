@@ -1,0 +1,34 @@
+//! What the picture states at a scenario's point.
+
+use lamplight_hashing::protocol::store::Dynamo;
+use lamplight_scene::Lang;
+use lamplight_scene::scenario::Presets;
+use lamplight_testkit::open;
+
+fn picture_at_point(id: &str) -> String {
+    let (_, point) = Dynamo::POINTS.iter().find(|(name, _)| *name == id).unwrap();
+    let mut bench = open::<Dynamo>(id);
+    let condition = bench.condition(point).unwrap();
+    let step = bench.until(&condition, 1, 1_000).unwrap();
+    bench.seek(step);
+    format!("{:?}", bench.frame(Lang::En).annotations.picture.unwrap().root)
+}
+
+#[test]
+fn a_note_appears_only_in_the_scenario_that_it_describes() {
+    for (shows, lacks, note) in [
+        ("hinted-handoff", "siblings", "fallback: hint for n5"),
+        ("missed-write", "no-missed-write", "1 of 3 replicas"),
+        ("broken-handover", "join", "that it lacks"),
+        ("modulo", "ring", "bucket 4: n5"),
+    ] {
+        assert!(
+            picture_at_point(&format!("consistent-hashing/{shows}")).contains(note),
+            "{shows} lacks “{note}”"
+        );
+        assert!(
+            !picture_at_point(&format!("consistent-hashing/{lacks}")).contains(note),
+            "{lacks} has “{note}”"
+        );
+    }
+}
