@@ -231,6 +231,18 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         }
     }
 
+    /// The highest index that any node has committed.
+    #[cfg(feature = "scene")]
+    pub(crate) fn committed_index(&self) -> Index {
+        self.committed.end().saturating_sub(1)
+    }
+
+    /// The term of the entry that was first committed at this index, and the term in which that happened.
+    #[cfg(feature = "scene")]
+    pub(crate) fn commitment(&self, index: Index) -> Option<(Term, Term)> {
+        self.committed.get(index).map(|committed| (committed.term, committed.in_term))
+    }
+
     /// Looks at a step of the node `id`, which is `None` if it is down afterwards.
     pub(crate) fn check_step<'a>(
         &mut self,

@@ -107,6 +107,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.begin_reads(cx);
     }
 
+    /// The nodes that have acknowledged the round of heartbeats for which this leader's oldest read waits.
+    #[cfg(feature = "scene")]
+    pub(crate) fn read_acknowledgements(&self) -> Option<lamplight_protocol::NodeSet> {
+        let RoleState::Leader(leadership) = &self.role else { return None };
+        Some(leadership.acknowledgements(self.id, leadership.reads.first_round()?.0, false))
+    }
+
     /// A follower asks for a read index.
     pub(super) fn on_read_index(&mut self, follower: NodeId, read: u64, cx: &mut Context<M, P>) {
         if self.lease_remaining_us(cx).is_some() {

@@ -7,6 +7,7 @@ pub mod headline;
 pub(crate) mod membership;
 pub(crate) mod messages;
 mod option_labels;
+mod picture;
 mod properties;
 mod reasons;
 mod tables;
@@ -20,6 +21,8 @@ use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -126,6 +129,14 @@ impl Portray for Server {
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         option_labels::label(field, lang)
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::of(moment))
+    }
+
+    fn message_gist(message: &Message<Store>, lang: Lang) -> String {
+        picture::gist(message, lang)
     }
 
     fn face(kind: u8) -> Face {

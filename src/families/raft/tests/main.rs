@@ -15,6 +15,7 @@ mod field_raft;
 mod group;
 mod headlines;
 mod membership;
+mod picture;
 mod raft_oracle;
 mod raft_random;
 mod raft_rules;

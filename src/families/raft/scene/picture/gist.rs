@@ -1,0 +1,43 @@
+//! The key field of each message.
+
+use lamplight_protocol::key_value::Store;
+use lamplight_scene::{Lang, say};
+
+use crate::group::message::AppendResult;
+use crate::group::{Message, MessageOf};
+
+pub(crate) fn gist(message: &Message<Store>, lang: Lang) -> String {
+    match message {
+        MessageOf::PreVoteResponse { vote_granted, .. }
+        | MessageOf::RequestVoteResponse { vote_granted, .. } => {
+            if *vote_granted {
+                say!(lang, "granted", "同意")
+            } else {
+                say!(lang, "refused", "拒绝")
+            }
+        }
+        MessageOf::AppendEntries(append) if !append.entries.is_empty() => {
+            let first = append.previous_log_index.saturating_add(1);
+            match append.previous_log_index.saturating_add(append.entries.len()) {
+                last if last == first => say!(lang, "entry {first}", "条目 {first}"),
+                last => say!(lang, "entries {first}–{last}", "条目 {first}–{last}"),
+            }
+        }
+        MessageOf::AppendEntriesResponse { result, .. } => match result {
+            AppendResult::Matched { match_index: 0 } => say!(lang, "term {}", "任期 {}", message.term()),
+            AppendResult::Matched { match_index } => say!(lang, "has {match_index}", "已有 {match_index}"),
+            AppendResult::OldTerm => say!(lang, "stale term", "任期过时"),
+            AppendResult::Rejected { .. } => say!(lang, "mismatch", "不匹配"),
+        },
+        MessageOf::InstallSnapshot(install) => say!(lang, "up to {}", "至 {}", install.last_included_index),
+        MessageOf::InstallSnapshotResponse { installed: true, .. } => say!(lang, "installed", "已安装"),
+        MessageOf::InstallSnapshotResponse { bytes_received, .. } => {
+            say!(lang, "{bytes_received} bytes", "{bytes_received} 字节")
+        }
+        MessageOf::ReadIndexResponse { read_index: Some(index), .. } => {
+            say!(lang, "index {index}", "索引 {index}")
+        }
+        MessageOf::ReadIndexResponse { read_index: None, .. } => say!(lang, "refused", "拒绝"),
+        _ => say!(lang, "term {}", "任期 {}", message.term()),
+    }
+}

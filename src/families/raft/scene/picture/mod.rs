@@ -1,0 +1,69 @@
+//! Raft's picture in Watch: the peers on a ring, the tally against the majority, and the aligned logs.
+
+mod clients;
+mod gist;
+mod logs;
+mod peers;
+mod situation;
+mod tally;
+mod verdict;
+mod window;
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
+use lamplight_scene::{say, word};
+
+pub(super) use self::gist::gist;
+use self::situation::Situation;
+use crate::Server;
+
+/// With snapshots at least this frequent, the key explains their tiles. Otherwise only the line in the logs does.
+const FREQUENT_SNAPSHOT_ENTRIES: u32 = 100;
+
+pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
+    let (now, lang) = (&Situation::of(moment), moment.lang);
+    let ring = Block::from(Part::Peers(peers::all(now)));
+    let (verdict, tone) = verdict::of(now);
+    let verdict = Text::new(verdict).lines(2).tone(tone).bold().block();
+    let tallies = Block::row(tally::all(now)).gaps(20, 8);
+
+    let machines = Block::row(vec![clients::column(now, true).width(120), ring.clone().weight(5)]);
+    let state = Block::column(vec![verdict.clone(), tallies.clone(), logs::lanes(now, true).block()]);
+    let wide = Block::row(vec![machines, state]).gaps(24, 8);
+    let narrow = Block::column(vec![
+        Block::row(vec![clients::column(now, false).width(64), ring]).gaps(4, 8),
+        verdict,
+        tallies.aside(),
+        logs::lanes(now, false).block(),
+    ])
+    .gaps(8, 4);
+
+    let unknown = Label::or(
+        say!(lang, "not known to be committed", "尚不知是否已提交"),
+        say!(lang, "not yet", "尚未提交"),
+    );
+    let picture = Picture::new(Block::either(wide, narrow))
+        .explain(
+            Symbol::Timer,
+            Label::or(word!(lang, "time to timeout", "距超时的时间"), word!(lang, "timer", "计时器")),
+        )
+        .explain(
+            Symbol::Sample("2".to_owned()),
+            Label::or(word!(lang, "the entry's term", "条目的任期"), word!(lang, "term", "任期")),
+        )
+        .explain(Symbol::Tile(Fill::Filled, Tone::Era(1)), word!(lang, "committed", "已提交"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), unknown)
+        .explain(
+            Symbol::Tile(Fill::Outlined, Tone::Bad),
+            Label::or(
+                word!(lang, "differs from the leader", "与领导者不同"),
+                word!(lang, "conflict", "冲突"),
+            ),
+        )
+        .explain(Symbol::Disk, word!(lang, "on disk", "已落盘"));
+    if (1..=FREQUENT_SNAPSHOT_ENTRIES).contains(&moment.options().snapshot_every_entries) {
+        return picture.explain(Symbol::Sample("S".to_owned()), word!(lang, "in a snapshot", "在快照中"));
+    }
+    picture
+}

@@ -1,0 +1,100 @@
+//! The nodes on the ring.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::lang::time;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Label, Peer};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use super::situation::Situation;
+use crate::Server;
+use crate::group::Role;
+use crate::scene::{membership, role_text};
+
+pub(super) fn all(now: &Situation<'_>) -> Vec<Peer> {
+    now.moment.node_ids().map(|id| peer(now, id)).collect()
+}
+
+fn peer(now: &Situation<'_>, id: NodeId) -> Peer {
+    let (lang, node) = (now.lang, now.moment.state(id));
+    let (role, tone) = node.map_or((Label::default(), Tone::Absent), |node| role(now, node));
+    let detail = node.map(Server::term).map(|term| say!(lang, "term {term}", "任期 {term}"));
+    let (tag, tag_tone) = now.moment.cluster.node(id).and_then(|node| tag(now, node)).unzip();
+    Peer {
+        address: Address::Node(id),
+        name: id.to_string(),
+        role,
+        detail: Label::or(detail.unwrap_or_default(), ""),
+        tone,
+        tag: Label::or(tag.unwrap_or_default(), ""),
+        tag_tone: tag_tone.unwrap_or(Tone::Plain),
+    }
+}
+
+fn role(now: &Situation<'_>, node: &Server) -> (Label, Tone) {
+    let lang = now.lang;
+    let text = role_text(node.role(), lang);
+    if node.is_out() {
+        return (
+            Label::or(word!(lang, "quarantined", "已停用"), word!(lang, "excluded", "已停用")),
+            Tone::Bad,
+        );
+    }
+    match (node.role(), membership::nonvoting_role(node, lang)) {
+        (Role::Leader, _) => (text.into(), Tone::Leader),
+        (Role::Candidate, _) => (text.into(), Tone::Contender),
+        (Role::PreCandidate, _) => (Label::or(text, word!(lang, "pre-vote", "预投票")), Tone::Contender),
+        (Role::Follower, Some((text, Tone::Absent))) => {
+            (Label::or(text, word!(lang, "outside", "非成员")), Tone::Absent)
+        }
+        (Role::Follower, Some((text, tone))) => (text.into(), tone),
+        (Role::Follower, None) => (text.into(), Tone::Member),
+    }
+}
+
+/// The most important thing to say about a running node.
+fn tag(now: &Situation<'_>, node: &Server) -> Option<(String, Tone)> {
+    let (lang, id) = (now.lang, node.id());
+    if node.is_out() {
+        return Some((say!(lang, "lost disk: cannot vote", "磁盘丢失：不能投票"), Tone::Bad));
+    }
+    if let Some(left_us) = lease_left_us(now, node) {
+        let tone = if now.is_deposed(node) { Tone::Bad } else { Tone::Leader };
+        return Some(match left_us {
+            0 => (say!(lang, "lease expired", "租约已到期"), Tone::Plain),
+            _ => (say!(lang, "lease: {} left", "租约剩余 {}", time(left_us, lang)), tone),
+        });
+    }
+    if now.is_deposed(node) {
+        return Some((say!(lang, "replaced, but unaware", "已被取代，尚不知情"), Tone::Bad));
+    }
+    if let Some(to) = node.transferring_to() {
+        return Some((say!(lang, "handing over to {to}", "正移交给 {to}"), Tone::Leader));
+    }
+    if let Some((_, received, total)) = node.incoming_snapshot() {
+        return Some((
+            say!(lang, "snapshot: {received} of {total} bytes", "快照：{received}/{total} 字节"),
+            Tone::Member,
+        ));
+    }
+    let subject = now.subject?;
+    if subject.votes().is_some_and(|votes| votes.refused.contains(id)) {
+        return Some((say!(lang, "refused {}", "拒绝了 {}", subject.id()), Tone::Bad));
+    }
+    // Votes matter until the winner has committed an entry.
+    let is_election = !subject.is_ready() && subject.role() != Role::PreCandidate;
+    let choice = node.voted_for().filter(|_| is_election && node.term() == subject.term())?;
+    let text = if choice == id {
+        say!(lang, "voted for itself", "投给了自己")
+    } else {
+        say!(lang, "voted for {choice}", "投给了 {choice}")
+    };
+    Some((text, Tone::Contender))
+}
+
+/// By the leader's own clock.
+fn lease_left_us(now: &Situation<'_>, node: &Server) -> Option<u64> {
+    let cluster = now.moment.cluster;
+    Some(node.lease_expires_us()?.saturating_sub(cluster.host(node.id())?.process_us(cluster.now_us())))
+}

@@ -1,0 +1,90 @@
+//! The nodes that the picture is about, and what its parts ask about the others.
+
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::{Lang, word};
+use lamplight_sim::Address;
+
+use crate::Server;
+use crate::group::{Index, Role, Term};
+
+/// How many of the latest committed entries a leader's log is checked for.
+const COMMITS_CHECKED: u64 = 32;
+
+pub(super) struct Situation<'a> {
+    pub moment: &'a Moment<'a, Server>,
+    pub lang: Lang,
+    /// The leader of the latest term that has one, or else the candidate that is furthest ahead.
+    pub subject: Option<&'a Server>,
+    /// Another leader, or else another candidate.
+    pub rival: Option<&'a Server>,
+}
+
+impl<'a> Situation<'a> {
+    pub(super) fn of(moment: &'a Moment<'a, Server>) -> Situation<'a> {
+        let active = || moment.cluster.nodes().iter().flatten().filter(|node| node.role() != Role::Follower);
+        let rank =
+            |node: &&Server| (node.is_leader(), node.term(), node.role(), std::cmp::Reverse(node.id()));
+        let subject = active().max_by_key(rank);
+        let rival = active().filter(|node| Some(node.id()) != subject.map(Server::id)).max_by_key(rank);
+        Situation { moment, lang: moment.lang, subject, rival }
+    }
+
+    pub(super) fn leader(&self) -> Option<&'a Server> {
+        self.subject.filter(|node| node.is_leader())
+    }
+
+    pub(super) fn is_down(&self, node: NodeId) -> bool {
+        let cluster = self.moment.cluster;
+        cluster.node(node).is_none() && cluster.host(node).is_some_and(|host| host.life > 0)
+    }
+
+    /// Whether this node acts as leader although a later term has one.
+    pub(super) fn is_deposed(&self, node: &Server) -> bool {
+        node.is_leader() && self.leader().is_some_and(|leader| leader.term() > node.term())
+    }
+
+    /// What keeps `node` from responding to `asker`.
+    pub(super) fn obstacle(&self, asker: NodeId, node: NodeId) -> Option<&'static str> {
+        let (cluster, lang) = (self.moment.cluster, self.lang);
+        let (here, there) = (Address::Node(asker), Address::Node(node));
+        if self.is_down(node) {
+            Some(word!(lang, "crashed", "已崩溃"))
+        } else if cluster.host(node).is_some_and(|host| host.paused) {
+            Some(word!(lang, "paused", "已暂停"))
+        } else if cluster.node(node).is_some_and(Server::is_out) {
+            Some(word!(lang, "lost disk", "磁盘丢失"))
+        } else if !(cluster.network().is_open(here, there) && cluster.network().is_open(there, here)) {
+            Some(word!(lang, "cut off", "不可达"))
+        } else {
+            None
+        }
+    }
+
+    /// An entry that was committed in an earlier term and is not in the leader's log, against Leader Completeness.
+    pub(super) fn lost_entry(&self) -> Option<(Index, Term)> {
+        let (leader, monitor) = (self.leader()?, self.moment.cluster.monitor());
+        let last = monitor.committed_index();
+        let first = last.saturating_sub(COMMITS_CHECKED).max(leader.log().base_index()) + 1;
+        (first..=last).find_map(|index| {
+            let (term, in_term) = monitor.commitment(index)?;
+            (in_term < leader.term() && leader.log().term(index) != Some(term)).then_some((index, term))
+        })
+    }
+}
+
+/// The members that a leader knows to have its log on disk up to this index.
+pub(super) fn holders(leader: &Server, index: Index) -> NodeSet {
+    let holds = |node: &NodeId| match leader.progress(*node) {
+        _ if *node == leader.id() => leader.durable_index() >= index,
+        Some(progress) => progress.counts && progress.match_index >= index,
+        None => false,
+    };
+    leader.configuration().members().iter().filter(holds).collect()
+}
+
+/// Whether the follower's next entry is no longer in the leader's log.
+pub(super) fn needs_snapshot(leader: &Server, follower: &Server) -> bool {
+    follower.log().last_index() < leader.log().base_index()
+        && leader.configuration().members().contains(follower.id())
+}

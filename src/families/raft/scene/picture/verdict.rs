@@ -1,0 +1,371 @@
+//! The note that says what is going right or wrong. The first rule that applies decides.
+
+use lamplight_protocol::key_value::{Command, Outcome};
+use lamplight_protocol::{ClientId, NodeSet, RequestId};
+use lamplight_scene::model::Tone;
+use lamplight_scene::say;
+use lamplight_sim::Address;
+use lamplight_sim::step::{Body, Event};
+
+use super::situation::{Situation, holders, needs_snapshot};
+use crate::Server;
+use crate::group::quorum::majority;
+use crate::group::server::Answer;
+use crate::group::{Index, LogPayload, PayloadRef, Role};
+use crate::scene::membership::names;
+
+type Verdict = (String, Tone);
+
+/// How many of the latest entries are searched for an earlier attempt of the last one.
+const RETRIES_SEARCHED: u64 = 12;
+/// A follower that lacks more committed entries than this is worth a note.
+const FAR_BEHIND_ENTRIES: u64 = 8;
+
+/// Cuts a user's text to this many columns, of which a character outside ASCII takes two.
+fn shorten(text: &str, columns: usize) -> String {
+    let mut used = 0;
+    let overflow = text.char_indices().find(|(_, letter)| {
+        used += if letter.is_ascii() { 1 } else { 2 };
+        used > columns
+    });
+    overflow.and_then(|(end, _)| text.get(..end)).map_or_else(|| text.to_owned(), |start| format!("{start}…"))
+}
+
+pub(super) fn of(now: &Situation<'_>) -> Verdict {
+    let Some(leader) = now.leader() else { return election(now) };
+    lost_entry(now, leader)
+        .or_else(|| stale_read(now, leader))
+        .or_else(|| no_quorum(now, leader))
+        .or_else(|| rival(now, leader))
+        .or_else(|| earlier_term(now, leader))
+        .or_else(|| membership(now, leader))
+        .or_else(|| lagging(now, leader))
+        .or_else(|| retry(now, leader))
+        .unwrap_or_else(|| replication(now, leader))
+}
+
+fn election(now: &Situation<'_>) -> Verdict {
+    let lang = now.lang;
+    if let Some(node) = now.subject.filter(|node| was_removed(now, node)).map(Server::id) {
+        let text = say!(
+            lang,
+            "No leader. {node} was removed from the voters without knowing, and seeks election.",
+            "没有领导者。{node} 不知道自己已不是投票成员，仍在竞选。"
+        );
+        return (text, Tone::Bad);
+    }
+    if let Some((node, term)) = now.subject.and_then(|node| Some((node.id(), hopeless_term(now, node)?))) {
+        let text = say!(
+            lang,
+            "No leader. {node} has started term {term}, but its log is too old to win a majority.",
+            "没有领导者。{node} 开始了任期 {term}，但它的日志太旧，无法赢得多数派。"
+        );
+        return (text, Tone::Bad);
+    }
+    let text = match (now.subject, now.rival) {
+        (Some(one), Some(other)) if one.term() == other.term() && other.role() == Role::Candidate => {
+            let (one, other, term) = (one.id(), other.id(), one.term());
+            say!(
+                lang,
+                "No leader. {one} and {other} compete in term {term}, and each node has one vote.",
+                "没有领导者。{one} 和 {other} 在任期 {term} 竞争，每个节点只有一票。"
+            )
+        }
+        (Some(node), _) if node.role() == Role::PreCandidate => say!(
+            lang,
+            "No leader. {} asks whether it could win before it starts a new term.",
+            "没有领导者。{} 先询问自己能否当选，再开始新任期。",
+            node.id()
+        ),
+        (Some(node), _) if node.configuration().is_joint() => say!(
+            lang,
+            "No leader. {} needs the votes of a majority of both the old and the new voters.",
+            "没有领导者。{} 需要旧、新配置各自的多数派选票。",
+            node.id()
+        ),
+        (Some(node), _) => {
+            let tally = node.configuration().tally(node.votes().unwrap_or_default().granted);
+            let (id, votes, needed, voters) = (node.id(), tally.count, tally.needed(), tally.voters);
+            say!(
+                lang,
+                "No leader. {id} needs a majority, {needed} of {voters} votes, and has {votes}.",
+                "没有领导者。{id} 需要多数派，即 {voters} 票中的 {needed} 票，现有 {votes} 票。"
+            )
+        }
+        (None, _) => say!(
+            lang,
+            "No leader, so no write can commit. A follower that times out seeks election.",
+            "没有领导者，写入无法提交。超时的跟随者将发起选举。"
+        ),
+    };
+    (text, Tone::Contender)
+}
+
+/// Whether the latest committed configuration is not in the node's log, and does not have it as a voter.
+fn was_removed(now: &Situation<'_>, node: &Server) -> bool {
+    let committed = now.moment.cluster.nodes().iter().flatten().map(Server::committed_configuration);
+    committed.max_by_key(|(index, _)| *index).is_some_and(|(index, configuration)| {
+        index > node.configuration_index() && !configuration.is_voter(node.id())
+    })
+}
+
+/// The term of a candidate whose log is older than those of so many running voters that it cannot win.
+fn hopeless_term(now: &Situation<'_>, candidate: &Server) -> Option<u64> {
+    let (log, cluster) = (candidate.log(), now.moment.cluster);
+    let could_grant = now.moment.node_ids().filter(|id| {
+        cluster.node(*id).is_none_or(|node| node.log().is_not_ahead_of(log.last_index(), log.last_term()))
+    });
+    let cannot_win = !candidate.configuration().is_quorum(could_grant.collect())
+        && !now.moment.options().break_rules.skip_log_check_on_vote;
+    (cannot_win && candidate.role() == Role::Candidate).then_some(candidate.term())
+}
+
+fn lost_entry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let ((index, term), leader) = (now.lost_entry()?, leader.id());
+    let text = say!(
+        now.lang,
+        "Entry {index} of term {term} was committed, but the leader {leader} does not have it.",
+        "任期 {term} 的条目 {index} 已提交，但领导者 {leader} 没有它。"
+    );
+    Some((text, Tone::Bad))
+}
+
+/// A replaced leader's reply is in flight with a value that its successor has overwritten.
+fn stale_read(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let (old, cluster) = (now.rival.filter(|node| now.is_deposed(node))?, now.moment.cluster);
+    cluster.queue().iter().find_map(|entry| {
+        let Event::Message(envelope) = &entry.event else { return None };
+        let Body::Answer { answer: Answer::Done(Outcome::Value(value)), request, .. } = &envelope.body else {
+            return None;
+        };
+        let client = cluster.clients().iter().find(|client| Address::Client(client.id) == envelope.to)?;
+        let asked = client.outstanding.as_ref().filter(|asked| asked.request == *request)?;
+        let Command::Get { key } = &asked.command else { return None };
+        let current = leader.store().get(key);
+        if envelope.from != Address::Node(old.id()) || current == *value || leader.commit_index() <= old.commit_index() {
+            return None;
+        }
+        let show = |value: Option<&str>| shorten(value.unwrap_or("–"), 5);
+        let (key, value, current) = (shorten(key, 4), show(value.as_deref()), show(current.as_deref()));
+        let (old, leader, client) = (old.id(), leader.id(), client.id);
+        let text = say!(
+            now.lang,
+            "Stale read: {old} tells {client} that {key} = {value}, but {leader} has committed {key} = {current}.",
+            "陈旧读：{old} 告诉 {client} {key} = {value}，但 {leader} 已提交 {key} = {current}。"
+        );
+        Some((text, Tone::Bad))
+    })
+}
+
+fn reaches_quorum(now: &Situation<'_>, node: &Server) -> bool {
+    let is_reachable = |id: &_| *id == node.id() || now.obstacle(node.id(), *id).is_none();
+    node.configuration().is_quorum(now.moment.node_ids().filter(is_reachable).collect())
+}
+
+fn no_quorum(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    if reaches_quorum(now, leader) {
+        return None;
+    }
+    let text = say!(
+        now.lang,
+        "The leader {} cannot reach the majority that it needs to commit new entries.",
+        "领导者 {} 联系不上提交新条目所需的多数派。",
+        leader.id()
+    );
+    Some((text, Tone::Bad))
+}
+
+fn rival(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let (lang, rival) = (now.lang, now.rival?);
+    let (id, other, term, their_term) = (leader.id(), rival.id(), leader.term(), rival.term());
+    Some(if rival.is_leader() && term == their_term {
+        (
+            say!(
+                lang,
+                "Split brain: {id} and {other} both lead term {term}.",
+                "脑裂：{id} 和 {other} 都是任期 {term} 的领导者。"
+            ),
+            Tone::Bad,
+        )
+    } else if rival.is_leader() && rival.configuration().is_joint() && !reaches_quorum(now, rival) {
+        let text = say!(
+            lang,
+            "{id} leads term {term}. {other} cannot reach both the old and the new majority, as it must.",
+            "{id} 领导任期 {term}。{other} 必须同时联系上旧、新两个多数派，但它做不到。"
+        );
+        (text, Tone::Contender)
+    } else if rival.is_leader() && !reaches_quorum(now, rival) {
+        let text = say!(
+            lang,
+            "{id} leads term {term}. {other} still acts as leader of term {their_term}, but is cut off from a majority.",
+            "{id} 领导任期 {term}。{other} 仍自认是任期 {their_term} 的领导者，但联系不上多数派。"
+        );
+        (text, Tone::Contender)
+    } else if rival.is_leader() {
+        let text = say!(
+            lang,
+            "{id} leads term {term}. {other} still acts as leader of term {their_term}.",
+            "{id} 领导任期 {term}。{other} 仍自认是任期 {their_term} 的领导者。"
+        );
+        (text, Tone::Contender)
+    } else if !leader.configuration().is_voter(other) {
+        let text = say!(
+            lang,
+            "{other} seeks election, but it is not a voter in the configuration of the leader {id}.",
+            "{other} 在竞选，但它不是领导者 {id} 的配置中的投票成员。"
+        );
+        (text, Tone::Contender)
+    } else if !reaches_quorum(now, rival) {
+        let text = say!(
+            lang,
+            "{id} leads with a majority. {other} seeks election, but cannot reach one.",
+            "{id} 拥有多数派。{other} 在竞选，但联系不上多数派。"
+        );
+        (text, Tone::Plain)
+    } else {
+        return None;
+    })
+}
+
+/// Raft §5.4.2.
+fn earlier_term(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    if leader.is_ready() || now.moment.options().break_rules.commit_earlier_term {
+        return None;
+    }
+    let matches = now.moment.node_ids().filter_map(|id| Some(leader.progress(id)?.match_index));
+    let is_on_majority = |index: &Index| {
+        *index > leader.commit_index() && leader.configuration().is_quorum(holders(leader, *index))
+    };
+    let index = matches.filter(is_on_majority).max()?;
+    let (term, own) = (leader.log().term(index).filter(|term| *term < leader.term())?, leader.term());
+    let text = say!(
+        now.lang,
+        "Entry {index} is on a majority, but of term {term}. It commits only with an entry of term {own}.",
+        "条目 {index} 已在多数派上，但属于任期 {term}，只能随任期 {own} 的条目一起提交。"
+    );
+    Some((text, Tone::Contender))
+}
+
+/// The names, or their number if they would not fit.
+fn few(now: &Situation<'_>, nodes: NodeSet) -> String {
+    if nodes.len() > 5 { say!(now.lang, "{} nodes", "{} 个节点", nodes.len()) } else { names(nodes) }
+}
+
+fn membership(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let (lang, configuration, index) = (now.lang, leader.configuration(), leader.configuration_index());
+    let (old, new) = (few(now, configuration.old_voters), few(now, configuration.voters));
+    let text = if configuration.is_joint() {
+        say!(
+            lang,
+            "A commit needs a majority of old ({old}) and of new ({new}) voters.",
+            "提交需要旧配置（{old}）和新配置（{new}）各自的多数派。"
+        )
+    } else if leader.requested_configuration().is_some() && !configuration.learners.is_empty() {
+        say!(
+            lang,
+            "A change of voters is pending. Learners ({}) get the log but do not vote.",
+            "成员变更等待中。学习者（{}）接收日志，但不投票。",
+            few(now, configuration.learners)
+        )
+    } else if index > 0 && (index > leader.commit_index() || index == leader.log().last_index()) {
+        say!(
+            lang,
+            "Entry {index} is a new configuration. Voters: {new}.",
+            "条目 {index} 是新配置。投票成员：{new}。"
+        )
+    } else {
+        return None;
+    };
+    Some((text, Tone::Plain))
+}
+
+fn lagging(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let (lang, mut running) = (now.lang, now.moment.cluster.nodes().iter().flatten());
+    let is_far_behind = |node: &Server| {
+        node.log().last_index() + FAR_BEHIND_ENTRIES < leader.commit_index()
+            && leader.configuration().members().contains(node.id())
+    };
+    let node = running.find(|node| node.is_out() || needs_snapshot(leader, node) || is_far_behind(node))?;
+    let (id, last, base) = (node.id(), node.log().last_index(), leader.log().base_index());
+    let behind = leader.log().last_index().saturating_sub(last);
+    let text = if node.is_out() {
+        say!(
+            lang,
+            "{id} lost disk data, so it is excluded from votes and majorities until readmitted.",
+            "{id} 丢失过磁盘数据，重新接纳之前不参与投票，也不计入多数派。"
+        )
+    } else if needs_snapshot(leader, node) {
+        say!(
+            lang,
+            "{id}'s log ends at {last}, but the leader has compacted up to {base}: it needs a snapshot.",
+            "{id} 的日志止于 {last}，但领导者已压缩至 {base}，因此它需要快照。"
+        )
+    } else if last > 0 && last == node.log().base_index() {
+        say!(
+            lang,
+            "{id} has a snapshot up to entry {last}, and needs the {behind} entries after it.",
+            "{id} 有截至条目 {last} 的快照，还需要其后的 {behind} 个条目。"
+        )
+    } else {
+        say!(lang, "{id} is {behind} entries behind the leader.", "{id} 比领导者落后 {behind} 个条目。")
+    };
+    Some((text, Tone::Contender))
+}
+
+fn origin(node: &Server, index: Index) -> Option<(ClientId, RequestId)> {
+    match node.log().get(index)?.payload.view() {
+        PayloadRef::Command(origin, _) => origin,
+        _ => None,
+    }
+}
+
+/// The last applied entry repeats an earlier one (thesis §6.3).
+fn retry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let (lang, last) = (now.lang, leader.applied_index());
+    let request @ (client, _) = origin(leader, last)?;
+    let first = (last.saturating_sub(RETRIES_SEARCHED)..last)
+        .find(|index| origin(leader, *index) == Some(request))?;
+    Some(if now.moment.options().break_rules.ignore_sessions {
+        let text = say!(
+            lang,
+            "{client} retried one request, and it was applied again: entries {first} and {last}.",
+            "{client} 重试了同一个请求，它被再次执行：条目 {first} 和 {last}。"
+        );
+        (text, Tone::Bad)
+    } else {
+        let text = say!(
+            lang,
+            "Entry {last} is {client}'s retry of entry {first}. Its session prevents a second execution.",
+            "条目 {last} 是 {client} 对条目 {first} 的重试，会话避免了重复执行。"
+        );
+        (text, Tone::Good)
+    })
+}
+
+fn replication(now: &Situation<'_>, leader: &Server) -> Verdict {
+    let (lang, id, term, last) = (now.lang, leader.id(), leader.term(), leader.log().last_index());
+    let voters = leader.configuration().voters.len();
+    let needed = majority(voters);
+    if leader.commit_index() == last {
+        let text = say!(
+            lang,
+            "{id} leads term {term}, and every entry in its log is committed.",
+            "{id} 领导任期 {term}，它的日志条目均已提交。"
+        );
+        return (text, Tone::Good);
+    }
+    let text = if leader.is_ready() {
+        say!(
+            lang,
+            "{id} leads term {term}. Entry {last} commits once {needed} of {voters} nodes have stored it.",
+            "{id} 领导任期 {term}。{voters} 个节点中的 {needed} 个保存条目 {last} 后即可提交。"
+        )
+    } else {
+        say!(
+            lang,
+            "{id} is the new leader of term {term}. Entry {last} commits once {needed} of {voters} nodes have stored it.",
+            "{id} 成为任期 {term} 的新领导者。{voters} 个节点中的 {needed} 个保存条目 {last} 后即可提交。"
+        )
+    };
+    (text, Tone::Plain)
+}
