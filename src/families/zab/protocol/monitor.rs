@@ -84,6 +84,20 @@ pub struct Invariants {
     completed: Zxid,
 }
 
+#[cfg(feature = "scene")]
+impl Invariants {
+    /// The last `count` transactions that any server has delivered, in order.
+    pub(crate) fn last_delivered(&self, count: u64) -> impl Iterator<Item = Zxid> {
+        let first = self.history.end().saturating_sub(count).max(self.history.start());
+        self.history.iter_from(first).map(|delivered| delivered.zxid)
+    }
+
+    /// The first server that led this epoch.
+    pub(crate) fn first_leader(&self, epoch: u32) -> Option<NodeId> {
+        self.leaders.get(&epoch).copied()
+    }
+}
+
 impl Invariants {
     fn on_new_epoch(&mut self, epoch: u32, step: &Observation<'_, Zab>) -> Option<Violation> {
         let leaders = Arc::make_mut(&mut self.leaders);

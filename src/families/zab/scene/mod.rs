@@ -5,6 +5,7 @@ mod facts;
 mod headline;
 mod inspector;
 mod messages;
+mod picture;
 mod properties;
 mod reasons;
 mod tree;
@@ -13,6 +14,8 @@ mod violations;
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -141,6 +144,14 @@ impl Portray for Zab {
 
     fn tree(cluster: &Cluster<Self>, lang: Lang) -> Option<TreeView> {
         Some(tree_view(&headline::servers(cluster.nodes()).collect::<Vec<_>>(), lang))
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::of(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        picture::gist(message, lang)
     }
 
     fn elects_leaders() -> bool {

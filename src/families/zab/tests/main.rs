@@ -7,6 +7,7 @@ mod driver;
 mod field;
 mod invariants;
 mod oracle;
+mod picture;
 mod service;
 mod step_rules;
 mod sweep;

@@ -1,0 +1,105 @@
+//! The applications, with their sessions, watches and requests.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Card, CardStyle, Label, Text};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::Address;
+
+use super::ensemble::Ensemble;
+use crate::protocol::{self, Application, EventKind, WatchEvent, Zab};
+use crate::scene::commands;
+
+pub(super) fn cards(ensemble: &Ensemble<'_>, is_wide: bool) -> Vec<Block> {
+    let ids: Vec<NodeId> = ensemble.moment.node_ids().skip(ensemble.size().into()).collect();
+    let shown = match (ids.len(), is_wide) {
+        (0..=2, _) | (3, true) => ids.len(),
+        (_, true) => 2,
+        (_, false) => 1,
+    };
+    let mut cards: Vec<Card> = ids.iter().take(shown).map(|id| card(ensemble, *id, is_wide)).collect();
+    if let more @ 1.. = ids.len() - shown {
+        let title = say!(ensemble.lang, "{more} more apps", "另 {more} 个应用");
+        cards.push(Card::new(ids.iter().skip(shown).map(|id| Address::Node(*id)), title));
+    }
+    cards.into_iter().map(|card| card.style(CardStyle::Supporting).block()).collect()
+}
+
+fn card(ensemble: &Ensemble<'_>, id: NodeId, is_wide: bool) -> Card {
+    let lang = ensemble.lang;
+    let application = ensemble.moment.cluster.node(id).and_then(Zab::application);
+    let (status, tone) =
+        application.map_or((Label::default(), Tone::Plain), |application| connection(ensemble, application));
+    let card = Card::new([Address::Node(id)], say!(lang, "app {id}", "应用 {id}")).status(status, tone);
+    let request = application.and_then(|application| request(ensemble, id, application));
+    let watch = application.and_then(|application| watch(application, lang));
+    let blank = || Text::new("");
+    if is_wide {
+        card.with(request.unwrap_or_else(blank).lines(2)).with(watch.unwrap_or_else(blank).lines(2))
+    } else {
+        card.with(watch.or(request).unwrap_or_else(blank))
+    }
+}
+
+fn connection(ensemble: &Ensemble<'_>, application: &Application) -> (Label, Tone) {
+    let (lang, session) = (ensemble.lang, application.session());
+    match (session.server(), session.id()) {
+        (Some(server), _) if ensemble.server(server).is_some_and(|server| ensemble.is_deposed(server)) => {
+            let short = say!(lang, "at {server}", "连到 {server}");
+            (Label::or(say!(lang, "at old leader {server}", "连到旧领导者 {server}"), short), Tone::Bad)
+        }
+        (Some(server), _) => (say!(lang, "session at {server}", "会话在 {server}").into(), Tone::Good),
+        (None, Some(_)) => (word!(lang, "reconnecting", "正在重连").into(), Tone::Contender),
+        (None, None) if session.pending() > 0 => {
+            (word!(lang, "connecting", "正在连接").into(), Tone::Contender)
+        }
+        (None, None) => (word!(lang, "no session", "没有会话").into(), Tone::Plain),
+    }
+}
+
+/// The command that one of its clients waits for, or else its last result.
+fn request(ensemble: &Ensemble<'_>, id: NodeId, application: &Application) -> Option<Text> {
+    let (lang, cluster) = (ensemble.lang, ensemble.moment.cluster);
+    let is_own = |client| Zab::application_of(client, cluster.setup().nodes, ensemble.moment.options()) == id;
+    let waiting = cluster
+        .clients()
+        .iter()
+        .filter(|client| is_own(client.id))
+        .find_map(|client| client.outstanding.as_ref());
+    let last = application.completions().1;
+    if let Some(waiting) = waiting.filter(|_| application.session().pending() > 0) {
+        let command = protocol::Label::from(&waiting.command);
+        return Some(Text::new(Label::or(
+            say!(lang, "waiting: {command}", "等待：{command}"),
+            word!(lang, "waiting", "等待中"),
+        )));
+    }
+    let done = last?;
+    let (command, result) = (protocol::Label::from(&done.request), commands::result_text(&done.result, lang));
+    let (short, tone) = match done.result {
+        Ok(_) => (word!(lang, "request done", "请求已完成"), Tone::Plain),
+        Err(_) => (word!(lang, "request failed", "请求失败"), Tone::Bad),
+    };
+    Some(Text::new(Label::or(format!("{command} → {result}"), short)).tone(tone))
+}
+
+/// A watch that is set, or else the last one that fired.
+fn watch(application: &Application, lang: Lang) -> Option<Text> {
+    if let Some((watch, _)) = application.session().watches().next() {
+        let text = say!(lang, "watches {}", "监视 {}", watch.path);
+        return Some(Text::new(Label::or(text, word!(lang, "has a watch", "设有监视"))).tone(Tone::Member));
+    }
+    let event = event_text(application.notifications().1?, lang);
+    let text = say!(lang, "watch fired: {event}", "监视已触发：{event}");
+    Some(Text::new(Label::or(text, word!(lang, "watch fired", "监视已触发"))).tone(Tone::Contender))
+}
+
+pub(super) fn event_text(event: &WatchEvent, lang: Lang) -> String {
+    let path = crate::scene::tree::shorten(&event.path);
+    match event.kind {
+        EventKind::NodeCreated => say!(lang, "{path} created", "{path} 已创建"),
+        EventKind::NodeDeleted => say!(lang, "{path} deleted", "{path} 已删除"),
+        EventKind::NodeDataChanged => say!(lang, "{path} changed", "{path} 已改变"),
+        EventKind::NodeChildrenChanged => say!(lang, "children of {path}", "{path} 的子节点"),
+    }
+}

@@ -1,0 +1,90 @@
+//! Zab's picture in Watch: the servers as their histories, their phases, the tree, and the applications' sessions.
+
+mod applications;
+mod ensemble;
+mod gist;
+mod histories;
+mod phases;
+mod verdict;
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
+use lamplight_scene::tree::TreeView;
+use lamplight_scene::{say, word};
+
+use self::ensemble::Ensemble;
+pub(super) use self::gist::gist;
+use super::{headline, tree_view};
+use crate::protocol::Zab;
+
+/// The most servers that are drawn as rows with messages between them. More sit on a ring, with a table of histories.
+const WIDE_ROWS_MAX: u16 = 5;
+const NARROW_ROWS_MAX: u16 = 3;
+
+pub(super) fn of(moment: &Moment<'_, Zab>) -> Picture {
+    let (ensemble, lang) = (&Ensemble::of(moment), moment.lang);
+    let (verdict, tone) = verdict::of(ensemble);
+    let verdict = Text::new(verdict).tone(tone).bold();
+    let not_yet = Label::or(
+        say!(lang, "not known to be committed", "尚不知是否已提交"),
+        say!(lang, "not yet", "尚未提交"),
+    );
+    let picture = Picture::new(Block::either(wide(ensemble, verdict.clone()), narrow(ensemble, verdict)))
+        .explain(
+            Symbol::Sample("2:1".to_owned()),
+            Label::or(
+                word!(lang, "zxid: epoch 2, transaction 1", "zxid：纪元 2 的第 1 个事务"),
+                word!(lang, "epoch:count", "纪元:序号"),
+            ),
+        )
+        .explain(Symbol::Tile(Fill::Filled, Tone::Era(1)), word!(lang, "committed", "已提交"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), not_yet);
+    if ensemble.size() > NARROW_ROWS_MAX {
+        return picture.explain(Symbol::Timer, word!(lang, "timer", "计时器"));
+    }
+    picture
+}
+
+/// Its markers are labeled directly, since a narrow stage has the key but not the tree.
+fn tree(ensemble: &Ensemble<'_>) -> TreeView {
+    let servers: Vec<_> = headline::servers(ensemble.moment.cluster.nodes()).collect();
+    let mut view = tree_view(&servers, ensemble.lang);
+    let legend = std::mem::take(&mut view.legend);
+    for row in &mut view.rows {
+        if let Some((_, meaning)) = legend.iter().find(|(marker, _)| *marker == row.marker) {
+            row.value = format!("{} ({meaning})", row.value).trim_start().to_owned();
+        }
+    }
+    view
+}
+
+fn wide(ensemble: &Ensemble<'_>, verdict: Text) -> Block {
+    let applications = Block::column(applications::cards(ensemble, true)).gaps(12, 12).weight(2);
+    let (servers, side) = if ensemble.size() <= WIDE_ROWS_MAX {
+        (histories::detailed(ensemble).block(), phases::steps(ensemble).block())
+    } else {
+        (Part::Peers(phases::peers(ensemble)).into(), histories::lanes(ensemble, false).block())
+    };
+    let machines = Block::row(vec![applications, servers.weight(9)]).gaps(90, 8);
+    let side_weight = if ensemble.size() <= WIDE_ROWS_MAX { 3 } else { 5 };
+    let side = Block::column(vec![side, Part::Tree(tree(ensemble)).into()]).gaps(8, 16);
+    Block::column(vec![
+        verdict.centered().block(),
+        Block::row(vec![machines.weight(10), side.weight(side_weight)]).gaps(28, 8),
+    ])
+}
+
+fn narrow(ensemble: &Ensemble<'_>, verdict: Text) -> Block {
+    let verdict = verdict.lines(2).block();
+    let applications = Block::row(applications::cards(ensemble, false)).gaps(8, 8);
+    let blocks = if ensemble.size() <= NARROW_ROWS_MAX {
+        let machines =
+            Block::column(vec![histories::lanes(ensemble, true).block(), applications]).gaps(8, 24);
+        vec![verdict, phases::steps(ensemble).block().aside(), machines]
+    } else {
+        let ring = Part::Peers(phases::peers(ensemble)).into();
+        vec![verdict, histories::lanes(ensemble, false).block().secondary(), ring, applications]
+    };
+    Block::column(blocks).gaps(8, 4)
+}
