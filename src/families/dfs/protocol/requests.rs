@@ -45,6 +45,11 @@ impl<C: Copy, A: Clone> Requests<C, A> {
         self.queue.first().map(|entry| entry.2)
     }
 
+    #[cfg(feature = "scene")]
+    pub(super) fn last_answer(&self) -> Option<&A> {
+        self.answered.last().map(|entry| &entry.2)
+    }
+
     /// Ends the current command, and returns where to send the response.
     pub(super) fn finish(&mut self, answer: &A) -> Option<(ClientId, RequestId)> {
         let &(client, request, _) = self.queue.first()?;

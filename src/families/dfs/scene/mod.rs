@@ -7,8 +7,19 @@ macro_rules! about {
     };
 }
 
+/// A label with a short form, each in both languages.
+macro_rules! label {
+    ($lang:expr, $en:literal, $zh:literal, $short_en:literal, $short_zh:literal) => {
+        lamplight_scene::picture::Label::or(
+            lamplight_scene::say!($lang, $en, $zh),
+            lamplight_scene::say!($lang, $short_en, $short_zh),
+        )
+    };
+}
+
 pub(crate) mod gluster;
 pub(crate) mod hdfs;
+mod parts;
 
 use lamplight_protocol::{NodeId, Participant, wal};
 use lamplight_scene::facts::{ClusterFactOf, Fact, FactKind, FactName, FactValue};

@@ -8,6 +8,7 @@ mod headlines;
 mod liveness;
 mod options;
 mod oracle;
+mod pictures;
 mod regressions;
 mod scenarios;
 mod seeds;

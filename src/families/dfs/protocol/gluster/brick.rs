@@ -55,6 +55,13 @@ impl Brick {
         Some(Brick { files, locks: SortedMap::new(), waiters: Vec::new(), journal })
     }
 
+    /// The transaction that has a file's lock, and the nodes that are queued for it.
+    #[cfg(feature = "scene")]
+    pub(crate) fn lock(&self, file: Word) -> Option<(u32, Vec<NodeId>)> {
+        let waiters = self.waiters.iter().filter(|waiter| waiter.header.file == file);
+        Some((self.locks.get(&file)?.header.transaction, waiters.map(|waiter| waiter.node).collect()))
+    }
+
     pub(super) fn handle(&mut self, input: Input<Gluster>, cx: &mut Context) {
         match input {
             Input::Message { message: Message::Fop(header, Fop::Unlock), .. }

@@ -7,7 +7,7 @@ pub(crate) mod changelog;
 mod clients;
 mod hash;
 pub(crate) mod message;
-mod monitor;
+pub(crate) mod monitor;
 mod options;
 pub(crate) mod transaction;
 

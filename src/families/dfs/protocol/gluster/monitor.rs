@@ -6,7 +6,8 @@ use lamplight_protocol::{EffectBody, Monitor, NodeId, Observation};
 use serde::Serialize;
 
 use super::options::MOUNTS_MAX;
-use super::{FileCopy, Gluster, Options, Reason, Record};
+use super::transaction::Goal;
+use super::{Answer, FileCopy, Gluster, Options, Reason, Record, Role};
 use crate::protocol::Word;
 
 /// How many acknowledged writes of each file are remembered, besides those that a brick may still have.
@@ -64,6 +65,16 @@ struct Access {
     began: u64,
     /// The writes that had been replaced when the read began.
     replaced: Vec<u32>,
+    goal: Option<Goal>,
+}
+
+/// How a mount's command ended.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Finished {
+    pub(crate) file: Word,
+    pub(crate) goal: Goal,
+    pub(crate) answer: Answer,
+    pub(crate) is_stale: bool,
 }
 
 /// Orders reads and writes, and reads the changelogs of whole replica sets. Its times count steps.
@@ -74,6 +85,8 @@ pub struct GlusterMonitor {
     mounts: [Access; MOUNTS_MAX as usize],
     /// The files that were in split brain when all their bricks were last up.
     pub(crate) split: Vec<Word>,
+    /// The latest command that each mount finished.
+    pub(crate) finished: SortedMap<NodeId, Finished>,
     pub(crate) split_brains: u64,
     pub(crate) stale_reads: u64,
     pub(crate) heals: u64,
@@ -123,11 +136,32 @@ impl Monitor<Gluster> for GlusterMonitor {
                 _ => {}
             }
         }
+        self.observe_mount(step, matches!(found, Some(Violation::StaleRead(..))));
         found.filter(|_| step.options.quorum)
     }
 }
 
 impl GlusterMonitor {
+    /// Whether an acknowledged write has replaced the contents of this copy.
+    #[cfg(feature = "scene")]
+    pub(crate) fn is_replaced(&self, file: Word, copy: &FileCopy) -> bool {
+        self.files.get(&file).is_some_and(|history| history.replaced().contains(&copy.content.write))
+    }
+
+    fn observe_mount(&mut self, step: &Observation<'_, Gluster>, is_stale: bool) {
+        let Some(Gluster(Role::Mount(mount))) = step.subject() else { return };
+        let Some(access) = self.mounts.get_mut(step.node.index()) else { return };
+        for effect in step.effects {
+            if let Reason::Written { file, .. } | Reason::Returns(file, _) | Reason::Fails(file, _) =
+                effect.why
+                && let (&EffectBody::Reply { answer, .. }, Some(goal)) = (&effect.body, access.goal)
+            {
+                self.finished.insert(step.node, Finished { file, goal, answer, is_stale });
+            }
+        }
+        access.goal = mount.transaction.as_ref().map(|transaction| transaction.goal);
+    }
+
     fn check(&mut self, file: Word, step: &Observation<'_, Gluster>) -> Option<Violation> {
         let copy = |brick: NodeId| Some((brick, step.nodes.get(brick.index())?.as_ref()?.copy(file)?));
         let set = step.options.set_of(file, step.nodes.len() as u16);

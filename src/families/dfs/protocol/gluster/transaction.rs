@@ -30,7 +30,7 @@ pub(super) type Outcome = Result<Content, Error>;
 pub(crate) struct Transaction {
     pub(crate) file: Word,
     pub(crate) goal: Goal,
-    id: u32,
+    pub(crate) id: u32,
     attempts: u32,
     set: NodeSet,
     /// The current phase, the bricks that have yet to respond, and whether it has been repeated.

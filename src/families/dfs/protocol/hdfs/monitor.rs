@@ -44,10 +44,18 @@ struct Seen {
     is_finalized: bool,
 }
 
+#[derive(Clone, Copy, PartialEq, Debug)]
+struct Lengths {
+    acknowledged: u8,
+    synced: u8,
+}
+
 /// What writers were told about one block. All numbers are lengths, except for the stamps.
 #[derive(Clone, PartialEq, Debug, Default)]
 struct Account {
     acknowledged: u8,
+    /// What was acknowledged and synced before the namespace cut the block short, until the next acknowledgement.
+    before_cut: Option<Lengths>,
     /// What must survive.
     promised: u8,
     synced: u8,
@@ -115,6 +123,9 @@ impl Account {
     fn settle(&mut self, block: BlockId, lost: &mut u64) -> Option<Violation> {
         let (kept, promised) = (self.limit.filter(|_| !self.is_deleted)?, self.promised);
         *lost += u64::from(self.acknowledged.saturating_sub(kept));
+        if kept < self.acknowledged {
+            self.before_cut = Some(Lengths { acknowledged: self.acknowledged, synced: self.synced });
+        }
         self.acknowledged = self.acknowledged.min(kept);
         self.promise_at_most(kept);
         let violation = Violation::Durability { block, promised, node: NAME_NODE, kept };
@@ -146,6 +157,8 @@ pub struct HdfsMonitor {
     dropped: u64,
     /// Whether the input of the current step injects bit rot.
     injects_rot: bool,
+    /// The writers whose latest read missed acknowledged bytes.
+    pub(crate) short_readers: NodeSet,
     pub(crate) pipeline_recoveries: u64,
     pub(crate) block_recoveries: u64,
     pub(crate) copies: u64,
@@ -189,6 +202,7 @@ impl Monitor<Hdfs> for HdfsMonitor {
                     found = found.or(self.on_ack(block, synced, pipeline));
                 }
                 Reason::StartsRead(_) if sends => {
+                    self.short_readers.remove(step.node);
                     for account in self.accounts.values_mut() {
                         account
                             .owed
@@ -202,6 +216,7 @@ impl Monitor<Hdfs> for HdfsMonitor {
                     if let Some(&promised) = account.and_then(|account| account.owed.get(step.node.index()))
                         && read < promised
                     {
+                        self.short_readers.insert(step.node);
                         found = found.or(Some(Violation::Visibility {
                             block,
                             promised,
@@ -254,6 +269,32 @@ impl HdfsMonitor {
         self.dropped + self.accounts.values().map(Account::unbacked).sum::<u64>()
     }
 
+    /// How many bytes of a block its writers have had acknowledged.
+    #[cfg(feature = "scene")]
+    pub(crate) fn acknowledged(&self, block: BlockId) -> u8 {
+        self.accounts.get(&block).map_or(0, |account| account.acknowledged)
+    }
+
+    /// The same, including the bytes that have just been cut off.
+    #[cfg(feature = "scene")]
+    pub(crate) fn expected(&self, block: BlockId) -> u8 {
+        let before_cut = self.accounts.get(&block).and_then(|account| account.before_cut);
+        before_cut.map_or(self.acknowledged(block), |lengths| lengths.acknowledged)
+    }
+
+    /// The lost bytes that are known never to have been covered by an hsync.
+    #[cfg(feature = "scene")]
+    pub(crate) fn lost_unsynced(&self) -> u64 {
+        let of = |account: &Account| match account.before_cut {
+            Some(Lengths { acknowledged, synced }) => {
+                acknowledged.saturating_sub(synced.max(account.acknowledged)).into()
+            }
+            None if account.is_close_undone() => account.unbacked().saturating_sub(account.synced.into()),
+            None => 0,
+        };
+        self.accounts.values().map(of).sum()
+    }
+
     /// Whether an injected disk fault destroyed a current replica of this block, and no other is left.
     #[cfg(feature = "check")]
     pub(crate) fn is_wiped_out(&self, block: BlockId) -> bool {
@@ -280,6 +321,7 @@ impl HdfsMonitor {
     ) -> Option<Violation> {
         self.flushes += u64::from(!synced);
         let account = self.accounts.get_mut(&block)?;
+        account.before_cut = None;
         account.acknowledged = account.acknowledged.max(length);
         if synced || stamp > account.crash_stamp {
             account.promised = account.promised.max(length);

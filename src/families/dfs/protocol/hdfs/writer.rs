@@ -17,7 +17,7 @@ const TIMEOUTS_MAX: u32 = 20;
 const COPIES_MAX: usize = 3;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-enum Task {
+pub(crate) enum Task {
     Append { text: Word, sync: bool },
     Close,
     Read,
@@ -92,6 +92,16 @@ impl Writer {
     pub(super) fn start(cx: &mut Context) -> Writer {
         cx.effects.note(Reason::WriterStarts);
         Writer { requests: Requests::new(), stream: None, progress: Progress::default(), number: cx.nonce() }
+    }
+
+    #[cfg(feature = "scene")]
+    pub(crate) fn task(&self) -> Option<(Word, Task)> {
+        self.requests.current()
+    }
+
+    #[cfg(feature = "scene")]
+    pub(crate) fn last_answer(&self) -> Option<&Answer> {
+        self.requests.last_answer()
     }
 
     pub(super) fn handle(&mut self, input: Input<Hdfs>, cx: &mut Context) {

@@ -2,6 +2,7 @@
 
 mod facts;
 mod grid;
+mod picture;
 mod reasons;
 
 use lamplight_protocol::sorted::SortedSet;
@@ -9,6 +10,8 @@ use lamplight_protocol::{NodeId, Participant, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -67,6 +70,20 @@ fn content(message: &Message, lang: Lang) -> String {
         Message::Reply(_, kind, None) => say!(lang, "{} refused", "{} 被拒绝", kind_name(*kind)),
         Message::Crawl => say!(lang, "which files need healing?", "哪些文件需要修复？"),
         Message::Index(files) => Vec::from_iter(files.iter().map(Word::to_string)).join(" "),
+    }
+}
+
+fn gist(message: &Message, lang: Lang) -> String {
+    match message {
+        Message::Fop(_, Fop::Write(content)) => format!("“{}”", content.text),
+        Message::Reply(_, kind, Some(copy)) if *kind == Fop::Read.kind() => {
+            format!("“{}”", copy.content.text)
+        }
+        Message::Reply(_, kind, Some(_)) => kind_name(*kind).to_owned(),
+        Message::Crawl => String::new(),
+        Message::Index(files) if files.len() > 1 => say!(lang, "{} files", "{} 个文件", files.len()),
+        Message::Fop(header, _) => header.file.to_string(),
+        Message::Reply(..) | Message::Index(_) => content(message, lang),
     }
 }
 
@@ -188,6 +205,14 @@ impl Portray for Gluster {
 
     fn hazard(cluster: &Cluster<Self>, lang: Lang) -> Option<String> {
         cluster.monitor().split.first().map(|file| say!(lang, "{file} is in split brain", "{file} 发生脑裂"))
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        gist(message, lang)
     }
 
     fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {

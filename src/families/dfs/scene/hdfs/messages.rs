@@ -168,6 +168,43 @@ pub(super) fn content(message: &Message, lang: Lang) -> String {
     }
 }
 
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    match message {
+        Message::Downstream(_, Stage::Packet { chunks, .. })
+        | Message::BlockData(_, Some(chunks))
+        | Message::PartialReplica(_, chunks) => format!("“{}”", Chunk::text(chunks)),
+        Message::Downstream(envelope, Stage::Reopen(_)) => {
+            say!(lang, "stamp {}", "世代戳 {}", envelope.block.stamp)
+        }
+        Message::Downstream(envelope, _) => envelope.block.id.to_string(),
+        Message::Call(caller, _) => caller.file.to_string(),
+        Message::Response(_, Response::Later(_)) => say!(lang, "try later", "稍后重试"),
+        Message::Response(_, Response::Refused(_)) => say!(lang, "refused", "拒绝"),
+        Message::Ack(_, _, Some(_)) => say!(lang, "failed", "失败"),
+        Message::Response(_, Response::Allocated(block, _))
+        | Message::ReadBlock(_, block)
+        | Message::InitRecovery(block)
+        | Message::BadBlock(block, _)
+        | Message::ReplicaUpdated(block) => block.id.to_string(),
+        Message::CopyReplica(request) => request.block.id.to_string(),
+        Message::IncrementalReport(_, id, _) | Message::Transfer(Replica { id, .. }) => id.to_string(),
+        Message::ReplicaInfo(_, Some((block, _)))
+        | Message::UpdateReplica(block)
+        | Message::CommitSync(block) => {
+            say!(lang, "length {}", "长度 {}", block.length)
+        }
+        Message::Commands(_, orders) => match orders.first() {
+            Some(Order::Report(_)) => say!(lang, "report", "报告"),
+            Some(Order::Invalidate(id)) => say!(lang, "delete {id}", "删除 {id}"),
+            Some(Order::Transfer(Block { id, .. }, _)) => say!(lang, "copy {id}", "复制 {id}"),
+            Some(Order::Recover(Block { id, .. }, ..)) => say!(lang, "recover {id}", "恢复 {id}"),
+            None => String::new(),
+        },
+        Message::Heartbeat(_) | Message::RenewLease(_) => String::new(),
+        _ => content(message, lang),
+    }
+}
+
 pub(super) fn text(message: &Message, lang: Lang) -> String {
     say!(lang, "{} ({})", "{}（{}）", kind_name(Hdfs::message_kind(message)), content(message, lang))
 }

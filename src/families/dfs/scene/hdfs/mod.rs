@@ -4,6 +4,7 @@ mod facts;
 mod grid;
 mod guarantees;
 mod messages;
+mod picture;
 mod reasons;
 
 use lamplight_protocol::NodeId;
@@ -11,6 +12,8 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -125,6 +128,14 @@ impl Portray for Hdfs {
             let bytes = say!(lang, "{count} byte{}", "{count} 个字节{:.0}", plural(count));
             say!(lang, "{bytes} acked without hsync", "{bytes}已确认但未 hsync")
         })
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
     }
 
     fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {

@@ -1,0 +1,78 @@
+//! The picture of GlusterFS: the mounts, above replica sets whose bricks show their copy of a file and whom they blame.
+
+mod file;
+mod mounts;
+mod sets;
+
+use file::Set;
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Fill, Picture, Symbol, Text};
+use lamplight_scene::word;
+
+use crate::protocol::gluster::transaction::Transaction;
+use crate::protocol::gluster::{Gluster, Role};
+use crate::scene::parts::{broken_rule, clients, comma, numbers, spaced};
+
+type Moment<'a> = lamplight_scene::moment::Moment<'a, Gluster>;
+
+pub(super) fn picture(moment: &Moment) -> Picture {
+    let (options, lang) = (moment.options(), moment.lang);
+    let sets: Vec<_> =
+        (0..options.sets(moment.cluster.setup().nodes)).map(|set| Set::of(moment, set)).collect();
+    let healer = mounts::healer(moment);
+    let wide_top = clients(moment).into_iter().chain(mounts::wide(moment, &sets)).chain([healer.width(120)]);
+    let stage = Block::either(
+        Block::column(vec![spaced(wide_top), sets::wide(moment, &sets)]).gaps(0, 36),
+        Block::column(vec![mounts::narrow(moment, &sets), sets::narrow(moment, &sets)])
+            .gaps(0, if sets.len() == 1 { 32 } else { 8 }),
+    );
+    let quorum = match (options.quorum, options.replica) {
+        (false, _) => {
+            word!(lang, "No quorum: one brick can accept a write", "无法定人数：一个砖块即可接受写入")
+        }
+        (true, 2) => word!(lang, "Quorum: the first brick of the set", "法定人数：副本集的第一个砖块"),
+        (true, _) => word!(lang, "Quorum: 2 of a set's 3 bricks", "法定人数：副本集 3 个砖块中的 2 个"),
+    };
+    let mut column = vec![stage, Text::new(quorum).centered().block().secondary()];
+    column.extend(broken_rule::<Gluster>(&options.break_rules, lang));
+    Picture::new(Block::column(column).gaps(0, 4))
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Good),
+            label!(lang, "a brick's copy of the file", "砖块上的文件副本", "copy of the file", "文件副本"),
+        )
+        .explain(
+            Symbol::Tile(Fill::Outlined, Tone::Good),
+            label!(
+                lang,
+                "dirty: a write is unfinished",
+                "脏：有写入未完成",
+                "write unfinished",
+                "写入未完成"
+            ),
+        )
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Bad),
+            label!(
+                lang,
+                "outdated, or blamed for missing a write",
+                "已过时，或被指责错过了写入",
+                "outdated or blamed",
+                "过时或被指责"
+            ),
+        )
+}
+
+/// Bricks by their numbers, from 1.
+fn bricks(moment: &Moment, bricks: NodeSet) -> String {
+    numbers(bricks.iter(), moment.options().mounts + 1, comma(moment.lang))
+}
+
+/// What a running mount or self-heal daemon is doing.
+fn transaction<'a>(moment: &'a Moment, node: NodeId) -> Option<&'a Transaction> {
+    match &moment.cluster.node(node)?.0 {
+        Role::Mount(mount) => mount.transaction.as_ref(),
+        Role::Healer(healer) => healer.transaction.as_ref(),
+        Role::Brick(_) | Role::Lost => None,
+    }
+}

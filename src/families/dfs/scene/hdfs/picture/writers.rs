@@ -1,0 +1,166 @@
+//! The writers' cards: each one's command, pipeline and latest result.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Card, Label};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use super::{Moment, data_nodes};
+use crate::protocol::hdfs::writer::{Task, Writer};
+use crate::protocol::hdfs::{Answer, Role};
+use crate::scene::hdfs::messages::error_text;
+use crate::scene::parts::{Note, card};
+
+/// A read shows this many of its last bytes.
+const BYTES_MAX: usize = 8;
+
+fn ids(moment: &Moment) -> impl Iterator<Item = NodeId> + use<> {
+    (1..=moment.options().writers).map(NodeId)
+}
+
+fn writer<'a>(moment: &'a Moment, node: NodeId) -> Option<&'a Writer> {
+    if let Role::Writer(writer) = &moment.cluster.node(node)?.0 { Some(writer) } else { None }
+}
+
+/// The DataNodes that follow this one, if it is in a writer's pipeline.
+pub(super) fn rest_of_pipeline<'a>(moment: &'a Moment, node: NodeId) -> Option<&'a [NodeId]> {
+    ids(moment).find_map(|id| {
+        let pipeline = &writer(moment, id)?.stream.as_ref()?.pipeline;
+        pipeline.get(pipeline.iter().position(|other| *other == node)? + 1..)
+    })
+}
+
+pub(super) fn has_wrong_read(moment: &Moment) -> bool {
+    ids(moment).any(|node| is_wrong_read(moment, node))
+}
+
+fn is_wrong_read(moment: &Moment, node: NodeId) -> bool {
+    let Some(Answer::Data(_, text)) = writer(moment, node).and_then(Writer::last_answer) else {
+        return false;
+    };
+    is_corrupt(text) || moment.cluster.monitor().short_readers.contains(node)
+}
+
+/// Clients write only small letters.
+fn is_corrupt(text: &str) -> bool {
+    !text.bytes().all(|byte| byte.is_ascii_lowercase())
+}
+
+fn name(moment: &Moment, node: NodeId) -> String {
+    let lang = moment.lang;
+    if moment.options().writers == 1 {
+        say!(lang, "writer", "写入者")
+    } else {
+        say!(lang, "writer {}", "写入者 {}", node.0)
+    }
+}
+
+pub(super) fn cards(moment: &Moment) -> Vec<Block> {
+    let one = |node| {
+        let lines = [pipeline(moment, node), result(moment, node)];
+        let lines = lines.map(|line| line.unwrap_or_else(Note::empty).text().block());
+        let status = task(moment, node).unwrap_or_else(Note::empty);
+        card(node, name(moment, node), status).with(Block::column(lines.into()).gaps(0, 0)).block()
+    };
+    ids(moment).map(one).collect()
+}
+
+/// One card for several writers. It has the details of the one that matters most.
+pub(super) fn summary(moment: &Moment) -> Block {
+    let (lang, count) = (moment.lang, moment.options().writers);
+    let weight = |node: &NodeId| {
+        let is_busy = writer(moment, *node).map(|writer| (writer.task().is_some(), writer.stream.is_some()));
+        (is_wrong_read(moment, *node), is_busy)
+    };
+    let chosen = ids(moment).max_by_key(weight).unwrap_or(NodeId(1));
+    let down = ids(moment).filter(|node| writer(moment, *node).is_none()).count();
+    let status = if down > 0 { say!(lang, "{down} crashed", "{down} 个已崩溃") } else { String::new() };
+    let lines = [pipeline(moment, chosen).or_else(|| task(moment, chosen)), result(moment, chosen)];
+    let lines = lines.map(|line| line.unwrap_or_else(Note::empty).text().block());
+    let card = Card::new(ids(moment).map(Address::Node), say!(lang, "{count} writers", "{count} 个写入者"));
+    card.status(status, Tone::Plain).with(Block::column(lines.into()).gaps(0, 0)).block()
+}
+
+fn task(moment: &Moment, node: NodeId) -> Option<Note> {
+    let (lang, writer) = (moment.lang, writer(moment, node)?);
+    let Some((file, task)) = writer.task() else {
+        let label = match writer.stream.as_ref().map(|stream| stream.file) {
+            Some(file) => {
+                label!(lang, "has file {file} open", "已打开文件 {file}", "file open", "文件已打开")
+            }
+            None => word!(lang, "no file open", "未打开文件").into(),
+        };
+        return Some(Note::new(label, Tone::Plain));
+    };
+    let (verb, text) = match task {
+        Task::Append { text, sync } => (if sync { "hsync" } else { "hflush" }, format!(" “{text}”")),
+        Task::Close => ("close", String::new()),
+        Task::Read => ("read", String::new()),
+        Task::Recover => ("recover", String::new()),
+        Task::Delete => ("delete", String::new()),
+    };
+    Some(Note::new(Label::or(format!("{verb} {file}{text}"), verb), Tone::Member))
+}
+
+fn pipeline(moment: &Moment, node: NodeId) -> Option<Note> {
+    let nodes = &writer(moment, node)?.stream.as_ref()?.pipeline;
+    let [route, short] = [" → ", "→"].map(|arrow| data_nodes(moment, nodes.iter().copied(), arrow));
+    let short = if short.chars().count() <= 6 {
+        say!(moment.lang, "pipeline {short}", "流水线 {short}")
+    } else {
+        short
+    };
+    let label = Label::or(say!(moment.lang, "pipeline: DataNode {route}", "流水线：DataNode {route}"), short);
+    (!nodes.is_empty()).then(|| Note::new(label, Tone::Member))
+}
+
+fn result(moment: &Moment, node: NodeId) -> Option<Note> {
+    let lang = moment.lang;
+    Some(match writer(moment, node)?.last_answer()? {
+        Answer::Written { .. } => Note::new(
+            label!(lang, "last write acknowledged", "上次写入已确认", "acknowledged", "写入已确认"),
+            Tone::Good,
+        ),
+        Answer::Data(_, all) => {
+            let start = all.len().saturating_sub(BYTES_MAX);
+            let text =
+                format!("{}{}", if start > 0 { "…" } else { "" }, all.get(start..).unwrap_or_default());
+            if is_corrupt(all) {
+                Note::new(
+                    label!(
+                        lang,
+                        "read “{text}”: corrupt",
+                        "读到“{text}”：已损坏",
+                        "read corrupt data",
+                        "读到损坏的数据"
+                    ),
+                    Tone::Bad,
+                )
+            } else if is_wrong_read(moment, node) {
+                Note::new(
+                    label!(
+                        lang,
+                        "read “{text}”: too short",
+                        "读到“{text}”：不完整",
+                        "read too little",
+                        "读到的不完整"
+                    ),
+                    Tone::Bad,
+                )
+            } else {
+                Note::new(say!(lang, "read “{text}”", "读到“{text}”"), Tone::Plain)
+            }
+        }
+        // Beside a newer command, it would read as that command's failure.
+        Answer::Failed(_) if writer(moment, node)?.task().is_some() => return None,
+        Answer::Failed(error) => {
+            let error = error_text(*error, lang);
+            Note::new(
+                label!(lang, "failed: {error}", "失败：{error}", "command failed", "上个命令失败"),
+                Tone::Bad,
+            )
+        }
+        Answer::Done | Answer::Unavailable => return None,
+    })
+}

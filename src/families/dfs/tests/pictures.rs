@@ -1,0 +1,33 @@
+//! What the pictures say at the scenarios' points.
+
+use lamplight_dfs::{Gluster, Hdfs};
+use lamplight_scene::{Lang, Portray};
+use lamplight_testkit::open;
+
+fn assert_says<P: Portray>(scenario: &str, present: &[&str], absent: &str) {
+    let mut bench = open::<P>(scenario);
+    let (_, point) = P::POINTS.iter().find(|(id, _)| *id == scenario).unwrap();
+    let point = bench.condition(point).unwrap();
+    let step = bench.until(&point, 1, 1_500).unwrap();
+    bench.seek(step);
+    let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
+    for text in present {
+        assert!(picture.contains(text), "{scenario} lacks {text}: {picture}");
+    }
+    assert!(!picture.contains(absent), "{scenario} says {absent}");
+}
+
+#[test]
+fn hdfs_shows_lost_bytes_and_missing_replicas() {
+    let sound = "No acknowledged byte lost";
+    assert_says::<Hdfs>("hdfs/early-ack", &["A replica lacks acknowledged bytes", "1 → 3 → 4"], sound);
+    assert_says::<Hdfs>("hdfs/power-cut", &["1 acknowledged byte lost"], sound);
+    assert_says::<Hdfs>("hdfs/rack-lost", &["b1 is under-replicated: 2 of 3", sound], "is missing");
+}
+
+#[test]
+fn gluster_tells_a_split_brain_from_an_unreachable_source() {
+    let split = "Split brain: every copy is blamed";
+    assert_says::<Gluster>("gluster/split-brain", &[split, "“cat”", "“dog”"], "copies agree");
+    assert_says::<Gluster>("gluster/arbiter", &["write “dog” failed: no trusted copy"], split);
+}
