@@ -73,6 +73,11 @@ impl App {
         self.requests.len()
     }
 
+    /// The key of a request in flight, and its value if it is a write.
+    pub(crate) fn any_request(&self) -> Option<(Key, Option<u16>)> {
+        self.requests.first().map(|request| (request.key, request.write))
+    }
+
     pub(super) fn handle(&mut self, input: Input<Cache>, cx: &mut Context) {
         match input {
             Input::Request { client, request, command } => self.begin(Some((client, request)), command, cx),

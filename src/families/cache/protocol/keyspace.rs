@@ -42,7 +42,7 @@ pub(crate) struct Entry {
     pub stored_us: u64,
     /// 0 if it does not expire.
     pub ttl_us: u64,
-    expires_us: Option<u64>,
+    pub expires_us: Option<u64>,
 }
 
 /// The entries of one cache node.

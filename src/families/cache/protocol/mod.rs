@@ -7,6 +7,7 @@
 
 mod app;
 pub(crate) mod database;
+pub(crate) mod history;
 mod keyspace;
 pub(crate) mod message;
 mod monitor;

@@ -4,12 +4,14 @@
 //! It is a violation if the [`Guarantee`] of the options required the read to see a newer version.
 
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{Monitor, NodeId, Observation};
+use lamplight_protocol::{Input, Monitor, NodeId, Observation};
 use serde::Serialize;
 
 use super::database::{Database, State};
+use super::history::{History, Outcome};
+use super::options;
 use super::statistics::Statistics;
-use super::{Cache, Call, Guarantee, Key, Options, Reason, Row};
+use super::{Cache, Call, Command, Guarantee, Key, Message, Options, Reason, Row};
 
 const UNINVALIDATED_MAX: usize = 1_024;
 
@@ -59,12 +61,14 @@ pub struct CacheMonitor {
     pub(crate) stale_entries: u64,
     pub(crate) lost_writes: u64,
     pub(crate) statistics: Statistics,
+    pub(crate) history: History,
+    database: NodeId,
 }
 
 impl Monitor<Cache> for CacheMonitor {
     type Violation = Violation;
 
-    fn new(_: u16, _: &Options) -> Self {
+    fn new(nodes: u16, _: &Options) -> Self {
         let (keys, reads, uninvalidated) = (SortedMap::new(), Vec::new(), Vec::new());
         CacheMonitor {
             keys,
@@ -73,11 +77,25 @@ impl Monitor<Cache> for CacheMonitor {
             stale_entries: 0,
             lost_writes: 0,
             statistics: Statistics::new(),
+            history: History::new(),
+            database: options::database(nodes),
         }
     }
 
     fn observe_host(&mut self, _: NodeId, now_us: u64, _: bool) {
         self.statistics.advance(now_us);
+    }
+
+    fn observe_input(&mut self, node: NodeId, now_us: u64, input: &Input<Cache>) {
+        match *input {
+            Input::Message { message: Message::Read(..), .. } if node == self.database => {
+                self.statistics.database_reads.mark(now_us);
+            }
+            Input::Request { command: Command::Read(key) | Command::Write { key, .. }, .. } => {
+                self.history.follow(key, now_us);
+            }
+            _ => {}
+        }
     }
 
     fn observe(&mut self, step: &Observation<'_, Cache>) -> Option<Violation> {
@@ -104,12 +122,13 @@ impl Monitor<Cache> for CacheMonitor {
                 entries.filter(|entry| entry.row.is_some_and(|row| row.version < self.committed(entry.key)));
             self.stale_entries = stale.count() as u64;
         }
+        self.history.observe(step, self.committed(self.history.key), self.statistics.now_us);
         violation
     }
 }
 
 impl CacheMonitor {
-    fn committed(&self, key: Key) -> u32 {
+    pub(crate) fn committed(&self, key: Key) -> u32 {
         self.keys.get(&key).map_or(0, |versions| versions.committed)
     }
 
@@ -180,7 +199,9 @@ impl CacheMonitor {
                 let read = self.end_read(step.node, number)?;
                 let now_us = self.statistics.now_us;
                 self.statistics.read_latencies.record(now_us, now_us.saturating_sub(read.began_us));
-                if row.version < read.committed {
+                let is_stale = row.version < read.committed;
+                self.history.finish(step.node, key, Outcome::Read { row, is_stale }, now_us);
+                if is_stale {
                     self.statistics.count_stale_read();
                 }
                 return (row.version < read.required).then_some(Violation::StaleRead(

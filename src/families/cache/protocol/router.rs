@@ -28,7 +28,7 @@ impl Router {
         router
     }
 
-    pub(super) fn owner(&self, key: Key) -> Option<NodeId> {
+    pub(crate) fn owner(&self, key: Key) -> Option<NodeId> {
         self.owners.get(usize::from(key.0)).copied()
     }
 

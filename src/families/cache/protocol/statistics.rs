@@ -5,7 +5,7 @@ use lamplight_protocol::gauges::{Aggregate, Gauge};
 use super::Reason;
 use lamplight_protocol::latencies::Latencies;
 
-const INTERVAL_US: u64 = 250_000;
+pub(crate) const INTERVAL_US: u64 = 250_000;
 /// How far back the recent percentages and percentiles look.
 pub(crate) const RECENT_US: u64 = 1_000_000;
 
@@ -26,20 +26,27 @@ pub(crate) struct Statistics {
     pub hits: Meter,
     pub stale_reads: Meter,
     pub read_latencies: Latencies,
+    /// The 50th and 99th percentile of `read_latencies` over time, in ms.
+    pub read_p50: Gauge,
+    pub read_p99: Gauge,
     /// Requests of either kind.
     pub successes: Meter,
     pub failures: Meter,
     pub queue: Gauge,
     pub peak_queue: u64,
-    /// Single-row reads that the database has served.
+    /// Single-row reads that have arrived at the database, and those that it has served.
+    pub database_reads: Meter,
     pub queries: u64,
     pub rejections: u64,
+    pub last_rejection_us: Option<u64>,
+    /// Entries and leases that have expired.
+    pub expiries: u64,
     pub refused_sets: u64,
     pub evictions: u64,
 }
 
 impl Meter {
-    fn mark(&mut self, now_us: u64) {
+    pub(super) fn mark(&mut self, now_us: u64) {
         self.total += 1;
         self.rate.record(now_us, 1);
     }
@@ -59,6 +66,11 @@ impl Statistics {
             failures: meter(),
             queue: Gauge::new(Aggregate::Level, INTERVAL_US),
             peak_queue: 0,
+            read_p50: Gauge::new(Aggregate::Max, INTERVAL_US),
+            read_p99: Gauge::new(Aggregate::Max, INTERVAL_US),
+            database_reads: meter(),
+            last_rejection_us: None,
+            expiries: 0,
             queries: 0,
             rejections: 0,
             refused_sets: 0,
@@ -70,6 +82,10 @@ impl Statistics {
         let window_end_us = now_us - now_us % INTERVAL_US;
         if window_end_us > self.now_us {
             self.read_latencies.close_window(window_end_us.saturating_sub(RECENT_US));
+            if let Some(recent) = self.read_latencies.recent {
+                self.read_p50.record(window_end_us - 1, recent.p50_ms as i64);
+                self.read_p99.record(window_end_us - 1, recent.p99_ms as i64);
+            }
         }
         self.now_us = now_us;
     }
@@ -88,7 +104,11 @@ impl Statistics {
             Reason::Acknowledges(..) => self.successes.mark(self.now_us),
             Reason::Fails(..) | Reason::Sheds => self.failures.mark(self.now_us),
             Reason::Reads(..) => self.queries += 1,
-            Reason::Rejects => self.rejections += 1,
+            Reason::Rejects => {
+                self.rejections += 1;
+                self.last_rejection_us = Some(self.now_us);
+            }
+            Reason::Expires(count) => self.expiries += u64::from(count),
             Reason::RefusesSet(..) => self.refused_sets += 1,
             Reason::Evicts(_) => self.evictions += 1,
             _ => {}

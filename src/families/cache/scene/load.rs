@@ -15,10 +15,10 @@ use crate::protocol::options::database;
 use crate::protocol::settings::Settings;
 use crate::protocol::{Cache, Message, Mode, Operation, Role};
 
-const WINDOW_US: u64 = 8_000_000;
+pub(super) const WINDOW_US: u64 = 8_000_000;
 
 /// It depends only on the setup, because the number of charts and sliders must not change during a run.
-fn has_load(cluster: &Cluster<Cache>) -> bool {
+pub(super) fn has_load(cluster: &Cluster<Cache>) -> bool {
     let setup = cluster.setup();
     let sets_rate = |act: &_| matches!(act, &Intervention::Operation { operation: Operation::Rate(_), .. });
     setup.options.rate > 0

@@ -84,6 +84,33 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     fields
 }
 
+pub(super) fn gist(message: &Message) -> String {
+    match *message {
+        Message::Lookup(_, key, Lookup::Hit(row))
+        | Message::Row(_, key, row, _)
+        | Message::Flush(key, row, _)
+        | Message::Set(key, row, ..) => {
+            if row.exists() {
+                format!("{key} = {}", row.value)
+            } else {
+                key.to_string()
+            }
+        }
+        Message::Write(_, key, value) => format!("{key} = {value}"),
+        Message::Get(_, key, _)
+        | Message::Lookup(_, key, _)
+        | Message::Delete(_, key, _)
+        | Message::Read(_, key)
+        | Message::FlushError(key) => key.to_string(),
+        Message::Invalidate(_, ref keys) => match keys.as_slice() {
+            [] => String::new(),
+            [key] => key.to_string(),
+            [key, ..] => format!("{key}, …"),
+        },
+        _ => String::new(),
+    }
+}
+
 pub(super) fn text(message: &Message, lang: Lang) -> String {
     let mut text = KINDS.get(usize::from(message.kind())).copied().unwrap_or_default().to_owned();
     for Field { name, value, .. } in fields(message, lang) {

@@ -1,10 +1,21 @@
 //! How the cache is drawn and narrated.
 
+/// A label with a short form, each in both languages.
+macro_rules! label {
+    ($lang:expr, $en:literal, $zh:literal, $short_en:literal, $short_zh:literal) => {
+        lamplight_scene::picture::Label::or(
+            lamplight_scene::say!($lang, $en, $zh),
+            lamplight_scene::say!($lang, $short_en, $short_zh),
+        )
+    };
+}
+
 mod entries;
 mod facts;
 mod input;
 mod load;
 mod messages;
+mod picture;
 mod properties;
 mod reasons;
 
@@ -13,7 +24,9 @@ use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::{plural, time};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
+use lamplight_scene::moment::Moment;
 use lamplight_scene::option_group::OptionGroup;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -42,6 +55,10 @@ pub struct Headline {
     pub failures: u64,
     /// The acknowledged writes that write-behind has lost.
     pub lost_writes: u64,
+    /// The reads of single rows that have arrived at the database, including those that wait or were rejected.
+    pub queries_received: u64,
+    /// The queries of any kind that the database has rejected because its queue was full.
+    pub rejections: u64,
 }
 
 fn guarantee_name(guarantee: Guarantee, lang: Lang) -> &'static str {
@@ -146,6 +163,14 @@ impl Portray for Cache {
         }
     }
 
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, _: Lang) -> String {
+        messages::gist(message)
+    }
+
     fn tiers(cluster: &Cluster<Self>, lang: Lang) -> Vec<Tier> {
         load::tiers(cluster, lang)
     }
@@ -184,7 +209,7 @@ impl Portray for Cache {
             }
             Role::Database(database) => match (database.rows.iter().next(), database.rows.len()) {
                 (Some((key, (row, _))), 1) if options.keys == 1 => (format!("{key} {row}"), Tone::Good),
-                (_, rows) => (say!(lang, "{rows} rows", "{rows} 行"), Tone::Good),
+                (_, rows) => (say!(lang, "{rows} row{}", "{rows} 行{:.0}", plural(rows)), Tone::Good),
             },
         };
         Portrait { role: role.to_owned(), figure, tone, tail: Vec::new() }
@@ -196,20 +221,25 @@ impl Portray for Cache {
             reads: statistics.reads.total,
             stale_reads: statistics.stale_reads.total,
             queries: statistics.queries,
+            queries_received: statistics.database_reads.total,
+            rejections: statistics.rejections,
             failures: statistics.failures.total,
             lost_writes: cluster.monitor().lost_writes,
         }
     }
 
     fn headline_text(
-        &Headline { reads, stale_reads, queries, failures, lost_writes }: &Headline,
+        &Headline { reads, stale_reads, queries, failures, lost_writes, queries_received, rejections }: &Headline,
         lang: Lang,
     ) -> String {
         let mut text = say!(
             lang,
-            "Reads: {reads} ({stale_reads} stale). Database reads: {queries}.",
-            "读取 {reads} 次（陈旧 {stale_reads} 次），数据库读取 {queries} 次。"
+            "Reads answered: {reads} ({stale_reads} stale). Database reads: {queries_received} received, {queries} served.",
+            "已完成读取 {reads} 次（陈旧 {stale_reads} 次）。数据库收到 {queries_received} 次读取，完成 {queries} 次。"
         );
+        if rejections > 0 {
+            text += &say!(lang, " Rejected queries: {rejections}.", "{rejections} 个查询被拒绝。");
+        }
         if failures > 0 {
             text += &say!(lang, " Failed requests: {failures}.", "{failures} 个请求失败。");
         }

@@ -35,6 +35,7 @@ impl Reading<Cache> for Heard {
         let may_lose = cluster.setup().options.mode == Mode::WriteBehind && heard.writes > 0;
         unless(headline.reads <= heard.lookups, "it counts reads that were never sent")
             .or(unless(headline.queries <= heard.rows, "it counts queries without a response"))
+            .or(unless(headline.queries <= headline.queries_received, "more reads are served than arrived"))
             .or(unless(headline.stale_reads <= headline.reads, "more reads are stale than have returned"))
             .or(unless(headline.stale_reads == 0 || heard.writes > 0, "a read is stale without a write"))
             .or(unless(headline.lost_writes == 0 || may_lose, "a write is lost without write-behind"))

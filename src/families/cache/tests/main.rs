@@ -7,6 +7,7 @@ mod checkers;
 mod field;
 mod headlines;
 mod oracle;
+mod pictures;
 mod seeds;
 
 use lamplight_cache::Cache;

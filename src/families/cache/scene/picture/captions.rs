@@ -1,0 +1,142 @@
+//! The two lines below the picture: what is going right or wrong, and the options that decide it.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::lang::plural;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Label, Text};
+use lamplight_scene::{say, word};
+
+use super::{Moment, cache_ids, database};
+use crate::protocol::database::State;
+use crate::protocol::statistics::RECENT_US;
+use crate::protocol::{Invalidation, Mode, Placement, Role};
+
+pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
+    let (lang, monitor) = (moment.lang, moment.cluster.monitor());
+    let statistics = &monitor.statistics;
+    let (lost, stale, rejected) = (monitor.lost_writes, monitor.stale_entries, statistics.rejections);
+    let (refused, expired) = (statistics.refused_sets, statistics.expiries);
+    let is_rejecting =
+        statistics.last_rejection_us.is_some_and(|at_us| at_us + RECENT_US > moment.cluster.now_us());
+    let expiries = if expired > 0 {
+        say!(lang, " · keys expired: {expired}", " · 键过期 {expired} 次")
+    } else {
+        String::new()
+    };
+    let (label, tone): (Label, _) = if lost > 0 {
+        let s = plural(lost);
+        (
+            label!(
+                lang,
+                "{lost} acknowledged write{s} never reached the database",
+                "{lost} 次已确认的写入没有到达数据库",
+                "{lost} acknowledged write{s} lost",
+                "丢失 {lost} 次已确认的写入"
+            ),
+            Tone::Bad,
+        )
+    } else if database::running(moment).is_none_or(|database| database.state == State::Lost) {
+        (word!(lang, "The database is unavailable", "数据库不可用").into(), Tone::Plain)
+    } else if is_rejecting {
+        (
+            label!(
+                lang,
+                "The database is overloaded · queries rejected: {rejected}{expiries}",
+                "数据库过载 · 被拒绝的查询：{rejected}{expiries}",
+                "Database overloaded{expiries}",
+                "数据库过载{expiries}"
+            ),
+            Tone::Bad,
+        )
+    } else if stale > 0 {
+        (word!(lang, "The cache is older than the database", "缓存比数据库旧").into(), Tone::Bad)
+    } else if is_loaded && rejected > 0 {
+        (say!(lang, "No query rejected in the last second", "最近一秒没有查询被拒绝").into(), Tone::Plain)
+    } else if is_loaded {
+        let served = statistics.queries;
+        (
+            label!(
+                lang,
+                "No query rejected · database reads served: {served}{expiries}",
+                "没有查询被拒绝 · 数据库完成读取 {served} 次{expiries}",
+                "No query rejected · database reads: {served}",
+                "没有查询被拒绝 · 数据库读取 {served} 次"
+            ),
+            Tone::Good,
+        )
+    } else if refused > 0 {
+        (
+            label!(
+                lang,
+                "No stale entry · fills refused for an invalid lease: {refused}",
+                "没有陈旧条目 · 因租约失效而被拒绝的回填：{refused}",
+                "No stale entry · late fills refused: {refused}",
+                "没有陈旧条目 · 拒绝迟到的回填 {refused} 次"
+            ),
+            Tone::Good,
+        )
+    } else {
+        (word!(lang, "No stale entry", "没有陈旧条目").into(), Tone::Good)
+    };
+    Text::new(label).tone(tone)
+}
+
+/// The TTL of new entries, which an operator can change.
+fn ttl_us(moment: &Moment) -> u64 {
+    let options = moment.options();
+    let mut fillers = if options.mode == Mode::CacheAside { 0..options.apps } else { cache_ids(moment) };
+    let ttl_us = fillers.find_map(|node| match &moment.cluster.node(NodeId(node))?.role {
+        Role::App(app) => Some(app.settings.ttl_us),
+        Role::Server(server) => Some(server.settings.ttl_us),
+        Role::Database(_) => None,
+    });
+    ttl_us.unwrap_or(options.ttl_us)
+}
+
+pub(super) fn settings(moment: &Moment) -> Text {
+    let (lang, options) = (moment.lang, moment.options());
+    let is_aside = options.mode == Mode::CacheAside;
+    let pattern = match (options.mode, options.invalidation) {
+        (Mode::WriteThrough, _) => word!(lang, "write-through", "同步写穿"),
+        (Mode::WriteBehind, _) => word!(lang, "write-behind", "异步回写"),
+        (_, Invalidation::Never) => word!(lang, "no invalidation", "没有失效机制"),
+        (_, Invalidation::DeleteBefore) => word!(lang, "delete, then write", "先删缓存，再写数据库"),
+        (_, Invalidation::DeleteAfter) => word!(lang, "write, then delete", "先写数据库，再删缓存"),
+        (_, Invalidation::CommitLog) => word!(lang, "the database invalidates", "由数据库通知失效"),
+    };
+    let (jitter, ttl_us) = (options.ttl_jitter_percent, ttl_us(moment));
+    let ttl_s = (ttl_us / 1_000) as f64 / 1e3;
+    let ttl = match (ttl_us, jitter) {
+        (0, _) => say!(lang, "no expiry", "不过期"),
+        (_, 0) => say!(lang, "expiry {ttl_s} s", "{ttl_s} s 后过期"),
+        _ => say!(lang, "expiry {ttl_s} s, jittered", "{ttl_s} s 后过期，有抖动"),
+    };
+    let placement = match options.placement {
+        Placement::Ring => word!(lang, "keys on a hash ring", "哈希环分配"),
+        Placement::Modulo => word!(lang, "keys by hash modulo", "取模分配"),
+    };
+    let negative = if options.negative_caching {
+        word!(lang, "negative caching", "缓存空值")
+    } else {
+        word!(lang, "no negative caching", "不缓存空值")
+    };
+    let misses = match (options.leases, options.single_flight) {
+        (true, _) => word!(lang, "leases", "租约"),
+        (false, true) => word!(lang, "single flight", "请求合并"),
+        (false, false) => word!(lang, "no leases", "无租约"),
+    };
+    let has_writes = options.write_percent > 0 || !super::has_load(moment.cluster);
+    // The most unusual come first, because a narrow stage shows only two.
+    let parts = [
+        (options.missing_percent > 0, negative),
+        (options.zipf_keys, word!(lang, "skewed keys", "少数键很热门")),
+        (options.eject_us > 0, placement),
+        (has_writes || !is_aside, pattern),
+        (ttl_us > 0, &ttl),
+        (is_aside, misses),
+        (ttl_us == 0, &ttl),
+    ];
+    let parts: Vec<_> = parts.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text).collect();
+    let short = Vec::from_iter(parts.iter().copied().take(2)).join(" · ");
+    Text::new(Label::or(say!(lang, "Settings: {}", "设置：{}", parts.join(" · ")), short))
+}

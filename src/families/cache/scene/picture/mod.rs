@@ -1,0 +1,122 @@
+//! The picture of the cache: cached values beside the database's, above one key's history or, under load, charts.
+
+mod apps;
+mod caches;
+mod captions;
+mod database;
+mod plots;
+mod timeline;
+
+use std::ops::Range;
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Glyph, Lane, Lanes, Part, Picture, Symbol};
+use lamplight_scene::word;
+
+use super::load::has_load;
+use crate::protocol::history::{Holding, holding};
+use crate::protocol::{Cache, Key};
+
+type Moment<'a> = lamplight_scene::moment::Moment<'a, Cache>;
+
+pub(super) fn picture(moment: &Moment) -> Picture {
+    let (lang, is_loaded) = (moment.lang, has_load(moment.cluster));
+    let stage = if is_loaded { under_load(moment) } else { story(moment) };
+    let column = vec![
+        stage,
+        captions::verdict(moment, is_loaded).bold().centered().block(),
+        captions::settings(moment).centered().block().secondary(),
+    ];
+    let mut picture = Picture::new(Block::column(column).gaps(0, 2));
+    if !is_loaded || cache_ids(moment).len() == 1 && moment.options().keys == 1 {
+        let meaning = word!(lang, "value (version)", "值（版本）");
+        picture = picture.explain(Symbol::Sample("7 (v2)".to_owned()), meaning);
+    }
+    if is_loaded {
+        picture = picture
+            .explain(Symbol::Glyph(Glyph::Dot, Tone::Member), word!(lang, "read query", "读查询"))
+            .explain(Symbol::Glyph(Glyph::Diamond, Tone::Contender), word!(lang, "write", "写入"))
+            .explain(Symbol::Worker, word!(lang, "being served", "处理中"))
+            .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), word!(lang, "free place", "空位"));
+    }
+    picture
+}
+
+/// A few requests, each of which matters.
+fn story(moment: &Moment) -> Block {
+    let keys = keys(moment, moment.options().keys.min(3).into());
+    let sign = caches::comparison(moment, &keys).width(20);
+    let stores =
+        Block::row(vec![caches::with_rows(moment, &keys), sign, database::with_rows(moment, &keys).block()]);
+    let apps = apps::cards(moment, false);
+    let space = || Block::from(Part::Space);
+    let centered = |left, middle: Block| {
+        Block::row(vec![space(), left, space(), middle.weight(6), space().weight(2)]).gaps(0, 0)
+    };
+    let clients = apps::clients(moment).unwrap_or_else(space);
+    let top = centered(clients.width(84), Block::row(apps.clone()).gaps(120, 0));
+    let machines = Block::either(
+        Block::column(vec![top, centered(space().width(84), stores.clone().gaps(50, 0))]).gaps(0, 48),
+        Block::column(vec![Block::row(apps), stores.gaps(2, 0)]).gaps(0, 36),
+    );
+    Block::column(vec![machines, timeline::block(moment).secondary()])
+}
+
+fn under_load(moment: &Moment) -> Block {
+    let has_hot_key = cache_ids(moment).len() == 1 && moment.options().keys == 1;
+    let keys = keys(moment, has_hot_key.into());
+    let caches = if has_hot_key { caches::with_rows(moment, &keys) } else { caches::summaries(moment) };
+    let (apps, database) = (apps::cards(moment, true), database::with_queue(moment));
+    let [reads, queue, latency] = plots::all(moment);
+    let wide = Block::row(vec![
+        Block::column(apps.clone()).weight(2),
+        caches.clone().weight(3),
+        database.clone().weight(3),
+    ]);
+    let narrow = Block::column(vec![
+        Block::row(apps),
+        Block::row(vec![caches.weight(6), database.weight(5)]).gaps(8, 0),
+    ]);
+    Block::either(
+        Block::column(vec![
+            wide.gaps(84, 0),
+            Block::row(vec![reads.clone().weight(4), queue.weight(3), latency.weight(3)]).gaps(16, 0),
+        ]),
+        Block::column(vec![narrow.gaps(0, 24), reads]),
+    )
+}
+
+fn cache_ids(moment: &Moment) -> Range<u16> {
+    moment.options().caches(moment.cluster.setup().nodes)
+}
+
+/// The running cache node with the most harmful copy of a key.
+fn worst_copy<'a>(moment: &'a Moment, key: Key) -> Option<(Holding, NodeId, &'a Cache)> {
+    let committed = moment.cluster.monitor().committed(key);
+    let copies = cache_ids(moment).map(NodeId).filter_map(|id| {
+        let node = moment.cluster.node(id)?;
+        Some((holding(node, key, committed)?, id, node))
+    });
+    copies.max_by_key(|(holding, ..)| *holding)
+}
+
+/// The key that a client asked for last, and then the first ones.
+fn keys(moment: &Moment, count: usize) -> Vec<Key> {
+    let followed = moment.cluster.monitor().history.key;
+    let others = (1..=u8::MAX).map(Key).filter(|key| *key != followed);
+    let mut keys: Vec<_> = [followed].into_iter().chain(others).take(count).collect();
+    keys.sort_unstable();
+    keys
+}
+
+/// A row of one tile for each key.
+fn table(rows: Vec<Lane>) -> Lanes {
+    Lanes { columns: vec![String::new()], rows, name_width: 34, tile_width: 88, ..Lanes::default() }
+}
+
+/// Splits nodes into at most `cards` groups: the first ones alone, and the rest together.
+fn groups(nodes: Range<u16>, cards: u16) -> impl Iterator<Item = Range<u16>> {
+    let last = (nodes.start + cards).min(nodes.end).saturating_sub(1);
+    (nodes.start..=last).map(move |node| node..if node == last { nodes.end } else { node + 1 })
+}

@@ -1,0 +1,98 @@
+//! The charts of a run under load.
+
+use lamplight_protocol::gauges::Gauge;
+use lamplight_scene::chart::{Chart, Series};
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Label, Plot, Threshold};
+use lamplight_scene::{say, word};
+
+use super::{Moment, cache_ids, database};
+use crate::protocol::history::Outage;
+use crate::protocol::statistics::{INTERVAL_US, Meter};
+use crate::scene::load::WINDOW_US;
+
+type Points = Vec<(u64, Option<i64>)>;
+
+fn samples(gauge: &Gauge, now_us: u64) -> Points {
+    gauge.samples(now_us).filter(|(at_us, _)| at_us + WINDOW_US >= now_us).collect()
+}
+
+/// A burst must show before its interval ends. So the last point is a sliding window: the open interval, and the share
+/// of the previous one that completes it.
+fn rates(meter: &Meter, now_us: u64) -> Points {
+    let (mut points, elapsed_us) = (samples(&meter.rate, now_us), now_us % INTERVAL_US);
+    if elapsed_us > 0 {
+        let [previous, open] =
+            [now_us, now_us + INTERVAL_US].map(|at_us| meter.rate.latest(at_us).unwrap_or(0));
+        points.push((now_us, Some(open + previous * (INTERVAL_US - elapsed_us) as i64 / INTERVAL_US as i64)));
+    }
+    points
+}
+
+fn plot(moment: &Moment, title: &str, subtitle: Label, series: Vec<Series>) -> Plot {
+    let (lang, now_us, caches) = (moment.lang, moment.cluster.now_us(), cache_ids(moment));
+    let period = |&Outage { node, from_us, to_us }: &Outage| {
+        let text = match node.0 {
+            app if app < caches.start => say!(lang, "app {} down", "应用 {} 宕机", app + 1),
+            cache if cache < caches.end => {
+                say!(lang, "cache {} down", "缓存 {} 宕机", cache - caches.start + 1)
+            }
+            _ => say!(lang, "database down", "数据库宕机"),
+        };
+        (from_us, to_us.unwrap_or(now_us), Tone::Bad, text)
+    };
+    // The window grows with a short run, so that its first seconds are not squeezed into a corner.
+    let window_us = (now_us + now_us / 8).clamp(WINDOW_US / 4, WINDOW_US);
+    let mut chart = Chart::new(title, now_us, window_us, series);
+    let periods = moment.cluster.monitor().history.outages.iter().map(period);
+    chart.periods = periods.filter(|(_, to_us, ..)| *to_us >= chart.from_us).collect();
+    Plot { subtitle, ..Plot::new(chart) }
+}
+
+pub(super) fn all(moment: &Moment) -> [Block; 3] {
+    let (lang, now_us, options) = (moment.lang, moment.cluster.now_us(), moment.options());
+    let statistics = &moment.cluster.monitor().statistics;
+    let station = database::running(moment).map(|database| &database.station);
+
+    let series = vec![
+        Series::new(word!(lang, "cache hits", "缓存命中"), Tone::Good, rates(&statistics.hits, now_us)),
+        Series::new(
+            word!(lang, "database", "数据库"),
+            Tone::Member,
+            rates(&statistics.database_reads, now_us),
+        ),
+    ];
+    let subtitle = label!(
+        lang,
+        "over 250 ms, and the database's capacity",
+        "按 250 ms 统计，及数据库的处理能力",
+        "over 250 ms",
+        "按 250 ms 统计"
+    );
+    let mut reads = plot(moment, word!(lang, "Reads per second", "每秒读取数"), subtitle, series);
+    let query_us =
+        options.query_us * u64::from(station.map_or(100, |station| station.slowdown_percent())) / 100;
+    let capacity = (u64::from(options.slots) * 1_000_000 / query_us.max(1)) as i64;
+    let label = say!(lang, "capacity", "处理能力");
+    reads.thresholds.push(Threshold { value: capacity, label, tone: Tone::Bad });
+
+    let mut lengths = samples(&statistics.queue, now_us);
+    lengths.push((now_us, Some(station.map_or(0, |station| station.queue().len() as i64))));
+    let series = vec![Series::new(word!(lang, "waiting", "排队"), Tone::Member, lengths)];
+    let mut queue = plot(moment, word!(lang, "Database queue", "数据库队列"), Label::default(), series);
+    let label = say!(lang, "limit", "上限");
+    queue.thresholds.push(Threshold { value: options.queue_capacity.into(), label, tone: Tone::Bad });
+
+    let series = vec![
+        Series::new(word!(lang, "median", "中位数"), Tone::Member, samples(&statistics.read_p50, now_us)),
+        Series::new(
+            word!(lang, "slowest 1%", "最慢的 1%"),
+            Tone::Contender,
+            samples(&statistics.read_p99, now_us),
+        ),
+    ];
+    let subtitle = Label::or(word!(lang, "of answered reads, over 1 s", "已完成的读取，按 1 s 统计"), "");
+    let latency =
+        Plot { unit: " ms".to_owned(), ..plot(moment, word!(lang, "Latency", "延迟"), subtitle, series) };
+    [reads.block(), queue.block(), latency.block()]
+}

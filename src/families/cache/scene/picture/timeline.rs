@@ -1,0 +1,102 @@
+//! One key over time: in the database, in the cache, and as the application servers saw it.
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Part};
+use lamplight_scene::timeline::{BarKind, BarStyle, Timeline, TimelineMark, TimelineRow};
+use lamplight_scene::{Lang, say, word};
+
+use super::{Moment, cache_ids};
+use crate::protocol::Mode;
+use crate::protocol::history::{Event, Holding, Outcome};
+use crate::scene::load::WINDOW_US;
+
+const WINDOW_US_MIN: u64 = 300_000;
+
+#[derive(Clone, Copy, PartialEq)]
+enum Place {
+    Database,
+    Cache,
+    Apps,
+}
+
+fn describe(event: Event, lang: Lang) -> (Place, String, Tone) {
+    match event {
+        Event::Committed(row) => (Place::Database, say!(lang, "commits {row}", "提交 {row}"), Tone::Good),
+        Event::Stored(row) => (Place::Cache, say!(lang, "set {row}", "存入 {row}"), Tone::Member),
+        Event::SetRefused(row) => (Place::Cache, say!(lang, "refuses {row}", "拒绝 {row}"), Tone::Good),
+        Event::Deleted => (Place::Cache, say!(lang, "delete", "删除"), Tone::Plain),
+        Event::Expired => (Place::Cache, say!(lang, "expires", "过期"), Tone::Plain),
+        Event::Lost => (Place::Cache, say!(lang, "crash", "崩溃"), Tone::Bad),
+        Event::Finished(Outcome::Read { row, is_stale }) => (
+            Place::Apps,
+            say!(lang, "read {row}", "读到 {row}"),
+            if is_stale { Tone::Bad } else { Tone::Member },
+        ),
+        Event::Finished(Outcome::Wrote(row)) => {
+            (Place::Apps, say!(lang, "wrote {row}", "写入 {row}"), Tone::Member)
+        }
+        Event::Finished(Outcome::Failed) => (Place::Apps, say!(lang, "failed", "失败"), Tone::Bad),
+    }
+}
+
+/// The holdings that the options can produce.
+fn kinds(moment: &Moment) -> Vec<(Holding, BarKind)> {
+    let (lang, options) = (moment.lang, moment.options());
+    let kind = |holding, label, style, tone| (holding, BarKind::new(label, label, style, tone));
+    let mut kinds = vec![
+        kind(Holding::Current, word!(lang, "current", "最新"), BarStyle::Outlined, Tone::Good),
+        kind(Holding::Stale, word!(lang, "stale", "陈旧"), BarStyle::Hatched, Tone::Bad),
+    ];
+    if options.mode == Mode::WriteBehind {
+        kinds.push(kind(
+            Holding::Dirty,
+            word!(lang, "not flushed", "未回写"),
+            BarStyle::Solid,
+            Tone::Contender,
+        ));
+    } else if options.leases && options.mode == Mode::CacheAside {
+        kinds.push(kind(Holding::Lease, word!(lang, "lease", "租约"), BarStyle::Dashed, Tone::Member));
+    }
+    kinds
+}
+
+pub(super) fn block(moment: &Moment) -> Block {
+    let (lang, now_us, monitor) = (moment.lang, moment.cluster.now_us(), moment.cluster.monitor());
+    let (history, kinds) = (&monitor.history, kinds(moment));
+    let from_us = history.since_us.max(now_us.saturating_sub(WINDOW_US));
+    let row = |place, name: &str| {
+        let mut row = TimelineRow::default();
+        row.name = name.to_owned();
+        for &(at_us, event) in history.events.iter().filter(|(at_us, _)| *at_us >= from_us) {
+            let (at, text, tone) = describe(event, lang);
+            row.marks.extend((at == place).then(|| TimelineMark::new(at_us, text.clone(), text, tone)));
+        }
+        row
+    };
+    let mut database = row(Place::Database, word!(lang, "database", "数据库"));
+    let is_created =
+        history.events.iter().any(|(_, event)| matches!(event, Event::Committed(row) if row.version == 1));
+    let start_us = (monitor.committed(history.key) > 0 && !is_created).then_some(from_us);
+    let starts: Vec<_> = start_us.into_iter().chain(database.marks.iter().map(|mark| mark.at_us)).collect();
+    let ends = starts.iter().copied().skip(1).chain([now_us]);
+    database.bars.extend(starts.iter().zip(ends).map(|(start_us, end_us)| (0, *start_us, end_us)));
+    let mut cache = row(Place::Cache, word!(lang, "cache", "缓存"));
+    let ends = history.holdings.iter().skip(1).map(|(at_us, _)| *at_us).chain([now_us]);
+    for (&(start_us, holding), end_us) in history.holdings.iter().zip(ends) {
+        let kind = kinds.iter().position(|(other, _)| Some(*other) == holding);
+        cache.bars.extend(kind.map(|kind| (kind as u8, start_us, end_us)));
+    }
+    let mut apps = row(Place::Apps, word!(lang, "apps", "应用"));
+    for outage in history.outages.iter().filter(|outage| outage.node.0 < cache_ids(moment).start) {
+        let text = say!(lang, "app {} crashes", "应用 {} 崩溃", outage.node.0 + 1);
+        apps.marks.push(TimelineMark::new(outage.from_us, text.clone(), text, Tone::Bad));
+    }
+    apps.marks.sort_by_key(|mark| mark.at_us);
+    let mut timeline = Timeline::default();
+    // The space after the present is for the text of the latest marks.
+    timeline.to_us = from_us + (now_us.saturating_sub(from_us) * 9 / 8).max(WINDOW_US_MIN);
+    timeline.from_us = from_us;
+    timeline.kinds = kinds.into_iter().map(|(_, kind)| kind).collect();
+    timeline.rows = vec![database, cache, apps];
+    Part::Timeline(say!(lang, "{} over time", "{} 随时间的变化", history.key).into(), timeline).into()
+}

@@ -1,0 +1,32 @@
+//! What the picture and the headline say at the scenarios' points.
+
+use lamplight_cache::Cache;
+use lamplight_scene::Lang;
+use lamplight_scene::scenario::Presets;
+use lamplight_testkit::open;
+
+fn assert_says(scenario: &str, present: &[&str], absent: &str) {
+    let mut bench = open::<Cache>(scenario);
+    let (_, point) = Cache::POINTS.iter().find(|(id, _)| *id == scenario).unwrap();
+    let point = bench.condition(point).unwrap();
+    let step = bench.until(&point, 1, 3_000).unwrap();
+    bench.seek(step);
+    let frame = bench.frame(Lang::En);
+    let shown = format!("{} {:?}", frame.stage.headline, frame.annotations.picture);
+    for text in present {
+        assert!(shown.contains(text), "{scenario} lacks {text}: {shown}");
+    }
+    assert!(!shown.contains(absent), "{scenario} says {absent}");
+}
+
+#[test]
+fn a_stale_entry_is_marked_beside_the_databases_row() {
+    assert_says("cache/stale-set", &["0 (v1) stale", "42 (v2)", "set v1"], "No stale entry");
+    assert_says("cache/stale-set-leases", &["No stale entry", "refuses v1"], "0 (v1) stale");
+}
+
+#[test]
+fn a_stampede_counts_the_reads_that_the_database_has_not_served_yet() {
+    let present = ["Database reads: 15 received, 0 served.", "14 queries all read k1", "k1 expired"];
+    assert_says("cache/stampede", &present, "No query rejected");
+}
