@@ -146,6 +146,18 @@ impl Coordinator {
         &self.waits
     }
 
+    /// The transactions that aborted and were their clients' latest, with the causes.
+    #[cfg(feature = "scene")]
+    pub(crate) fn latest_aborts(&self) -> Vec<(TransactionId, AbortCause)> {
+        let mut aborts = Vec::new();
+        for session in self.sessions.all() {
+            if let super::session::Ending::Aborted(cause) = session.ending {
+                aborts.push((session.transaction, cause));
+            }
+        }
+        aborts
+    }
+
     pub(super) fn open(&self) -> impl Iterator<Item = TransactionId> {
         self.transactions.keys().copied()
     }

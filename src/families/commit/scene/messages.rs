@@ -99,6 +99,17 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
     }
 }
 
+/// The key field of a message.
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    match message {
+        Message::Vote { vote: Vote::No(_), .. } => say!(lang, "no", "反对"),
+        Message::Vote { vote, .. } => vote_text(*vote, lang),
+        Message::Decision { outcome, .. } => causes::outcome_text(*outcome, lang).to_owned(),
+        Message::State { state, .. } => causes::state_text(*state, lang).to_owned(),
+        _ => message.transaction().to_string(),
+    }
+}
+
 /// A message's fields.
 pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     let mut fields = Vec::new();

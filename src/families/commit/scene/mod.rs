@@ -10,6 +10,7 @@ pub mod headline;
 mod messages;
 mod option_labels;
 mod paxos_commit;
+mod picture;
 mod properties;
 mod reasons;
 mod records;
@@ -24,6 +25,8 @@ use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Outline, Quorum, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Topic, meaning, say, word};
@@ -301,6 +304,14 @@ impl<V: Staged> Portray for Node<V> {
                 "事务要么全部提交，要么全部中止。"
             ),
         }
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
     }
 
     fn layout(_: &Self::Options) -> Layout {

@@ -21,5 +21,6 @@ mod conformance;
 mod field_commit;
 mod headlines;
 mod paxos_commit;
+mod pictures;
 mod scenarios;
 mod step_checkers;

@@ -16,11 +16,11 @@ const KNOWN_IN_FULL: usize = 256;
 const UNDECIDED_MAX: usize = 2 * OPEN_MAX;
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]
-struct Account {
-    participants: Vec<NodeId>,
+pub(crate) struct Account {
+    pub(crate) participants: Vec<NodeId>,
     /// Each participant's first vote: whether it was no.
-    votes: Vec<(NodeId, bool)>,
-    decided: Vec<(NodeId, Outcome)>,
+    pub(crate) votes: Vec<(NodeId, bool)>,
+    pub(crate) decided: Vec<(NodeId, Outcome)>,
     acknowledged: Vec<NodeId>,
 }
 
@@ -53,7 +53,7 @@ impl Bits {
 /// What is known about decisions.
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]
 pub(super) struct Decisions {
-    accounts: SortedMap<TransactionId, Account>,
+    pub(super) accounts: SortedMap<TransactionId, Account>,
     /// The outcomes of older transactions, by incarnation: committed, aborted.
     settled: SortedMap<u32, (Bits, Bits)>,
 }

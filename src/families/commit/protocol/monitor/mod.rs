@@ -21,6 +21,8 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+#[cfg(feature = "scene")]
+pub(crate) use self::decisions::Account;
 use self::decisions::Decisions;
 use self::isolation::History;
 use self::requests::Requests;
@@ -103,6 +105,12 @@ impl CommitMonitor {
             }
         }
         undecided
+    }
+
+    /// The participants, votes and decisions of the recent transactions.
+    #[cfg(feature = "scene")]
+    pub(crate) fn accounts(&self) -> &SortedMap<TransactionId, Account> {
+        &self.decisions.accounts
     }
 
     fn decided(

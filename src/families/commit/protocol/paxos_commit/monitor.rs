@@ -87,6 +87,12 @@ impl Watch {
         chosen.map(|tally| (tally.ballot, tally.prepared))
     }
 
+    /// The most acceptors that have accepted one vote in one ballot of an instance.
+    #[cfg(feature = "scene")]
+    pub(crate) fn support(&self, site: NodeId) -> u16 {
+        self.tallies.iter().filter(|tally| tally.site == site).map(|tally| tally.by.len()).max().unwrap_or(0)
+    }
+
     fn decide(&mut self, by: NodeId, outcome: Outcome) -> Option<Violation> {
         let t = self.txn.id;
         let (first, decided) = *self.decision.get_or_insert((by, outcome));

@@ -99,6 +99,24 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
     }
 }
 
+/// The key field of a message.
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    match message {
+        Message::BeginCommit { vote, .. } => vote_name(vote.vote.is_prepared()).to_owned(),
+        Message::Phase1a { ballot, .. } | Message::Preempted { promised: ballot, .. } => {
+            say!(lang, "ballot {ballot}", "提案 {ballot}")
+        }
+        Message::Phase1b { votes, .. } | Message::Phase2a { votes, .. } | Message::Phase2b { votes, .. } => {
+            match &**votes {
+                [only] => vote_name(only.vote.is_prepared()).to_owned(),
+                _ => say!(lang, "{} votes", "{} 张票", votes.len()),
+            }
+        }
+        Message::Decision { outcome, .. } => outcome_text(*outcome, lang).to_owned(),
+        _ => message.txn().map(|txn| txn.id.to_string()).unwrap_or_default(),
+    }
+}
+
 pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     let mut fields = Vec::new();
     if let Some(txn) = message.txn() {

@@ -4,6 +4,7 @@ mod facts;
 mod headline;
 mod inspector;
 mod messages;
+mod picture;
 mod properties;
 mod reasons;
 mod votes;
@@ -12,6 +13,8 @@ use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, say, word};
@@ -70,6 +73,14 @@ impl Portray for PaxosCommit {
 
     fn example_conditions(lang: Lang) -> Vec<Prompt> {
         properties::example_conditions(lang)
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
     }
 
     fn layout(_: &PaxosCommitOptions) -> Layout {

@@ -1,0 +1,165 @@
+//! What each acceptor holds in each instance, and what the instances have chosen.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::Address;
+
+use super::{acceptor_name, bank_status};
+use crate::protocol::Duty;
+use crate::protocol::paxos_commit::PaxosCommit;
+use crate::protocol::paxos_commit::leader::Phase;
+use crate::protocol::paxos_commit::monitor::Watch;
+use crate::scene::causes::outcome_text;
+use crate::scene::paxos_commit::messages::vote_name;
+use crate::scene::picture::parts;
+
+/// With more acceptors than this, a narrow table has no room for ballots.
+const NARROW_BALLOTS_MAX: u16 = 3;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Form {
+    /// Each acceptor is a card.
+    Cards,
+    Table,
+    NarrowTable,
+}
+
+fn vote_tone(is_prepared: bool) -> Tone {
+    if is_prepared { Tone::Good } else { Tone::Bad }
+}
+
+pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
+    let (lang, quorum) = (moment.lang, moment.options().quorum());
+    let acceptors = moment.options().acceptors(moment.cluster.setup().nodes);
+    let watch = moment.cluster.monitor().focus();
+    let is_narrow = form == Form::NarrowTable;
+    let has_ballots = !is_narrow || acceptors.len() <= NARROW_BALLOTS_MAX;
+    let per_instance = |tile: &dyn Fn(&Watch, NodeId) -> Option<Tile>| -> Vec<Option<Tile>> {
+        watch.iter().flat_map(|watch| watch.txn.participants.iter().map(|site| tile(watch, site))).collect()
+    };
+    let mut rows = Vec::new();
+    for id in acceptors.iter() {
+        let tiles = per_instance(&|watch, site| vote(moment, watch, id, site, has_ballots));
+        let (status, tone) = status(moment, watch, id);
+        let (note, note_tone) = note(moment, watch, id);
+        let lane = Lane::new(Some(Address::Node(id)), acceptor_name(moment, id), tiles);
+        rows.push(lane.status(status, tone).note(note, note_tone));
+    }
+    let counts = per_instance(&|watch, site| {
+        let count = watch.support(site).min(quorum);
+        let tone = if count == quorum { Tone::Good } else { Tone::Plain };
+        Some(Tile::new(say!(lang, "{count} of {quorum}", "{count} / {quorum}"), Fill::Bare, tone))
+    });
+    let rule = say!(lang, "needs {quorum} of {} acceptors", "需要 {quorum} / {} 个接受者", acceptors.len());
+    let counts = Lane::new(None, word!(lang, "quorum", "法定人数"), counts);
+    let chosen = per_instance(&|watch, site| {
+        Some(match watch.chosen(site, quorum).next() {
+            Some((_, is_prepared)) => Tile::new(vote_name(is_prepared), Fill::Solid, vote_tone(is_prepared)),
+            None => Tile::new(word!(lang, "not yet", "尚未"), Fill::Bare, Tone::Plain),
+        })
+    });
+    let chosen = Lane::new(None, word!(lang, "chosen", "已选定"), chosen).note(rule, Tone::Plain);
+    let summary = if acceptors.len() <= NARROW_BALLOTS_MAX { vec![counts, chosen] } else { vec![chosen] };
+    rows.extend(summary.into_iter().enumerate().map(|(at, lane)| Lane { rule_above: at == 0, ..lane }));
+    let header = |site| match parts::bank(site, lang) {
+        bank if is_narrow => bank,
+        bank => say!(lang, "{bank}'s vote", "{bank} 的票"),
+    };
+    let columns = match watch {
+        Some(watch) => watch.txn.participants.iter().map(header).collect(),
+        None => vec!["–".to_owned()],
+    };
+    let title = word!(lang, "One Paxos instance per vote", "每张票一个 Paxos 实例");
+    Lanes {
+        title: if form == Form::Cards { title.into() } else { Label::default() },
+        axis: Label::default(),
+        columns,
+        focus: Some(0),
+        rows,
+        machines: form == Form::Cards,
+        name_width: if is_narrow { 82 } else { 120 },
+        tile_width: if is_narrow { 66 } else { 92 },
+        note_width: if is_narrow { 0 } else { 130 },
+        lines: None,
+    }
+}
+
+fn vote(
+    moment: &Moment<'_, PaxosCommit>,
+    watch: &Watch,
+    id: NodeId,
+    site: NodeId,
+    has_ballot: bool,
+) -> Option<Tile> {
+    let instances = moment.state(id)?.acceptor.transactions.get(&watch.txn.id)?;
+    let accepted = instances.vote_of(site)?;
+    let (ballot, is_prepared) = (accepted.ballot, accepted.vote.is_prepared());
+    let is_chosen =
+        watch.chosen(site, moment.options().quorum()).any(|chosen| chosen == (ballot, is_prepared));
+    let (fill, tone) = match instances.settled.contains(site) {
+        false => (Fill::Outlined, Tone::Plain),
+        true if is_chosen => (Fill::Filled, vote_tone(is_prepared)),
+        true => (Fill::Outlined, vote_tone(is_prepared)),
+    };
+    let tile = Tile::new(vote_name(is_prepared), fill, tone).hint(say!(
+        moment.lang,
+        "ballot {ballot}",
+        "提案 {ballot}"
+    ));
+    Some(if has_ballot { tile.corner(ballot.round) } else { tile })
+}
+
+fn status(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -> (&'static str, Tone) {
+    let lang = moment.lang;
+    let Some(node) = moment.cluster.node(id) else { return (word!(lang, "crashed", "已崩溃"), Tone::Bad) };
+    let led = watch.filter(|watch| {
+        node.leader.open.contains_key(&watch.txn.id)
+            || node.leader.last_decided.is_some_and(|(t, _)| t == watch.txn.id)
+    });
+    match (node.duty, led) {
+        (Duty::Out(_), _) => (word!(lang, "quarantined", "已停用"), Tone::Bad),
+        (_, Some(watch)) if watch.leader == id => (word!(lang, "leader", "领导者"), Tone::Leader),
+        (_, Some(_)) => (word!(lang, "new leader", "新领导者"), Tone::Leader),
+        _ => ("", Tone::Plain),
+    }
+}
+
+fn phase_text(phase: &Phase, round: u32, lang: Lang) -> String {
+    match phase {
+        Phase::Executing(_) | Phase::Voting => say!(lang, "waits for the votes", "等待投票"),
+        Phase::Promising { .. } => {
+            say!(lang, "asks for promises in ballot {round}", "在提案 {round} 中请求承诺")
+        }
+        Phase::Proposing(_) => say!(lang, "proposes in ballot {round}", "在提案 {round} 中提议"),
+        Phase::BackingOff => say!(lang, "preempted", "被更高的提案抢占"),
+    }
+}
+
+fn note(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -> (String, Tone) {
+    let lang = moment.lang;
+    let Some((watch, node)) = watch.zip(moment.cluster.node(id)) else { return (String::new(), Tone::Plain) };
+    let t = watch.txn.id;
+    if let Some(lead) = node.leader.open.get(&t) {
+        return (phase_text(&lead.phase, lead.ballot.round, lang), Tone::Plain);
+    }
+    if let Some((_, outcome)) = node.leader.last_decided.filter(|(other, _)| *other == t) {
+        return (
+            say!(lang, "decided: {}", "已决定：{}", outcome_text(outcome, lang)),
+            parts::ended(outcome, lang).1,
+        );
+    }
+    if watch.txn.participants.contains(id) {
+        let (status, tone) = bank_status(moment, node);
+        return (say!(lang, "also {}: {}", "兼任{}：{}", parts::bank(id, lang), status.text), tone);
+    }
+    let note = match node.acceptor.transactions.get(&t).map(|instances| instances.promised.round) {
+        None if watch.decision.is_some_and(|_| watch.txn.participants == watch.ended) => String::new(),
+        None => say!(lang, "has no votes", "没有投票"),
+        Some(0) => String::new(),
+        Some(round) => say!(lang, "promised ballot {round}", "已承诺提案 {round}"),
+    };
+    (note, Tone::Plain)
+}

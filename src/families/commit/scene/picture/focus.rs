@@ -1,0 +1,82 @@
+//! The transaction that the picture is about, and what the nodes have decided on it.
+
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_sim::Cluster;
+
+use crate::protocol::monitor::Account;
+use crate::protocol::{COORDINATOR, Coordination, Node, Outcome, Phase, TransactionId, Variant};
+
+pub(super) struct Focus<'a> {
+    pub t: TransactionId,
+    /// What the monitor has seen of it, whichever nodes remember that.
+    pub account: &'a Account,
+    /// The coordinator's state for it, if the coordinator runs and has any.
+    pub book: Option<&'a Coordination>,
+    /// The running participants that are in doubt about it.
+    pub in_doubt: NodeSet,
+    pub committed: NodeSet,
+    pub aborted: NodeSet,
+}
+
+fn deciders(account: &Account, outcome: Outcome) -> NodeSet {
+    account.decided.iter().filter(|(_, other)| *other == outcome).map(|(node, _)| *node).collect()
+}
+
+fn is_split(account: &Account) -> bool {
+    !deciders(account, Outcome::Commit).is_empty() && !deciders(account, Outcome::Abort).is_empty()
+}
+
+impl<'a> Focus<'a> {
+    /// A recent transaction with conflicting decisions, or else the oldest open one, or else the newest.
+    pub(super) fn of<V: Variant>(cluster: &'a Cluster<Node<V>>) -> Option<Focus<'a>> {
+        let accounts = cluster.monitor().accounts();
+        let coordinator = cluster.node(COORDINATOR).and_then(Node::coordinator);
+        let books = || coordinator.into_iter().flat_map(|coordinator| coordinator.transactions());
+        let sites = || cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)));
+        let candidates = [
+            accounts.iter().rev().find(|(_, account)| is_split(account)).map(|(t, _)| *t),
+            books().next().map(|(t, _)| t),
+            sites().filter_map(|(_, site)| Some(site.in_doubt().next()?.0)).min(),
+            accounts.keys().next_back().copied(),
+        ];
+        let (t, account) = candidates.into_iter().flatten().find_map(|t| Some((t, accounts.get(&t)?)))?;
+        let book = books().find(|(other, _)| *other == t).map(|(_, book)| book);
+        let in_doubt = sites().filter(|(_, site)| site.in_doubt().any(|(other, _)| other == t));
+        let in_doubt = in_doubt.map(|(id, _)| id).collect();
+        let (committed, aborted) = (deciders(account, Outcome::Commit), deciders(account, Outcome::Abort));
+        let mut focus = Focus { t, account, book, in_doubt, committed, aborted };
+        // The monitor counts a decision only once it is durable or announced, which is later than a node acts on it.
+        if let Some(Phase::Completing(outcome)) = book.map(|book| book.phase) {
+            focus.add(COORDINATOR, outcome);
+        }
+        for (id, site) in sites().filter(|(id, _)| account.participants.contains(id)) {
+            if let Some(outcome) = site.ended(t).and_then(|ended| ended.outcome()) {
+                focus.add(id, outcome);
+            }
+        }
+        Some(focus)
+    }
+
+    /// Only the monitor may establish a conflict.
+    fn add(&mut self, node: NodeId, outcome: Outcome) {
+        match outcome {
+            Outcome::Commit if self.aborted.is_empty() || !self.committed.is_empty() => {
+                self.committed.insert(node)
+            }
+            Outcome::Abort if self.committed.is_empty() || !self.aborted.is_empty() => {
+                self.aborted.insert(node)
+            }
+            _ => false,
+        };
+    }
+
+    pub(super) fn decision_of(&self, node: NodeId) -> Option<Outcome> {
+        let aborted = self.aborted.contains(node).then_some(Outcome::Abort);
+        self.committed.contains(node).then_some(Outcome::Commit).or(aborted)
+    }
+
+    /// Whether the first vote that a participant sent was not a no.
+    pub(super) fn agreed(&self, site: NodeId) -> Option<bool> {
+        self.account.votes.iter().find(|(voter, _)| *voter == site).map(|(_, is_no)| !is_no)
+    }
+}

@@ -1,0 +1,52 @@
+//! The picture of 2PC and 3PC: the coordinator with its votes, above the banks with their accounts, locks and logs.
+
+mod coordinator;
+mod focus;
+mod log;
+mod participant;
+pub(super) mod parts;
+mod verdict;
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Fill, Picture, Symbol};
+use lamplight_scene::word;
+
+use self::focus::Focus;
+use crate::protocol::Node;
+use crate::scenario::Staged;
+
+/// How many cards fit in the row of banks.
+const WIDE_CARDS: usize = 4;
+const NARROW_CARDS: usize = 3;
+
+pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
+    let lang = moment.lang;
+    let focus = Focus::of(moment.cluster);
+    let focus = focus.as_ref();
+    let verdict = verdict::verdict(moment, focus);
+    let sites: Vec<NodeId> = moment.node_ids().skip(1).collect();
+    let is_in_doubt = |site| {
+        moment.cluster.node(site).and_then(Node::site).is_some_and(|site| site.in_doubt().next().is_some())
+    };
+    let banks = |is_wide| {
+        let most = if is_wide { WIDE_CARDS } else { NARROW_CARDS };
+        let card = |site| participant::card(moment, focus, site, is_wide);
+        Block::row(parts::bank_cards(moment, &sites, most, &card, &is_in_doubt))
+    };
+    let coordinator = |is_wide| coordinator::card(moment, focus, is_wide).block();
+    let top =
+        vec![parts::clients(moment).width(92), coordinator(true).weight(3), verdict.panel(lang).weight(2)];
+    let gap_x = if sites.len() <= NARROW_CARDS { 90 } else { 30 };
+    let wide = Block::column(vec![Block::row(top).gaps(44, 8), banks(true).gaps(gap_x, 8)]);
+    let machines = Block::column(vec![coordinator(false), banks(false).gaps(6, 8)]).gaps(0, 30);
+    let narrow = Block::column(vec![verdict.block(2), machines]).gaps(0, 6);
+    Picture::new(Block::either(wide.gaps(0, 44), narrow))
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Plain),
+            word!(lang, "log record on disk", "已落盘的日志记录"),
+        )
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "pending", "未完成"))
+        .explain(Symbol::Sample("t1.1".to_owned()), word!(lang, "a transaction", "事务"))
+}

@@ -1,0 +1,144 @@
+//! A participant's card: its state, its time in doubt, an account with its lock, and its log.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::lang::time;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Card, Label, Text};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::Address;
+
+use super::focus::Focus;
+use super::log;
+use super::parts::{self, Ledger};
+use crate::protocol::{Branch, BranchState, Duty, Node, Site, TransactionId};
+use crate::scenario::Staged;
+use crate::scene::state_text;
+use crate::scene::view::View;
+
+pub(super) fn card<V: Staged>(
+    moment: &Moment<'_, Node<V>>,
+    focus: Option<&Focus<'_>>,
+    id: NodeId,
+    is_wide: bool,
+) -> Card {
+    let lang = moment.lang;
+    let running = moment.cluster.node(id).map(View::from);
+    let branch = running.and_then(|node| {
+        let own = node.site?.branches().find(|(t, _)| focus.is_some_and(|focus| focus.t == *t));
+        own.or(node.main_branch())
+    });
+    let (status, tone) =
+        running.map_or((Label::default(), Tone::Plain), |node| status(node, branch, focus, lang));
+    let since_us = branch
+        .filter(|(_, branch)| branch.state.is_in_doubt())
+        .and_then(|(_, branch)| branch.in_doubt_since_us);
+    let doubt = since_us.zip(moment.cluster.host(id)).map(|(since_us, host)| {
+        let time = time(host.process_us(moment.cluster.now_us()).saturating_sub(since_us), lang);
+        let text = say!(lang, "voted yes; no decision for {time}", "已投赞成票，等待决定 {time}");
+        Text::new(Label::or(text, say!(lang, "for {time}", "已 {time}"))).tone(Tone::Contender)
+    });
+    let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
+    let about_focus = focus
+        .filter(|focus| branch.is_none_or(|(t, _)| t == focus.t) && focus.account.participants.contains(&id));
+    let mut lines = vec![progress(about_focus, id, doubt, lang)];
+    lines.extend(
+        site.and_then(|site| account(site, is_wide, lang)).unwrap_or_else(|| ["", "", ""].map(Text::new)),
+    );
+    let log = log::tail(moment, id, if is_wide { 2 } else { 1 });
+    Card::new([Address::Node(id)], parts::bank(id, lang))
+        .status(status, tone)
+        .with(Block::column(vec![parts::lines(lines), log]).gaps(0, 2))
+}
+
+/// The line below the status: the time in doubt, or else the vote.
+fn progress(focus: Option<&Focus<'_>>, id: NodeId, doubt: Option<Text>, lang: Lang) -> Text {
+    match (focus, doubt) {
+        (Some(focus), Some(_)) if focus.aborted.contains(id) => {
+            let text = word!(lang, "had aborted, but lost that in a crash", "曾经中止，但在崩溃中丢失了记录");
+            Text::new(Label::or(text, word!(lang, "forgot abort", "忘了中止"))).tone(Tone::Bad)
+        }
+        (_, Some(doubt)) => doubt,
+        (Some(focus), None) => Text::new(match focus.agreed(id) {
+            Some(true) if focus.decision_of(id).is_some() => word!(lang, "voted yes", "投了赞成票"),
+            // It may have voted read-only.
+            Some(true) => "",
+            Some(false) => word!(lang, "voted no", "投了反对票"),
+            None => word!(lang, "no vote sent", "未投票"),
+        }),
+        (None, None) => Text::new(""),
+    }
+}
+
+fn status(
+    node: View<'_>,
+    branch: Option<(TransactionId, &Branch)>,
+    focus: Option<&Focus<'_>>,
+    lang: Lang,
+) -> (Label, Tone) {
+    let in_focus = focus.and_then(|focus| Some((focus.t, node.site?.ended(focus.t)?.outcome())));
+    let (t, (state, tone)) = match (node.duty, branch, in_focus.or(node.last_ended())) {
+        (Duty::Out(_), ..) => return (parts::quarantined(lang), Tone::Bad),
+        (Duty::Starting, ..) => return (word!(lang, "starting", "启动中").into(), Tone::Plain),
+        (_, Some((_, branch)), _) if branch.leads() => {
+            let text = word!(lang, "backup coordinator", "备份协调者");
+            return (Label::or(text, word!(lang, "backup", "备份协调者")), Tone::Leader);
+        }
+        (_, Some((t, branch)), _) if node.waits(t, branch) => {
+            (t, (word!(lang, "waiting", "等待锁"), Tone::Member))
+        }
+        (_, Some((t, branch)), _) => {
+            let is_in_doubt = matches!(branch.state, BranchState::Prepared | BranchState::PreCommitted);
+            (t, (state_text(branch.state, lang), if is_in_doubt { Tone::Contender } else { Tone::Member }))
+        }
+        (.., Some((t, Some(outcome)))) => (t, parts::ended(outcome, lang)),
+        (.., Some((t, None))) => (t, (word!(lang, "read-only", "只读"), Tone::Plain)),
+        (.., None) => return (word!(lang, "idle", "空闲").into(), Tone::Plain),
+    };
+    (parts::state_label(t, state), tone)
+}
+
+/// The balance, the lock's holder and its first waiter.
+fn account(site: &Site, is_wide: bool, lang: Lang) -> Option<[Text; 3]> {
+    let ledger = Ledger::of(site.store(), site.locks())?;
+    let (name, value) = (ledger.name(), ledger.value);
+    let holder = ledger.holder().and_then(|holder| site.branches().find(|(t, _)| *t == holder));
+    let Some((holder, branch)) = holder else {
+        let balance = Label::or(format!("{name}: {value}"), value.to_string());
+        return Some([
+            Text::new(balance).bold(),
+            Text::new(word!(lang, "not locked", "未加锁")),
+            Text::new(""),
+        ]);
+    };
+    let balance = match branch.undo.iter().find(|(key, _)| key == ledger.key) {
+        Some((_, before)) => {
+            let before = before.value;
+            let text = match is_wide {
+                true => say!(
+                    lang,
+                    "{name}: {before} → {value} if {holder} commits",
+                    "{name}：{before} → {value}（若 {holder} 提交）"
+                ),
+                false => format!("{name}: {before} → {value}"),
+            };
+            Label::or(text, format!("{before} → {value}"))
+        }
+        None => Label::or(format!("{name}: {value}"), value.to_string()),
+    };
+    let lock = Label::or(
+        say!(lang, "locked by {holder}", "被 {holder} 锁住"),
+        say!(lang, "{name} locked", "{name} 已锁"),
+    );
+    let waits =
+        ledger.lock.and_then(|lock| lock.waiters.front()).map_or_else(Label::default, |(waiter, _)| {
+            // A holder that upgrades its lock waits for the other holders.
+            let blocker = site.locks().waits_for(*waiter).first().copied().unwrap_or(holder);
+            Label::or(
+                say!(lang, "{waiter} waits for {blocker}", "{waiter} 等待 {blocker}"),
+                say!(lang, "{waiter} waits", "{waiter} 等待"),
+            )
+        });
+    let tone = if branch.state.is_in_doubt() { Tone::Contender } else { Tone::Member };
+    Some([Text::new(balance).bold(), Text::new(lock).tone(tone), Text::new(waits).tone(Tone::Bad)])
+}

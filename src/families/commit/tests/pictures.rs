@@ -1,0 +1,48 @@
+//! The picture at a scenario's point states what the scenario is about.
+
+use lamplight_commit::{PaxosCommit, ThreePhaseCommit, TwoPhaseCommit};
+use lamplight_scene::{Lang, Portray};
+use lamplight_testkit::open;
+
+fn picture_at_point<P: Portray>(id: &str) -> String {
+    let (_, point) = P::POINTS.iter().find(|(name, _)| *name == id).unwrap();
+    let mut bench = open::<P>(id);
+    let condition = bench.condition(point).unwrap();
+    let step = bench.until(&condition, 1, 2_000).unwrap();
+    bench.seek(step);
+    format!("{:?}", bench.frame(Lang::En).annotations.picture)
+}
+
+#[track_caller]
+fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
+    let picture = picture_at_point::<P>(id);
+    for fact in facts {
+        assert!(picture.contains(fact), "{id} does not state “{fact}”: {picture}");
+    }
+}
+
+#[test]
+fn two_phase_commit_shows_why_it_blocks_or_aborts() {
+    assert_states::<TwoPhaseCommit>(
+        "two-phase-commit/everyone-in-doubt",
+        &["t1.1 is blocked", "t1.2 waits for t1.1"],
+    );
+    assert_states::<TwoPhaseCommit>("two-phase-commit/no-vote", &["t1.1 aborts", "No from bank A"]);
+}
+
+#[test]
+fn three_phase_commit_shows_what_each_side_of_a_partition_decides() {
+    assert_states::<ThreePhaseCommit>(
+        "three-phase-commit/partition",
+        &["atomicity violated", "side decided to commit; the other side decided to abort"],
+    );
+}
+
+#[test]
+fn paxos_commit_shows_the_takeover_and_the_instance_that_aborts() {
+    assert_states::<PaxosCommit>(
+        "paxos-commit/where-two-phase-blocks",
+        &["t1.1 commits", "acceptor 2 took over"],
+    );
+    assert_states::<PaxosCommit>("paxos-commit/missing-vote", &["t1.1 aborts", "found no vote from bank B"]);
+}
