@@ -91,6 +91,30 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
     say!(lang, "{} ({})", "{}（{}）", kind_name(Locks::message_kind(message)), content(message, lang))
 }
 
+/// The key field of a message.
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    match *message {
+        Message::Access(Access { write: None, token: 0, .. }) => String::new(),
+        Message::Access(Access { write: None, token, .. }) => say!(lang, "token {token}", "令牌 {token}"),
+        Message::Access(Access { write: Some(value), token: 0, .. })
+        | Message::Outcome(_, Outcome::Value(value)) => value.to_string(),
+        Message::Access(Access { write: Some(value), token, .. }) => {
+            say!(lang, "{value}, token {token}", "{value}，令牌 {token}")
+        }
+        Message::Outcome(_, Outcome::Rejected(_)) => say!(lang, "rejected", "已拒绝"),
+        Message::Redis(_, redis::Command::Set(set)) => {
+            format!("lock{}{}", if set.nx { " NX" } else { "" }, set.px_ms.map_or("", |_| " PX"))
+        }
+        Message::Redis(..) => "lock".to_owned(),
+        Message::EtcdReply(_, etcd::Reply::Status(status)) if status.is_alive && status.key.is_some() => {
+            say!(lang, "{} ahead", "前面有 {} 个", status.ahead)
+        }
+        Message::Etcd(..) | Message::Deleted(_) | Message::Raft(_) | Message::Zab(_) => String::new(),
+        Message::Watch(etcd::Watch { key: Some(key), .. }) => say!(lang, "revision {key}", "修订号 {key}"),
+        _ => content(message, lang),
+    }
+}
+
 pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     vec![Field::shown(word!(lang, "content", "内容"), content(message, lang))]
 }

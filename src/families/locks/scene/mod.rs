@@ -2,13 +2,17 @@
 
 mod facts;
 mod messages;
+mod picture;
 mod properties;
 mod reasons;
+mod replication;
 mod timeline;
 
 use lamplight_protocol::{NodeId, NodeSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::timeline::Timeline;
@@ -110,7 +114,15 @@ impl Portray for Locks {
     }
 
     fn timeline(cluster: &Cluster<Self>, lang: Lang) -> Option<Timeline> {
-        Some(timeline::timeline(cluster, lang))
+        Some(timeline::timeline(cluster, timeline::mark, lang))
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
     }
 
     fn face(kind: u8) -> Face {

@@ -6,6 +6,7 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::{Lang, say, word};
 use lamplight_zab::protocol::Reason as Zab;
 
+use super::replication;
 use crate::protocol::Reason as R;
 use crate::protocol::etcd::Call;
 
@@ -263,13 +264,7 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             " finds that {owner}'s lease has expired, and proposes to revoke it.",
             " 发现 {owner} 的租约已过期，提议撤销它。"
         ),
-        R::Raft(group::Reason::Base(raft::Reason::BecameLeader { term, .. })) => {
-            it!(" is elected Raft leader of term {term}.", " 当选任期 {term} 的 Raft 领导者。")
-        }
-        R::Raft(_) => it!(
-            " takes a step of Raft, which replicates the leases and keys.",
-            " 执行 Raft 的一步；租约和键由 Raft 复制。"
-        ),
+        R::Raft(reason) => format!("{node} {}", replication::raft(&reason, lang)),
 
         R::CreatesZnode => it!(" asks for an ephemeral sequential znode.", " 请求创建临时顺序 znode。"),
         R::ListsZnodes => it!(
@@ -305,10 +300,7 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
         R::Zab(Zab::FiresWatch { path, .. }) => {
             it!(" fires a watch on {path}.", " 触发 {path} 上的一个监听。")
         }
-        R::Zab(_) => it!(
-            " takes a step of ZooKeeper's replication or session protocol.",
-            " 执行 ZooKeeper 复制协议或会话协议的一步。"
-        ),
+        R::Zab(reason) => format!("{node} {}", replication::zab(&reason, lang)),
     }
 }
 

@@ -12,9 +12,13 @@ use crate::protocol::history::{Event, State};
 
 /// The axis starts at 0 and grows in steps, until it spans this many TTLs. Then it slides.
 const TTLS_MAX: u64 = 4;
-const STEP_US: u64 = 100_000;
+pub(super) const STEP_US: u64 = 100_000;
 
-pub(super) fn timeline(cluster: &Cluster<Locks>, lang: Lang) -> Timeline {
+pub(super) fn timeline(
+    cluster: &Cluster<Locks>,
+    mark: fn(u64, Event, Lang) -> TimelineMark,
+    lang: Lang,
+) -> Timeline {
     let (options, history, now_us) = (&cluster.setup().options, &cluster.monitor().history, cluster.now_us());
     let mut timeline = Timeline::default();
     // The axis stops while nothing happens, so that the last activity stays in view.
@@ -73,7 +77,7 @@ fn kinds(lang: Lang) -> Vec<BarKind> {
     ]
 }
 
-fn mark(at_us: u64, event: Event, lang: Lang) -> TimelineMark {
+pub(super) fn mark(at_us: u64, event: Event, lang: Lang) -> TimelineMark {
     let (text, hint, tone) = match event {
         Event::Stored { value, token, loses_update } => {
             let text = if token == 0 { format!("={value}") } else { format!("#{token}") };

@@ -5,6 +5,7 @@
 mod field;
 mod headlines;
 mod oracle;
+mod pictures;
 mod rules;
 mod seeds;
 mod step_rules;

@@ -1,0 +1,105 @@
+//! The timeline, with its events in words.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::timeline::{Timeline, TimelineMark, TimelineRow};
+use lamplight_scene::{Lang, say};
+
+use super::worker_name;
+use crate::protocol::history::{Event, History, Period, State};
+use crate::protocol::{Locks, Options, Rule};
+use crate::scene::timeline;
+
+/// With more workers than this, the last row stands for several.
+const ROWS_MAX: usize = 5;
+
+pub(super) fn timeline(moment: &Moment<'_, Locks>) -> Timeline {
+    let (lang, history) = (moment.lang, &moment.cluster.monitor().history);
+    let mut timeline = timeline::timeline(moment.cluster, mark, lang);
+    for (worker, row) in (0..).map(NodeId).zip(&mut timeline.rows) {
+        row.name = worker_name(worker, lang);
+        let of_worker = |state| move |period: &&Period| period.worker == worker && period.state == state;
+        for held in history.closed.iter().filter(of_worker(State::Holds)) {
+            let mut beliefs = history.closed.iter().chain(&history.open).filter(of_worker(State::Believes));
+            let is_unnoticed =
+                beliefs.any(|belief| belief.from_us <= held.to_us && held.to_us < belief.to_us);
+            let has_expired = has_expired(held, history, moment.options());
+            if held.to_us >= timeline.from_us && (is_unnoticed || has_expired) {
+                row.marks.push(loss(held.to_us, has_expired, moment.options(), lang));
+            }
+        }
+        row.marks.sort_by_key(|mark| mark.at_us);
+    }
+    // Leave out the time before the first request, in which a replicated service elects its leader.
+    let first_us =
+        timeline.rows.iter().flat_map(|row| &row.bars).map(|(_, from_us, _)| *from_us).min().unwrap_or(0);
+    let first_us = first_us.min(timeline.to_us.saturating_sub(1));
+    timeline.from_us = timeline.from_us.max(first_us - first_us % timeline::STEP_US);
+    if timeline.rows.len() > ROWS_MAX {
+        let others = timeline.rows.split_off(ROWS_MAX - 1);
+        timeline.rows.push(merged(others, lang));
+    }
+    timeline
+}
+
+fn merged(rows: Vec<TimelineRow>, lang: Lang) -> TimelineRow {
+    let mut merged = TimelineRow::default();
+    merged.name = say!(lang, "{} more", "另外 {} 个", rows.len());
+    for row in rows {
+        merged.bars.extend(row.bars);
+        merged.marks.extend(row.marks);
+    }
+    merged.marks.sort_by_key(|mark| mark.at_us);
+    merged
+}
+
+fn has_expired(held: &Period, history: &History, options: &Options) -> bool {
+    if options.uses_redis() {
+        // Workers do not extend a Redis lock, so one that lasted for its whole TTL has expired.
+        let is_whole =
+            held.to_us.saturating_sub(held.from_us).abs_diff(options.ttl_us) <= options.ttl_us / 100;
+        return is_whole && !options.break_rules.breaks(Rule::SetWithoutExpiry);
+    }
+    // A worker that crashed in its critical section has not released the lock.
+    let crashes =
+        history.events.iter().filter(|(_, worker, event)| (*worker, *event) == (held.worker, Event::Crashed));
+    let ends_belief = |at_us| {
+        history
+            .closed
+            .iter()
+            .any(|other| (other.worker, other.state, other.to_us) == (held.worker, State::Believes, at_us))
+    };
+    !options.break_rules.breaks(Rule::ReleaseBeforeWork)
+        && crashes
+            .map(|(at_us, ..)| *at_us)
+            .any(|at_us| (held.from_us..held.to_us).contains(&at_us) && ends_belief(at_us))
+}
+
+fn loss(at_us: u64, has_expired: bool, options: &Options, lang: Lang) -> TimelineMark {
+    let text = if has_expired {
+        say!(lang, "expired", "已过期")
+    } else if options.break_rules.breaks(Rule::ReleaseBeforeWork) {
+        say!(lang, "unlocked", "已解锁")
+    } else {
+        say!(lang, "lock lost", "锁丢失")
+    };
+    let hint = say!(
+        lang,
+        "The lock service no longer lists the worker as the owner",
+        "锁服务不再把该工作节点记为持有者"
+    );
+    TimelineMark::new(at_us, text, hint, Tone::Contender)
+}
+
+fn mark(at_us: u64, event: Event, lang: Lang) -> TimelineMark {
+    let mut mark = timeline::mark(at_us, event, lang);
+    mark.text = match event {
+        Event::Stored { value, loses_update: false, .. } => say!(lang, "wrote {value}", "写入 {value}"),
+        Event::Stored { .. } => say!(lang, "stale write", "过时写入"),
+        Event::Rejected { .. } => say!(lang, "rejected", "被拒绝"),
+        Event::Woken => say!(lang, "woken", "被唤醒"),
+        Event::Crashed => mark.text,
+    };
+    mark
+}

@@ -1,0 +1,92 @@
+//! The picture of a lock: the lock service and the storage above the workers, and a timeline of who believes that it
+//! holds the lock and who really does.
+
+mod history;
+mod servers;
+mod verdict;
+mod workers;
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Card, CardStyle, Fill, Label, Part, Picture, Symbol, Text};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::Address;
+
+use crate::protocol::Locks;
+
+/// How many cards fit in a row.
+const WIDE_WORKERS: usize = 5;
+const WIDE_SERVERS: usize = 3;
+const NARROW_CARDS: usize = 3;
+
+pub(super) fn picture(moment: &Moment<'_, Locks>) -> Picture {
+    let (lang, options) = (moment.lang, moment.options());
+    let worker_ids: Vec<NodeId> = (0..options.workers).map(NodeId).collect();
+    let server_ids: Vec<NodeId> = options.servers(moment.cluster.setup().nodes).map(NodeId).collect();
+    let workers = |most| cards(moment, &worker_ids, most, workers::card, workers::summary);
+    let servers = |most| cards(moment, &server_ids, most, servers::card, servers::summary);
+    let storage = || servers::storage(moment).block();
+    let title = word!(lang, "Who holds the lock, over time", "锁的持有情况");
+    let timeline = Block::from(Part::Timeline(title.into(), history::timeline(moment)));
+
+    let share = server_ids.len().min(WIDE_SERVERS) as u8;
+    let service = Block::row(servers(WIDE_SERVERS)).gaps(16, 8).weight(share);
+    let top = Block::row(vec![service, clients(moment).block().width(90), storage()]).gaps(30, 8);
+    let gap_x = if worker_ids.len() <= 2 { 150 } else { 12 };
+    let wide = Block::column(vec![top, Block::row(workers(WIDE_WORKERS)).gaps(gap_x, 8)]).gaps(0, 40);
+
+    let row = |cards| Block::row(cards).gaps(6, 8);
+    let narrow = if server_ids.len() < NARROW_CARDS {
+        vec![row(servers(NARROW_CARDS).into_iter().chain([storage()]).collect()), row(workers(NARROW_CARDS))]
+    } else {
+        vec![row(servers(NARROW_CARDS)), row(workers(NARROW_CARDS)), servers::flat_storage(moment).block()]
+    };
+    let gap_y = if server_ids.len() < NARROW_CARDS { 32 } else { 14 };
+    let machines = Block::either(wide, Block::column(narrow).gaps(0, gap_y));
+    let (text, tone) = verdict::verdict(moment);
+    let verdict = Text::new(text).tone(tone).bold();
+    let verdict = Block::either(verdict.clone().centered().block(), verdict.lines(2).block());
+    Picture::new(Block::column(vec![machines, verdict, timeline]).gaps(0, 6)).explain(
+        Symbol::Tile(Fill::Filled, Tone::Bad),
+        word!(lang, "several believe at once", "多方同时自认持有"),
+    )
+}
+
+fn worker_name(worker: NodeId, lang: Lang) -> String {
+    say!(lang, "worker {}", "工作节点 {}", worker.index() + 1)
+}
+
+fn lines(lines: impl IntoIterator<Item = Text>) -> Block {
+    Block::column(lines.into_iter().map(Text::block).collect()).gaps(0, 1)
+}
+
+/// At most `most` cards. The last one summarizes the machines that do not fit.
+fn cards(
+    moment: &Moment<'_, Locks>,
+    nodes: &[NodeId],
+    most: usize,
+    card: fn(&Moment<'_, Locks>, NodeId) -> Card,
+    summary: fn(&Moment<'_, Locks>, &[NodeId]) -> [Text; 2],
+) -> Vec<Block> {
+    let shown = if nodes.len() > most { most.saturating_sub(1) } else { nodes.len() };
+    let (shown, others) = nodes.split_at_checked(shown).unwrap_or((nodes, &[]));
+    let mut cards: Vec<Block> = shown.iter().map(|node| card(moment, *node).block()).collect();
+    if !others.is_empty() {
+        let title = say!(moment.lang, "{} more", "另外 {} 个", others.len());
+        let card = Card::new(others.iter().copied().map(Address::Node), title).style(CardStyle::Supporting);
+        cards.push(card.with(lines(summary(moment, others))).block());
+    }
+    cards
+}
+
+fn clients(moment: &Moment<'_, Locks>) -> Card {
+    let (lang, clients) = (moment.lang, moment.cluster.clients());
+    let status = match clients.iter().filter(|client| client.outstanding.is_some()).count() {
+        0 => say!(lang, "idle", "空闲"),
+        waiting => say!(lang, "{waiting} waiting", "{waiting} 个等待"),
+    };
+    Card::new(clients.iter().map(|client| Address::Client(client.id)), word!(lang, "clients", "客户端"))
+        .status(Label::from(status), Tone::Plain)
+        .style(CardStyle::Supporting)
+}

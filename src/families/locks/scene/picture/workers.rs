@@ -1,0 +1,74 @@
+//! A worker's card: what it believes, and what it is about to write.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Card, Label, Text};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use super::{lines, worker_name};
+use crate::protocol::Locks;
+use crate::protocol::worker::{Phase, Worker};
+use crate::scene::{facts, token_text};
+
+pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
+    let (lang, monitor) = (moment.lang, moment.cluster.monitor());
+    let worker = moment.cluster.node(id).and_then(Locks::worker);
+    let label = |text, short| Label::or(text, short);
+    let (belief, tone) = match (monitor.believers.contains(id), monitor.holder == Some(id)) {
+        (true, true) => {
+            (label(word!(lang, "holds the lock", "持有锁"), word!(lang, "holder", "持有锁")), Tone::Good)
+        }
+        (true, false) => (
+            label(
+                word!(lang, "wrongly believes it holds the lock", "误以为自己持有锁"),
+                word!(lang, "stale lock", "误以为持锁"),
+            ),
+            Tone::Bad,
+        ),
+        (false, true) => (
+            label(
+                word!(lang, "listed as the owner, but not using the lock", "是记录的持有者，但未使用锁"),
+                word!(lang, "unused", "未使用锁"),
+            ),
+            Tone::Contender,
+        ),
+        _ if worker.is_some_and(Worker::is_waiting) => (
+            label(word!(lang, "waits for the lock", "等待锁"), word!(lang, "waiting", "等待锁")),
+            Tone::Contender,
+        ),
+        _ => (
+            label(word!(lang, "does not hold the lock", "未持有锁"), word!(lang, "no lock", "未持有锁")),
+            Tone::Plain,
+        ),
+    };
+    let status = worker.map_or_else(Label::default, |worker| {
+        let phase = match worker.phase {
+            Phase::Working(value) => say!(lang, "computing {value}", "计算 {value}"),
+            Phase::Writing(value) => say!(lang, "writing {value}", "写入 {value}"),
+            Phase::Unconfirmed => say!(lang, "awaits its write's result", "等待写入结果"),
+            phase => facts::phase(phase, lang).1.to_owned(),
+        };
+        match token_text(worker.token, lang) {
+            token if token.is_empty() || !worker.believes() => {
+                Label::or(phase, facts::phase(worker.phase, lang).1)
+            }
+            token => Label::or(format!("{phase} · {token}"), token),
+        }
+    });
+    Card::new([Address::Node(id)], worker_name(id, lang))
+        .status(status, if tone == Tone::Bad { Tone::Bad } else { Tone::Plain })
+        .with(lines([Text::new(belief).tone(tone).bold()]))
+}
+
+pub(super) fn summary(moment: &Moment<'_, Locks>, ids: &[NodeId]) -> [Text; 2] {
+    let lang = moment.lang;
+    let count = |is: fn(&Worker) -> bool| {
+        ids.iter().filter(|id| moment.cluster.node(**id).and_then(Locks::worker).is_some_and(is)).count()
+    };
+    [
+        Text::new(say!(lang, "{} working", "{} 个工作中", count(Worker::believes))),
+        Text::new(say!(lang, "{} waiting", "{} 个等待", count(Worker::is_waiting))),
+    ]
+}

@@ -1,0 +1,35 @@
+//! The picture at a scenario's point states what the scenario is about.
+
+use lamplight_locks::Locks;
+use lamplight_scene::{Lang, Portray};
+use lamplight_testkit::open;
+
+fn picture_at_point<P: Portray>(id: &str) -> String {
+    let (_, point) = P::POINTS.iter().find(|(name, _)| *name == id).unwrap();
+    let mut bench = open::<P>(id);
+    let condition = bench.condition(point).unwrap();
+    let step = bench.until(&condition, 1, 2_000).unwrap();
+    bench.seek(step);
+    format!("{:?}", bench.frame(Lang::En).annotations.picture)
+}
+
+#[track_caller]
+fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
+    let picture = picture_at_point::<P>(id);
+    for fact in facts {
+        assert!(picture.contains(fact), "{id} does not state “{fact}”: {picture}");
+    }
+}
+
+#[test]
+fn a_pause_loses_an_update_unless_the_storage_checks_tokens() {
+    assert_states::<Locks>(
+        "locks/gc-pause",
+        &["Lost update: worker 1 wrote a stale 1", "no fencing tokens", "expired"],
+    );
+    assert_states::<Locks>(
+        "locks/gc-pause-fenced",
+        &["Fencing stopped worker 1: its token 1 is older than 2"],
+    );
+    assert!(!picture_at_point::<Locks>("locks/gc-pause-fenced").contains("Lost update"));
+}
