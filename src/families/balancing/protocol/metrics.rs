@@ -3,14 +3,15 @@
 use lamplight_protocol::gauges::{Aggregate, Gauge};
 use lamplight_protocol::{Effect, EffectBody, NodeId};
 
+use super::episodes::{Condition, Episodes};
 use super::source::REPORT_US;
 use super::{AttemptKind, Balancing, Message, Options, Reason};
 use lamplight_protocol::latencies::Latencies;
 
-const SECOND_US: u64 = 1_000_000;
+pub(crate) const SECOND_US: u64 = 1_000_000;
 const QUEUE_INTERVAL_US: u64 = 250_000;
 /// Up to this many servers have a queue gauge each.
-const GAUGED_SERVERS_MAX: usize = 5;
+pub(crate) const GAUGED_SERVERS_MAX: usize = 5;
 
 /// The traffic of the last two whole seconds. Rates are per second, rounded up.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -60,19 +61,33 @@ pub struct Metrics {
     /// How often [`Summary::is_mostly_wasted`] has become true.
     pub hazards: u64,
     now_us: u64,
-    pub(crate) offered: Gauge,
+    offered: Gauge,
     pub(crate) attempts: Gauge,
-    pub(crate) goodput: Gauge,
+    goodput: Gauge,
     failures: Gauge,
     wasted: Gauge,
     latency_sum_us: Gauge,
-    pub(crate) latency_ms: Gauge,
-    pub(crate) latency_max_ms: Gauge,
+    latency_max_ms: Gauge,
     pub(crate) latencies: Latencies,
+    /// The percentiles of each window, recorded in its last second.
+    pub(crate) p50_ms: Gauge,
+    pub(crate) p99_ms: Gauge,
+    /// The attempts that entered service, and the sum of their times in a queue.
+    pub(crate) begun: Gauge,
+    pub(crate) waited_us: Gauge,
+    /// The attempts sent to each of the first servers.
+    pub(crate) server_attempts: Vec<(NodeId, Gauge)>,
+    pub(crate) episodes: Episodes,
     /// The queue length of each node.
     pub(crate) queues: Vec<u32>,
     pub(crate) total_queue: Gauge,
     pub(crate) server_queues: Vec<(NodeId, Gauge)>,
+}
+
+/// A gauge's samples for the last two whole seconds before `now_us`.
+pub(crate) fn window(gauge: &Gauge, now_us: u64) -> impl Iterator<Item = u64> {
+    let seconds = now_us.min(REPORT_US) / SECOND_US;
+    (0..seconds).filter_map(move |ago| gauge.latest(now_us - ago * SECOND_US).map(i64::unsigned_abs))
 }
 
 impl Metrics {
@@ -96,9 +111,18 @@ impl Metrics {
             failures: rate(),
             wasted: rate(),
             latency_sum_us: rate(),
-            latency_ms: Gauge::new(Aggregate::Mean, SECOND_US),
             latency_max_ms: Gauge::new(Aggregate::Max, SECOND_US),
             latencies: Latencies::default(),
+            p50_ms: Gauge::new(Aggregate::Max, SECOND_US),
+            p99_ms: Gauge::new(Aggregate::Max, SECOND_US),
+            begun: rate(),
+            waited_us: rate(),
+            server_attempts: options
+                .servers(nodes)
+                .take(GAUGED_SERVERS_MAX)
+                .map(|server| (NodeId(server), rate()))
+                .collect(),
+            episodes: Episodes::default(),
             queues: vec![0; nodes.into()],
             total_queue: level(),
             server_queues: gauged.unwrap_or_default().map(|server| (NodeId(server), level())).collect(),
@@ -113,6 +137,11 @@ impl Metrics {
             self.hazards += u64::from(recent.is_mostly_wasted() && !self.recent.is_mostly_wasted());
             self.recent = recent;
             self.latencies.close_window((now_us - now_us % SECOND_US).saturating_sub(REPORT_US));
+            if let Some(percentiles) = self.latencies.recent {
+                let at_us = now_us.saturating_sub(SECOND_US);
+                self.p50_ms.record(at_us, percentiles.p50_ms as i64);
+                self.p99_ms.record(at_us, percentiles.p99_ms as i64);
+            }
         }
     }
 
@@ -130,8 +159,7 @@ impl Metrics {
     /// The traffic of the last two whole seconds before `now_us`.
     pub fn summary(&self, now_us: u64) -> Summary {
         let seconds = now_us.min(REPORT_US) / SECOND_US;
-        let sample = |gauge: &Gauge, ago: u64| gauge.latest(now_us - ago * SECOND_US).map(i64::unsigned_abs);
-        let sum = |gauge: &Gauge| (0..seconds).filter_map(|ago| sample(gauge, ago)).sum::<u64>();
+        let sum = |gauge: &Gauge| window(gauge, now_us).sum::<u64>();
         let rate = |gauge: &Gauge| sum(gauge).div_ceil(seconds.max(1)) as u32;
         let succeeded = sum(&self.goodput);
         Summary {
@@ -143,10 +171,7 @@ impl Metrics {
                 .checked_div(succeeded + sum(&self.failures))
                 .map(|it| it as u32),
             latency_ms: sum(&self.latency_sum_us).checked_div(succeeded * 1_000).map(|ms| ms as u32),
-            latency_max_ms: (0..seconds)
-                .filter_map(|ago| sample(&self.latency_max_ms, ago))
-                .max()
-                .map(|ms| ms as u32),
+            latency_max_ms: window(&self.latency_max_ms, now_us).max().map(|ms| ms as u32),
         }
     }
 
@@ -154,7 +179,10 @@ impl Metrics {
         let now_us = self.now_us;
         match (&effect.body, effect.why) {
             (EffectBody::Send { message: Message::Request(..), .. }, _) => self.offered.record(now_us, 1),
-            (EffectBody::Send { message: Message::Attempt(.., kind), .. }, _) => {
+            (EffectBody::Send { message: Message::Attempt(.., kind), to }, _) => {
+                if let Some((_, gauge)) = self.server_attempts.iter_mut().find(|(server, _)| server == to) {
+                    gauge.record(now_us, 1);
+                }
                 self.attempts.record(now_us, 1);
                 self.retries += u64::from(*kind == AttemptKind::Retry);
                 self.hedges += u64::from(*kind == AttemptKind::Hedge);
@@ -166,16 +194,23 @@ impl Metrics {
                 self.goodput.record(now_us, 1);
                 self.latencies.record(now_us, latency_us);
                 self.latency_sum_us.record(now_us, latency_us as i64);
-                self.latency_ms.record(now_us, latency_ms as i64);
                 self.latency_max_ms.record(now_us, latency_ms as i64);
             }
             (EffectBody::Note, Reason::Fails { .. } | Reason::Abandons(_)) => {
                 self.failed += 1;
                 self.failures.record(now_us, 1);
             }
+            (EffectBody::SetTimer { .. }, Reason::Begins { waited_us, .. }) => {
+                self.begun.record(now_us, 1);
+                self.waited_us.record(now_us, waited_us as i64);
+            }
             (EffectBody::Note, Reason::Discards { was_served: true, .. }) => self.wasted.record(now_us, 1),
             _ => {}
         }
+    }
+
+    pub(super) fn set_condition(&mut self, node: NodeId, condition: Option<Condition>) {
+        self.episodes.record(node, condition, self.now_us);
     }
 
     pub(super) fn set_queue(&mut self, node: NodeId, length: u32) {

@@ -3,8 +3,9 @@
 //! Arrivals are open-loop: they do not slow down when the servers do. Balancers share no state.
 
 pub(crate) mod balancer;
+pub(crate) mod episodes;
 mod message;
-mod metrics;
+pub(crate) mod metrics;
 mod monitor;
 mod options;
 mod reason;

@@ -5,6 +5,7 @@ use lamplight_protocol::{Effect, EffectBody, Monitor, NodeId, NodeSet, Observati
 use serde::Serialize;
 
 use super::balancer::budget::Budget;
+use super::episodes::Condition;
 use super::{AttemptKind, Balancing, Message, Metrics, Options, Policy, Reason, Request, Timer};
 
 /// A broken invariant.
@@ -35,6 +36,8 @@ pub enum Violation {
 pub struct BalancingMonitor {
     metrics: Metrics,
     ledgers: Vec<Ledger>,
+    /// Whether the node of the current step is paused.
+    is_paused: bool,
 }
 
 /// What one incarnation of a balancer has done.
@@ -171,15 +174,17 @@ impl Monitor<Balancing> for BalancingMonitor {
 
     fn new(nodes: u16, options: &Options) -> Self {
         let ledgers = vec![Ledger::new(nodes.into(), options); options.balancers.into()];
-        BalancingMonitor { metrics: Metrics::new(nodes, options), ledgers }
+        BalancingMonitor { metrics: Metrics::new(nodes, options), ledgers, is_paused: false }
     }
 
-    fn observe_host(&mut self, _: NodeId, now_us: u64, _: bool) {
+    fn observe_host(&mut self, _: NodeId, now_us: u64, is_paused: bool) {
+        self.is_paused = is_paused;
         self.metrics.advance(now_us);
     }
 
     fn observe(&mut self, step: &Observation<'_, Balancing>) -> Option<Violation> {
         self.metrics.set_queue(step.node, step.subject().and_then(Balancing::queued).unwrap_or(0));
+        self.metrics.set_condition(step.node, Condition::of(step.subject(), self.is_paused, step.options));
         step.effects.iter().for_each(|effect| self.metrics.count(effect));
         let Some(balancer) = step.subject()?.balancer() else {
             return step.effects.iter().find_map(|effect| match effect.why {

@@ -8,7 +8,7 @@ use super::{
 };
 
 /// The extra service time of a server that has just restarted, as a multiple of the normal one.
-const COLD_PENALTY: u64 = 4;
+pub(crate) const COLD_PENALTY: u64 = 4;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Work {
@@ -27,7 +27,7 @@ pub(crate) struct Server {
     pub(crate) is_stopped: bool,
     pub(crate) received: u64,
     pub(crate) executed: u64,
-    warm_at_us: u64,
+    pub(crate) warm_at_us: u64,
 }
 
 impl Work {

@@ -11,10 +11,28 @@ use lamplight_scene::tiers::{Queue, Tier};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::Cluster;
 
+use crate::protocol::metrics::SECOND_US;
 use crate::protocol::server::Work;
-use crate::protocol::{AttemptKind, Balancing, Options};
+use crate::protocol::{AttemptKind, Balancing, Options, Summary};
 
-const WINDOW_US: u64 = 20_000_000;
+pub(super) const WINDOW_US: u64 = 20_000_000;
+
+/// The whole seconds on a chart's time axis that have passed, in µs.
+pub(super) fn seconds(now_us: u64) -> impl Iterator<Item = u64> {
+    let first = now_us.saturating_sub(WINDOW_US).div_ceil(SECOND_US).max(1);
+    (first..=now_us / SECOND_US).map(|second| second * SECOND_US)
+}
+
+/// A line through the summaries that the headline has shown, so that the two always agree.
+pub(super) fn summarized(
+    cluster: &Cluster<Balancing>,
+    label: &str,
+    tone: Tone,
+    read: fn(Summary) -> Option<u32>,
+) -> Series {
+    let value = |at_us| read(cluster.monitor().metrics().summary(at_us)).map(i64::from);
+    Series::new(label, tone, seconds(cluster.now_us()).map(|at_us| (at_us, value(at_us))))
+}
 
 /// Requests per second that all servers can execute at normal speed.
 pub(super) fn capacity(options: &Options, nodes: u16) -> u64 {
@@ -22,7 +40,7 @@ pub(super) fn capacity(options: &Options, nodes: u16) -> u64 {
 }
 
 /// A job has the color of its message, or is red if its balancer no longer waits for it.
-fn tone(job: &Job<Work>, cluster: &Cluster<Balancing>) -> Tone {
+pub(super) fn tone(job: &Job<Work>, cluster: &Cluster<Balancing>) -> Tone {
     let Work { balancer, attempt, kind, .. } = job.work;
     let call = cluster.node(balancer).and_then(|node| node.balancer()?.calls.get(&attempt.request));
     let is_awaited =
@@ -59,17 +77,18 @@ pub(super) fn charts(cluster: &Cluster<Balancing>, lang: Lang) -> Vec<Chart> {
     let mut traffic = chart(
         word!(lang, "requests/s", "请求/秒"),
         vec![
-            line(word!(lang, "attempts", "尝试"), Tone::Contender, &metrics.attempts).dashed(),
-            line(word!(lang, "offered", "到达"), Tone::Member, &metrics.offered),
-            line(word!(lang, "goodput", "成功"), Tone::Good, &metrics.goodput),
+            summarized(cluster, word!(lang, "attempts", "尝试"), Tone::Contender, |it| Some(it.attempts))
+                .dashed(),
+            summarized(cluster, word!(lang, "offered", "到达"), Tone::Member, |it| Some(it.offered)),
+            summarized(cluster, word!(lang, "goodput", "成功"), Tone::Good, |it| Some(it.goodput)),
         ],
     );
     traffic.threshold = capacity(&setup.options, setup.nodes).try_into().ok();
     let latency = chart(
         word!(lang, "latency, ms", "延迟（ms）"),
         vec![
-            line(word!(lang, "max", "最大"), Tone::Leader, &metrics.latency_max_ms).dashed(),
-            line(word!(lang, "mean", "平均"), Tone::Member, &metrics.latency_ms),
+            summarized(cluster, word!(lang, "max", "最大"), Tone::Leader, |it| it.latency_max_ms).dashed(),
+            summarized(cluster, word!(lang, "mean", "平均"), Tone::Member, |it| it.latency_ms),
         ],
     );
     let of_server =

@@ -57,6 +57,20 @@ pub(super) fn verdict(passes: bool, lang: Lang) -> &'static str {
     if passes { word!(lang, "pass", "通过") } else { word!(lang, "fail", "未通过") }
 }
 
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    match *message {
+        Message::Response(_, Outcome::Failed(why)) | Message::Result(_, Outcome::Failed(why)) => {
+            failure(why, lang).to_owned()
+        }
+        Message::Request(request, _) | Message::Response(request, _) => name(request),
+        Message::Attempt(attempt, ..) | Message::Result(attempt, _) | Message::Cancel(attempt) => {
+            name(attempt.request)
+        }
+        Message::Check(_) => String::new(),
+        Message::Health { is_ready, .. } => verdict(is_ready, lang).to_owned(),
+    }
+}
+
 pub(super) fn text(message: &Message, lang: Lang) -> String {
     match *message {
         Message::Request(request, key) => {

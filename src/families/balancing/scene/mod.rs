@@ -5,6 +5,7 @@ mod controls;
 mod facts;
 mod inspector;
 mod messages;
+mod picture;
 mod properties;
 mod reasons;
 
@@ -13,7 +14,9 @@ use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Outline, Prompt, Table};
+use lamplight_scene::moment::Moment;
 use lamplight_scene::option_group::OptionGroup;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -24,7 +27,8 @@ use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
 use crate::protocol::{
-    Balancing, Command, Message, Operation, Options, Outcome, Reason, Settings, Summary, Timer, Violation,
+    Balancing, Command, Message, Operation, Options, Outcome, Reason, SOURCE, Settings, Summary, Timer,
+    Violation,
 };
 
 impl Portray for Balancing {
@@ -92,6 +96,14 @@ impl Portray for Balancing {
         controls::option_label(field, lang)
     }
 
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment.cluster, moment.lang))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
+    }
+
     fn outline() -> Outline {
         Outline::Card
     }
@@ -121,6 +133,12 @@ impl Portray for Balancing {
         inspector::portrait(self, node, options, lang)
     }
 
+    /// A crashed source keeps its rate on disk, but sends nothing.
+    fn durable_portrait(&self, node: NodeId, options: &Options, lang: Lang) -> Portrait {
+        let portrait = self.portrait(node, options, lang);
+        if node == SOURCE { Portrait { figure: String::new(), ..portrait } } else { portrait }
+    }
+
     fn headline(cluster: &Cluster<Self>) -> Self::Headline {
         let metrics = cluster.monitor().metrics();
         (metrics.summary(cluster.now_us()), metrics.queued)
@@ -129,7 +147,7 @@ impl Portray for Balancing {
     fn headline_text((recent, queued): &Self::Headline, lang: Lang) -> String {
         let mut text = String::new();
         if let Some(percent) = recent.success_percent {
-            text += &say!(lang, "Success rate: {percent}%. ", "成功率 {percent}%。");
+            text += &say!(lang, "Success rate over 2 s: {percent}%. ", "2 秒内的成功率 {percent}%。");
         }
         if let Some(ms) = recent.latency_ms {
             text += &say!(lang, "Mean latency: {ms} ms. ", "平均延迟 {ms} ms。");

@@ -10,6 +10,7 @@ mod input;
 mod mechanisms;
 mod oracle;
 mod overload;
+mod picture;
 mod seeds;
 mod steady_state;
 

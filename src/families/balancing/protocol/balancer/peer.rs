@@ -23,7 +23,7 @@ pub(crate) struct Peer {
     pub(crate) current_weight: i32,
     pub(crate) fails: u32,
     accessed_us: u64,
-    checked_us: u64,
+    pub(crate) checked_us: u64,
 
     // Health checks.
     pub(crate) is_healthy: bool,

@@ -1,0 +1,162 @@
+//! The charts of rates and latency. Their titles say what the newest values mean.
+
+use lamplight_protocol::gauges::Gauge;
+use lamplight_scene::chart::{Chart, Series};
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Label, Plot, Threshold};
+use lamplight_scene::{say, word};
+
+use super::{View, servers};
+use crate::protocol::episodes::{Condition, Episode};
+use crate::protocol::metrics::window;
+use crate::scene::charts::{self, WINDOW_US, seconds, summarized};
+
+/// A threshold that is more than this many times the highest value would flatten the lines, and is left out.
+const THRESHOLD_REACH: i64 = 4;
+/// The time axis grows from this length to the whole window.
+const AXIS_US_MIN: u64 = 4_000_000;
+/// A queue of this length beside an empty one shows that the load is uneven.
+const LONG_QUEUE: u32 = 6;
+
+/// The faults and spikes on the time axis. Servers that had the same fault at the same time share a period.
+fn periods(view: &View) -> Vec<(u64, u64, Tone, String)> {
+    let (lang, now_us) = (view.lang, view.cluster.now_us());
+    let (episodes, left_us) = (&view.cluster.monitor().metrics().episodes, now_us.saturating_sub(WINDOW_US));
+    let all = episodes.finished.iter().copied().chain(episodes.open.iter().map(|episode| (*episode, now_us)));
+    let mut groups: Vec<(Episode, u64, usize)> = Vec::new();
+    for (episode, to_us) in all.filter(|(episode, to_us)| *to_us > left_us.max(episode.from_us)) {
+        let key = |it: &Episode| (it.condition, it.from_us, it.node.0 > view.options.balancers);
+        match groups
+            .iter_mut()
+            .find(|(other, end_us, _)| key(other) == key(&episode) && key(other).2 && *end_us == to_us)
+        {
+            Some((.., count)) => *count += 1,
+            None => groups.push((episode, to_us, 1)),
+        }
+    }
+    let period = |(episode, to_us, count): (Episode, u64, usize)| {
+        let who = if count == 1 {
+            view.name(episode.node)
+        } else {
+            say!(lang, "{count} servers", "{count} 个服务器")
+        };
+        let text = match episode.condition {
+            Condition::Spike => say!(lang, "spike", "负载突增"),
+            Condition::Crashed => say!(lang, "{who} down", "{who} 宕机"),
+            Condition::Paused => say!(lang, "{who} paused", "{who} 暂停"),
+            Condition::Stopped => say!(lang, "{who} stopped", "{who} 停止"),
+            Condition::Failing => say!(lang, "{who} failing", "{who} 出错"),
+            Condition::NotReady => say!(lang, "{who} failing checks", "{who} 检查未通过"),
+            Condition::Slow => say!(lang, "{who} slow", "{who} 变慢"),
+        };
+        (episode.from_us.max(left_us), to_us, Tone::Absent, text)
+    };
+    groups.sort_by_key(|(episode, ..)| episode.from_us);
+    groups.into_iter().map(period).collect()
+}
+
+fn plot(view: &View, series: Vec<Series>, threshold: Threshold) -> Plot {
+    let highest = series.iter().flat_map(|it| &it.points).filter_map(|(_, value)| *value).max();
+    let is_near = highest.is_some_and(|highest| threshold.value <= highest.saturating_mul(THRESHOLD_REACH));
+    let mut chart = Chart::new("", view.cluster.now_us(), WINDOW_US, series);
+    chart.to_us = view.cluster.now_us().max(AXIS_US_MIN);
+    chart.periods = periods(view);
+    Plot { thresholds: is_near.then_some(threshold).into_iter().collect(), ..Plot::new(chart) }
+}
+
+fn rates(view: &View) -> Plot {
+    let (lang, cluster, recent) = (view.lang, view.cluster, view.recent);
+    let series = vec![
+        summarized(cluster, word!(lang, "requests", "请求"), Tone::Member, |it| Some(it.offered)),
+        summarized(cluster, word!(lang, "successes", "成功"), Tone::Good, |it| Some(it.goodput)),
+        summarized(cluster, word!(lang, "attempts", "尝试"), Tone::Contender, |it| Some(it.attempts))
+            .dashed(),
+    ];
+    let capacity = servers::capacity(view);
+    let is_normal = capacity.abs_diff(charts::capacity(view.options, cluster.setup().nodes)) <= 1;
+    let label =
+        if is_normal { say!(lang, "capacity", "容量") } else { say!(lang, "capacity now", "当前容量") };
+    let queues = view.servers().filter_map(|node| cluster.node(node)?.queued());
+    let is_uneven = queues.clone().max() >= Some(LONG_QUEUE) && queues.min() == Some(0);
+    let title = match recent.success_percent {
+        _ if u64::from(recent.offered) > capacity => say!(lang, "Requests exceed capacity", "请求超出容量"),
+        _ if u64::from(recent.attempts) > capacity
+            && view.settings.retries > 0
+            && view.options.hedge_us == 0 =>
+        {
+            say!(lang, "Retries push the load above capacity", "重试使负载超出容量")
+        }
+        Some(100) if is_uneven => say!(lang, "No failures, but the load is uneven", "没有失败，但负载不均"),
+        None => say!(lang, "Traffic", "流量"),
+        Some(0) if recent.goodput == 0 => say!(lang, "No request succeeds", "没有请求成功"),
+        Some(100) => say!(lang, "No request fails", "没有请求失败"),
+        Some(percent) => say!(lang, "{}% of requests fail", "{}% 的请求失败", 100 - percent),
+    };
+    Plot {
+        title: title.into(),
+        subtitle: Label::or(
+            word!(lang, "per second, over 2 s", "每秒，取 2 秒平均"),
+            word!(lang, "per second", "每秒"),
+        ),
+        unit: "/s".to_owned(),
+        ..plot(view, series, Threshold { value: capacity as i64, label, tone: Tone::Plain })
+    }
+}
+
+fn latency(view: &View) -> Plot {
+    let (lang, metrics, now_us) = (view.lang, view.cluster.monitor().metrics(), view.cluster.now_us());
+    let line = |label, tone, gauge: &Gauge| {
+        Series::new(label, tone, seconds(now_us).map(|at_us| (at_us, gauge.latest(at_us))))
+    };
+    let wait_ms = |at_us| {
+        let begun: u64 = window(&metrics.begun, at_us).sum();
+        window(&metrics.waited_us, at_us).sum::<u64>().checked_div(begun * 1_000).map(|ms| ms as i64)
+    };
+    let series = vec![
+        Series::new(
+            word!(lang, "queue wait", "平均排队"),
+            Tone::Contender,
+            seconds(now_us).map(|at_us| (at_us, wait_ms(at_us))),
+        )
+        .dashed(),
+        line(word!(lang, "slowest 1%:", "最慢 1%："), Tone::Leader, &metrics.p99_ms),
+        line(word!(lang, "median", "中位数"), Tone::Member, &metrics.p50_ms),
+    ];
+    let timeout_ms = (view.settings.timeout_us / 1_000) as i64;
+    let spread = metrics
+        .p99_ms
+        .latest(now_us)
+        .zip(metrics.p50_ms.latest(now_us))
+        .and_then(|(p99, p50)| p99.checked_div(p50));
+    let title = match spread {
+        _ if wait_ms(now_us) > Some(timeout_ms) => {
+            say!(lang, "Queue waits exceed the timeout", "排队时间超过超时时间")
+        }
+        Some(times @ 3..) => {
+            say!(lang, "The slowest take {times}× the median", "最慢请求的耗时是中位数的 {times} 倍")
+        }
+        _ => say!(lang, "Latency", "延迟"),
+    };
+    let threshold = Threshold { value: timeout_ms, label: say!(lang, "timeout", "超时"), tone: Tone::Bad };
+    Plot {
+        title: title.into(),
+        subtitle: Label::or(
+            word!(lang, "percentiles of successes, over 2 s", "成功请求的百分位数，取 2 秒"),
+            word!(lang, "over 2 s", "取 2 秒"),
+        ),
+        unit: " ms".to_owned(),
+        ..plot(view, series, threshold)
+    }
+}
+
+/// The more important chart first, since a phone shows only that. Some options rarely fail a request, and show only in
+/// its latency.
+pub(super) fn plots(view: &View) -> [Plot; 2] {
+    let options = view.options;
+    let is_patient = options.timeout_us >= options.service_us * u64::from(options.queue_capacity + 1) * 2;
+    if is_patient || options.hedge_us > 0 || options.slots > 1 {
+        [latency(view), rates(view)]
+    } else {
+        [rates(view), latency(view)]
+    }
+}

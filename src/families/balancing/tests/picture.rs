@@ -1,0 +1,32 @@
+//! What the picture in Watch states.
+
+use lamplight_balancing::Balancing;
+use lamplight_scene::Lang;
+use lamplight_testkit::open;
+
+/// The picture at the first step at which the condition holds, as text.
+fn picture(scenario: &str, condition: &str) -> String {
+    let mut bench = open::<Balancing>(scenario);
+    let condition = bench.condition(condition).unwrap();
+    let step = bench.until(&condition, 0, 10_000).unwrap();
+    bench.seek(step);
+    format!("{:?}", bench.frame(Lang::En).annotations.picture)
+}
+
+#[test]
+fn a_retry_storm_shows_its_trigger_and_why_it_lasts() {
+    let picture = picture("balancing/retry-storm", "time >= 12s and cluster.goodput = 0");
+    let facts =
+        ["spike", "Retries push the load above capacity", "Queue waits exceed the timeout", "100% fail"];
+    for fact in facts {
+        assert!(picture.contains(fact), "{fact}");
+    }
+}
+
+#[test]
+fn a_crashed_server_is_shown_as_skipped_only_once_the_balancer_knows() {
+    let [before, after] =
+        ["time >= 1200ms", "n2.unhealthy has n3"].map(|it| picture("balancing/health-checks", it));
+    assert!(before.contains("server 1 down") && !before.contains("skipped"));
+    assert!(after.contains("skipped"));
+}
