@@ -7,14 +7,17 @@ use lamplight_protocol::chunked::Chunked;
 use lamplight_protocol::gauges::{Aggregate, Gauge, SAMPLES_MAX};
 use lamplight_protocol::{EffectBody, Observation};
 
-use super::alerts::State;
+use super::alerts::{Compiled, Name, State};
+use super::episodes::{Condition, Episodes};
 use super::options::PROMETHEUS;
-use super::promql::Expr;
+use super::promql::{Expr, Operator};
 use super::search::SLOW_US;
 use super::{Monitoring, Options, Reason};
 
 const SECOND_US: u64 = 1_000_000;
 const COHORTS_MAX: usize = 16;
+/// The number of pages whose times are kept.
+const PAGES_MAX: usize = 32;
 
 /// The requests that one incarnation of the source sent in one second.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -31,17 +34,47 @@ pub(crate) struct Seen {
     pub(crate) at_us: u64,
     /// The values of the traffic and latency queries, in millionths.
     pub(crate) values: [Option<i64>; 2],
+    /// The value of the [`Measure`], in millionths.
+    pub(crate) measured: Option<i64>,
     pub(crate) state: State,
+    /// How many scrapes failed, or `None` without an evaluation.
+    pub(crate) failed: Option<u8>,
+}
+
+/// What an alerting rule compares with its threshold.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Measure {
+    pub(crate) name: Name,
+    expr: Expr,
+    /// In millionths.
+    pub(crate) threshold: i64,
+}
+
+impl Measure {
+    /// Only upper limits count, because the value that is kept is the largest element.
+    fn of(rule: &Compiled) -> Option<Measure> {
+        let is_limit = matches!(rule.expr, Expr::Binary(Operator::Greater | Operator::AtLeast, ..));
+        let (expr, threshold) = rule.expr.threshold().filter(|_| is_limit)?;
+        Some(Measure {
+            name: rule.name,
+            expr: expr.clone(),
+            threshold: super::Value::of(threshold).millionths()?,
+        })
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct History {
     pub(crate) now_us: u64,
+    /// Whether the node of the current step is paused.
+    pub(super) is_paused: bool,
     /// Newest first.
     cohorts: VecDeque<Cohort>,
     pub(crate) succeeded: Gauge,
     /// Responses of any status, counted at the servers, in tenths.
     pub(crate) responses: Gauge,
+    /// Those with status 503, in tenths.
+    pub(crate) rejections: Gauge,
     pub(crate) mean_latency_us: Gauge,
     pub(crate) max_latency_us: Gauge,
     pub(crate) seen: Chunked<Seen>,
@@ -49,6 +82,11 @@ pub(crate) struct History {
     pub(crate) queries: Arc<[Option<Expr>; 2]>,
     /// The threshold of the first alerting rule that compares each query with a number, in millionths.
     pub(crate) thresholds: [Option<i64>; 2],
+    /// That of the first rule with an upper limit, if neither query has a threshold.
+    pub(crate) measure: Option<Arc<Measure>>,
+    pub(crate) episodes: Episodes,
+    /// When the latest pages happened, oldest first.
+    pub(crate) paged_us: VecDeque<u64>,
     pub(crate) slow_requests: u64,
     pub(crate) counter_resets: u64,
     pub(crate) pages: u64,
@@ -64,14 +102,19 @@ impl History {
         });
         History {
             now_us: 0,
+            is_paused: false,
             cohorts: VecDeque::new(),
             succeeded: Gauge::new(Aggregate::Rate, SECOND_US),
             responses: Gauge::new(Aggregate::Rate, SECOND_US),
+            rejections: Gauge::new(Aggregate::Rate, SECOND_US),
             mean_latency_us: Gauge::new(Aggregate::Mean, SECOND_US),
             max_latency_us: Gauge::new(Aggregate::Max, SECOND_US),
             seen: Chunked::starting_at(0),
             queries: Arc::new(queries),
             thresholds,
+            measure: rules.iter().find_map(Measure::of).filter(|_| thresholds == [None; 2]).map(Arc::new),
+            episodes: Episodes::default(),
+            paged_us: VecDeque::new(),
             slow_requests: 0,
             counter_resets: 0,
             pages: 0,
@@ -80,6 +123,7 @@ impl History {
 
     pub(super) fn observe(&mut self, step: &Observation<'_, Monitoring>) {
         let now_us = self.now_us;
+        self.episodes.record(step.node, Condition::of(step.subject(), self.is_paused), now_us);
         for effect in
             step.effects.iter().filter(|it| matches!(it.body, EffectBody::Send { .. } | EffectBody::Note))
         {
@@ -91,7 +135,10 @@ impl History {
                         cohort.succeeded += 1;
                     }
                 }
-                Reason::Rejects { .. } => self.responses.record(now_us, 10),
+                Reason::Rejects { .. } => {
+                    self.responses.record(now_us, 10);
+                    self.rejections.record(now_us, 10);
+                }
                 Reason::Responds { latency_us, .. } => {
                     self.responses.record(now_us, 10);
                     self.mean_latency_us.record(now_us, latency_us as i64);
@@ -99,7 +146,11 @@ impl History {
                     self.slow_requests += u64::from(latency_us > SLOW_US);
                 }
                 Reason::CounterReset { .. } => self.counter_resets += 1,
-                Reason::Pages { .. } | Reason::WatchdogPages => self.pages += 1,
+                Reason::Pages { .. } | Reason::WatchdogPages => {
+                    self.pages += 1;
+                    self.paged_us.push_back(now_us);
+                    self.paged_us.drain(..self.paged_us.len().saturating_sub(PAGES_MAX));
+                }
                 Reason::Evaluates { at_ms } => self.on_evaluation(at_ms, step),
                 _ => {}
             }
@@ -140,15 +191,16 @@ impl History {
 
     fn on_evaluation(&mut self, at_ms: u64, step: &Observation<'_, Monitoring>) {
         let Some(prometheus) = step.subject().and_then(Monitoring::prometheus) else { return };
-        let values = self.queries.each_ref().map(|query| {
-            query
-                .as_ref()?
-                .evaluate(&prometheus.tsdb, at_ms)
-                .iter()
-                .filter_map(|(_, value)| value.millionths())
-                .max()
+        let largest = |expr: &Expr| {
+            expr.evaluate(&prometheus.tsdb, at_ms).iter().filter_map(|(_, value)| value.millionths()).max()
+        };
+        self.push(Seen {
+            at_us: self.now_us,
+            values: self.queries.each_ref().map(|query| largest(query.as_ref()?)),
+            measured: self.measure.as_ref().and_then(|measure| largest(&measure.expr)),
+            state: prometheus.alerts.worst(),
+            failed: prometheus.tsdb.last().map(|round| round.down().len() as u8),
         });
-        self.push(Seen { at_us: self.now_us, values, state: prometheus.alerts.worst() });
     }
 
     fn push(&mut self, seen: Seen) {

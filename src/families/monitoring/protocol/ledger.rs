@@ -12,7 +12,7 @@ use super::{Monitoring, Reason, Role, Violation};
 
 /// A lost line that still arrives, in a delayed batch, is recognized if it is among the last so many.
 const MISSING_MAX: usize = 1_024;
-const INTERVAL_US: u64 = 500_000;
+pub(crate) const INTERVAL_US: u64 = 500_000;
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Ledger {

@@ -5,11 +5,12 @@
 
 pub(crate) mod alerts;
 mod documents;
+pub(crate) mod episodes;
 mod evaluate;
 pub(crate) mod history;
 mod index;
 mod journal;
-mod ledger;
+pub(crate) mod ledger;
 mod message;
 pub(crate) mod metrics;
 mod monitor;

@@ -165,7 +165,8 @@ impl Monitor<Monitoring> for Observer {
         Observer { history, ledger, evaluated_ms: VecDeque::new(), held: Vec::new(), firing: Vec::new() }
     }
 
-    fn observe_host(&mut self, _: NodeId, now_us: u64, _: bool) {
+    fn observe_host(&mut self, _: NodeId, now_us: u64, is_paused: bool) {
+        self.history.is_paused = is_paused;
         self.history.now_us = now_us;
     }
 

@@ -11,12 +11,17 @@ use crate::protocol::alerts::State;
 use crate::protocol::history::History;
 use crate::protocol::promql::Expr;
 
-const WINDOW_US: u64 = 30_000_000;
+pub(super) const WINDOW_US: u64 = 30_000_000;
 /// Values beyond this, such as infinity, leave a gap.
-const MILLIONTHS_MAX: i64 = 1 << 50;
+pub(super) const MILLIONTHS_MAX: i64 = 1 << 50;
 
 /// When a rule was pending or firing.
-fn periods(history: &History, from_us: u64, now_us: u64, lang: Lang) -> Vec<(u64, u64, Tone, String)> {
+pub(super) fn periods(
+    history: &History,
+    from_us: u64,
+    now_us: u64,
+    lang: Lang,
+) -> Vec<(u64, u64, Tone, String)> {
     let mut changes: Vec<(u64, State)> =
         history.seen.iter_from(history.seen.start()).map(|seen| (seen.at_us, seen.state)).collect();
     changes.dedup_by_key(|(_, state)| *state);

@@ -30,6 +30,19 @@ pub(super) fn timer_name(timer: Timer, lang: Lang) -> &'static str {
     }
 }
 
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    match message {
+        Message::Request(request) => format!("#{request}"),
+        Message::Response(_, status) => status.to_string(),
+        Message::Scrape(_) | Message::BulkAck(_) => String::new(),
+        Message::Metrics(_, metrics) => say!(lang, "counter {}", "计数 {}", metrics.requests()),
+        Message::Alerts(_, firing) => say!(lang, "{} firing", "{} 个触发中", firing.len()),
+        Message::Bulk(lines) => {
+            say!(lang, "{} line{}", "{} 行{:.0}", lines.len(), plural(lines.len() as u64))
+        }
+    }
+}
+
 pub(super) fn text(message: &Message, lang: Lang) -> String {
     match message {
         Message::Request(request) => say!(lang, "Request {request}", "Request {request}"),

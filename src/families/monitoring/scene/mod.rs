@@ -4,6 +4,7 @@ mod charts;
 mod commands;
 mod facts;
 mod messages;
+mod picture;
 mod properties;
 mod reasons;
 mod tables;
@@ -12,6 +13,8 @@ use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Prompt, Table, Tone};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -100,6 +103,14 @@ impl Portray for Monitoring {
         })
     }
 
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment.cluster, moment.lang))
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
+    }
+
     fn tiers(cluster: &Cluster<Self>, lang: Lang) -> Vec<Tier> {
         let (options, now_us) = (&cluster.setup().options, cluster.now_us());
         let queue = |id: NodeId| match (cluster.node(id).map(|node| &node.role), cluster.host(id)) {
@@ -134,7 +145,7 @@ impl Portray for Monitoring {
         let (figure, tone) = match &self.role {
             Role::Source(source) => (format!("{}/s", source.rate), Tone::Plain),
             Role::Prometheus(prometheus) => match facts::state(prometheus.alerts.worst(), lang) {
-                (_, _, Tone::Plain) => (say!(lang, "scraping", "抓取中"), Tone::Contender),
+                (_, _, Tone::Plain) => (say!(lang, "no alert", "无告警"), Tone::Contender),
                 (_, text, tone) => (text.to_owned(), tone),
             },
             Role::Index(index) if options.logs => {
@@ -150,6 +161,12 @@ impl Portray for Monitoring {
             }
         };
         Portrait { role: facts::role(self, lang).1.to_owned(), figure, tone, tail: Vec::new() }
+    }
+
+    /// Only the index's figure is on disk. The others describe a running process.
+    fn durable_portrait(&self, node: NodeId, options: &Options, lang: Lang) -> Portrait {
+        let portrait = self.portrait(node, options, lang);
+        if node == INDEX { portrait } else { Portrait { figure: String::new(), ..portrait } }
     }
 
     fn badge(&self, lang: Lang) -> Option<Cell> {

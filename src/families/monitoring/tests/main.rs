@@ -7,6 +7,7 @@ mod field;
 mod headlines;
 mod input;
 mod oracle;
+mod picture;
 mod promql;
 #[path = "../check/queries.rs"]
 mod queries;

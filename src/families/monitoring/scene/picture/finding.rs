@@ -1,0 +1,141 @@
+//! One line that says how what monitoring reports differs from what happened on the time axis.
+
+use lamplight_protocol::gauges::Gauge;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::Text;
+use lamplight_scene::say;
+
+use super::{Subject, View, plot};
+use crate::protocol::alerts::State;
+use crate::protocol::history::Seen;
+use crate::protocol::{PAGER, PROMETHEUS, Role};
+
+fn logs(view: &View) -> (String, Tone) {
+    let (lang, ledger) = (view.lang, &view.cluster.monitor().ledger);
+    match (ledger.lost, ledger.duplicates) {
+        (0, 0) => (
+            say!(lang, "No line was lost in shipping or stored twice", "没有日志在采集中丢失或重复存储"),
+            Tone::Good,
+        ),
+        (lost, 0) => (
+            say!(lang, "Lines lost before reaching the index: {lost}", "{lost} 行日志在到达索引前丢失"),
+            Tone::Bad,
+        ),
+        (0, copies) => {
+            (say!(lang, "Extra copies of resent lines: {copies}", "重发造成 {copies} 行重复日志"), Tone::Bad)
+        }
+        (lost, copies) => (
+            say!(lang, "Lines lost: {lost}. Duplicates: {copies}", "丢失 {lost} 行，重复 {copies} 行"),
+            Tone::Bad,
+        ),
+    }
+}
+
+/// The ends of the seconds in which a real latency was above the alert's threshold.
+fn too_slow(view: &View, gauge: &Gauge) -> Vec<u64> {
+    let [_, Some(threshold_us)] = view.history.thresholds else { return Vec::new() };
+    let samples = gauge.samples(view.cluster.now_us());
+    samples
+        .filter(|(at_us, us)| *at_us >= view.from_us && *us > Some(threshold_us))
+        .map(|(at_us, _)| at_us)
+        .collect()
+}
+
+/// Whether latency was too high at a time when Prometheus had no value for it.
+fn has_missed_latency(view: &View) -> bool {
+    too_slow(view, &view.history.mean_latency_us).into_iter().any(|at_us| {
+        matches!(
+            view.seen().take_while(|seen| seen.at_us <= at_us).last(),
+            Some(Seen { values: [_, None], failed: Some(1..), .. })
+        )
+    })
+}
+
+fn paged(view: &View, at_us: u64) -> (String, Tone) {
+    let lang = view.lang;
+    let began_us =
+        view.history.episodes.open.iter().map(|it| it.from_us).min().filter(|from_us| *from_us < at_us);
+    let text = match began_us.map(|from_us| (at_us - from_us + 500_000) / 1_000_000) {
+        _ if view.history.seen.last().is_some_and(|seen| seen.failed > Some(0))
+            && view.servers().all(|node| view.is_running(node)) =>
+        {
+            say!(lang, "Paged. Scrapes fail, but the servers run", "已呼叫。抓取失败，但服务器仍在运行")
+        }
+        Some(seconds) => {
+            say!(lang, "Paged {seconds} s after the fault began", "故障开始 {seconds} 秒后发出呼叫")
+        }
+        None if view.history.pages == 1 => say!(lang, "The alert caused a single page", "告警只引起一次呼叫"),
+        None => say!(lang, "The on-call engineer was paged", "已呼叫值班工程师"),
+    };
+    (text, Tone::Plain)
+}
+
+fn metrics(view: &View) -> (String, Tone) {
+    let (lang, history) = (view.lang, view.history);
+    let (pages, last) = (view.pages().count(), history.seen.last().copied().unwrap_or_default());
+    let has_alerted = view.seen().any(|seen| seen.state != State::Inactive);
+    let [rate, _] = last.values;
+    if !view.is_running(PROMETHEUS) && view.cluster.now_us() > 0 {
+        let since_us = history.episodes.open.iter().find(|it| it.node == PROMETHEUS).map(|it| it.from_us);
+        let pager = view.cluster.node(PAGER).map(|node| &node.role);
+        if matches!(pager, Some(Role::Pager(pager)) if pager.misses_prometheus) {
+            (
+                say!(
+                    lang,
+                    "Prometheus is silent, so the watchdog paged",
+                    "Prometheus 没有消息，看门狗已呼叫"
+                ),
+                Tone::Plain,
+            )
+        } else if history.paged_us.back().copied() > since_us {
+            (
+                say!(lang, "Prometheus is silent, and a page went out", "Prometheus 没有消息，已发出呼叫"),
+                Tone::Plain,
+            )
+        } else {
+            (
+                say!(lang, "Prometheus is silent, but nobody is paged", "Prometheus 没有消息，却无人被呼叫"),
+                Tone::Bad,
+            )
+        }
+    } else if rate.is_some_and(|rate| rate < 0) {
+        (say!(lang, "Prometheus reports a negative rate", "Prometheus 算出了负的速率"), Tone::Bad)
+    } else if history.counter_resets > 0 && view.options.break_rules.ignore_counter_resets {
+        (
+            say!(lang, "Bug: rate() takes a counter reset for a fall", "错误：rate() 把计数器重置当成下降"),
+            Tone::Bad,
+        )
+    } else if pages > 1 {
+        let within_s = (view.cluster.now_us() - view.pages().next().unwrap_or_default()).div_ceil(1_000_000);
+        (say!(lang, "Paged {pages} times within {within_s} s", "{within_s} 秒内呼叫了 {pages} 次"), Tone::Bad)
+    } else if let Some(at_us) =
+        view.pages().last().filter(|_| history.paged_us.len() == 1 || last.state == State::Firing)
+    {
+        paged(view, at_us)
+    } else if last.state == State::Firing {
+        (say!(lang, "An alert is firing", "有告警正在触发"), Tone::Bad)
+    } else if last.state == State::Pending {
+        (say!(lang, "An alert is pending, and does not page yet", "告警处于待定状态，尚不呼叫"), Tone::Leader)
+    } else if has_missed_latency(view) {
+        (
+            say!(lang, "No data: Prometheus missed high latency", "数据缺失：Prometheus 漏掉了高延迟"),
+            Tone::Bad,
+        )
+    } else if last.failed > Some(0) {
+        (say!(lang, "Scrapes fail, so data is missing", "抓取失败，数据缺失"), Tone::Bad)
+    } else if !has_alerted && plot::shows_tail(view) && !too_slow(view, &history.max_latency_us).is_empty() {
+        (say!(lang, "Some requests were too slow, yet no alert", "部分请求过慢，却没有告警"), Tone::Bad)
+    } else if history.counter_resets > 0 {
+        (
+            say!(lang, "A counter was reset; rate() allows for it", "计数器曾被重置，rate() 会予以修正"),
+            Tone::Good,
+        )
+    } else {
+        (say!(lang, "Prometheus's view lags behind reality", "Prometheus 看到的情况滞后于实际"), Tone::Plain)
+    }
+}
+
+pub(super) fn finding(view: &View) -> Text {
+    let (text, tone) = if view.subject == Subject::Logs { logs(view) } else { metrics(view) };
+    Text::new(text).tone(tone).bold()
+}

@@ -1,0 +1,193 @@
+//! The chart of what really happened (dashed) and what monitoring reported (solid).
+
+use lamplight_protocol::gauges::Gauge;
+use lamplight_scene::chart::{Chart, Series};
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Label, Plot, Threshold};
+use lamplight_scene::{say, word};
+
+use super::{Subject, View, timeline};
+use crate::protocol::Name;
+use crate::protocol::episodes::{Condition, Episode};
+use crate::protocol::history::Seen;
+use crate::protocol::ledger::INTERVAL_US;
+use crate::protocol::options::FIRST_SERVER;
+use crate::protocol::promql::Expr;
+use crate::scene::charts::{self, MILLIONTHS_MAX, WINDOW_US};
+
+/// The faults on the time axis. Servers that had the same fault at the same time share a period.
+fn faults(view: &View) -> Vec<(u64, u64, Tone, String)> {
+    let (lang, episodes, now_us) = (view.lang, &view.history.episodes, view.cluster.now_us());
+    let all = episodes.finished.iter().copied().chain(episodes.open.iter().map(|episode| (*episode, now_us)));
+    let mut groups: Vec<(Episode, u64, usize)> = Vec::new();
+    for (episode, to_us) in all.filter(|(episode, to_us)| *to_us > view.from_us.max(episode.from_us)) {
+        let key = |it: &Episode| (it.condition, it.from_us, it.node.0.min(FIRST_SERVER));
+        match groups.iter_mut().find(|(other, end_us, _)| key(other) == key(&episode) && *end_us == to_us) {
+            Some((.., count)) => *count += 1,
+            None => groups.push((episode, to_us, 1)),
+        }
+    }
+    let period = |(episode, to_us, count): (Episode, u64, usize)| {
+        let who = if count == 1 {
+            view.name(episode.node)
+        } else {
+            say!(lang, "{count} servers", "{count} 个服务器")
+        };
+        let text = match episode.condition {
+            Condition::Crashed => say!(lang, "{who} down", "{who} 宕机"),
+            Condition::Paused => say!(lang, "{who} paused", "{who} 暂停"),
+            Condition::Slow => say!(lang, "{who} slow", "{who} 变慢"),
+        };
+        (episode.from_us.max(view.from_us), to_us, Tone::Absent, text)
+    };
+    groups.into_iter().map(period).collect()
+}
+
+/// Whether the slowest requests are the subject. Otherwise their line would only flatten the others.
+pub(super) fn shows_tail(view: &View) -> bool {
+    view.options.tail_percent > 0 || matches!(*view.history.queries, [_, Some(Expr::Quantile(..))])
+}
+
+/// `unit` is the number of the gauge's units in one of the chart's.
+fn real(view: &View, label: &str, tone: Tone, gauge: &Gauge, unit: i64) -> Series {
+    let samples = gauge.samples(view.cluster.now_us()).filter(|(at_us, _)| *at_us >= view.from_us);
+    Series::new(label, tone, samples.map(|(at_us, value)| (at_us, value.map(|value| value / unit)))).dashed()
+}
+
+fn scaled(millionths: Option<i64>, unit: i64) -> Option<i64> {
+    Some(millionths.filter(|it| (-MILLIONTHS_MAX..MILLIONTHS_MAX).contains(it))? / unit)
+}
+
+/// Adds Prometheus's line and the alert's threshold. `unit` is the number of millionths in one of the chart's units.
+fn compared(
+    view: &View,
+    mut series: Vec<Series>,
+    read: fn(&Seen) -> Option<i64>,
+    threshold: Option<i64>,
+    unit: i64,
+) -> Plot {
+    let points = view.seen().map(|seen| (seen.at_us, scaled(read(seen), unit)));
+    series.push(Series::new("Prometheus", Tone::Contender, points));
+    let label = say!(view.lang, "alert at", "告警阈值");
+    let threshold = scaled(threshold, unit).map(|value| Threshold { value, label, tone: Tone::Bad });
+    let chart = Chart::new("", view.cluster.now_us(), WINDOW_US, series);
+    Plot { thresholds: threshold.into_iter().collect(), ..Plot::new(chart) }
+}
+
+/// The range of a query's first range selector, such as `15s`.
+fn range(query: &str) -> Option<&str> {
+    Some(query.split_once('[')?.1.split_once(']')?.0).filter(|range| range.len() <= 8)
+}
+
+fn subtitle(view: &View, query: &str, what: &str) -> Label {
+    let text = |range| say!(view.lang, "Prometheus: {what} over {range}", "Prometheus：{range} 内的{what}");
+    Label::or(range(query).map(text).unwrap_or_default(), "")
+}
+
+fn traffic(view: &View) -> Plot {
+    let (lang, history, [threshold, _]) = (view.lang, view.history, view.history.thresholds);
+    let series = vec![real(view, word!(lang, "real", "实际"), Tone::Member, &history.responses, 1)];
+    let mut plot = compared(view, series, |Seen { values: [rate, _], .. }| *rate, threshold, 100_000);
+    plot.chart.decimals = 1;
+    let query = &view.options.traffic_query;
+    let what =
+        if query.contains("rate(") { word!(lang, "rate", "速率") } else { word!(lang, "query", "查询") };
+    let subtitle = subtitle(view, query, what);
+    Plot { title: word!(lang, "Responses per second", "每秒响应数").into(), subtitle, ..plot }
+}
+
+fn latency(view: &View) -> Plot {
+    let (lang, history, [_, threshold]) = (view.lang, view.history, view.history.thresholds);
+    let mut series = Vec::new();
+    if shows_tail(view) {
+        series.push(real(
+            view,
+            word!(lang, "real max", "实际最大"),
+            Tone::Leader,
+            &history.max_latency_us,
+            1_000,
+        ));
+    }
+    series.push(real(
+        view,
+        word!(lang, "real mean", "实际平均"),
+        Tone::Member,
+        &history.mean_latency_us,
+        1_000,
+    ));
+    let query = &view.options.latency_query;
+    let what = match (&*history.queries, range(query)) {
+        ([_, Some(Expr::Quantile(..))], _) => word!(lang, "percentile", "百分位数"),
+        (_, Some(range)) if *query == crate::protocol::options::mean_latency(range) => {
+            word!(lang, "mean", "平均值")
+        }
+        _ => word!(lang, "query", "查询"),
+    };
+    Plot {
+        title: word!(lang, "Latency", "延迟").into(),
+        subtitle: subtitle(view, query, what),
+        unit: " ms".to_owned(),
+        ..compared(view, series, |Seen { values: [_, latency], .. }| *latency, threshold, 1_000)
+    }
+}
+
+/// The truth behind an arbitrary expression is unknown, but a ratio by status code can be compared with the rejections.
+fn rule(view: &View) -> Plot {
+    let (lang, history, now_us) = (view.lang, view.history, view.cluster.now_us());
+    let measure = history.measure.as_deref();
+    let rule =
+        view.options.alerts.iter().find(|rule| Some(Name::new(&rule.alert)) == measure.map(|it| it.name));
+    let (title, threshold) = (rule.map_or("", |rule| &rule.alert).into(), measure.map(|it| it.threshold));
+    if !rule.is_some_and(|rule| rule.expr.contains("code=~\"5") && rule.expr.contains(") / ")) {
+        let mut plot = compared(view, Vec::new(), |seen| seen.measured, threshold, 10_000);
+        plot.chart.decimals = 2;
+        return Plot { title, ..plot };
+    }
+    let share = |(at_us, all): (u64, Option<i64>)| {
+        (
+            at_us,
+            history.rejections.latest(at_us).zip(all).and_then(|(some, all)| (some * 1_000).checked_div(all)),
+        )
+    };
+    let points = history.responses.samples(now_us).filter(|(at_us, _)| *at_us >= view.from_us).map(share);
+    let series = vec![Series::new(word!(lang, "real errors", "实际错误"), Tone::Member, points).dashed()];
+    let mut plot = compared(view, series, |seen| seen.measured, threshold, 1_000);
+    plot.chart.decimals = 1;
+    Plot { title, unit: "%".to_owned(), ..plot }
+}
+
+fn logs(view: &View) -> Plot {
+    let (lang, ledger) = (view.lang, &view.cluster.monitor().ledger);
+    let mut written = real(view, word!(lang, "written", "已产生"), Tone::Member, &ledger.written_gauge, 1);
+    let mut stored = real(view, word!(lang, "stored", "已存储"), Tone::Good, &ledger.indexed_gauge, 1);
+    stored.dashed = false;
+    // The lines end at the present, so that they agree with the cards.
+    let now_us = view.cluster.now_us();
+    written.points.push((now_us, Some(ledger.written as i64)));
+    stored.points.push((now_us, ledger.indexed_gauge.latest(now_us + INTERVAL_US)));
+    let title = word!(lang, "Log lines so far", "累计日志行数");
+    Plot::new(Chart::new(title, now_us, WINDOW_US, vec![written, stored]))
+}
+
+/// `shows_alerts` also shades alerts and failed scrapes, for where no timeline shows them.
+pub(super) fn plot(view: &View, shows_alerts: bool) -> Plot {
+    let mut plot = match view.subject {
+        Subject::Traffic => traffic(view),
+        Subject::Latency => latency(view),
+        Subject::Rule => rule(view),
+        Subject::Logs => logs(view),
+    };
+    plot.chart.periods = faults(view);
+    if shows_alerts {
+        plot.chart.periods.extend(charts::periods(
+            view.history,
+            view.from_us,
+            view.cluster.now_us(),
+            view.lang,
+        ));
+        plot.chart.periods.extend(timeline::failures(view));
+    }
+    plot.chart.periods.sort_by_key(|(from_us, ..)| *from_us);
+    plot.chart.to_us = view.to_us;
+    plot
+}

@@ -1,0 +1,208 @@
+//! Prometheus, the pager and the log index.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Card, CardStyle, Figure, Fill, Label, Lane, Lanes, Text, Tile};
+use lamplight_scene::{say, word};
+use lamplight_sim::Address;
+
+use super::{Subject, View, duration, servers};
+use crate::protocol::alerts::State;
+use crate::protocol::{AlertRule, INDEX, Monitoring, Name, PAGER, PROMETHEUS, Role, Round};
+use crate::scene::{facts, names};
+
+const ROUNDS_SHOWN: usize = 4;
+const RULES_SHOWN: usize = 2;
+/// The length of a name and a state that fit the narrowest card.
+const RULE_BYTES_MAX: usize = 20;
+
+/// A server's request counter in one round of scrapes, marked if it has fallen since the previous sample.
+fn sample(view: &View, server: NodeId, round: &Round, earlier: &[&Round]) -> Tile {
+    let lang = view.lang;
+    let Some(count) = round.metrics(server).map(|metrics| metrics.requests()) else {
+        let hint = word!(lang, "The scrape failed: up = 0.", "抓取失败：up = 0。");
+        return Tile::new(Label::or("up=0", "×"), Fill::Outlined, Tone::Bad).hint(hint);
+    };
+    let text = Label::or(count.to_string(), format!("{}k", count / 1_000));
+    if earlier.iter().rev().find_map(|it| it.metrics(server)).is_some_and(|it| it.requests() > count) {
+        return Tile::new(format!("↓{count}"), Fill::Solid, Tone::Leader).hint(word!(
+            lang,
+            "The counter was reset.",
+            "计数器已重置。"
+        ));
+    }
+    Tile::new(text, Fill::Filled, Tone::Contender)
+}
+
+fn scrapes(view: &View) -> Lanes {
+    let lang = view.lang;
+    let stored = view.cluster.node(PROMETHEUS).and_then(Monitoring::prometheus).into_iter();
+    let mut rounds: Vec<&Round> =
+        stored.flat_map(|it| it.tsdb.newest_first()).take(ROUNDS_SHOWN).map(|it| &**it).collect();
+    rounds.reverse();
+    let row = |server| {
+        let tile = |(at, round): (usize, &&Round)| Some(sample(view, server, round, rounds.get(..at)?));
+        Lane::new(None, view.name(server), rounds.iter().enumerate().map(tile).collect())
+    };
+    let rows: Vec<Lane> = servers::shown(view).map(row).collect();
+    let has = |tone| rows.iter().flat_map(|row| &row.tiles).flatten().any(|tile| tile.tone == tone);
+    let title = if view.cluster.node(PROMETHEUS).is_none() {
+        say!(lang, "scrapes nothing while it is down", "宕机期间不抓取")
+    } else if has(Tone::Leader) {
+        say!(lang, "scraped counters (↓ reset)", "抓取到的计数（↓ 为重置）")
+    } else if has(Tone::Bad) {
+        say!(lang, "scraped counters (up=0: failed)", "抓取到的计数（up=0 为失败）")
+    } else {
+        say!(
+            lang,
+            "request counters, read every {}",
+            "每 {} 抓取的请求计数",
+            duration(view.options.scrape_interval_us)
+        )
+    };
+    Lanes {
+        title: Label::or(title, word!(lang, "scraped counters", "抓取到的计数")),
+        columns: vec![String::new(); ROUNDS_SHOWN],
+        rows,
+        name_width: 64,
+        tile_width: 40,
+        ..Lanes::default()
+    }
+}
+
+fn rule(view: &View, rule: &AlertRule, state: Option<State>) -> Text {
+    let (lang, name) = (view.lang, &rule.alert);
+    let (_, text, tone) = facts::state(state.unwrap_or_default(), lang);
+    let text = if state.is_some() { text } else { word!(lang, "not evaluated", "未求值") };
+    let setting = match (rule.keep_firing_for_us, rule.for_us) {
+        (0, 0) => String::new(),
+        (0, for_us) => say!(lang, " (must hold {})", "（持续 {} 后触发）", duration(for_us)),
+        (keep_us, _) => say!(lang, " (keeps firing {})", "（多保持 {}）", duration(keep_us)),
+    };
+    let long = say!(lang, "{name}: {text}{setting}", "{name}：{text}{setting}");
+    let is_short = name.len() + text.len() <= RULE_BYTES_MAX;
+    let short = if is_short {
+        say!(lang, "{name}: {text}", "{name}：{text}")
+    } else {
+        say!(lang, "alert: {text}", "告警：{text}")
+    };
+    Text::new(Label::or(long, short)).tone(tone)
+}
+
+fn prometheus(view: &View, is_wide: bool) -> Card {
+    let (lang, node) = (view.lang, view.cluster.node(PROMETHEUS).and_then(Monitoring::prometheus));
+    let mut card = Card::new([Address::Node(PROMETHEUS)], view.name(PROMETHEUS));
+    if view.subject == Subject::Logs {
+        return card.style(CardStyle::Supporting);
+    }
+    let reached = node
+        .and_then(|it| it.tsdb.last())
+        .map(|round| (round.scrapes.len() - round.down().len(), round.scrapes.len()));
+    card = match reached {
+        Some((up, all)) => {
+            let status = Label::or(
+                say!(lang, "{up} of {all} targets up", "{up}/{all} 个目标可达"),
+                say!(lang, "{up} of {all} up", "{up}/{all} 可达"),
+            );
+            card.status(status, if up < all { Tone::Bad } else { Tone::Plain })
+        }
+        None => card.status(word!(lang, "no samples", "没有样本"), Tone::Plain),
+    };
+    if is_wide {
+        card = card.with(scrapes(view));
+    }
+    let state = |it: &AlertRule| node.map(|node| node.alerts.state(Name::new(&it.alert)));
+    let mut rules: Vec<_> = view.options.alerts.iter().map(|it| (it, state(it))).collect();
+    let shown = if is_wide { RULES_SHOWN } else { 1 };
+    if rules.len() > shown {
+        rules.sort_by_key(|(_, state)| std::cmp::Reverse(*state));
+    }
+    card.body.extend(rules.into_iter().take(shown).map(|(it, state)| rule(view, it, state).block()));
+    card
+}
+
+/// The pager also does the work of Alertmanager: it turns repeated notifications into one page.
+fn pager(view: &View) -> Card {
+    let lang = view.lang;
+    let (status, tone) = match view.cluster.node(PAGER).map(|node| &node.role) {
+        Some(Role::Pager(pager)) if pager.misses_prometheus => (
+            Label::or(
+                word!(lang, "paged: Prometheus is silent", "已呼叫：Prometheus 无消息"),
+                word!(lang, "paged", "已呼叫"),
+            ),
+            Tone::Bad,
+        ),
+        Some(Role::Pager(pager)) if !pager.firing.is_empty() => (
+            Label::or(
+                say!(lang, "paged: {}", "已呼叫：{}", names(&pager.firing)),
+                word!(lang, "paged", "已呼叫"),
+            ),
+            Tone::Bad,
+        ),
+        _ => (word!(lang, "quiet", "无告警").into(), Tone::Plain),
+    };
+    let title = Label::or(word!(lang, "Alertmanager, pager", "Alertmanager 与寻呼器"), view.name(PAGER));
+    let pages = say!(lang, "pages: {}", "呼叫次数：{}", view.history.pages);
+    let watchdog = if view.options.watchdog {
+        word!(lang, "watchdog on", "看门狗已启用")
+    } else {
+        word!(lang, "no watchdog", "没有看门狗")
+    };
+    let is_alone = !view.is_running(PROMETHEUS);
+    let figure = Label::or(
+        say!(lang, "{pages}, {watchdog}", "{pages}，{watchdog}"),
+        if is_alone { watchdog.to_owned() } else { pages },
+    );
+    Card::new([Address::Node(PAGER)], title).status(status, tone).with(Text::new(figure))
+}
+
+fn index(view: &View, is_wide: bool) -> Card {
+    let (lang, ledger) = (view.lang, &view.cluster.monitor().ledger);
+    let card = Card::new([Address::Node(INDEX)], view.name(INDEX));
+    let stored = match view.cluster.node(INDEX).map(|node| &node.role) {
+        Some(Role::Index(index)) => Some(index.documents()),
+        _ => None,
+    };
+    let lines = stored.map(|lines| say!(lang, "{lines} lines", "{lines} 行")).unwrap_or_default();
+    if view.subject != Subject::Logs {
+        return card.style(CardStyle::Supporting).status(lines, Tone::Plain);
+    }
+    let card = match ledger.duplicates {
+        0 => card.status(word!(lang, "no duplicates", "没有重复"), Tone::Plain),
+        copies => card.status(say!(lang, "duplicates: {copies}", "重复 {copies} 行"), Tone::Bad),
+    };
+    let policy = if view.options.log_ids {
+        word!(lang, "skips resent lines by ID", "按 ID 跳过重发的行")
+    } else {
+        word!(lang, "stores resent lines again", "重发的行会再存一次")
+    };
+    let figure = match stored {
+        Some(stored) => Figure::new(stored, word!(lang, "lines stored", "行已存储"), Tone::Good),
+        None => Figure::new("–", word!(lang, "accepts nothing", "无法接收日志"), Tone::Absent),
+    };
+    if is_wide { card.with(figure) } else { card }.with(Text::new(policy))
+}
+
+/// The machine that the chart is about, and the others that are in use.
+fn cards(view: &View, is_wide: bool) -> (Block, Vec<Block>) {
+    let options = view.options;
+    let pager = (options.watchdog || !options.alerts.is_empty()).then(|| pager(view).block());
+    let (index, prometheus) = (index(view, is_wide).block(), prometheus(view, is_wide).block());
+    match view.subject {
+        Subject::Logs => (index, pager.into_iter().chain([prometheus]).collect()),
+        _ => (prometheus, pager.into_iter().chain(options.logs.then_some(index)).collect()),
+    }
+}
+
+pub(super) fn wide(view: &View) -> Block {
+    let (main, others) = cards(view, true);
+    Block::column(vec![main, Block::row(others)]).gaps(0, 30)
+}
+
+pub(super) fn narrow(view: &View) -> Block {
+    let (main, mut others) = cards(view, false);
+    let second = others.split_off(others.len().min(1));
+    let first =
+        Block::row([main.weight(3)].into_iter().chain(others.into_iter().map(|it| it.weight(2))).collect());
+    if second.is_empty() { first } else { Block::column(vec![first, Block::row(second)]) }
+}

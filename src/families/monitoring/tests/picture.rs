@@ -1,0 +1,36 @@
+//! What the picture in Watch states.
+
+use lamplight_monitoring::Monitoring;
+use lamplight_scene::Lang;
+use lamplight_scene::draw::Frame;
+use lamplight_testkit::open;
+
+/// The frame at the first step at which the condition holds.
+fn frame(scenario: &str, condition: &str) -> Frame {
+    let mut bench = open::<Monitoring>(scenario);
+    let condition = bench.condition(condition).unwrap();
+    let step = bench.until(&condition, 0, 10_000).unwrap();
+    bench.seek(step);
+    bench.frame(Lang::En)
+}
+
+#[test]
+fn a_crashed_prometheus_is_not_shown_at_work() {
+    let frame = frame("monitoring/watchdog", "cluster.pages = 1");
+    let picture = format!("{:?}", frame.annotations.picture);
+    for fact in
+        ["Prometheus down", "3 servers slow", "HighLatency: not evaluated", "paged: Prometheus is silent"]
+    {
+        assert!(picture.contains(fact), "{fact}");
+    }
+    assert!(!format!("{frame:?}").contains("\"no alert\""));
+}
+
+#[test]
+fn lost_log_lines_are_shown_with_their_cause() {
+    let picture =
+        format!("{:?}", frame("monitoring/logs-lost", "cluster.logs_lost >= 1").annotations.picture);
+    for fact in ["Lines lost before reaching the index", "in memory", "log index down", "server 1 down"] {
+        assert!(picture.contains(fact), "{fact}");
+    }
+}
