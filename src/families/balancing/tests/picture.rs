@@ -16,8 +16,7 @@ fn picture(scenario: &str, condition: &str) -> String {
 #[test]
 fn a_retry_storm_shows_its_trigger_and_why_it_lasts() {
     let picture = picture("balancing/retry-storm", "time >= 12s and cluster.goodput = 0");
-    let facts =
-        ["spike", "Retries push the load above capacity", "Queue waits exceed the timeout", "100% fail"];
+    let facts = ["spike", "Retries push load above capacity", "Queue waits exceed the timeout", "100% fail"];
     for fact in facts {
         assert!(picture.contains(fact), "{fact}");
     }
@@ -29,4 +28,9 @@ fn a_crashed_server_is_shown_as_skipped_only_once_the_balancer_knows() {
         ["time >= 1200ms", "n2.unhealthy has n3"].map(|it| picture("balancing/health-checks", it));
     assert!(before.contains("server 1 down") && !before.contains("skipped"));
     assert!(after.contains("skipped"));
+}
+
+#[test]
+fn herding_is_charted_as_uneven_queues() {
+    assert!(picture("balancing/herding", "time >= 6s").contains("Stale load reports, uneven queues"));
 }

@@ -9,7 +9,7 @@ use lamplight_sim::Address;
 use super::{View, duration, servers};
 use crate::protocol::balancer::Balancer;
 use crate::protocol::balancer::breaker::Breaker;
-use crate::protocol::{Balancing, Policy};
+use crate::protocol::{Balancing, Policy, Settings};
 
 /// More balancers than this share one card.
 const CARDS_MAX: usize = 3;
@@ -47,8 +47,6 @@ fn note(view: &View) -> Text {
         (say!(lang, "breaker half-open", "熔断器半开"), Tone::Leader)
     } else if any(&|it| it.pool.is_in_panic(options.panic_percent)) {
         (say!(lang, "panic: ignores health", "恐慌：忽略健康状态"), Tone::Leader)
-    } else if options.break_rules.bunch_weights && options.policy == Policy::Weighted {
-        (say!(lang, "bug: picks in bursts", "错误：连续选同一个"), Tone::Bad)
     } else if any(&|it| !it.budget.allows(settings.budget_percent)) {
         (say!(lang, "retry budget is spent", "重试预算已用完"), Tone::Leader)
     } else {
@@ -104,6 +102,19 @@ fn picks(view: &View, node: NodeId, title: &str) -> Lanes {
     }
 }
 
+/// Explains the picks that are not first attempts, and so do not follow the policy's order.
+fn repeats(view: &View) -> Option<Text> {
+    let (lang, hedges) = (view.lang, view.cluster.monitor().metrics().hedges);
+    if view.options.hedge_us > 0 {
+        let text =
+            say!(lang, "hedges (second copies) so far: {hedges}", "已发出的对冲（第二份请求）：{hedges}");
+        return Some(Text::new(text).lines(2).tone(Tone::Leader));
+    }
+    let text = word!(lang, "retries skip servers they already tried", "重试会跳过已试过的服务器");
+    let is_in_turn = view.options.policy == Policy::RoundRobin;
+    (is_in_turn && Settings::of(view.options).retries > 0).then(|| Text::new(text).lines(2))
+}
+
 /// Numbers with two digits need wider tiles.
 fn shown(view: &View) -> usize {
     if view.servers().len() < 10 { PICKS_SHOWN } else { PICKS_SHOWN - 2 }
@@ -113,7 +124,7 @@ fn shown(view: &View) -> usize {
 fn shared_card(view: &View) -> Card {
     let title = match (view.balancers().next(), view.options.balancers) {
         (Some(only), 1) => view.name(only),
-        (_, count) => say!(view.lang, "{count} balancers", "{count} 个均衡器"),
+        (_, count) => say!(view.lang, "{count} load balancers", "{count} 个负载均衡器"),
     };
     Card::new(view.balancers().map(Address::Node), title).with(Text::new(policy(view)))
 }
@@ -151,7 +162,11 @@ pub(super) fn wide(view: &View) -> Block {
         .with(Text::new(say!(lang, "timeout {}", "超时 {}", duration(view.settings.timeout_us))))
         .with(note(view));
     match view.balancers().next() {
-        Some(node) if count == 1 => card.with(picks(view, node, picked)).block(),
+        Some(node) if count == 1 => {
+            let mut card = card.with(picks(view, node, picked));
+            card.body.extend(repeats(view).map(Text::block));
+            card.block()
+        }
         _ => card.block(),
     }
 }

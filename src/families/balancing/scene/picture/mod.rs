@@ -1,6 +1,7 @@
 //! The picture in Watch: clients, balancers and servers, beside charts of rates and latency.
 
 mod balancers;
+mod bug;
 mod plots;
 mod servers;
 
@@ -44,8 +45,8 @@ impl View<'_> {
             _ if node.0 > self.options.balancers => {
                 say!(lang, "server {}", "服务器 {}", self.server_number(node))
             }
-            _ if self.options.balancers == 1 => say!(lang, "balancer", "均衡器"),
-            _ => say!(lang, "balancer {}", "均衡器 {}", node.0),
+            _ if self.options.balancers == 1 => say!(lang, "load balancer", "负载均衡器"),
+            _ => say!(lang, "load balancer {}", "负载均衡器 {}", node.0),
         }
     }
 
@@ -106,12 +107,16 @@ pub(super) fn picture(cluster: &Cluster<Balancing>, lang: Lang) -> Picture {
     let [first, second] = plots::plots(view);
     let behind = Block::row(vec![balancers::wide(view).width(164), servers::wide(view)]).gaps(100, 0);
     let machines = Block::row(vec![clients(view, true).block().width(104), behind]).gaps(28, 0);
-    let charts = Block::column(vec![first.clone().block(), second.block().secondary()]);
+    let charts = Block::column(
+        bug::line(view).into_iter().chain([first.clone().block(), second.block().secondary()]).collect(),
+    );
     let wide = Block::wrap(620, vec![machines, charts]).gaps(28, 12);
 
     let front = vec![clients(view, false).block().weight(2), balancers::narrow(view).block().weight(3)];
     let machines = Block::column(vec![Block::row(front).gaps(20, 0), servers::narrow(view)]).gaps(0, 24);
-    let narrow = Block::column(vec![machines, first.block().secondary()]);
+    let narrow = Block::column(
+        [machines].into_iter().chain(bug::line(view)).chain([first.block().secondary()]).collect(),
+    );
 
     let mark = |tone| Symbol::Glyph(servers::glyph(tone), tone);
     let mut picture = Picture::new(Block::either(wide, narrow))
@@ -133,4 +138,5 @@ pub(super) fn picture(cluster: &Cluster<Balancing>, lang: Lang) -> Picture {
             Label::or(word!(lang, "free place in the queue", "队列空位"), word!(lang, "free", "空位")),
         )
         .explain(Symbol::Worker, Label::or(word!(lang, "in service", "处理中"), ""))
+        .explain(Symbol::Sample("#7".to_owned()), Label::or(word!(lang, "request number", "请求编号"), ""))
 }

@@ -1,12 +1,13 @@
-//! The charts of rates and latency. Their titles say what the newest values mean.
+//! The charts of rates, latency and queues. Their titles say what the newest values mean.
 
+use lamplight_protocol::NodeId;
 use lamplight_protocol::gauges::Gauge;
 use lamplight_scene::chart::{Chart, Series};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Label, Plot, Threshold};
 use lamplight_scene::{say, word};
 
-use super::{View, servers};
+use super::{View, duration, servers};
 use crate::protocol::episodes::{Condition, Episode};
 use crate::protocol::metrics::window;
 use crate::scene::charts::{self, WINDOW_US, seconds, summarized};
@@ -76,17 +77,17 @@ fn rates(view: &View) -> Plot {
     let is_normal = capacity.abs_diff(charts::capacity(view.options, cluster.setup().nodes)) <= 1;
     let label =
         if is_normal { say!(lang, "capacity", "容量") } else { say!(lang, "capacity now", "当前容量") };
-    let queues = view.servers().filter_map(|node| cluster.node(node)?.queued());
-    let is_uneven = queues.clone().max() >= Some(LONG_QUEUE) && queues.min() == Some(0);
     let title = match recent.success_percent {
         _ if u64::from(recent.offered) > capacity => say!(lang, "Requests exceed capacity", "请求超出容量"),
         _ if u64::from(recent.attempts) > capacity
             && view.settings.retries > 0
             && view.options.hedge_us == 0 =>
         {
-            say!(lang, "Retries push the load above capacity", "重试使负载超出容量")
+            say!(lang, "Retries push load above capacity", "重试使负载超出容量")
         }
-        Some(100) if is_uneven => say!(lang, "No failures, but the load is uneven", "没有失败，但负载不均"),
+        Some(100) if recent.goodput * 10 < recent.offered * 9 => {
+            say!(lang, "None fail, but some are still waiting", "没有失败，但部分请求仍在等待")
+        }
         None => say!(lang, "Traffic", "流量"),
         Some(0) if recent.goodput == 0 => say!(lang, "No request succeeds", "没有请求成功"),
         Some(100) => say!(lang, "No request fails", "没有请求失败"),
@@ -94,10 +95,7 @@ fn rates(view: &View) -> Plot {
     };
     Plot {
         title: title.into(),
-        subtitle: Label::or(
-            word!(lang, "per second, over 2 s", "每秒，取 2 秒平均"),
-            word!(lang, "per second", "每秒"),
-        ),
+        subtitle: Label::or(word!(lang, "counts per second", "每秒数量"), word!(lang, "per second", "每秒")),
         unit: "/s".to_owned(),
         ..plot(view, series, Threshold { value: capacity as i64, label, tone: Tone::Plain })
     }
@@ -119,7 +117,7 @@ fn latency(view: &View) -> Plot {
             seconds(now_us).map(|at_us| (at_us, wait_ms(at_us))),
         )
         .dashed(),
-        line(word!(lang, "slowest 1%:", "最慢 1%："), Tone::Leader, &metrics.p99_ms),
+        line(word!(lang, "slowest 1%:", "最慢 1%："), Tone::Plain, &metrics.p99_ms),
         line(word!(lang, "median", "中位数"), Tone::Member, &metrics.p50_ms),
     ];
     let timeout_ms = (view.settings.timeout_us / 1_000) as i64;
@@ -128,11 +126,19 @@ fn latency(view: &View) -> Plot {
         .latest(now_us)
         .zip(metrics.p50_ms.latest(now_us))
         .and_then(|(p99, p50)| p99.checked_div(p50));
-    let title = match spread {
+    let p99_ms = metrics.p99_ms.latest(now_us);
+    let beaten_ms = servers::slow_service_ms(view).filter(|slow_ms| {
+        metrics.hedges > 0
+            && view.recent.attempts > view.recent.offered
+            && view.recent.success_percent == Some(100)
+            && p99_ms.is_some_and(|ms| ms < *slow_ms)
+    });
+    let title = match (spread, beaten_ms) {
         _ if wait_ms(now_us) > Some(timeout_ms) => {
             say!(lang, "Queue waits exceed the timeout", "排队时间超过超时时间")
         }
-        Some(times @ 3..) => {
+        (_, Some(ms)) => say!(lang, "Hedges beat the slow server's {ms} ms", "对冲快于慢服务器的 {ms} ms"),
+        (Some(times @ 3..), _) => {
             say!(lang, "The slowest take {times}× the median", "最慢请求的耗时是中位数的 {times} 倍")
         }
         _ => say!(lang, "Latency", "延迟"),
@@ -140,13 +146,44 @@ fn latency(view: &View) -> Plot {
     let threshold = Threshold { value: timeout_ms, label: say!(lang, "timeout", "超时"), tone: Tone::Bad };
     Plot {
         title: title.into(),
-        subtitle: Label::or(
-            word!(lang, "percentiles of successes, over 2 s", "成功请求的百分位数，取 2 秒"),
-            word!(lang, "over 2 s", "取 2 秒"),
-        ),
+        subtitle: if p99_ms.is_some() {
+            Label::or(word!(lang, "response time, in ms", "响应时间（ms）"), word!(lang, "in ms", "单位 ms"))
+        } else {
+            Label::or(
+                word!(lang, "no recent success, so no median", "近期没有成功的请求，因此没有中位数"),
+                "ms",
+            )
+        },
         unit: " ms".to_owned(),
         ..plot(view, series, threshold)
     }
+}
+
+fn queues(view: &View) -> Plot {
+    let (lang, now_us) = (view.lang, view.cluster.now_us());
+    let queued = |node| view.cluster.node(node)?.queued();
+    let line = |(node, gauge): &(NodeId, Gauge)| {
+        let past = gauge.samples(now_us).filter(|(at_us, _)| at_us + WINDOW_US >= now_us && *at_us < now_us);
+        // The lines end at the present, so that they agree with the cards.
+        let points = past.chain([(now_us, queued(*node).map(i64::from))]);
+        Series::new(&say!(lang, "{}:", "{}：", view.name(*node)), Tone::Owner(node.0), points)
+    };
+    let series = view.cluster.monitor().metrics().server_queues.iter().map(line).collect();
+    let lengths = view.servers().filter_map(queued);
+    let title = if lengths.clone().max() >= Some(LONG_QUEUE) && lengths.min() == Some(0) {
+        word!(lang, "Stale load reports, uneven queues", "负载报告过时，队列长短不均")
+    } else {
+        word!(lang, "Queue lengths", "队列长度")
+    };
+    let every = duration(view.options.check_us);
+    let subtitle =
+        Label::or(say!(lang, "balancers see them only every {every}", "均衡器每 {every} 才获知一次"), "");
+    let full = Threshold {
+        value: view.options.queue_capacity.into(),
+        label: say!(lang, "full at", "上限"),
+        tone: Tone::Bad,
+    };
+    Plot { title: title.into(), subtitle, ..plot(view, series, full) }
 }
 
 /// The more important chart first, since a phone shows only that. Some options rarely fail a request, and show only in
@@ -154,7 +191,9 @@ fn latency(view: &View) -> Plot {
 pub(super) fn plots(view: &View) -> [Plot; 2] {
     let options = view.options;
     let is_patient = options.timeout_us >= options.service_us * u64::from(options.queue_capacity + 1) * 2;
-    if is_patient || options.hedge_us > 0 || options.slots > 1 {
+    if options.load_reports && !view.cluster.monitor().metrics().server_queues.is_empty() {
+        [queues(view), latency(view)]
+    } else if is_patient || options.hedge_us > 0 || options.slots > 1 {
         [latency(view), rates(view)]
     } else {
         [rates(view), latency(view)]

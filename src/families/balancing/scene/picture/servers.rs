@@ -118,7 +118,11 @@ fn backlog(view: &View, node: NodeId) -> (Label, Tone) {
     (
         Label::or(
             say!(lang, "queue {queued} of {room}", "排队 {queued}/{room}"),
-            say!(lang, "queue {queued}", "排队 {queued}"),
+            if room < 100 {
+                say!(lang, "{queued} of {room}", "排队 {queued}/{room}")
+            } else {
+                format!("{queued}/{room}")
+            },
         ),
         tone,
     )
@@ -157,13 +161,21 @@ fn treatment(view: &View, node: NodeId, is_harmful: bool) -> Text {
     let own: u64 = own.flat_map(|(_, gauge)| window(gauge, now_us)).sum();
     let all: u64 = window(&metrics.attempts, now_us).sum();
     let Some(share) = (own * 100 + all / 2).checked_div(all) else { return Text::new("") };
-    let label = Label::or(
-        say!(lang, "gets {share}% of the attempts", "分到 {share}% 的尝试"),
-        say!(lang, "gets {share}%", "分到 {share}%"),
-    );
-    // Getting most of a fair share is harmful only if the server cannot handle it.
-    let is_spared = share * view.servers().len() as u64 <= 75;
-    Text::new(label).tone(if is_harmful && !is_spared { Tone::Bad } else { Tone::Plain })
+    // Getting most of a fair share is harmful only if the server cannot handle it and no hedge makes up for that.
+    let is_spared = share * view.servers().len() as u64 <= 75 || view.options.hedge_us > 0;
+    let short = say!(lang, "gets {share}%", "分到 {share}%");
+    if is_harmful && !is_spared {
+        let long = say!(lang, "faulty, yet gets {share}% of attempts", "有故障，仍分到 {share}% 的尝试");
+        return Text::new(Label::or(long, short)).tone(Tone::Bad);
+    }
+    Text::new(Label::or(say!(lang, "gets {share}% of the attempts", "分到 {share}% 的尝试"), short))
+}
+
+/// The usual service time of the slowest server that is slowed down, in ms.
+pub(super) fn slow_service_ms(view: &View) -> Option<i64> {
+    let percent =
+        view.servers().filter_map(|node| Some(server(view, node)?.station.slowdown_percent())).max()?;
+    (percent > SLOWDOWN_PERCENT_NONE).then(|| (view.options.service_us * u64::from(percent) / 100_000) as i64)
 }
 
 /// A narrow card needs all its room for the attempts that wait.
