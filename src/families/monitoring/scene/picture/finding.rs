@@ -5,7 +5,7 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::picture::Text;
 use lamplight_scene::say;
 
-use super::{Subject, View, plot};
+use super::{Subject, View, plot, timeline};
 use crate::protocol::alerts::State;
 use crate::protocol::history::Seen;
 use crate::protocol::{PAGER, PROMETHEUS, Role};
@@ -101,10 +101,7 @@ fn metrics(view: &View) -> (String, Tone) {
     } else if rate.is_some_and(|rate| rate < 0) {
         (say!(lang, "Prometheus reports a negative rate", "Prometheus 算出了负的速率"), Tone::Bad)
     } else if history.counter_resets > 0 && view.options.break_rules.ignore_counter_resets {
-        (
-            say!(lang, "Bug: rate() takes a counter reset for a fall", "错误：rate() 把计数器重置当成下降"),
-            Tone::Bad,
-        )
+        (say!(lang, "rate() took a counter reset for a fall", "rate() 把计数器重置当成下降"), Tone::Bad)
     } else if pages > 1 {
         let within_s = (view.cluster.now_us() - view.pages().next().unwrap_or_default()).div_ceil(1_000_000);
         (say!(lang, "Paged {pages} times within {within_s} s", "{within_s} 秒内呼叫了 {pages} 次"), Tone::Bad)
@@ -117,10 +114,14 @@ fn metrics(view: &View) -> (String, Tone) {
     } else if last.state == State::Pending {
         (say!(lang, "An alert is pending, and does not page yet", "告警处于待定状态，尚不呼叫"), Tone::Leader)
     } else if has_missed_latency(view) {
-        (
-            say!(lang, "No data: Prometheus missed high latency", "数据缺失：Prometheus 漏掉了高延迟"),
-            Tone::Bad,
-        )
+        let text = if timeline::failed(view)
+            .all(|(from_us, to_us)| timeline::is_network_fault(view, from_us, to_us))
+        {
+            say!(lang, "A network fault hid the high latency", "网络故障掩盖了高延迟")
+        } else {
+            say!(lang, "Failed scrapes hid the high latency", "抓取失败掩盖了高延迟")
+        };
+        (text, Tone::Bad)
     } else if last.failed > Some(0) {
         (say!(lang, "Scrapes fail, so data is missing", "抓取失败，数据缺失"), Tone::Bad)
     } else if !has_alerted && plot::shows_tail(view) && !too_slow(view, &history.max_latency_us).is_empty() {

@@ -1,5 +1,6 @@
 //! The picture in Watch: the servers and the machines that watch them, beside what happened and what was seen of it.
 
+mod bug;
 mod finding;
 mod plot;
 mod servers;
@@ -88,19 +89,23 @@ pub(super) fn picture(cluster: &Cluster<Monitoring>, lang: Lang) -> Picture {
         _ => Subject::Traffic,
     };
     let from_us = cluster.now_us().saturating_sub(WINDOW_US);
-    let to_us = cluster.now_us().max(AXIS_US_MIN);
+    // The margin keeps the mark of a new page apart from the name of its row.
+    let to_us = (cluster.now_us() + (cluster.now_us() - from_us) / 16).max(AXIS_US_MIN);
     let view = &View { cluster, options, history, subject, from_us, to_us, lang };
 
     let behind = Block::row(vec![servers::wide(view).width(144), watchers::wide(view)]).gaps(76, 0);
     let machines =
         Block::row(vec![Block::column(servers::clients(view, true)).width(104), behind]).gaps(24, 0);
-    let mut charts = vec![finding::finding(view).block(), plot::plot(view, false).block()];
+    let verdict =
+        Block::column(bug::line(view).into_iter().chain([finding::finding(view).block()]).collect())
+            .gaps(0, 0);
+    let mut charts = vec![verdict.clone(), plot::plot(view, false).block()];
     charts.extend((subject != Subject::Logs).then(|| timeline::timeline(view).secondary()));
     let wide = Block::wrap(620, vec![machines, Block::column(charts)]).gaps(28, 12);
 
     let machines = Block::column(vec![servers::narrow(view), watchers::narrow(view)]).gaps(0, 26);
     let chart = plot::plot(view, true).block().secondary();
-    let narrow = Block::column(vec![machines, finding::finding(view).block(), chart]);
+    let narrow = Block::column(vec![machines, verdict, chart]);
 
     let picture = Picture::new(Block::either(wide, narrow));
     if subject != Subject::Logs {

@@ -15,6 +15,9 @@ use crate::protocol::options::FIRST_SERVER;
 use crate::protocol::promql::Expr;
 use crate::scene::charts::{self, MILLIONTHS_MAX, WINDOW_US};
 
+/// How many Latin characters fit across the narrowest chart.
+const NARROW_LABEL_WIDTH: usize = 28;
+
 /// The faults on the time axis. Servers that had the same fault at the same time share a period.
 fn faults(view: &View) -> Vec<(u64, u64, Tone, String)> {
     let (lang, episodes, now_us) = (view.lang, &view.history.episodes, view.cluster.now_us());
@@ -41,6 +44,29 @@ fn faults(view: &View) -> Vec<(u64, u64, Tone, String)> {
         (episode.from_us.max(view.from_us), to_us, Tone::Absent, text)
     };
     groups.into_iter().map(period).collect()
+}
+
+/// A gray period that starts under the label of another would have none. It joins that label if there is `room`, in
+/// Latin characters. Otherwise it is left out.
+fn share_labels(view: &View, periods: &mut Vec<(u64, u64, Tone, String)>, room: usize) {
+    let width = |text: &str| text.chars().map(|it| if it.is_ascii() { 1 } else { 2 }).sum::<usize>();
+    let character_us = (view.to_us - view.from_us) / room as u64;
+    let mut kept: Vec<(u64, u64, Tone, String)> = Vec::new();
+    for (from_us, to_us, tone, mut text) in periods.drain(..) {
+        let labeled = kept.iter_mut().rfind(|(.., tone, text)| *tone == Tone::Absent && !text.is_empty());
+        if let Some((start_us, end_us, _, label)) = labeled.filter(|_| tone == Tone::Absent)
+            && from_us < (*end_us).min(*start_us + width(label) as u64 * character_us)
+        {
+            let both = say!(view.lang, "{label}, {text}", "{label}，{text}");
+            if width(&both) > room {
+                continue;
+            }
+            *label = both;
+            text.clear();
+        }
+        kept.push((from_us, to_us, tone, text));
+    }
+    *periods = kept;
 }
 
 /// Whether the slowest requests are the subject. Otherwise their line would only flatten the others.
@@ -188,6 +214,13 @@ pub(super) fn plot(view: &View, shows_alerts: bool) -> Plot {
         plot.chart.periods.extend(timeline::failures(view));
     }
     plot.chart.periods.sort_by_key(|(from_us, ..)| *from_us);
+    let room = if shows_alerts { NARROW_LABEL_WIDTH } else { 2 * NARROW_LABEL_WIDTH };
+    share_labels(view, &mut plot.chart.periods, room);
+    let lacks_value = |it: &Series| matches!(it.points.last(), Some((_, None)));
+    if view.subject != Subject::Logs && plot.chart.series.last().is_some_and(lacks_value) {
+        plot.subtitle =
+            Label::or(word!(view.lang, "Prometheus has no value now", "Prometheus 当前没有数值"), "");
+    }
     plot.chart.to_us = view.to_us;
     plot
 }

@@ -94,6 +94,10 @@ fn card(view: &View, node: NodeId) -> Block {
             Text::new(Label::or(say!(lang, "{rejected} rejected", "已拒绝 {rejected}"), rejected.to_string()))
                 .tone(Tone::Bad)
         }
+        (count, _) if view.subject == Subject::Latency && count < 10_000 => Text::new(Label::or(
+            say!(lang, "{count} replies sent", "已发出 {count} 个响应"),
+            say!(lang, "{count} replies", "{count} 个响应"),
+        )),
         (count, _) => Text::new(Label::or(
             say!(lang, "request count {count}", "请求计数 {count}"),
             if count < 10_000 { say!(lang, "count {count}", "计数 {count}") } else { count.to_string() },
@@ -139,8 +143,13 @@ pub(super) fn clients(view: &View, is_wide: bool) -> Vec<Block> {
     }
     // Beside the operator, the rate would take a line that the chart needs.
     source.status = source.status.filter(|_| is_wide);
-    let operator = Card::new(operators, word!(lang, "operator", "运维人员")).style(CardStyle::Supporting);
-    vec![source.block().weight(2), operator.block()]
+    let name = word!(lang, "operator", "运维人员");
+    let operator = if is_wide {
+        Card::new(operators, name).status(word!(lang, "runs queries", "执行查询"), Tone::Plain)
+    } else {
+        Card::new(operators, Label::or(word!(lang, "operator: runs queries", "运维人员：执行查询"), name))
+    };
+    vec![source.block(), operator.style(CardStyle::Supporting).block().weight(2)]
 }
 
 pub(super) fn wide(view: &View) -> Block {

@@ -7,6 +7,7 @@ use lamplight_scene::{say, word};
 
 use super::View;
 use crate::protocol::alerts::State;
+use crate::protocol::episodes::Condition;
 use crate::protocol::history::Seen;
 
 /// Positions in [`Timeline::kinds`].
@@ -30,21 +31,34 @@ fn row(view: &View, name: &str, kind: fn(&Seen) -> Option<u8>) -> TimelineRow {
     row
 }
 
+/// The start and end of each run of failed scrapes.
+pub(super) fn failed(view: &View) -> impl Iterator<Item = (u64, u64)> {
+    let bars = row(view, "", |seen| (seen.failed? > 0).then_some(FAILED)).bars;
+    bars.into_iter().map(|(_, from_us, to_us)| (from_us, to_us))
+}
+
+/// Whether no crash or pause explains the scrapes that failed in this time. A scrape is sent up to an interval before it
+/// is known to have failed.
+pub(super) fn is_network_fault(view: &View, from_us: u64, to_us: u64) -> bool {
+    let episodes = &view.history.episodes;
+    let from_us = from_us.saturating_sub(2 * view.options.scrape_interval_us);
+    let ended = episodes.finished.iter().filter(|(_, end_us)| *end_us >= from_us).map(|(it, _)| it);
+    ended.chain(episodes.open.iter()).all(|it| it.condition == Condition::Slow || it.from_us > to_us)
+}
+
 /// The times at which a scrape failed, as periods of a chart.
 pub(super) fn failures(view: &View) -> impl Iterator<Item = (u64, u64, Tone, String)> {
-    let bars = row(view, "", |seen| (seen.failed? > 0).then_some(FAILED)).bars;
-    bars.into_iter().map(|(_, from_us, to_us)| {
-        (from_us, to_us, Tone::Absent, say!(view.lang, "scrapes fail", "抓取失败"))
-    })
+    failed(view)
+        .map(|(from_us, to_us)| (from_us, to_us, Tone::Absent, say!(view.lang, "scrapes fail", "抓取失败")))
 }
 
 pub(super) fn timeline(view: &View) -> Block {
     let lang = view.lang;
     let kind = |label, style, tone| BarKind::new(label, label, style, tone);
-    let mut pages = row(view, word!(lang, "pager", "寻呼器"), |_| None);
+    let mut pages = row(view, word!(lang, "on call", "值班"), |_| None);
     let page = |at_us| {
         let hint = say!(lang, "The on-call engineer is paged.", "呼叫值班工程师。");
-        TimelineMark::new(at_us, say!(lang, "page", "呼叫"), hint, Tone::Bad)
+        TimelineMark::new(at_us, say!(lang, "paged", "已呼叫"), hint, Tone::Bad)
     };
     pages.marks = view.pages().map(page).collect();
     let mut timeline = Timeline::default();
@@ -55,10 +69,21 @@ pub(super) fn timeline(view: &View) -> Block {
         kind(word!(lang, "pending", "待定"), BarStyle::Outlined, Tone::Leader),
         kind(word!(lang, "firing", "触发中"), BarStyle::Solid, Tone::Bad),
     ];
+    let mut scrapes = row(view, word!(lang, "scrapes", "抓取"), |seen| {
+        Some(if seen.failed? == 0 { SCRAPED } else { FAILED })
+    });
+    let cause = |(from_us, to_us): (u64, u64)| {
+        let hint = say!(
+            lang,
+            "The servers ran, but their replies did not arrive in time.",
+            "服务器在运行，但回复未能按时到达。"
+        );
+        TimelineMark::new(from_us.midpoint(to_us), say!(lang, "network fault", "网络故障"), hint, Tone::Bad)
+    };
+    scrapes.marks =
+        failed(view).filter(|(from_us, to_us)| is_network_fault(view, *from_us, *to_us)).map(cause).collect();
     timeline.rows = vec![
-        row(view, word!(lang, "scrapes", "抓取"), |seen| {
-            Some(if seen.failed? == 0 { SCRAPED } else { FAILED })
-        }),
+        scrapes,
         row(view, word!(lang, "alert", "告警"), |seen| match seen.state {
             State::Inactive => None,
             State::Pending => Some(PENDING),

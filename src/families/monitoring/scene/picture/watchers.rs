@@ -8,6 +8,7 @@ use lamplight_sim::Address;
 
 use super::{Subject, View, duration, servers};
 use crate::protocol::alerts::State;
+use crate::protocol::metrics::{COUNT, SUM};
 use crate::protocol::{AlertRule, INDEX, Monitoring, Name, PAGER, PROMETHEUS, Role, Round};
 use crate::scene::{facts, names};
 
@@ -16,13 +17,23 @@ const RULES_SHOWN: usize = 2;
 /// The length of a name and a state that fit the narrowest card.
 const RULE_BYTES_MAX: usize = 20;
 
-/// A server's request counter in one round of scrapes, marked if it has fallen since the previous sample.
+/// A server's request counter in one round of scrapes, marked if it has fallen since the previous sample. Where latency
+/// is the subject, it is the mean latency since that sample instead.
 fn sample(view: &View, server: NodeId, round: &Round, earlier: &[&Round]) -> Tile {
     let lang = view.lang;
     let Some(count) = round.metrics(server).map(|metrics| metrics.requests()) else {
         let hint = word!(lang, "The scrape failed: up = 0.", "抓取失败：up = 0。");
         return Tile::new(Label::or("up=0", "×"), Fill::Outlined, Tone::Bad).hint(hint);
     };
+    if view.subject == Subject::Latency {
+        let mean_ms = || {
+            let (now, before) = (round.metrics(server)?, earlier.last()?.metrics(server)?);
+            let added = |column| now.get(column).checked_sub(before.get(column));
+            Some(added(SUM)?.checked_div(added(COUNT)?)? / 1_000)
+        };
+        let text = |ms: u64| Label::or(ms.to_string(), format!("{} s", ms / 1_000));
+        return Tile::new(mean_ms().map_or_else(|| "–".into(), text), Fill::Filled, Tone::Contender);
+    }
     let text = Label::or(count.to_string(), format!("{}k", count / 1_000));
     if earlier.iter().rev().find_map(|it| it.metrics(server)).is_some_and(|it| it.requests() > count) {
         return Tile::new(format!("↓{count}"), Fill::Solid, Tone::Leader).hint(word!(
@@ -38,16 +49,32 @@ fn scrapes(view: &View) -> Lanes {
     let lang = view.lang;
     let stored = view.cluster.node(PROMETHEUS).and_then(Monitoring::prometheus).into_iter();
     let mut rounds: Vec<&Round> =
-        stored.flat_map(|it| it.tsdb.newest_first()).take(ROUNDS_SHOWN).map(|it| &**it).collect();
+        stored.flat_map(|it| it.tsdb.newest_first()).take(ROUNDS_SHOWN + 1).map(|it| &**it).collect();
     rounds.reverse();
+    // The oldest round is only what the next one is compared with.
+    let hidden = rounds.len().saturating_sub(ROUNDS_SHOWN);
+    let time = |round: &&Round| match round.at_ms {
+        ms @ ..100_000 => duration(ms / 100 * 100_000),
+        ms => (ms / 1_000).to_string(),
+    };
+    let mut columns: Vec<String> = rounds.iter().skip(hidden).map(time).collect();
+    columns.resize(ROUNDS_SHOWN, " ".to_owned());
     let row = |server| {
+        if view.cluster.node(PROMETHEUS).is_none() {
+            let tile = Tile::new(Label::or(word!(lang, "none", "无"), "–"), Fill::Outlined, Tone::Absent);
+            return Lane::new(None, view.name(server), vec![Some(tile); ROUNDS_SHOWN]);
+        }
         let tile = |(at, round): (usize, &&Round)| Some(sample(view, server, round, rounds.get(..at)?));
-        Lane::new(None, view.name(server), rounds.iter().enumerate().map(tile).collect())
+        Lane::new(None, view.name(server), rounds.iter().enumerate().skip(hidden).map(tile).collect())
     };
     let rows: Vec<Lane> = servers::shown(view).map(row).collect();
     let has = |tone| rows.iter().flat_map(|row| &row.tiles).flatten().any(|tile| tile.tone == tone);
     let title = if view.cluster.node(PROMETHEUS).is_none() {
         say!(lang, "scrapes nothing while it is down", "宕机期间不抓取")
+    } else if view.subject == Subject::Latency && has(Tone::Bad) {
+        say!(lang, "latency in ms (up=0: no reply)", "延迟，单位 ms（up=0 为失败）")
+    } else if view.subject == Subject::Latency {
+        say!(lang, "mean request latency, in ms", "请求的平均延迟（ms）")
     } else if has(Tone::Leader) {
         say!(lang, "scraped counters (↓ reset)", "抓取到的计数（↓ 为重置）")
     } else if has(Tone::Bad) {
@@ -61,8 +88,8 @@ fn scrapes(view: &View) -> Lanes {
         )
     };
     Lanes {
-        title: Label::or(title, word!(lang, "scraped counters", "抓取到的计数")),
-        columns: vec![String::new(); ROUNDS_SHOWN],
+        title: Label::or(title, word!(lang, "recent scrapes", "最近的抓取")),
+        columns,
         rows,
         name_width: 64,
         tile_width: 40,
@@ -101,7 +128,7 @@ fn prometheus(view: &View, is_wide: bool) -> Card {
     card = match reached {
         Some((up, all)) => {
             let status = Label::or(
-                say!(lang, "{up} of {all} targets up", "{up}/{all} 个目标可达"),
+                say!(lang, "{up} of {all} up now", "当前 {up}/{all} 可达"),
                 say!(lang, "{up} of {all} up", "{up}/{all} 可达"),
             );
             card.status(status, if up < all { Tone::Bad } else { Tone::Plain })
@@ -130,29 +157,30 @@ fn pager(view: &View) -> Card {
                 word!(lang, "paged: Prometheus is silent", "已呼叫：Prometheus 无消息"),
                 word!(lang, "paged", "已呼叫"),
             ),
-            Tone::Bad,
+            Tone::Leader,
         ),
         Some(Role::Pager(pager)) if !pager.firing.is_empty() => (
             Label::or(
                 say!(lang, "paged: {}", "已呼叫：{}", names(&pager.firing)),
                 word!(lang, "paged", "已呼叫"),
             ),
-            Tone::Bad,
+            Tone::Leader,
         ),
         _ => (word!(lang, "quiet", "无告警").into(), Tone::Plain),
     };
     let title = Label::or(word!(lang, "Alertmanager, pager", "Alertmanager 与寻呼器"), view.name(PAGER));
-    let pages = say!(lang, "pages: {}", "呼叫次数：{}", view.history.pages);
-    let watchdog = if view.options.watchdog {
-        word!(lang, "watchdog on", "看门狗已启用")
-    } else {
-        word!(lang, "no watchdog", "没有看门狗")
+    let pages = say!(lang, "pages sent: {}", "呼叫次数：{}", view.history.pages);
+    let figure = match (view.is_running(PROMETHEUS), view.options.watchdog) {
+        (true, _) => Label::or(pages, say!(lang, "pages: {}", "呼叫：{}", view.history.pages)),
+        (false, true) => Label::or(
+            word!(lang, "watchdog: pages if Prometheus is silent", "看门狗：Prometheus 无消息时呼叫"),
+            word!(lang, "watchdog on", "看门狗已启用"),
+        ),
+        (false, false) => Label::or(
+            word!(lang, "no watchdog checks on Prometheus", "没有看门狗监视 Prometheus"),
+            word!(lang, "no watchdog", "没有看门狗"),
+        ),
     };
-    let is_alone = !view.is_running(PROMETHEUS);
-    let figure = Label::or(
-        say!(lang, "{pages}, {watchdog}", "{pages}，{watchdog}"),
-        if is_alone { watchdog.to_owned() } else { pages },
-    );
     Card::new([Address::Node(PAGER)], title).status(status, tone).with(Text::new(figure))
 }
 
