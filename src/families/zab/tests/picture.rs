@@ -23,7 +23,10 @@ fn assert_states(id: &str, facts: &[&str]) {
 
 #[test]
 fn a_skipped_truncation_is_shown_only_where_it_happened() {
-    assert_states("zab/late-joiner-broken", &["1:2 was not truncated"]);
+    assert_states(
+        "zab/late-joiner-broken",
+        &["1:2 was not truncated", "Deliberate bug: the leader does not truncate"],
+    );
     assert!(!picture_at_point("zab/late-joiner").contains("was not truncated"));
 }
 

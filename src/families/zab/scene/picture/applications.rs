@@ -7,7 +7,7 @@ use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
 use super::ensemble::Ensemble;
-use crate::protocol::{self, Application, EventKind, WatchEvent, Zab};
+use crate::protocol::{self, Application, EventKind, Reply, WatchEvent, Zab};
 use crate::scene::commands;
 
 pub(super) fn cards(ensemble: &Ensemble<'_>, is_wide: bool) -> Vec<Block> {
@@ -48,7 +48,13 @@ fn connection(ensemble: &Ensemble<'_>, application: &Application) -> (Label, Ton
             let short = say!(lang, "at {server}", "连到 {server}");
             (Label::or(say!(lang, "at old leader {server}", "连到旧领导者 {server}"), short), Tone::Bad)
         }
-        (Some(server), _) => (say!(lang, "session at {server}", "会话在 {server}").into(), Tone::Good),
+        (Some(server), _) => (
+            Label::or(
+                say!(lang, "session at {server}", "会话在 {server}"),
+                say!(lang, "at {server}", "连到 {server}"),
+            ),
+            Tone::Good,
+        ),
         (None, Some(_)) => (word!(lang, "reconnecting", "正在重连").into(), Tone::Contender),
         (None, None) if session.pending() > 0 => {
             (word!(lang, "connecting", "正在连接").into(), Tone::Contender)
@@ -75,7 +81,12 @@ fn request(ensemble: &Ensemble<'_>, id: NodeId, application: &Application) -> Op
         )));
     }
     let done = last?;
-    let (command, result) = (protocol::Label::from(&done.request), commands::result_text(&done.result, lang));
+    let command = protocol::Label::from(&done.request);
+    let result = match &done.result {
+        Ok(Reply::Data { data, .. }) if data.is_empty() => say!(lang, "empty value", "空值"),
+        Ok(Reply::Data { data, .. }) => format!("“{data}”"),
+        result => commands::result_text(result, lang),
+    };
     let (short, tone) = match done.result {
         Ok(_) => (word!(lang, "request done", "请求已完成"), Tone::Plain),
         Err(_) => (word!(lang, "request failed", "请求失败"), Tone::Bad),
@@ -86,12 +97,12 @@ fn request(ensemble: &Ensemble<'_>, id: NodeId, application: &Application) -> Op
 /// A watch that is set, or else the last one that fired.
 fn watch(application: &Application, lang: Lang) -> Option<Text> {
     if let Some((watch, _)) = application.session().watches().next() {
-        let text = say!(lang, "watches {}", "监视 {}", watch.path);
+        let text = say!(lang, "watches {} for a change", "监视 {} 的变更", watch.path);
         return Some(Text::new(Label::or(text, word!(lang, "has a watch", "设有监视"))).tone(Tone::Member));
     }
     let event = event_text(application.notifications().1?, lang);
-    let text = say!(lang, "watch fired: {event}", "监视已触发：{event}");
-    Some(Text::new(Label::or(text, word!(lang, "watch fired", "监视已触发"))).tone(Tone::Contender))
+    let text = say!(lang, "was notified: {event}", "收到通知：{event}");
+    Some(Text::new(Label::or(text, word!(lang, "was notified", "收到通知"))).tone(Tone::Contender))
 }
 
 pub(super) fn event_text(event: &WatchEvent, lang: Lang) -> String {

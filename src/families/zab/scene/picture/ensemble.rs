@@ -5,7 +5,7 @@ use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::Lang;
 use lamplight_scene::moment::Moment;
 
-use crate::protocol::{Label, Phase, Server, State, Zab, Zxid};
+use crate::protocol::{Label, Phase, Server, SessionId, State, Zab, Zxid};
 use crate::scene::headline;
 
 /// How many recent transactions are compared and drawn.
@@ -106,6 +106,20 @@ impl<'a> Ensemble<'a> {
         } else {
             Flaw::Surplus
         })
+    }
+
+    /// Whether a server that is drawn has gone past this committed transaction without it.
+    pub(super) fn is_missed(&self, zxid: Zxid) -> bool {
+        self.shown
+            .iter()
+            .filter_map(|id| self.server(*id))
+            .any(|server| self.flaw(server, zxid) == Some(Flaw::Missing))
+    }
+
+    /// The running application that has this session.
+    pub(super) fn owner(&self, session: SessionId) -> Option<NodeId> {
+        let session_of = |id: NodeId| self.moment.cluster.node(id)?.application()?.session().id();
+        self.moment.node_ids().find(|id| session_of(*id) == Some(session))
     }
 
     /// The most harmful flaw in a server's recent history.

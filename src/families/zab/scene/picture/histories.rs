@@ -3,12 +3,12 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::ensemble::{Ensemble, Flaw, lacks};
 use super::phases::role;
-use crate::protocol::{Change, Phase, Server, State, Zxid};
+use crate::protocol::{Change, Phase, Server, SessionId, State, Zxid};
 use crate::scene::headline;
 use crate::scene::inspector::txn_cell;
 
@@ -23,26 +23,33 @@ pub(super) fn detailed(ensemble: &Ensemble<'_>) -> Lanes {
         for (tile, zxid) in row.tiles.iter_mut().zip(&ensemble.zxids) {
             let Some(tile) = tile.as_mut().filter(|tile| tile.fill != Fill::Bare) else { continue };
             tile.corner = zxid.to_string();
-            tile.text = summary(log.and_then(|log| log.get(*zxid)).map(|txn| &txn.change), ensemble.lang);
+            tile.text = summary(ensemble, *zxid, log.and_then(|log| log.get(*zxid)).map(|txn| &txn.change));
         }
     }
     Lanes { tile_width: 70, ..lanes }
 }
 
 /// `None` stands for a transaction that is only in a snapshot.
-fn summary(change: Option<&Change>, lang: Lang) -> Label {
-    let on_path = |verb: &str, path: &str| Label::or(format!("{verb} {path}"), verb);
+fn summary(ensemble: &Ensemble<'_>, zxid: Zxid, change: Option<&Change>) -> Label {
+    let lang = ensemble.lang;
+    let on_path =
+        |verb: &str, sign: char, path: &str| Label::or(format!("{verb} {path}"), format!("{sign} {path}"));
     match change {
         None => word!(lang, "snapshot", "快照").into(),
-        Some(Change::CreateSession) => {
-            Label::or(word!(lang, "new session", "新会话"), word!(lang, "session", "会话"))
-        }
-        Some(Change::CloseSession(_)) => {
-            Label::or(word!(lang, "end session", "结束会话"), word!(lang, "close", "关闭"))
-        }
-        Some(Change::Create { path, .. }) => on_path("create", path),
-        Some(Change::Delete { path }) => on_path("delete", path),
-        Some(Change::SetData { path, data, .. }) => Label::or(format!("{path} = {data}"), "set"),
+        Some(Change::CreateSession) => match ensemble.owner(SessionId(zxid)) {
+            Some(id) => Label::or(
+                say!(lang, "{id}'s session", "{id} 建立会话"),
+                say!(lang, "{id} session", "{id} 会话"),
+            ),
+            None => Label::or(word!(lang, "new session", "新会话"), word!(lang, "session", "会话")),
+        },
+        Some(Change::CloseSession(SessionId(opened))) => Label::or(
+            say!(lang, "end session {opened}", "结束会话 {opened}"),
+            say!(lang, "end {opened}", "结束 {opened}"),
+        ),
+        Some(Change::Create { path, .. }) => on_path("create", '+', path),
+        Some(Change::Delete { path }) => on_path("delete", '−', path),
+        Some(Change::SetData { path, data, .. }) => Label::or(format!("{path} = “{data}”"), "set"),
         Some(Change::Sync) => "sync".into(),
         Some(Change::Error(_)) => word!(lang, "failed", "失败").into(),
     }
@@ -66,7 +73,11 @@ pub(super) fn lanes(ensemble: &Ensemble<'_>, machines: bool) -> Lanes {
         running.any(|server| ensemble.flaw(server, *zxid).is_some())
     };
     Lanes {
-        title: if machines { Label::default() } else { word!(ensemble.lang, "Histories", "历史").into() },
+        title: if machines {
+            Label::default()
+        } else {
+            word!(ensemble.lang, "Zab histories", "Zab 历史").into()
+        },
         focus: ensemble.zxids.iter().rposition(is_flawed).map(|column| column as u16),
         columns: vec![String::new(); ensemble.zxids.len().max(COLUMNS_MIN)],
         rows,
@@ -101,6 +112,12 @@ fn tile(ensemble: &Ensemble<'_>, id: NodeId, server: &Server, zxid: Zxid) -> Opt
             .is_committed(zxid)
             .then(|| Tile::new(zxid.to_string(), Fill::Filled, era).hint(hint));
     }
+    if lacks(server, zxid) && zxid < log.last_zxid() && !ensemble.is_committed(zxid) {
+        let hint = say!(lang, "{zxid} is not part of this history", "{zxid} 不属于这段历史");
+        return Some(
+            Tile::new(Label::or(word!(lang, "skipped", "已跳过"), "–"), Fill::Bare, Tone::Plain).hint(hint),
+        );
+    }
     let cell = txn_cell(server, log.get(zxid)?, lang);
     // A disk does not record commits, so a crashed server's log shows what the ensemble has committed.
     let is_committed = cell.settled || (!ensemble.is_up(id) && ensemble.is_committed(zxid));
@@ -129,6 +146,11 @@ fn note(ensemble: &Ensemble<'_>, id: NodeId, server: &Server) -> (Label, Tone) {
             ),
         };
         return (Label::or(text, short), Tone::Bad);
+    }
+    let is_held = |zxid: &&Zxid| server.log().is_some_and(|log| log.get(**zxid).is_some());
+    if let Some(zxid) = ensemble.zxids.iter().filter(is_held).find(|zxid| ensemble.is_missed(**zxid)) {
+        let text = say!(lang, "has committed {zxid}", "存有已提交的 {zxid}");
+        return (Label::or(text, say!(lang, "has {zxid}", "存有 {zxid}")), Tone::Good);
     }
     let short = say!(lang, "epoch {epoch}", "纪元 {epoch}");
     let behind = ensemble

@@ -5,6 +5,7 @@ mod ensemble;
 mod gist;
 mod histories;
 mod phases;
+mod system;
 mod verdict;
 
 use lamplight_scene::model::Tone;
@@ -38,7 +39,13 @@ pub(super) fn of(moment: &Moment<'_, Zab>) -> Picture {
                 word!(lang, "epoch:count", "纪元:序号"),
             ),
         )
-        .explain(Symbol::Tile(Fill::Filled, Tone::Era(1)), word!(lang, "committed", "已提交"))
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Era(1)),
+            Label::or(
+                word!(lang, "committed; color: epoch", "已提交；颜色：纪元"),
+                word!(lang, "committed", "已提交"),
+            ),
+        )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), not_yet);
     if ensemble.size() > NARROW_ROWS_MAX {
         return picture.explain(Symbol::Timer, word!(lang, "timer", "计时器"));
@@ -54,6 +61,9 @@ fn tree(ensemble: &Ensemble<'_>) -> TreeView {
     for row in &mut view.rows {
         if let Some((_, meaning)) = legend.iter().find(|(marker, _)| *marker == row.marker) {
             row.value = format!("{} ({meaning})", row.value).trim_start().to_owned();
+        } else if row.is_recent {
+            row.value =
+                say!(ensemble.lang, "{} (latest write)", "{}（最新写入）", row.value).trim_start().to_owned();
         }
     }
     view
@@ -70,21 +80,28 @@ fn wide(ensemble: &Ensemble<'_>, verdict: Text) -> Block {
     let side_weight = if ensemble.size() <= WIDE_ROWS_MAX { 3 } else { 5 };
     let side = Block::column(vec![side, Part::Tree(tree(ensemble)).into()]).gaps(8, 16);
     Block::column(vec![
-        verdict.centered().block(),
+        Block::column(vec![system::line(ensemble, 1).centered().block(), verdict.centered().block()])
+            .gaps(8, 2),
         Block::row(vec![machines.weight(10), side.weight(side_weight)]).gaps(28, 8),
     ])
 }
 
 fn narrow(ensemble: &Ensemble<'_>, verdict: Text) -> Block {
-    let verdict = verdict.lines(2).block();
+    let (system, verdict) = (system::line(ensemble, 2).block(), verdict.lines(2).block());
     let applications = Block::row(applications::cards(ensemble, false)).gaps(8, 8);
     let blocks = if ensemble.size() <= NARROW_ROWS_MAX {
         let machines =
             Block::column(vec![histories::lanes(ensemble, true).block(), applications]).gaps(8, 24);
-        vec![verdict, phases::steps(ensemble).block().aside(), machines]
+        vec![system, verdict, phases::steps(ensemble).block().aside(), machines]
     } else {
         let ring = Part::Peers(phases::peers(ensemble)).into();
-        vec![verdict, histories::lanes(ensemble, false).block().secondary(), ring, applications]
+        vec![
+            system.aside(),
+            verdict,
+            histories::lanes(ensemble, false).block().secondary(),
+            ring,
+            applications,
+        ]
     };
     Block::column(blocks).gaps(8, 4)
 }

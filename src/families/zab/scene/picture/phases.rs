@@ -38,7 +38,7 @@ pub(super) fn steps(ensemble: &Ensemble<'_>) -> Steps {
     };
     let phases = vec![
         Label::or(word!(lang, "election", "选举"), word!(lang, "elect", "选举")),
-        Label::or(word!(lang, "discovery", "发现"), word!(lang, "discover", "发现")),
+        Label::or(word!(lang, "discovery", "发现"), word!(lang, "epoch", "发现")),
         Label::or(word!(lang, "synchronization", "同步"), word!(lang, "sync", "同步")),
         Label::or(word!(lang, "broadcast", "广播"), word!(lang, "serve", "广播")),
     ];

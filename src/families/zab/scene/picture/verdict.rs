@@ -6,7 +6,7 @@ use lamplight_scene::picture::Label;
 use lamplight_scene::say;
 
 use super::ensemble::{Ensemble, Flaw};
-use crate::protocol::{Change, Phase, Request, Server, State, Zab, Zxid};
+use crate::protocol::{Change, Phase, Request, Server, SessionId, State, Zab, Zxid};
 use crate::scene::headline::{self, Headline};
 
 type Verdict = (Label, Tone);
@@ -144,17 +144,36 @@ fn broadcast(ensemble: &Ensemble<'_>, id: NodeId, leader: &Server) -> Verdict {
             "{leads}{follower} 必须先与它同步，才能服务客户端。"
         );
         (text, Tone::Plain)
-    } else if matches!(change, Some(Change::CloseSession(_))) {
-        let text = say!(
-            lang,
-            "{leads} With {last} it ended a session, which deletes its ephemeral znodes.",
-            "{leads}它用 {last} 结束了一个会话，该会话的临时 znode 随之删除。"
-        );
-        (text, Tone::Good)
+    } else if let Some(Change::CloseSession(session)) = change {
+        return (closed_session(ensemble, leader, *session), Tone::Good);
     } else if last == Zxid::ZERO {
         (leads.clone(), Tone::Good)
     } else {
         (say!(lang, "{leads} It has committed up to {what}.", "{leads}已提交至 {what}。"), Tone::Good)
     };
     (Label::or(text, leads), tone)
+}
+
+fn closed_session(ensemble: &Ensemble<'_>, leader: &Server, session: SessionId) -> Label {
+    let (lang, opened) = (ensemble.lang, session.0);
+    let general = say!(
+        lang,
+        "Session {opened} has ended, which deletes its ephemeral (session-bound) znodes.",
+        "会话 {opened} 已结束，随会话存亡的临时 znode 随之删除。"
+    );
+    let gone = ensemble.zxids.iter().find_map(|zxid| match &leader.log()?.get(*zxid)?.change {
+        Change::Create { path, owner, .. }
+            if *owner == Some(session) && leader.tree()?.get(path).is_none() =>
+        {
+            Some(path)
+        }
+        _ => None,
+    });
+    let Some(path) = gone else { return general.into() };
+    let text = say!(
+        lang,
+        "Session {opened} has ended. Its {path} is gone: it was ephemeral (session-bound).",
+        "会话 {opened} 已结束。它的 {path} 已删除：临时 znode 随会话存亡。"
+    );
+    Label::or(text, general)
 }
