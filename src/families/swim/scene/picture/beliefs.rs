@@ -16,7 +16,10 @@ pub(super) fn matrix(group: &Group, rows_max: u16) -> Lanes {
     let mut rows: Vec<Lane> = shown.iter().map(|id| row(group, id)).collect();
     let rest = NodeSet::all(nodes).without(shown);
     rows.extend((!rest.is_empty()).then(|| summary(group, rest)));
-    let truth = |it: &Subject| Some(Tile::new(it.truth.text(lang), Fill::Solid, it.truth.tone()));
+    let truth = |it: &Subject| {
+        let short = if it.truth == Truth::Down { word!(lang, "down", "崩溃") } else { it.truth.text(lang) };
+        Some(Tile::new(Label::or(it.truth.text(lang), short), Fill::Solid, it.truth.tone()))
+    };
     let truths = group.subjects.iter().map(truth).collect();
     rows.push(Lane { rule_above: true, ..Lane::new(None, word!(lang, "truth", "实际"), truths) });
     Lanes {
@@ -65,7 +68,6 @@ fn tile(group: &Group, id: NodeId, subject: &Subject) -> Option<Tile> {
         (None, number) if belief.state == State::Suspect => {
             Label::or(format!("{state} #{number}"), word!(lang, "dead?", "可疑"))
         }
-        (None, number) if of == id => Label::or(format!("{state} #{number}"), format!("#{number}")),
         (None, number) => Label::or(format!("{state} #{number}"), state),
     };
     if of == id {

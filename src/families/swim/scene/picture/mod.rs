@@ -126,7 +126,7 @@ pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
     let (group, lang) = (Group::of(moment), moment.lang);
     let peers = Block::from(Part::Peers(peers::all(&group)));
     let (verdict, cause) = (notes::verdict(&group).block(), notes::cause(&group).block());
-    let detector = Text::new(notes::detector(&group)).block();
+    let detector = notes::bug(&group).unwrap_or_else(|| Text::new(notes::detector(&group))).block();
     let notes = Block::column(vec![verdict, cause, detector.secondary()]);
     let matrix = |rows: u16| beliefs::matrix(&group, rows);
     let beliefs =
@@ -136,6 +136,13 @@ pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
     let narrow = Block::column(vec![peers, matrix(NARROW_ROWS).block(), notes.gaps(0, 0)]).gaps(0, 2);
     let picture = Picture::new(Block::either(wide, narrow))
         .explain(Symbol::Tile(Fill::Solid, Tone::Bad), word!(lang, "false alarm", "误报"))
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Contender),
+            Label::or(
+                word!(lang, "only slow or paused", "只是缓慢或暂停"),
+                word!(lang, "only slow", "只是慢"),
+            ),
+        )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Bad), word!(lang, "out of date", "已过时"))
         .explain(
             Symbol::Timer,

@@ -1,13 +1,13 @@
 //! The picture's sentences: how the beliefs differ from the truth, what disturbs the detector, and how it is set.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Label, Text};
-use lamplight_scene::{Lang, say};
-use lamplight_sim::Address;
+use lamplight_scene::{Lang, Portray, say, word};
+use lamplight_sim::{Address, Intervention};
 
 use super::{Group, Subject, Truth};
-use crate::protocol::{Detector, State};
+use crate::protocol::{Detector, State, Swim};
 
 fn duration(us: u64) -> String {
     match us / 1_000 {
@@ -26,6 +26,15 @@ pub(super) fn verdict(group: &Group) -> Text {
         let text = say!(lang, "No node is suspected or listed as dead.", "没有节点被怀疑或被记为死亡。");
         return Text::new(text).tone(Tone::Good).bold();
     };
+    let wronged = group.subjects.iter().filter(|it| it.truth == Truth::Up && !it.dead_for.is_empty());
+    if let count @ 2.. = wronged.count() {
+        let text = say!(
+            lang,
+            "{count} healthy nodes are wrongly listed as dead.",
+            "{count} 个健康节点被误记为死亡。"
+        );
+        return Text::new(text).tone(Tone::Bad).bold();
+    }
     let Subject { id, truth, alive_for, suspected_by, dead_for } = *subject;
     let all = group.observers.len() - u16::from(group.observers.contains(id));
     let (dead, suspected) = (dead_for.len(), suspected_by.len());
@@ -154,25 +163,46 @@ fn cut(group: &Group) -> Option<Text> {
 }
 
 fn lasting_split(group: &Group) -> Option<Text> {
-    let lang = group.lang;
+    let (lang, cluster) = (group.lang, group.cluster);
     let is_split = group.subjects.iter().any(|it| it.truth == Truth::Up && !it.dead_for.is_empty());
-    (is_split && group.options.detector.probes() && group.options.break_rules.never_contact_the_dead).then(
-        || {
-            note(
-                say!(
-                    lang,
-                    "The network is whole, but nodes never contact those that they list as dead.",
-                    "网络是连通的，但节点从不联系已记为死亡的节点。"
-                ),
-                say!(
-                    lang,
-                    "No link is cut, but the dead are never contacted.",
-                    "网络连通，但从不联系已判死的节点。"
-                ),
-                Tone::Bad,
-            )
-        },
-    )
+    if !(is_split && group.options.detector.probes() && group.options.break_rules.never_contact_the_dead) {
+        return None;
+    }
+    let mut past = cluster.setup().script.iter().filter(|scripted| scripted.at_us < cluster.now_us());
+    let text = if past.any(|scripted| matches!(scripted.act, Intervention::Partition { .. })) {
+        say!(lang, "An earlier network partition has healed.", "先前的网络分区已经恢复。")
+    } else {
+        say!(lang, "No link is cut now.", "现在网络是连通的。")
+    };
+    Some(Text::new(text))
+}
+
+/// The rule that is broken on purpose.
+pub(super) fn bug(group: &Group) -> Option<Text> {
+    let (lang, rules) = (group.lang, group.options.break_rules);
+    let rule = Swim::RULES.iter().find(|rule| {
+        let mut with_rule = rules;
+        with_rule.break_rule(rule.index);
+        with_rule == rules
+    })?;
+    let name = match group.options.detector {
+        Detector::Heartbeat | Detector::Phi => word!(lang, "Heartbeats", "心跳"),
+        Detector::Swim => "SWIM",
+        Detector::Lifeguard => "Lifeguard",
+    };
+    let (sentence, short) = match rule.name {
+        "never_contact_the_dead" => (
+            word!(
+                lang,
+                "Nodes never contact those that they list as dead.",
+                "节点从不联系已记为死亡的节点。"
+            ),
+            word!(lang, "no retry of the dead", "不联系已判死者"),
+        ),
+        other => (Swim::rule_text(other, lang)?, word!(lang, "a rule is broken", "违反一条规则")),
+    };
+    let text = |what: &str| say!(lang, "{name}. Deliberate bug: {what}", "{name}。故意引入的缺陷：{what}");
+    Some(note(text(sentence), text(short), Tone::Bad))
 }
 
 fn jitter(group: &Group) -> Option<Text> {
@@ -254,18 +284,22 @@ pub(super) fn detector(group: &Group) -> Label {
         0 => Label::or(
             say!(
                 lang,
-                "{name} without suspicion: one failed probe marks a node dead. Indirect probes: {helpers}.",
-                "{name}，没有怀疑机制：一次探测失败即判为死亡。间接探测：{helpers} 个。"
+                "{name} without suspicion: one failed probe means dead. Helpers per probe: up to {helpers}.",
+                "{name}，没有怀疑机制：一次探测失败即判为死亡。每次探测最多请 {helpers} 个节点协助。"
             ),
-            say!(lang, "No suspicion: one failed probe means dead.", "没有怀疑机制：一次探测失败即判死。"),
+            say!(lang, "{name}: one failed probe means dead.", "{name}：一次探测失败即判死。"),
         ),
         _ => Label::or(
             say!(
                 lang,
-                "{name}: a failed probe makes a suspect, which has time to refute. Indirect probes: {helpers}.",
-                "{name}：探测失败先记为可疑，对方有时间反驳。间接探测：{helpers} 个。"
+                "{name}: a failed probe makes a suspect, which can refute. Helpers per probe: up to {helpers}.",
+                "{name}：探测失败先记为可疑，对方有时间反驳。每次探测最多请 {helpers} 个节点协助。"
             ),
-            say!(lang, "{name}, with {helpers} indirect probes", "{name}，{helpers} 个间接探测"),
+            say!(
+                lang,
+                "{name}. Helpers per probe: up to {helpers}.",
+                "{name}：每次探测最多请 {helpers} 个节点协助。"
+            ),
         ),
     }
 }
