@@ -34,3 +34,8 @@ fn an_entry_of_an_earlier_term_is_shown_as_lost_only_if_it_was_committed() {
 fn joint_consensus_shows_both_majorities() {
     assert_states("raft/joint-consensus", &["old voters", "new voters", "majority: 2 of 3"]);
 }
+
+#[test]
+fn a_stale_read_is_shown_with_its_cause() {
+    assert_states("raft/stale-read-broken", &["a = “old”", "Deliberate bug: reads skip the leader check"]);
+}

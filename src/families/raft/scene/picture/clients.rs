@@ -1,6 +1,7 @@
 //! The clients beside the ring.
 
 use lamplight_protocol::RequestId;
+use lamplight_protocol::key_value::Command;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Card, CardStyle, Label, Part, Text};
 use lamplight_scene::{key_value, say};
@@ -39,7 +40,7 @@ fn card(now: &Situation<'_>, client: &Client<Server>, is_wide: bool) -> Card {
     }
     let text = match &client.outstanding {
         Some(request) => {
-            let (command, attempts) = (key_value::command_text(&request.command), request.attempts);
+            let (command, attempts) = (command_text(&request.command), request.attempts);
             let waits = say!(lang, "waiting", "等待中");
             match attempts {
                 0 | 1 => Label::or(say!(lang, "waiting: {command}", "等待：{command}"), waits),
@@ -60,5 +61,13 @@ fn card(now: &Situation<'_>, client: &Client<Server>, is_wide: bool) -> Card {
             }
         }
     };
-    Card { title: say!(lang, "client {id}", "客户端 {id}").into(), ..card }.with(Text::new(text).lines(2))
+    Card { title: say!(lang, "client {id}", "客户端 {id}").into(), ..card }.with(Text::new(text).lines(3))
+}
+
+/// Quotes a written value, which could otherwise read as English.
+pub(super) fn command_text(command: &Command) -> String {
+    match command {
+        Command::Put { key, value } => format!("put {key} = “{value}”"),
+        _ => key_value::command_text(command),
+    }
 }

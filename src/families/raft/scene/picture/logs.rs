@@ -32,12 +32,12 @@ pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Lanes {
     }
     Lanes {
         title: Label::default(),
-        axis: Label::or(word!(lang, "log index", "日志索引"), word!(lang, "log", "日志")),
+        axis: word!(lang, "Raft log", "Raft 日志").into(),
         columns: window.headers(),
         focus: Some(window.columns_through(longest.min(focus + 2)).saturating_sub(1)),
         rows,
         machines: false,
-        name_width: if is_wide { 64 } else { 40 },
+        name_width: 64,
         tile_width: (7 * last.to_string().len() as u16 + 6).max(24),
         note_width: 150,
         lines: Some(lines(now, &window)),
@@ -153,7 +153,9 @@ fn note(now: &Situation<'_>, node: &Server) -> (String, Tone) {
         return (say!(lang, "lost disk data", "丢失过磁盘数据"), Tone::Bad);
     }
     match now.subject {
-        _ if now.is_down(node.id()) => (say!(lang, "crashed: its disk", "已崩溃：磁盘内容"), Tone::Plain),
+        _ if now.is_down(node.id()) => {
+            (say!(lang, "crashed; log on disk", "已崩溃；日志在磁盘上"), Tone::Plain)
+        }
         Some(subject) if subject.id() == node.id() => match now.lost_entry() {
             Some((index, _)) => (say!(lang, "lacks committed {index}", "缺少已提交的 {index}"), Tone::Bad),
             None if node.is_leader() => (say!(lang, "the leader", "领导者"), Tone::Leader),
@@ -168,6 +170,10 @@ fn note(now: &Situation<'_>, node: &Server) -> (String, Tone) {
 fn against_leader(now: &Situation<'_>, node: &Server, leader: &Server) -> (String, Tone) {
     let (lang, (term, last), configuration) = (now.lang, end(node), leader.configuration());
     let behind = leader.log().last_index().saturating_sub(last);
+    if node.is_leader() && node.configuration().is_joint() {
+        let index = node.configuration_index();
+        return (say!(lang, "entry {index}: new voters", "条目 {index}：成员变更"), Tone::Contender);
+    }
     if conflicts(now, last, term) && last > 0 {
         return (say!(lang, "conflicts with {}", "与 {} 冲突", leader.id()), Tone::Bad);
     }

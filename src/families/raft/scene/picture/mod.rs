@@ -1,5 +1,6 @@
 //! Raft's picture in Watch: the peers on a ring, the tally against the majority, and the aligned logs.
 
+mod bug;
 mod clients;
 mod gist;
 mod logs;
@@ -26,18 +27,19 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     let ring = Block::from(Part::Peers(peers::all(now)));
     let (verdict, tone) = verdict::of(now);
     let verdict = Text::new(verdict).lines(2).tone(tone).bold().block();
+    let bug = bug::line(now).map(Text::block);
+    let has_bug = bug.is_some();
+    let notes = Block::column(std::iter::once(verdict).chain(bug).collect()).gaps(8, 0);
     let tallies = Block::row(tally::all(now)).gaps(20, 8);
 
     let machines = Block::row(vec![clients::column(now, true).width(120), ring.clone().weight(5)]);
-    let state = Block::column(vec![verdict.clone(), tallies.clone(), logs::lanes(now, true).block()]);
+    let state = Block::column(vec![notes.clone(), tallies.clone(), logs::lanes(now, true).block()]);
     let wide = Block::row(vec![machines, state]).gaps(24, 8);
-    let narrow = Block::column(vec![
-        Block::row(vec![clients::column(now, false).width(64), ring]).gaps(4, 8),
-        verdict,
-        tallies.aside(),
-        logs::lanes(now, false).block(),
-    ])
-    .gaps(8, 4);
+    let mut narrow = vec![Block::row(vec![clients::column(now, false).width(64), ring]).gaps(4, 8), notes];
+    // With both the bug and the tallies, a phone's log tiles are too low to show their terms.
+    narrow.extend((!has_bug).then(|| tallies.aside()));
+    narrow.push(logs::lanes(now, false).block());
+    let narrow = Block::column(narrow).gaps(8, 4);
 
     let unknown = Label::or(
         say!(lang, "not known to be committed", "尚不知是否已提交"),
@@ -52,7 +54,13 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
             Symbol::Sample("2".to_owned()),
             Label::or(word!(lang, "the entry's term", "条目的任期"), word!(lang, "term", "任期")),
         )
-        .explain(Symbol::Tile(Fill::Filled, Tone::Era(1)), word!(lang, "committed", "已提交"))
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Era(1)),
+            Label::or(
+                word!(lang, "committed; color: term", "已提交；颜色：任期"),
+                word!(lang, "committed", "已提交"),
+            ),
+        )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), unknown)
         .explain(
             Symbol::Tile(Fill::Outlined, Tone::Bad),

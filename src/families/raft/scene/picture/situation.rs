@@ -44,17 +44,23 @@ impl<'a> Situation<'a> {
         node.is_leader() && self.leader().is_some_and(|leader| leader.term() > node.term())
     }
 
+    /// Whether messages between the two are lost in either direction.
+    pub(super) fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
+        let (network, here, there) =
+            (self.moment.cluster.network(), Address::Node(one), Address::Node(other));
+        !(network.is_open(here, there) && network.is_open(there, here))
+    }
+
     /// What keeps `node` from responding to `asker`.
     pub(super) fn obstacle(&self, asker: NodeId, node: NodeId) -> Option<&'static str> {
         let (cluster, lang) = (self.moment.cluster, self.lang);
-        let (here, there) = (Address::Node(asker), Address::Node(node));
         if self.is_down(node) {
             Some(word!(lang, "crashed", "已崩溃"))
         } else if cluster.host(node).is_some_and(|host| host.paused) {
             Some(word!(lang, "paused", "已暂停"))
         } else if cluster.node(node).is_some_and(Server::is_out) {
             Some(word!(lang, "lost disk", "磁盘丢失"))
-        } else if !(cluster.network().is_open(here, there) && cluster.network().is_open(there, here)) {
+        } else if self.is_cut(asker, node) {
             Some(word!(lang, "cut off", "不可达"))
         } else {
             None

@@ -6,11 +6,12 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Label, Tally, Vote, VoteState};
 use lamplight_scene::{say, word};
 
+use super::clients::command_text;
 use super::situation::{Situation, holders};
 use crate::Server;
 use crate::group::message::AppendResult;
 use crate::group::quorum::majority;
-use crate::group::{Message, MessageOf, Role};
+use crate::group::{LogPayload, Message, MessageOf, PayloadRef, Role};
 use crate::scene::payload_text;
 
 /// One question to the voters, with their responses so far.
@@ -71,7 +72,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     let mut count = Count {
         asker,
         title: Label::default(),
-        tone: if now.is_deposed(node) { Tone::Leader } else { Tone::Good },
+        tone: Tone::Good,
         yes: NodeSet::EMPTY,
         no: NodeSet::EMPTY,
         yes_note: word!(lang, "stored", "已保存"),
@@ -120,7 +121,10 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
             senders(now, asker, |message| matches!(message, MessageOf::AppendEntriesResponse { .. }));
     } else {
         let short = say!(lang, "{asker}'s entry {last}", "{asker} 的条目 {last}");
-        count.title = match node.log().get(last).map(|entry| payload_text(&entry.payload, lang)) {
+        count.title = match node.log().get(last).map(|entry| match entry.payload.view() {
+            PayloadRef::Command(_, command) => command_text(command),
+            _ => payload_text(&entry.payload, lang),
+        }) {
             Some(payload) => {
                 Label::or(say!(lang, "Copies of {short} ({payload})", "{short}（{payload}）的副本"), short)
             }
@@ -145,10 +149,14 @@ fn senders(now: &Situation<'_>, receiver: NodeId, matches: impl Fn(&Message<Stor
 
 fn tally(now: &Situation<'_>, count: &Count, voters: NodeSet) -> Tally {
     let lang = now.lang;
+    let no_link = say!(lang, "no link to {}", "与 {} 不通", count.asker);
     let vote = |id: NodeId| {
         let (state, note) = match now.obstacle(count.asker, id) {
             _ if count.yes.contains(id) => (VoteState::Yes, count.yes_note),
             _ if count.no.contains(id) => (VoteState::No, word!(lang, "refused", "拒绝")),
+            Some(_) if now.is_cut(count.asker, id) && !now.is_down(id) => {
+                (VoteState::Silent, no_link.as_str())
+            }
             Some(obstacle) => (VoteState::Silent, obstacle),
             None if count.is_over => (VoteState::Silent, ""),
             None if id == count.asker => (VoteState::Pending, word!(lang, "writing to disk", "正在写盘")),

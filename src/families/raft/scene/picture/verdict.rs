@@ -3,6 +3,7 @@
 use lamplight_protocol::key_value::{Command, Outcome};
 use lamplight_protocol::{ClientId, NodeSet, RequestId};
 use lamplight_scene::model::Tone;
+use lamplight_scene::picture::Label;
 use lamplight_scene::say;
 use lamplight_sim::Address;
 use lamplight_sim::step::{Body, Event};
@@ -31,17 +32,44 @@ fn shorten(text: &str, columns: usize) -> String {
     overflow.and_then(|(end, _)| text.get(..end)).map_or_else(|| text.to_owned(), |start| format!("{start}…"))
 }
 
-pub(super) fn of(now: &Situation<'_>) -> Verdict {
-    let Some(leader) = now.leader() else { return election(now) };
-    lost_entry(now, leader)
-        .or_else(|| stale_read(now, leader))
-        .or_else(|| no_quorum(now, leader))
-        .or_else(|| rival(now, leader))
+pub(super) fn of(now: &Situation<'_>) -> (Label, Tone) {
+    let labeled = |(text, tone): Verdict| (Label::from(text), tone);
+    let Some(leader) = now.leader() else { return labeled(election(now)) };
+    let harm = lost_entry(now, leader).or_else(|| stale_read(now, leader)).or_else(|| no_quorum(now, leader));
+    harm.map(labeled)
+        .or_else(|| blocked_change(now, leader))
+        .unwrap_or_else(|| labeled(progress(now, leader)))
+}
+
+fn progress(now: &Situation<'_>, leader: &Server) -> Verdict {
+    rival(now, leader)
         .or_else(|| earlier_term(now, leader))
         .or_else(|| membership(now, leader))
         .or_else(|| lagging(now, leader))
         .or_else(|| retry(now, leader))
         .unwrap_or_else(|| replication(now, leader))
+}
+
+/// Joint consensus keeps a replaced leader from committing (Raft §6).
+fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)> {
+    let old = now.rival.filter(|node| now.is_deposed(node) && node.configuration().is_joint())?;
+    if reaches_quorum(now, old) || leader.configuration().is_joint() || now.moment.options().break_rules.any()
+    {
+        return None;
+    }
+    let (lang, id, old, voters) = (now.lang, leader.id(), old.id(), leader.configuration().voters);
+    let (needed, count, names) = (majority(voters.len()), voters.len(), few(now, voters));
+    let text = say!(
+        lang,
+        "Safe: {old} is changing the voters, and cannot commit without both majorities. {id}'s log has {count} voters ({names}), so it needs {needed}.",
+        "安全：{old} 正在变更成员，缺少任一多数派就无法提交。{id} 的日志中有 {count} 个投票成员（{names}），因此它需要 {needed} 个。"
+    );
+    let short = say!(
+        lang,
+        "Safe: {old}'s change of voters cannot commit. {id} needs {needed} of its {count} voters.",
+        "安全：{old} 的成员变更无法提交。{id} 需要其 {count} 个投票成员中的 {needed} 个。"
+    );
+    Some((Label::or(text, short), Tone::Good))
 }
 
 fn election(now: &Situation<'_>) -> Verdict {
@@ -142,15 +170,20 @@ fn stale_read(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
         let asked = client.outstanding.as_ref().filter(|asked| asked.request == *request)?;
         let Command::Get { key } = &asked.command else { return None };
         let current = leader.store().get(key);
-        if envelope.from != Address::Node(old.id()) || current == *value || leader.commit_index() <= old.commit_index() {
+        if envelope.from != Address::Node(old.id())
+            || current == *value
+            || leader.commit_index() <= old.commit_index()
+        {
             return None;
         }
-        let show = |value: Option<&str>| shorten(value.unwrap_or("–"), 5);
+        let show = |value: Option<&str>| {
+            value.map_or_else(|| "–".to_owned(), |value| format!("“{}”", shorten(value, 5)))
+        };
         let (key, value, current) = (shorten(key, 4), show(value.as_deref()), show(current.as_deref()));
         let (old, leader, client) = (old.id(), leader.id(), client.id);
         let text = say!(
             now.lang,
-            "Stale read: {old} tells {client} that {key} = {value}, but {leader} has committed {key} = {current}.",
+            "Stale read: {old} sends {key} = {value} to {client}, but {leader} committed {key} = {current}.",
             "陈旧读：{old} 告诉 {client} {key} = {value}，但 {leader} 已提交 {key} = {current}。"
         );
         Some((text, Tone::Bad))
@@ -187,13 +220,6 @@ fn rival(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
             ),
             Tone::Bad,
         )
-    } else if rival.is_leader() && rival.configuration().is_joint() && !reaches_quorum(now, rival) {
-        let text = say!(
-            lang,
-            "{id} leads term {term}. {other} cannot reach both the old and the new majority, as it must.",
-            "{id} 领导任期 {term}。{other} 必须同时联系上旧、新两个多数派，但它做不到。"
-        );
-        (text, Tone::Contender)
     } else if rival.is_leader() && !reaches_quorum(now, rival) {
         let text = say!(
             lang,
@@ -354,7 +380,15 @@ fn replication(now: &Situation<'_>, leader: &Server) -> Verdict {
         );
         return (text, Tone::Good);
     }
-    let text = if leader.is_ready() {
+    let next = leader.commit_index() + 1;
+    let is_inherited = leader.log().term(next).is_some_and(|of| of < term);
+    let text = if is_inherited && !now.moment.options().break_rules.commit_earlier_term {
+        say!(
+            lang,
+            "{id} leads term {term}. It can commit the older entry {next} only with an entry of term {term}.",
+            "{id} 领导任期 {term}。较早任期的条目 {next} 只能随任期 {term} 的条目一起提交。"
+        )
+    } else if leader.is_ready() {
         say!(
             lang,
             "{id} leads term {term}. Entry {last} commits once {needed} of {voters} nodes have stored it.",
