@@ -28,13 +28,21 @@ fn two_phase_commit_shows_why_it_blocks_or_aborts() {
         &["t1.1 is blocked", "t1.2 waits for t1.1"],
     );
     assert_states::<TwoPhaseCommit>("two-phase-commit/no-vote", &["t1.1 aborts", "No from bank A"]);
+    assert_states::<TwoPhaseCommit>(
+        "two-phase-commit/abort-told-early",
+        &["Two-phase commit", "Deliberate bug", "heard that bank C aborted"],
+    );
 }
 
 #[test]
 fn three_phase_commit_shows_what_each_side_of_a_partition_decides() {
     assert_states::<ThreePhaseCommit>(
         "three-phase-commit/partition",
-        &["atomicity violated", "side decided to commit; the other side decided to abort"],
+        &[
+            "atomicity violated",
+            "side decided to commit; the other side decided to abort",
+            "made bank B backup coordinator",
+        ],
     );
 }
 

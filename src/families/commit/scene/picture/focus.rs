@@ -75,6 +75,24 @@ impl<'a> Focus<'a> {
         self.committed.contains(node).then_some(Outcome::Commit).or(aborted)
     }
 
+    pub(super) fn is_split(&self) -> bool {
+        !self.committed.is_empty() && !self.aborted.is_empty()
+    }
+
+    /// The bank that reached this outcome first, unless the coordinator did.
+    pub(super) fn origin(&self, outcome: Outcome) -> Option<NodeId> {
+        let known = self.account.decided.iter().find(|(_, other)| *other == outcome).map(|(node, _)| *node);
+        let acting = if outcome == Outcome::Commit { self.committed } else { self.aborted };
+        known.or(acting.first()).filter(|node| *node != COORDINATOR)
+    }
+
+    /// The bank that reached this outcome by the termination protocol of 3PC.
+    pub(super) fn backup<V: Variant>(&self, cluster: &Cluster<Node<V>>, outcome: Outcome) -> Option<NodeId> {
+        let settings = V::settings(&cluster.setup().options);
+        let all_agreed = self.account.participants.iter().all(|site| self.agreed(*site) == Some(true));
+        self.origin(outcome).filter(|_| settings.asks_outcomes && !settings.break_rules.any() && all_agreed)
+    }
+
     /// Whether the first vote that a participant sent was not a no.
     pub(super) fn agreed(&self, site: NodeId) -> Option<bool> {
         self.account.votes.iter().find(|(voter, _)| *voter == site).map(|(_, is_no)| !is_no)

@@ -23,8 +23,13 @@ fn kind(record: &Record, lang: Lang) -> Option<&'static str> {
     }
 }
 
-/// A row of `most` tiles. A single tile has no row header.
-pub(super) fn tail<V: Staged>(moment: &Moment<'_, Node<V>>, id: NodeId, most: usize) -> Block {
+/// A row of `most` tiles. A single tile has no row header. `has_aborted` explains a coordinator's empty log.
+pub(super) fn tail<V: Staged>(
+    moment: &Moment<'_, Node<V>>,
+    id: NodeId,
+    most: usize,
+    has_aborted: bool,
+) -> Block {
     let (lang, is_down) = (moment.lang, moment.cluster.node(id).is_none());
     let mut tiles = Vec::new();
     if let Some(log) = moment.state(id).map(Node::log) {
@@ -37,16 +42,12 @@ pub(super) fn tail<V: Staged>(moment: &Moment<'_, Node<V>>, id: NodeId, most: us
         for (at, entry, kind) in shown.iter().skip(shown.len().saturating_sub(most)) {
             let is_durable = is_down || *at < log.durable();
             let fill = if is_durable { Fill::Filled } else { Fill::Outlined };
-            let tone = if matches!(entry.record, Record::Initiation { .. }) {
-                Tone::Member
-            } else {
-                records::tone(&entry.record)
-            };
-            let tile = Tile::new(Label::or(records::text(&entry.record, lang), *kind), fill, tone);
+            let tile = Tile::new(Label::or(records::text(&entry.record, lang), *kind), fill, Tone::Plain);
             tiles.push(Some(tile.hint(records::hint(&entry.record, entry.write, is_durable, lang))));
         }
         if tiles.is_empty() && first == 0 {
             let text = match id {
+                COORDINATOR if has_aborted => word!(lang, "no record needed", "中止无需记录"),
                 COORDINATOR => word!(lang, "no decision logged", "未记录决定"),
                 _ => word!(lang, "no vote logged", "未记录投票"),
             };

@@ -1,5 +1,6 @@
 //! The picture of 2PC and 3PC: the coordinator with its votes, above the banks with their accounts, locks and logs.
 
+pub(super) mod bug;
 mod coordinator;
 mod focus;
 mod log;
@@ -26,6 +27,7 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let focus = Focus::of(moment.cluster);
     let focus = focus.as_ref();
     let verdict = verdict::verdict(moment, focus);
+    let verdict = bug::disclose::<Node<V>>(verdict, &V::settings(moment.options()).break_rules, lang);
     let sites: Vec<NodeId> = moment.node_ids().skip(1).collect();
     let is_in_doubt = |site| {
         moment.cluster.node(site).and_then(Node::site).is_some_and(|site| site.in_doubt().next().is_some())
@@ -43,10 +45,7 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let machines = Block::column(vec![coordinator(false), banks(false).gaps(6, 8)]).gaps(0, 30);
     let narrow = Block::column(vec![verdict.block(2), machines]).gaps(0, 6);
     Picture::new(Block::either(wide.gaps(0, 44), narrow))
-        .explain(
-            Symbol::Tile(Fill::Filled, Tone::Plain),
-            word!(lang, "log record on disk", "已落盘的日志记录"),
-        )
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "pending", "未完成"))
-        .explain(Symbol::Sample("t1.1".to_owned()), word!(lang, "a transaction", "事务"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Plain), word!(lang, "logged on disk", "日志已落盘"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "not on disk yet", "尚未落盘"))
+        .explain(Symbol::Sample("t1.1".to_owned()), word!(lang, "transaction", "事务"))
 }

@@ -11,7 +11,7 @@ use lamplight_sim::Address;
 use super::focus::Focus;
 use super::log;
 use super::parts::{self, Ledger};
-use crate::protocol::{Branch, BranchState, Duty, Node, Site, TransactionId};
+use crate::protocol::{Branch, BranchState, COORDINATOR, Duty, Node, Outcome, Site, TransactionId};
 use crate::scenario::Staged;
 use crate::scene::state_text;
 use crate::scene::view::View;
@@ -41,33 +41,64 @@ pub(super) fn card<V: Staged>(
     let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
     let about_focus = focus
         .filter(|focus| branch.is_none_or(|(t, _)| t == focus.t) && focus.account.participants.contains(&id));
-    let mut lines = vec![progress(about_focus, id, doubt, lang)];
+    let mut lines = vec![progress(moment, about_focus, id, doubt)];
     lines.extend(
         site.and_then(|site| account(site, is_wide, lang)).unwrap_or_else(|| ["", "", ""].map(Text::new)),
     );
-    let log = log::tail(moment, id, if is_wide { 2 } else { 1 });
+    let log = log::tail(moment, id, if is_wide { 2 } else { 1 }, false);
     Card::new([Address::Node(id)], parts::bank(id, lang))
         .status(status, tone)
         .with(Block::column(vec![parts::lines(lines), log]).gaps(0, 2))
 }
 
 /// The line below the status: the time in doubt, or else the vote.
-fn progress(focus: Option<&Focus<'_>>, id: NodeId, doubt: Option<Text>, lang: Lang) -> Text {
+fn progress<V: Staged>(
+    moment: &Moment<'_, Node<V>>,
+    focus: Option<&Focus<'_>>,
+    id: NodeId,
+    doubt: Option<Text>,
+) -> Text {
+    let lang = moment.lang;
+    let reason = focus.and_then(|focus| without_coordinator(moment, focus, id));
     match (focus, doubt) {
         (Some(focus), Some(_)) if focus.aborted.contains(id) => {
-            let text = word!(lang, "had aborted, but lost that in a crash", "曾经中止，但在崩溃中丢失了记录");
-            Text::new(Label::or(text, word!(lang, "forgot abort", "忘了中止"))).tone(Tone::Bad)
+            let text = word!(lang, "had aborted, but a crash erased that", "曾经中止，但崩溃抹掉了记录");
+            Text::new(Label::or(text, word!(lang, "abort erased", "中止已丢失"))).tone(Tone::Bad)
         }
         (_, Some(doubt)) => doubt,
-        (Some(focus), None) => Text::new(match focus.agreed(id) {
-            Some(true) if focus.decision_of(id).is_some() => word!(lang, "voted yes", "投了赞成票"),
-            // It may have voted read-only.
-            Some(true) => "",
-            Some(false) => word!(lang, "voted no", "投了反对票"),
-            None => word!(lang, "no vote sent", "未投票"),
+        (Some(focus), None) => reason.unwrap_or_else(|| {
+            Text::new(match focus.agreed(id) {
+                Some(true) if focus.decision_of(id).is_some() => word!(lang, "voted yes", "投了赞成票"),
+                // It may have voted read-only.
+                Some(true) => "",
+                Some(false) => word!(lang, "voted no", "投了反对票"),
+                None => word!(lang, "no vote sent", "未投票"),
+            })
         }),
         (None, None) => Text::new(""),
     }
+}
+
+/// How a bank that voted yes reached a decision that did not come from the coordinator.
+fn without_coordinator<V: Staged>(
+    moment: &Moment<'_, Node<V>>,
+    focus: &Focus<'_>,
+    id: NodeId,
+) -> Option<Text> {
+    let (lang, rules) = (moment.lang, V::settings(moment.options()).break_rules);
+    let outcome = focus.decision_of(id).filter(|_| focus.agreed(id) == Some(true))?;
+    if focus.backup(moment.cluster, outcome) == Some(id) {
+        let text = word!(lang, "decided as backup coordinator", "作为备份协调者做出决定");
+        return Some(Text::new(Label::or(text, word!(lang, "as backup", "备份协调者"))).tone(Tone::Leader));
+    }
+    let may_act_alone = rules.abort_alone_while_in_doubt || rules.abort_when_all_are_in_doubt;
+    let is_told = outcome == Outcome::Abort
+        && !may_act_alone
+        && !V::settings(moment.options()).asks_outcomes
+        && !focus.aborted.contains(COORDINATOR);
+    let origin = parts::bank(focus.origin(outcome).filter(|origin| is_told && *origin != id)?, lang);
+    let text = say!(lang, "voted yes, then heard that {origin} aborted", "投了赞成票，后得知{origin} 已中止");
+    Some(Text::new(Label::or(text, word!(lang, "told to abort", "得知中止"))))
 }
 
 fn status(
@@ -91,7 +122,9 @@ fn status(
             let is_in_doubt = matches!(branch.state, BranchState::Prepared | BranchState::PreCommitted);
             (t, (state_text(branch.state, lang), if is_in_doubt { Tone::Contender } else { Tone::Member }))
         }
-        (.., Some((t, Some(outcome)))) => (t, parts::ended(outcome, lang)),
+        (.., Some((t, Some(outcome)))) => {
+            (t, parts::ended(outcome, focus.is_some_and(|focus| focus.t == t && focus.is_split()), lang))
+        }
         (.., Some((t, None))) => (t, (word!(lang, "read-only", "只读"), Tone::Plain)),
         (.., None) => return (word!(lang, "idle", "空闲").into(), Tone::Plain),
     };

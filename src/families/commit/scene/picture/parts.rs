@@ -34,10 +34,11 @@ pub(crate) fn names(names: impl IntoIterator<Item = String>, lang: Lang) -> Stri
     }
 }
 
-pub(crate) fn ended(outcome: Outcome, lang: Lang) -> (&'static str, Tone) {
+/// An abort is harm only if another node has committed.
+pub(crate) fn ended(outcome: Outcome, is_split: bool, lang: Lang) -> (&'static str, Tone) {
     match outcome {
         Outcome::Commit => (word!(lang, "committed", "已提交"), Tone::Good),
-        Outcome::Abort => (word!(lang, "aborted", "已中止"), Tone::Bad),
+        Outcome::Abort => (word!(lang, "aborted", "已中止"), if is_split { Tone::Bad } else { Tone::Plain }),
     }
 }
 
@@ -123,31 +124,40 @@ impl<'a> Ledger<'a> {
     }
 }
 
+/// A title that begins with a transaction's ID, which it introduces where there is room.
+pub(crate) fn titled(title: String, lang: Lang) -> Label {
+    Label::or(say!(lang, "Transaction {title}", "事务 {title}"), title)
+}
+
 /// The state of the transaction in a few words, and the reason for it.
 pub(crate) struct Verdict {
-    pub title: String,
+    pub title: Label,
     pub tone: Tone,
     pub reason: Label,
 }
 
 impl Verdict {
-    pub(crate) fn new(title: String, tone: Tone, reason: impl Into<Label>) -> Verdict {
-        Verdict { title, tone, reason: reason.into() }
+    pub(crate) fn new(title: impl Into<Label>, tone: Tone, reason: impl Into<Label>) -> Verdict {
+        Verdict { title: title.into(), tone, reason: reason.into() }
     }
 
     pub(crate) fn violated(t: TransactionId, reason: impl Into<Label>, lang: Lang) -> Verdict {
-        Verdict::new(say!(lang, "{t}: atomicity violated", "{t}：原子性被破坏"), Tone::Bad, reason)
+        Verdict::new(
+            titled(say!(lang, "{t}: atomicity violated", "{t}：原子性被破坏"), lang),
+            Tone::Bad,
+            reason,
+        )
     }
 
     pub(crate) fn block(&self, reason_lines: u8) -> Block {
-        lines(vec![Text::new(self.title.as_str()).bold().tone(self.tone), self.reason(reason_lines)])
+        lines(vec![Text::new(self.title.clone()).bold().tone(self.tone), self.reason(reason_lines)])
     }
 
     /// For a panel of its own.
     pub(crate) fn panel(&self, lang: Lang) -> Block {
-        let status = Some(self.title.as_str().into());
+        let status = Some(self.title.clone());
         let card = Card { status, tone: self.tone, ..Card::new([], word!(lang, "outcome", "结果")) };
-        card.style(CardStyle::Zone).with(self.reason(4)).block()
+        card.style(CardStyle::Zone).with(self.reason(5)).block()
     }
 
     fn reason(&self, lines: u8) -> Text {

@@ -10,7 +10,7 @@ use lamplight_sim::{Address, Cluster};
 use super::focus::Focus;
 use super::parts::{self, Verdict};
 use crate::protocol::deadlock::WaitForGraph;
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Node, Phase, TransactionId, Variant};
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Node, Outcome, Phase, TransactionId, Variant};
 use crate::scenario::Staged;
 use crate::scene::causes;
 
@@ -30,15 +30,22 @@ pub(super) fn verdict<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Fo
     let t = focus.t;
     let mut verdict = match (focus.committed.is_empty(), focus.aborted.is_empty()) {
         (false, false) => Verdict::violated(t, conflict(moment, focus), lang),
-        (false, true) => {
-            Verdict::new(say!(lang, "{t} commits", "{t} 提交"), Tone::Good, decided(cluster, focus, lang))
-        }
-        (true, false) => {
-            Verdict::new(say!(lang, "{t} aborts", "{t} 中止"), Tone::Contender, decided(cluster, focus, lang))
-        }
+        (false, true) => Verdict::new(
+            parts::titled(say!(lang, "{t} commits", "{t} 提交"), lang),
+            Tone::Good,
+            decided(cluster, focus, lang),
+        ),
+        (true, false) => Verdict::new(
+            parts::titled(say!(lang, "{t} aborts", "{t} 中止"), lang),
+            Tone::Contender,
+            decided(cluster, focus, lang),
+        ),
         (true, true) => undecided(cluster, focus, lang),
     };
-    if let Some(sides) = sides(cluster, focus, lang) {
+    let backup = focus.backup(cluster, Outcome::Abort).filter(|_| focus.is_split());
+    if let Some(backup) = backup {
+        verdict.reason = termination(moment, focus, backup);
+    } else if let Some(sides) = sides(cluster, focus, lang) {
         verdict.reason = Label::or(sides, verdict.reason.short.unwrap_or(verdict.reason.text));
     }
     verdict
@@ -66,24 +73,36 @@ fn conflict<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>) -> Label
         committed.len(),
         aborted.len()
     );
-    let is_late = moment.in_flight().any(|(_, to, message)| {
-        aborted.contains(to)
-            && matches!(message, Message::PreCommit { transaction } if *transaction == focus.t)
-    });
     let (committed, aborted) = (names(committed, lang), names(aborted, lang));
-    let text = match is_late {
-        true => say!(
-            lang,
-            "Pre-commit is late. Committed: {committed}. Aborted: {aborted}.",
-            "预提交迟到。已提交：{committed}。已中止：{aborted}。"
-        ),
-        false => say!(
-            lang,
-            "Committed: {committed}. Aborted: {aborted}.",
-            "已提交：{committed}。已中止：{aborted}。"
-        ),
-    };
+    let text =
+        say!(lang, "Committed: {committed}. Aborted: {aborted}.", "已提交：{committed}。已中止：{aborted}。");
     Label::or(text, counts)
+}
+
+/// Why the backup coordinator of 3PC aborted a transaction that others committed.
+fn termination<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, backup: NodeId) -> Label {
+    let (lang, bank) = (moment.lang, parts::bank(backup, moment.lang));
+    let is_late = moment.in_flight().any(|(_, to, message)| {
+        to == backup && matches!(message, Message::PreCommit { transaction } if *transaction == focus.t)
+    });
+    let sides = sides(moment.cluster, focus, lang);
+    let cause = match sides {
+        Some(_) => word!(lang, "Partition. ", "网络分区。"),
+        None if is_late => word!(lang, "Pre-commit is late. ", "预提交迟到。"),
+        None => "",
+    };
+    let short = say!(
+        lang,
+        "{cause}After a timeout, {bank} took over, saw no pre-commit and aborted.",
+        "{cause}超时后{bank} 接管，没有发现预提交，于是中止。"
+    );
+    let cause = sides.map_or_else(|| cause.to_owned(), |sides| say!(lang, "{sides} ", "{sides}"));
+    let text = say!(
+        lang,
+        "{cause}After a timeout, the termination protocol made {bank} backup coordinator. It saw no pre-commit, so it aborted.",
+        "{cause}超时后，终止协议选出{bank} 作为备份协调者。它没有发现预提交，于是中止。"
+    );
+    Label::or(text, short)
 }
 
 fn is_coordinating<V: Variant>(cluster: &Cluster<Node<V>>) -> bool {
@@ -146,13 +165,13 @@ fn decided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang
             match (is_by_backup, focus.committed.is_empty()) {
                 (true, true) => say!(
                     lang,
-                    "A bank took over as backup coordinator and found no pre-commit.",
-                    "一家银行接任备份协调者，没有发现预提交。"
+                    "After a timeout, a backup coordinator took over and found no pre-commit.",
+                    "超时后备份协调者接管，没有发现预提交。"
                 ),
                 (true, false) => say!(
                     lang,
-                    "A bank took over as backup coordinator and found a pre-commit.",
-                    "一家银行接任备份协调者，发现了预提交。"
+                    "After a timeout, a backup coordinator took over and found a pre-commit.",
+                    "超时后备份协调者接管，发现了预提交。"
                 ),
                 (false, _) => say!(
                     lang,
@@ -174,9 +193,11 @@ fn decided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang
     };
     match focus.in_doubt.len() {
         0 => why.into(),
-        count => {
-            Label::or(say!(lang, "{why} Banks still in doubt: {count}.", "{why}仍有 {count} 家存疑。"), why)
-        }
+        1 => Label::or(say!(lang, "{why} One bank is still in doubt.", "{why}仍有 1 家存疑。"), why),
+        count => Label::or(
+            say!(lang, "{why} {count} banks are still in doubt.", "{why}仍有 {count} 家存疑。"),
+            why,
+        ),
     }
 }
 
@@ -189,7 +210,7 @@ fn undecided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: La
             word!(lang, "The transactions wait for each other's locks.", "这些事务互相等待对方的锁。");
         return Verdict::new(say!(lang, "Deadlock", "死锁"), Tone::Bad, Label::or(cycle, short));
     }
-    let title = say!(lang, "{t} is undecided", "{t} 尚未决定");
+    let title = parts::titled(say!(lang, "{t} is undecided", "{t} 尚未决定"), lang);
     let is_blocked = focus.account.participants.iter().all(|site| focus.in_doubt.contains(*site));
     let has_backup = V::settings(&cluster.setup().options).asks_outcomes;
     let reason = match focus.book.map(|book| book.phase).filter(|_| is_coordinating(cluster)) {
@@ -199,7 +220,11 @@ fn undecided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: La
                 "Every bank voted yes, so none may decide alone. They must wait for the coordinator.",
                 "所有银行都投了赞成票，不能自行决定，只能等待协调者。"
             );
-            return Verdict::new(say!(lang, "{t} is blocked", "{t} 被阻塞"), Tone::Bad, reason);
+            return Verdict::new(
+                parts::titled(say!(lang, "{t} is blocked", "{t} 被阻塞"), lang),
+                Tone::Bad,
+                reason,
+            );
         }
         None if !is_coordinating(cluster) && has_backup && !focus.in_doubt.is_empty() => word!(
             lang,

@@ -7,7 +7,7 @@ use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
-use super::{acceptor_name, bank_status};
+use super::{acceptor_name, bank_status, is_split, title};
 use crate::protocol::Duty;
 use crate::protocol::paxos_commit::PaxosCommit;
 use crate::protocol::paxos_commit::leader::Phase;
@@ -28,7 +28,7 @@ pub(super) enum Form {
 }
 
 fn vote_tone(is_prepared: bool) -> Tone {
-    if is_prepared { Tone::Good } else { Tone::Bad }
+    if is_prepared { Tone::Good } else { Tone::Contender }
 }
 
 pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
@@ -49,12 +49,17 @@ pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
         rows.push(lane.status(status, tone).note(note, note_tone));
     }
     let counts = per_instance(&|watch, site| {
-        let count = watch.support(site).min(quorum);
-        let tone = if count == quorum { Tone::Good } else { Tone::Plain };
-        Some(Tile::new(say!(lang, "{count} of {quorum}", "{count} / {quorum}"), Fill::Bare, tone))
+        let count = watch.support(site);
+        let tone = if count >= quorum { Tone::Good } else { Tone::Plain };
+        Some(Tile::new(say!(lang, "{count} of {}", "{count} / {}", acceptors.len()), Fill::Bare, tone))
     });
     let rule = say!(lang, "needs {quorum} of {} acceptors", "需要 {quorum} / {} 个接受者", acceptors.len());
-    let counts = Lane::new(None, word!(lang, "quorum", "法定人数"), counts);
+    let rule = Label::or(rule, say!(lang, "needs {quorum}", "需要 {quorum} 个"));
+    let counts = Lane::new(
+        None,
+        Label::or(word!(lang, "accepted by", "接受者数"), word!(lang, "accepted", "接受者数")),
+        counts,
+    );
     let chosen = per_instance(&|watch, site| {
         Some(match watch.chosen(site, quorum).next() {
             Some((_, is_prepared)) => Tile::new(vote_name(is_prepared), Fill::Solid, vote_tone(is_prepared)),
@@ -72,9 +77,8 @@ pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
         Some(watch) => watch.txn.participants.iter().map(header).collect(),
         None => vec!["–".to_owned()],
     };
-    let title = word!(lang, "One Paxos instance per vote", "每张票一个 Paxos 实例");
     Lanes {
-        title: if form == Form::Cards { title.into() } else { Label::default() },
+        title: if form == Form::Cards { title(lang) } else { Label::default() },
         axis: Label::default(),
         columns,
         focus: Some(0),
@@ -99,11 +103,16 @@ fn vote(
     let (ballot, is_prepared) = (accepted.ballot, accepted.vote.is_prepared());
     let is_chosen =
         watch.chosen(site, moment.options().quorum()).any(|chosen| chosen == (ballot, is_prepared));
-    let (fill, tone) = match instances.settled.contains(site) {
-        false => (Fill::Outlined, Tone::Plain),
-        true if is_chosen => (Fill::Filled, vote_tone(is_prepared)),
-        true => (Fill::Outlined, vote_tone(is_prepared)),
-    };
+    if !instances.settled.contains(site) {
+        let text = say!(moment.lang, "received {}", "收到 {}", vote_name(is_prepared));
+        return Some(Tile::new(
+            Label::or(text, word!(moment.lang, "received", "仅收到")),
+            Fill::Bare,
+            Tone::Plain,
+        ));
+    }
+    let (fill, tone) =
+        if is_chosen { (Fill::Filled, vote_tone(is_prepared)) } else { (Fill::Outlined, Tone::Plain) };
     let tile = Tile::new(vote_name(is_prepared), fill, tone).hint(say!(
         moment.lang,
         "ballot {ballot}",
@@ -119,6 +128,10 @@ fn status(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -
         node.leader.open.contains_key(&watch.txn.id)
             || node.leader.last_decided.is_some_and(|(t, _)| t == watch.txn.id)
     });
+    let conflicting = node.leader.last_decided.filter(|(t, _)| is_split(moment, *t));
+    if let Some((_, outcome)) = conflicting {
+        return parts::ended(outcome, true, lang);
+    }
     match (node.duty, led) {
         (Duty::Out(_), _) => (word!(lang, "quarantined", "已停用"), Tone::Bad),
         (_, Some(watch)) if watch.leader == id => (word!(lang, "leader", "领导者"), Tone::Leader),
@@ -148,7 +161,7 @@ fn note(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -> 
     if let Some((_, outcome)) = node.leader.last_decided.filter(|(other, _)| *other == t) {
         return (
             say!(lang, "decided: {}", "已决定：{}", outcome_text(outcome, lang)),
-            parts::ended(outcome, lang).1,
+            parts::ended(outcome, is_split(moment, t), lang).1,
         );
     }
     if watch.txn.participants.contains(id) {

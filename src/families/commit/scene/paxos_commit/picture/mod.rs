@@ -11,9 +11,10 @@ use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
 use self::instances::Form;
-use crate::protocol::Duty;
 use crate::protocol::paxos_commit::PaxosCommit;
 use crate::protocol::paxos_commit::manager::State;
+use crate::protocol::{Duty, TransactionId};
+use crate::scene::picture::bug;
 use crate::scene::picture::parts::{self, Ledger};
 
 /// How many cards the banks have.
@@ -29,16 +30,13 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     let is_in_doubt =
         |site| moment.cluster.node(site).is_some_and(|node| node.manager.in_doubt().next().is_some());
     let banks = || parts::bank_cards(moment, &sites, CARDS_MAX, &|site| bank(moment, site), &is_in_doubt);
-    let shared = || {
-        let title = word!(lang, "One Paxos instance per vote", "每张票一个 Paxos 实例");
-        Card::new(acceptors.iter().map(Address::Node), title)
-    };
+    let shared = || Card::new(acceptors.iter().map(Address::Node), title(lang));
     let is_separate = acceptors.len() <= SEPARATE_ACCEPTORS_MAX;
     let grid = |form| match form {
         Form::Cards => instances::lanes(moment, form).block(),
         _ => shared().with(instances::lanes(moment, form)).block(),
     };
-    let verdict = verdict::verdict(moment);
+    let verdict = bug::disclose::<PaxosCommit>(verdict::verdict(moment), &moment.options().break_rules, lang);
     let left = Block::column(banks().into_iter().chain([parts::clients(moment).secondary()]).collect());
     let right =
         Block::column(vec![grid(if is_separate { Form::Cards } else { Form::Table }), verdict.block(1)]);
@@ -46,13 +44,27 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     let machines = Block::column(vec![Block::row(banks()).gaps(6, 8), grid(Form::NarrowTable)]).gaps(0, 30);
     let narrow = Block::column(vec![machines, verdict.block(2)]).gaps(0, 6);
     Picture::new(Block::either(wide, narrow))
-        .explain(
-            Symbol::Tile(Fill::Filled, Tone::Good),
-            word!(lang, "chosen in that ballot", "在该提案中选定"),
-        )
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Good), word!(lang, "accepted", "已接受"))
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "only received", "仅收到"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "yes, chosen", "赞成，已选定"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Contender), word!(lang, "no, chosen", "反对，已选定"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "only accepted", "仅被接受"))
         .explain(Symbol::Corner("0".to_owned()), word!(lang, "ballot", "提案编号"))
+}
+
+fn title(lang: Lang) -> Label {
+    Label::or(
+        word!(lang, "Paxos Commit: one instance per vote", "Paxos Commit：每张票一个实例"),
+        "Paxos Commit",
+    )
+}
+
+/// Whether a running node has reached the opposite of the first decision on `t`.
+fn is_split(moment: &Moment<'_, PaxosCommit>, t: TransactionId) -> bool {
+    let watch = moment.cluster.monitor().focus().filter(|watch| watch.txn.id == t);
+    watch.and_then(|watch| watch.decision).is_some_and(|(_, outcome)| {
+        let opposite = Some((t, outcome.opposite()));
+        let mut running = moment.cluster.nodes().iter().flatten();
+        running.any(|node| node.leader.last_decided == opposite || node.manager.last_ended == opposite)
+    })
 }
 
 fn acceptor_name(moment: &Moment<'_, PaxosCommit>, node: NodeId) -> String {
@@ -102,7 +114,7 @@ fn bank_status(moment: &Moment<'_, PaxosCommit>, node: &PaxosCommit) -> (Label, 
                     State::Prepared(_) => (word!(lang, "in doubt", "存疑"), Tone::Contender),
                 },
             ),
-            (.., Some((t, outcome))) => (t, parts::ended(outcome, lang)),
+            (.., Some((t, outcome))) => (t, parts::ended(outcome, is_split(moment, t), lang)),
             (.., None) => return (word!(lang, "idle", "空闲").into(), Tone::Plain),
         };
     (parts::state_label(t, state), tone)

@@ -33,7 +33,11 @@ pub(super) fn verdict(moment: &Moment<'_, PaxosCommit>) -> Verdict {
                 "Working acceptors: {working}. A new ballot needs {quorum}.",
                 "正常的接受者有 {working} 个，新提案需要 {quorum} 个。"
             );
-            return Verdict::new(say!(lang, "{t} is blocked", "{t} 被阻塞"), Tone::Bad, reason);
+            return Verdict::new(
+                parts::titled(say!(lang, "{t} is blocked", "{t} 被阻塞"), lang),
+                Tone::Bad,
+                reason,
+            );
         }
         let learning = word!(
             lang,
@@ -41,7 +45,7 @@ pub(super) fn verdict(moment: &Moment<'_, PaxosCommit>) -> Verdict {
             "所有实例都已选定 Prepared，但领导者还不知道。"
         );
         return Verdict::new(
-            say!(lang, "{t} is undecided", "{t} 尚未决定"),
+            parts::titled(say!(lang, "{t} is undecided", "{t} 尚未决定"), lang),
             Tone::Plain,
             if all_prepared { learning } else { rule },
         );
@@ -102,7 +106,11 @@ pub(super) fn verdict(moment: &Moment<'_, PaxosCommit>) -> Verdict {
         _ => say!(lang, "Decided by {by_name}.", "由{by_name} 决定。"),
     };
     match outcome {
-        Outcome::Commit => Verdict::new(say!(lang, "{t} commits", "{t} 提交"), Tone::Good, reason),
-        Outcome::Abort => Verdict::new(say!(lang, "{t} aborts", "{t} 中止"), Tone::Contender, reason),
+        Outcome::Commit => {
+            Verdict::new(parts::titled(say!(lang, "{t} commits", "{t} 提交"), lang), Tone::Good, reason)
+        }
+        Outcome::Abort => {
+            Verdict::new(parts::titled(say!(lang, "{t} aborts", "{t} 中止"), lang), Tone::Contender, reason)
+        }
     }
 }
