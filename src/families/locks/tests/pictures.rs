@@ -25,7 +25,12 @@ fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
 fn a_pause_loses_an_update_unless_the_storage_checks_tokens() {
     assert_states::<Locks>(
         "locks/gc-pause",
-        &["Lost update: worker 1 wrote a stale 1", "no fencing tokens", "expired"],
+        &[
+            "Lost update: worker 1 wrote 1, based on an outdated read",
+            "counter = 1, should be 2",
+            "no fencing tokens",
+            "expired",
+        ],
     );
     assert_states::<Locks>(
         "locks/gc-pause-fenced",

@@ -29,6 +29,7 @@ pub(super) fn timeline(moment: &Moment<'_, Locks>) -> Timeline {
                 row.marks.push(loss(held.to_us, has_expired, moment.options(), lang));
             }
         }
+        flag_unlocked_writes(row, worker, history, lang);
         row.marks.sort_by_key(|mark| mark.at_us);
     }
     // Leave out the time before the first request, in which a replicated service elects its leader.
@@ -41,6 +42,24 @@ pub(super) fn timeline(moment: &Moment<'_, Locks>) -> Timeline {
         timeline.rows.push(merged(others, lang));
     }
     timeline
+}
+
+/// A write during another worker's hold is not a success, even if it loses no update itself.
+fn flag_unlocked_writes(row: &mut TimelineRow, worker: NodeId, history: &History, lang: Lang) {
+    for (at_us, _, event) in history.events.iter().filter(|(_, by, _)| *by == worker) {
+        let Event::Stored { value, loses_update: false, .. } = event else { continue };
+        let Some(mark) = row.marks.iter_mut().find(|mark| mark.at_us == *at_us && mark.tone == Tone::Good)
+        else {
+            continue;
+        };
+        let mut periods = history.closed.iter().filter(|period| *at_us < period.to_us).chain(&history.open);
+        if periods
+            .any(|period| period.state == State::Holds && period.worker != worker && period.from_us < *at_us)
+        {
+            mark.text = say!(lang, "wrote {value} without lock", "无锁写入 {value}");
+            mark.tone = Tone::Bad;
+        }
+    }
 }
 
 fn merged(rows: Vec<TimelineRow>, lang: Lang) -> TimelineRow {
@@ -96,7 +115,7 @@ fn mark(at_us: u64, event: Event, lang: Lang) -> TimelineMark {
     let mut mark = timeline::mark(at_us, event, lang);
     mark.text = match event {
         Event::Stored { value, loses_update: false, .. } => say!(lang, "wrote {value}", "写入 {value}"),
-        Event::Stored { .. } => say!(lang, "stale write", "过时写入"),
+        Event::Stored { .. } => say!(lang, "overwrote", "覆盖写入"),
         Event::Rejected { .. } => say!(lang, "rejected", "被拒绝"),
         Event::Woken => say!(lang, "woken", "被唤醒"),
         Event::Crashed => mark.text,

@@ -27,8 +27,18 @@ pub(super) fn picture(moment: &Moment<'_, Locks>) -> Picture {
     let workers = |most| cards(moment, &worker_ids, most, workers::card, workers::summary);
     let servers = |most| cards(moment, &server_ids, most, servers::card, servers::summary);
     let storage = || servers::storage(moment).block();
-    let title = word!(lang, "Who holds the lock, over time", "锁的持有情况");
-    let timeline = Block::from(Part::Timeline(title.into(), history::timeline(moment)));
+    let title = match options.fencing {
+        true => Label::or(
+            word!(
+                lang,
+                "Who holds the lock, over time. The lock service issues a token with each grant.",
+                "锁的持有情况。锁服务每次授予锁时签发一个令牌。"
+            ),
+            word!(lang, "Lock holders; each grant has a token", "锁的持有情况；每次授予附带令牌"),
+        ),
+        false => word!(lang, "Who holds the lock, over time", "锁的持有情况").into(),
+    };
+    let timeline = Block::from(Part::Timeline(title, history::timeline(moment)));
 
     let share = server_ids.len().min(WIDE_SERVERS) as u8;
     let service = Block::row(servers(WIDE_SERVERS)).gaps(16, 8).weight(share);

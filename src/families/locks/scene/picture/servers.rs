@@ -9,6 +9,7 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::{lines, worker_name};
+use crate::protocol::history::Event;
 use crate::protocol::{Locks, Persistence, Service};
 use crate::scene::facts;
 
@@ -39,7 +40,7 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
     let owner = match queue.first() {
         Some(owner) => Text::new(Label::or(
             say!(lang, "lock owner: {}", "锁持有者：{}", worker_name(*owner, lang)),
-            say!(lang, "owner {owner}", "持有者 {owner}"),
+            say!(lang, "for {}", "{}", worker_name(*owner, lang)),
         ))
         .tone(Tone::Member),
         None => Text::new(Label::or(
@@ -53,7 +54,7 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
         count => Text::new(say!(lang, "{count} queued", "{count} 个排队")),
     };
     let (status, tone) = status(moment, id, node);
-    card.status(status, tone).with(lines([owner.bold(), detail]))
+    card.status(status, tone).with(lines([owner, detail]))
 }
 
 fn status(moment: &Moment<'_, Locks>, id: NodeId, node: &Locks) -> (Label, Tone) {
@@ -90,6 +91,9 @@ fn status(moment: &Moment<'_, Locks>, id: NodeId, node: &Locks) -> (Label, Tone)
             (Label::or(text, word!(lang, "restarted", "已重启")), tone)
         }
         _ if options.service == Service::Redlock => ("Redlock".into(), Tone::Plain),
+        _ if options.servers(moment.cluster.setup().nodes).len() == 1 => {
+            (Label::or(word!(lang, "single server", "单台服务器"), ""), Tone::Plain)
+        }
         Standing::Leader if node.redis().is_some_and(|server| server.primary.epoch > 0) => (
             Label::or(
                 word!(lang, "promoted to primary", "已提升为主节点"),
@@ -136,6 +140,20 @@ pub(super) fn summary(moment: &Moment<'_, Locks>, ids: &[NodeId]) -> [Text; 2] {
     ]
 }
 
+/// What the counter would be without lost updates, if the history still has all of them.
+fn correct_value(moment: &Moment<'_, Locks>) -> Option<u64> {
+    let monitor = moment.cluster.monitor();
+    let mut writes = monitor.history.events.iter().filter_map(|(.., event)| match *event {
+        Event::Stored { value, loses_update, .. } => Some((value, loses_update)),
+        _ => None,
+    });
+    let (first, _) = writes.next()?;
+    let (correct, lost) = writes.fold((first, 0), |(correct, lost), (_, loses_update)| {
+        (correct.saturating_add(1), lost + u64::from(loses_update))
+    });
+    (lost > 0 && lost == monitor.lost_updates).then_some(correct)
+}
+
 /// The counter and the highest token.
 fn register(moment: &Moment<'_, Locks>) -> (Label, Label) {
     let lang = moment.lang;
@@ -155,13 +173,19 @@ fn register(moment: &Moment<'_, Locks>) -> (Label, Label) {
         ),
         false => Label::or(word!(lang, "accepts every write", "接受任何写入"), ""),
     };
-    (
-        Label::or(
+    let is_roomy = moment.options().servers(moment.cluster.setup().nodes).len() == 1;
+    let name = if is_roomy { word!(lang, "count ", "计数 ") } else { "" };
+    let counter = match correct_value(moment).filter(|correct| *correct != value) {
+        Some(correct) => Label::or(
+            say!(lang, "counter = {value}, should be {correct}", "计数器 = {value}，应为 {correct}"),
+            say!(lang, "{name}{value}, not {correct}", "{name}{value}，应为 {correct}"),
+        ),
+        None => Label::or(
             say!(lang, "counter = {value}", "计数器 = {value}"),
             say!(lang, "count {value}", "计数 {value}"),
         ),
-        token,
-    )
+    };
+    (counter, token)
 }
 
 fn bare_storage(moment: &Moment<'_, Locks>) -> Card {

@@ -21,7 +21,11 @@ pub(super) fn verdict(moment: &Moment<'_, Locks>) -> (Label, Tone) {
         false => say!(lang, "A release wakes only the next waiter.", "每次释放只唤醒下一个等待者。"),
     };
     let label = match broken_rule(options, lang) {
-        Some(rule) => Label::or(say!(lang, "{state} Bug: {rule}.", "{state}缺陷：{rule}。"), state),
+        Some(rule) => {
+            let bug = say!(lang, "Deliberate bug: {rule}.", "故意引入的缺陷：{rule}。");
+            let tone = if tone == Tone::Good { Tone::Plain } else { tone };
+            return (Label::or(say!(lang, "{state} {bug}", "{state}{bug}"), bug), tone);
+        }
         None if wakeups > 0 => {
             let text = say!(lang, "{state} {herd}", "{state}{herd}");
             Label::or(text, if tone == Tone::Plain { herd } else { state })
@@ -44,8 +48,8 @@ fn state(moment: &Moment<'_, Locks>) -> (String, Tone) {
         (Some((worker, Event::Stored { value, loses_update: true, .. })), _) => (
             say!(
                 lang,
-                "Lost update: {worker} wrote a stale {value}.",
-                "更新丢失：{worker} 写入了过时的 {value}。"
+                "Lost update: {worker} wrote {value}, based on an outdated read.",
+                "更新丢失：{worker} 根据过时的读取写入了 {value}。"
             ),
             Tone::Bad,
         ),
@@ -99,7 +103,14 @@ fn state(moment: &Moment<'_, Locks>) -> (String, Tone) {
 fn broken_rule(options: &Options, lang: Lang) -> Option<&'static str> {
     let rules = [
         (Rule::ReleaseBeforeWork, word!(lang, "unlock before the work", "工作前就释放锁")),
-        (Rule::CheckThenSet, word!(lang, "GET, then SET, is not atomic", "先 GET 再 SET 不是原子操作")),
+        (
+            Rule::CheckThenSet,
+            word!(
+                lang,
+                "the lock is checked (GET) and taken (SET) in two steps",
+                "检查锁（GET）和加锁（SET）分成两步"
+            ),
+        ),
         (Rule::SetWithoutNx, word!(lang, "SET overwrites a held lock", "SET 会覆盖已被持有的锁")),
         (Rule::SetWithoutExpiry, word!(lang, "the lock never expires", "锁永不过期")),
         (Rule::DeleteWithoutCompare, word!(lang, "DEL ignores the owner", "DEL 不检查持有者")),

@@ -45,8 +45,10 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
     };
     let status = worker.map_or_else(Label::default, |worker| {
         let phase = match worker.phase {
-            Phase::Working(value) => say!(lang, "computing {value}", "计算 {value}"),
-            Phase::Writing(value) => say!(lang, "writing {value}", "写入 {value}"),
+            Phase::Working(value) => {
+                say!(lang, "read {}, adding 1", "读到 {}，正在加一", value.saturating_sub(1))
+            }
+            Phase::Writing(value) => say!(lang, "writing counter = {value}", "写入计数器 = {value}"),
             Phase::Unconfirmed => say!(lang, "awaits its write's result", "等待写入结果"),
             phase => facts::phase(phase, lang).1.to_owned(),
         };
