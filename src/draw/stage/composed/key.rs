@@ -3,7 +3,7 @@
 use super::containers::shown;
 use super::messages::arrowhead;
 use super::rect::Rect;
-use super::sheet::{Sheet, TEXT, line};
+use super::sheet::{BOLD, Sheet, TEXT, line};
 use super::{small_parts, tiles};
 use crate::kit::picture::{Block, Fill, Label, Part, Picture, PointerShape, Symbol};
 use crate::kit::timeline::BarKind;
@@ -13,7 +13,7 @@ use crate::palette::Paint;
 use crate::path::Path;
 use crate::stage::glyphs::{self, ORIGIN};
 use crate::stage::timeline::bar;
-use crate::word;
+use crate::{say, word};
 
 const ROW: f64 = 18.0;
 const SYMBOL: f64 = 16.0;
@@ -77,7 +77,23 @@ pub(super) fn key(sheet: &Sheet<'_>, picture: &Picture, width: f64) -> (Vec<Item
         );
         x += needs + if sheet.is_wide { 16.0 } else { 8.0 };
     }
+    items.extend(banner(sheet, Rect::new(x, row * ROW, width - x, ROW)));
     (items, (row + 1.0) * ROW + 4.0)
+}
+
+/// Names the violation or hazard in the rest of the key's last row, if it fits there.
+fn banner(sheet: &Sheet<'_>, room: Rect) -> Option<Item> {
+    let (lang, annotations) = (sheet.view.lang, &sheet.frame.annotations);
+    let (text, tone, class) = match (annotations.violated(), annotations.hazard()) {
+        (Some(invariant), _) => {
+            (say!(lang, "Violated: {invariant}", "违反：{invariant}"), Tone::Bad, "violation")
+        }
+        (None, hazard) => (say!(lang, "Hazard: {}", "隐患：{}", hazard?), Tone::Leader, "hazard"),
+    };
+    let width = Some(BOLD.width(&text) + 12.0).filter(|width| *width <= room.width)?;
+    let place = Rect::new(room.right() - width, room.y, width, room.height);
+    let text = line(place.center(), text, BOLD, Anchor::Middle).fill(Paint::on(tone));
+    Some(Item::group(vec![place.item(5.0).fill(Paint::solid(tone)), text]).class(class))
 }
 
 /// Adds the parts that are shown.

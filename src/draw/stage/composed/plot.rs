@@ -8,6 +8,7 @@ use crate::list::{Anchor, Item};
 use crate::palette::Paint;
 use crate::path::{Path, Segment};
 use crate::stage::charts::{ceiling, number};
+use crate::word;
 
 pub(super) const EXTENT: Extent = Extent::new(150.0, 280.0);
 const AXIS_WIDTH: f64 = 38.0;
@@ -163,7 +164,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
         sheet.push(if series.dashed { stroke.dash(5.0, 3.0) } else { stroke.round() });
         sheet.items.extend(pen.map(|last| Item::circle(last, 3.2).fill(paint)));
         let last = series.points.iter().rfind(is_visible).and_then(|(_, value)| *value);
-        let value = last.map_or_else(|| "–".to_owned(), amount);
+        let value = last.map_or_else(|| word!(sheet.view.lang, "(no data)", "（无数据）").to_owned(), amount);
         ends.push(End {
             y: y(last.unwrap_or(0)),
             name: series.label.clone(),
