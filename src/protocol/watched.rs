@@ -39,6 +39,13 @@ pub trait Watched: Participant {
     /// chosen, a decision taken.
     fn is_milestone(why: &Self::Reason) -> bool;
 
+    /// The latency in µs of the request that succeeds for this reason, if the protocol generates its own load. Metrics
+    /// count such requests together with the commands of clients.
+    #[doc(hidden)]
+    fn served_latency_us(_why: &Self::Reason) -> Option<u64> {
+        None
+    }
+
     /// Whether two milestones are of one kind, so that only the first is worth a stop. By default they are if they are the
     /// same variant. Override this if one variant wraps another enum of reasons.
     fn is_same_milestone(first: &Self::Reason, second: &Self::Reason) -> bool {

@@ -36,7 +36,7 @@ pub struct Metrics {
     pub end_us: u64,
     /// Whether the protocol elects leaders; where it does not, changes and absence of one mean nothing.
     pub has_leaders: bool,
-    /// Whether there are clients.
+    /// Whether there are clients, or the protocol has served requests of its own.
     pub has_clients: bool,
 }
 
@@ -51,7 +51,7 @@ pub struct Totals {
     pub messages: u64,
     /// Messages that did not arrive.
     pub lost: u64,
-    /// Commands with a final answer.
+    /// Commands with a final answer, and the successful requests that the protocol generated itself.
     pub commands: u64,
     /// How long they took, from when the client first asked; `None` where there was none yet.
     pub latency: Option<Latency>,
@@ -121,15 +121,19 @@ pub fn metrics<P: Portray>(recording: &Recording<P>, cursor: u32) -> Metrics {
     let mut metrics = Metrics {
         kinds: names.map(|name| KindCount { name: (*name).into(), arrived: 0, lost: 0 }).collect(),
         has_leaders: P::elects_leaders(),
-        has_clients: setup.clients > 0,
+        has_clients: setup.clients > 0 || recording.served().next().is_some(),
         ..Metrics::default()
     };
     metrics.totals.steps = cursor.min(recording.steps());
     metrics.totals.time_us = recording.time_at(metrics.totals.steps);
     metrics.end_us = recording.time_at(recording.steps());
     let mut tally = Tally::new(metrics, usize::from(setup.nodes), usize::from(setup.clients));
+    let mut served = recording.served().peekable();
     for info in recording.infos(0) {
         tally.step(&info);
+        if let Some(request) = served.next_if(|request| request.step == info.index) {
+            tally.complete(&info, request.latency_us.into());
+        }
     }
     for loss in recording.losses() {
         tally.loss(loss);
@@ -211,7 +215,7 @@ impl Tally {
                     }
                 }
                 if info.flags.is_done() {
-                    self.done(info, told);
+                    self.done(info);
                 }
             }
             kind_code::ASK => {
@@ -236,12 +240,16 @@ impl Tally {
         }
     }
 
-    fn done(&mut self, info: &StepInfo, told: bool) {
+    fn done(&mut self, info: &StepInfo) {
         let since_us = self.asked_us_of(info.party).and_then(Option::take).unwrap_or(info.time_us);
+        self.complete(info, info.time_us - since_us);
+    }
+
+    fn complete(&mut self, info: &StepInfo, latency_us: u64) {
         let bucket = (info.time_us / self.metrics.bucket_us) as u32;
-        self.latencies.push((bucket, info.time_us - since_us));
+        self.latencies.push((bucket, latency_us));
         self.bucket(info.time_us, |bucket| bucket.commands += 1);
-        if told {
+        if info.index < self.metrics.totals.steps {
             self.metrics.totals.commands += 1;
             self.latencies_told = self.latencies.len();
         }

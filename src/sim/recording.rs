@@ -133,6 +133,14 @@ pub struct NetworkChange {
     pub is_whole: bool,
 }
 
+/// A request that the protocol generated itself has succeeded.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Served {
+    pub step: u32,
+    pub latency_us: u32,
+}
+
 /// A violation, and the step that brought it.
 pub type ViolationAt<P> = (u32, <<P as Participant>::Monitor as Monitor<P>>::Violation);
 
@@ -148,6 +156,7 @@ pub struct Segment<P: Participant> {
     lanes: Vec<LaneChange>,
     network: Vec<NetworkChange>,
     losses: Vec<Loss>,
+    served: Vec<Served>,
     violations: Vec<ViolationAt<P>>,
 }
 
@@ -162,6 +171,7 @@ impl<P: Participant> Segment<P> {
             lanes: Vec::new(),
             network: Vec::new(),
             losses: Vec::new(),
+            served: Vec::new(),
             violations: Vec::new(),
         }
     }
@@ -197,6 +207,7 @@ impl<P: Participant> Segment<P> {
         segment.rows.truncate((step - self.start) as usize);
         segment.lanes.retain(|change| change.step < step);
         segment.network.retain(|change| change.step < step);
+        segment.served.retain(|served| served.step < step);
         segment.violations.retain(|(at, _)| *at < step);
         let end_us =
             segment.rows.last().map_or(self.start_us, |row| self.start_us + u64::from(row.offset_us));
@@ -283,6 +294,10 @@ impl<P: Watched> Watcher<P> for Recorder<'_, P> {
             && P::disposition(answer) == Disposition::Done
         {
             flags |= Flags::DONE;
+        }
+        if let Some(latency_us) = step.effects.iter().find_map(|effect| P::served_latency_us(&effect.why)) {
+            let latency_us = u32::try_from(latency_us).unwrap_or(u32::MAX);
+            self.segment.served.push(Served { step: step.index, latency_us });
         }
         if let Some(violation) = step.violation {
             flags |= Flags::VIOLATION;
@@ -628,6 +643,12 @@ impl<P: Participant> Recording<P> {
     /// All messages that were lost, in order of when they would have arrived.
     pub fn losses(&self) -> impl Iterator<Item = &Loss> {
         self.segments.iter().flat_map(|segment| &segment.losses)
+    }
+
+    /// The successful requests that the protocol generated itself, in order.
+    #[doc(hidden)]
+    pub fn served(&self) -> impl Iterator<Item = &Served> {
+        self.segments.iter().flat_map(|segment| &segment.served)
     }
 
     /// The messages that were lost from this time on.

@@ -246,6 +246,10 @@ impl Watched for Balancing {
         )
     }
 
+    fn served_latency_us(why: &Reason) -> Option<u64> {
+        if let Reason::Succeeds { latency_us, .. } = why { Some(*latency_us) } else { None }
+    }
+
     fn is_same_milestone(first: &Reason, second: &Reason) -> bool {
         match (first, second) {
             (Reason::Reports { number: first, .. }, Reason::Reports { number: second, .. }) => {

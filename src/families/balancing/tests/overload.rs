@@ -93,3 +93,15 @@ fn the_benchmark_holds_a_thousand_queued_requests_on_forty_servers() {
         assert!(step < scenario.cursor || (1_000..=1_120).contains(&queued), "step {step}: {queued}");
     }
 }
+
+#[test]
+fn the_metrics_tab_counts_the_requests_of_the_source() {
+    let mut recording = lamplight_sim::Recording::new(Arc::new(preset("retry-storm")), 1);
+    recording.record_until(u64::MAX, 600).unwrap();
+    let totals = lamplight_scene::metrics::metrics(&recording, 400).totals;
+    let at_cursor = recording.at(400);
+    let expected = at_cursor.monitor().metrics();
+    assert!(expected.succeeded > 0);
+    assert_eq!(totals.commands, expected.succeeded);
+    assert_eq!(totals.latency.unwrap().p99_us / 1_000, expected.worst_latency_ms);
+}

@@ -262,6 +262,10 @@ impl Watched for Monitoring {
         )
     }
 
+    fn served_latency_us(why: &Reason) -> Option<u64> {
+        if let Reason::Responds { latency_us, .. } = why { Some(*latency_us) } else { None }
+    }
+
     fn is_same_milestone(first: &Reason, second: &Reason) -> bool {
         match first {
             Reason::SendsAt { .. } | Reason::Slows { .. } => first == second,
