@@ -48,7 +48,7 @@ pub(crate) struct StageProps {
     pub motion: Shared<Motion>,
     /// The colours, for the canvas.
     pub colours: Rc<Colours>,
-    /// Whether this is Watch's stage, whose picture may be taller than the frame.
+    /// Whether to show the system's own picture, which may be taller than the frame.
     pub composed: bool,
 }
 
@@ -65,6 +65,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     let (width, height) = if room.width > 0.0 { (room.width, room.height) } else { (300.0, 240.0) };
     let mut view = View::new(width, height, props.ui.lang);
     (view.selection, view.acting) = (props.selection, props.here);
+    view.composed = props.composed;
     (view.partition_line, view.hovered_key) = (*drag, *hovered_key);
     let inputs = Inputs {
         frame: props.frame.clone(),
