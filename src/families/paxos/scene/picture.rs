@@ -1,6 +1,6 @@
 //! What the pictures of Paxos and Multi-Paxos have in common.
 
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::{NodeId, NodeSet, RuleName};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Card, CardStyle, Label, Symbol, Tally, Text, Vote, VoteState};
 use lamplight_scene::{Lang, Portray, say, telling, word};
@@ -46,19 +46,44 @@ pub(super) fn ballot_tone(ballot: Ballot) -> Tone {
 
 pub(super) fn ballot_key(lang: Lang) -> (Symbol, Label) {
     let meaning = word!(lang, "ballot: round 2, by n1", "提案编号：n1 的第 2 轮");
-    (Symbol::Corner("2.n1".to_owned()), Label::or(meaning, word!(lang, "ballot", "提案编号")))
+    (Symbol::Corner("2.n1".to_owned()), Label::or(meaning, word!(lang, "n1's ballot 2", "n1 的编号 2")))
 }
 
-/// Cuts a client's text, so that a note that quotes it still fits.
+/// Leaves out the middle of a client's long text, so that a note that cites it still fits.
 pub(super) fn clipped(text: &str) -> String {
     const WIDTH_MAX: usize = 9;
-    let mut width = 0;
+    let width = |c: char| if c.is_ascii() { 1 } else { 2 };
+    if text.chars().map(width).sum::<usize>() <= WIDTH_MAX {
+        return text.to_owned();
+    }
+    let mut used = 0;
     let fits = |c: &char| {
-        width += if c.is_ascii() { 1 } else { 2 };
-        width <= WIDTH_MAX
+        used += width(*c);
+        used <= WIDTH_MAX - 3
     };
-    let kept: String = text.chars().take_while(fits).collect();
-    if kept.len() < text.len() { kept + "…" } else { kept }
+    text.chars().take_while(fits).chain(['…']).chain(text.chars().next_back()).collect()
+}
+
+/// A client's value, which could otherwise read as part of the sentence.
+pub(super) fn quoted(value: &str) -> String {
+    format!("“{}”", clipped(value))
+}
+
+/// What the first broken rule does. `is_broken` takes a rule's index. Disjoint quorums have [`quorum_note`] instead.
+pub(super) fn bug_note<P: Portray>(
+    rules: &[RuleName],
+    is_broken: impl Fn(u8) -> bool,
+    lang: Lang,
+) -> Option<Note> {
+    let rule = rules.iter().find(|rule| rule.name != "allow_disjoint_quorums" && is_broken(rule.index))?;
+    let text = P::rule_text(rule.name, lang).unwrap_or(rule.meaning);
+    let uncited = [" (violates", "（违反"].iter().find_map(|citation| text.split_once(citation));
+    let text = uncited.map_or(text, |(text, _)| text).trim();
+    Some(Note::or(
+        say!(lang, "Deliberate bug: {text}", "故意引入的缺陷：{text}"),
+        say!(lang, "Deliberate bug: a rule is switched off.", "故意引入的缺陷：关闭了一条规则。"),
+        Tone::Bad,
+    ))
 }
 
 /// Up to three names, or else their number.
@@ -102,14 +127,10 @@ pub(super) fn quorum_note(quorums: Quorums, acceptors: u16, lang: Lang) -> Optio
         return Some(Note::or(
             say!(
                 lang,
-                "Quorums of {phase_1} (phase 1) and {phase_2} (phase 2) among {acceptors} acceptors need not overlap.",
-                "{acceptors} 个接受者中，阶段一的 {phase_1} 个与阶段二的 {phase_2} 个可能不相交。"
+                "Deliberate bug: phase 1 needs {phase_1} of {acceptors} acceptors and phase 2 needs {phase_2}, so the quorums need not overlap.",
+                "故意引入的缺陷：{acceptors} 个接受者中，阶段一的 {phase_1} 个与阶段二的 {phase_2} 个可能不相交。"
             ),
-            say!(
-                lang,
-                "Quorums of {phase_1} and {phase_2} in {acceptors} need not overlap.",
-                "法定人数 {phase_1} + {phase_2} ≤ {acceptors}，可能不相交。"
-            ),
+            say!(lang, "Deliberate bug: quorums need not overlap.", "故意引入的缺陷：法定人数可能不相交。"),
             Tone::Bad,
         ));
     }

@@ -17,20 +17,27 @@ fn assert_shows<P: Portray>(id: &str, facts: &[&str]) {
 
 #[test]
 fn a_proposer_is_shown_to_adopt_a_reported_value() {
-    assert_shows::<Synod>("paxos/survivor", &["Chosen: tea", "had tea", "n2 proposed tea again, as in 1.n1"]);
+    assert_shows::<Synod>(
+        "paxos/survivor",
+        &["Paxos chose “tea”", "had “tea”", "n2 proposed “tea” again, as in 1.n1"],
+    );
 }
 
 #[test]
 fn a_violation_is_shown_with_its_cause() {
     assert_shows::<Synod>(
         "paxos/forgotten",
-        &["n3 no longer refuses ballots below 1.n2", "forgot its promise for 1.n2"],
+        &[
+            "n3 no longer refuses ballots below 1.n2",
+            "forgot its promise for 1.n2",
+            "Deliberate bug: A restarted",
+        ],
     );
     assert_shows::<MultiPaxos>("multi-paxos/flexible-broken", &["missed chosen slots", "need not overlap"]);
 }
 
 #[test]
 fn a_new_leader_is_shown_to_fill_a_gap_and_keep_a_reported_value() {
-    let facts = ["Slot 3: no promise reported a value", "Slot 4: a promise reported d=4"];
+    let facts = ["Slot 3: no promise reported a value", "Slot 4: a promise reported d=4", "saving to disk"];
     assert_shows::<MultiPaxos>("multi-paxos/gap", &facts);
 }

@@ -13,9 +13,9 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Lanes, Picture, Symbol};
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::multi::{Leading, Message, MultiPaxos, Role, Slot, Value};
+use crate::protocol::multi::{Leading, Message, MultiPaxos, Role, Rule, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::{ballot_key, beside_clients, clients, clipped};
+use crate::scene::picture::{ballot_key, beside_clients, bug_note, clients, clipped};
 
 const WIDE_SLOTS: u64 = 6;
 const NARROW_SLOTS: u64 = 4;
@@ -61,9 +61,10 @@ impl<'a> Log<'a> {
         self.moment.node_ids().filter_map(move |id| Some((id, cluster.node(id)?)))
     }
 
-    /// The last `count` slots, or the first `count` while the log is shorter.
+    /// The last `count` slots, or the first `count` while the log is shorter. A slot that the leader has missed stays in
+    /// view, because a note cites it.
     fn window(&self, count: u64) -> RangeInclusive<Slot> {
-        let last = self.last.max(count);
+        let last = self.missed().map_or(self.last, |slot| self.last.min(slot + count - 2)).max(count);
         last - count + 1..=last
     }
 
@@ -102,7 +103,7 @@ fn command_text(command: &Command) -> String {
         Command::Put { key, value } if value.len() <= VALUE_BYTES_MAX => format!("{key}={value}"),
         Command::Put { key, .. } => format!("put {key}"),
         Command::Delete { key } => format!("delete {key}"),
-        Command::CompareAndSet { key, .. } => format!("swap {key}"),
+        Command::CompareAndSet { key, .. } => format!("update {key}"),
     })
 }
 
@@ -115,10 +116,17 @@ fn short_text(value: &Value, lang: Lang) -> String {
 
 pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
     let (log, lang) = (Log::of(moment), moment.lang);
+    let rules = moment.options().break_rules;
+    let is_broken = |index| {
+        let mut with_it = rules;
+        with_it.break_rule(index);
+        with_it == rules
+    };
+    let bug = bug_note::<MultiPaxos>(Rule::NAMES, is_broken, lang);
     let part = |slots: u64| {
         let lanes = Lanes { note_width: 150, ..nodes::lanes(&log, log.window(slots)) };
-        let notes = notes::of(&log, log.window(slots));
-        (lanes.block(), notes)
+        let [first, second] = notes::of(&log, log.window(slots));
+        (lanes.block(), [first, bug.clone().unwrap_or(second)])
     };
     let (lanes, notes) = part(WIDE_SLOTS);
     let mut panel = vec![tallies::phase_1(&log).block(), tallies::phase_2(&log).block()];
@@ -130,10 +138,13 @@ pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
     let (ballot, meaning) = ballot_key(lang);
     Picture::new(Block::either(wide, Block::column(vec![lanes, notes]).gaps(0, 0)))
         .explain(
-            Symbol::Tile(Fill::Filled, Tone::Member),
-            Label::or(word!(lang, "known to be chosen", "已知选定"), word!(lang, "chosen", "已选定")),
+            Symbol::Tile(Fill::Filled, Tone::Era(0)),
+            Label::or(
+                word!(lang, "known to be chosen; color: proposer", "已知选定；颜色表示提议者"),
+                word!(lang, "chosen", "已选定"),
+            ),
         )
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "accepted", "已接受"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "accepted", "已接受"))
         .explain(ballot, meaning)
 }
 

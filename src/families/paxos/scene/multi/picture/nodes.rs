@@ -23,7 +23,9 @@ pub(super) fn lanes(log: &Log, window: RangeInclusive<Slot>) -> Lanes {
     let rest = NodeSet::all(nodes).without(shown);
     rows.extend((!rest.is_empty()).then(|| summary(log, rest, window.clone())));
     let chosen = window.clone().map(|slot| Some(chosen_tile(log, slot))).collect();
-    rows.push(Lane { rule_above: true, ..Lane::new(None, word!(lang, "chosen", "已选定"), chosen) });
+    let chosen = Lane::new(None, word!(lang, "chosen", "已选定"), chosen)
+        .note(word!(lang, "the Multi-Paxos log", "Multi-Paxos 日志"), Tone::Plain);
+    rows.push(Lane { rule_above: true, ..chosen });
     Lanes {
         axis: word!(lang, "slot", "槽位").into(),
         columns: window.map(|slot| slot.to_string()).collect(),

@@ -8,7 +8,7 @@ use lamplight_scene::say;
 
 use super::{Log, leading, short_text};
 use crate::protocol::multi::{Slot, Value};
-use crate::scene::picture::{Note, duel_note, quorum_note, reachable};
+use crate::scene::picture::{Note, duel_note, names, quorum_note, reachable};
 
 /// The two most important notes about the slots in `window`.
 pub(super) fn of(log: &Log, window: RangeInclusive<Slot>) -> [Note; 2] {
@@ -164,20 +164,34 @@ fn rivalry(log: &Log) -> Option<Note> {
     }
     let rivals: NodeSet =
         log.up().filter(|(_, node)| node.role().ballot().is_some()).map(|(id, _)| id).collect();
-    (rivals.len() > 1).then(|| duel_note(rivals, log.moment.options().back_off, lang))
+    let options = log.moment.options();
+    (rivals.len() > 1).then(|| {
+        if !options.back_off || options.break_rules.any() {
+            return duel_note(rivals, options.back_off, lang);
+        }
+        let rivals = names(rivals, lang);
+        Note::or(
+            say!(
+                lang,
+                "{rivals} compete: the higher ballot wins. Commands may wait, but chosen values are safe.",
+                "{rivals} 在竞争：编号高者胜出。命令可能等待，但已选定的值不受影响。"
+            ),
+            say!(lang, "{rivals} compete: delay, but no data loss.", "{rivals} 在竞争：有延迟，不丢数据。"),
+            Tone::Contender,
+        )
+    })
 }
 
 fn snapshot(log: &Log) -> Option<Note> {
     let lang = log.lang;
     let leader = log.leader?.ballot.node;
     let trimmed = log.moment.cluster.node(leader)?.slots().trimmed();
-    let (id, node) = log.up().find(|(_, node)| node.applied() < trimmed)?;
-    let next = node.applied() + 1;
+    let (id, _) = log.up().find(|(_, node)| node.applied() < trimmed)?;
     Some(Note::or(
         say!(
             lang,
-            "{id} lacks slot {next}, but {leader} has compacted its log up to slot {trimmed}. It can only send a snapshot.",
-            "{id} 缺少槽位 {next}，但 {leader} 已把日志压缩至槽位 {trimmed}，只能发送快照。"
+            "{id} lacks earlier slots that {leader} has compacted, so it needs a snapshot.",
+            "{id} 缺少的较早槽位已被 {leader} 压缩，因此需要快照。"
         ),
         say!(lang, "{id} lacks compacted slots: it needs a snapshot.", "{id} 缺少的槽位已被压缩，需要快照。"),
         Tone::Contender,
@@ -233,13 +247,13 @@ fn disruption(log: &Log) -> Option<Note> {
         false => Note::or(
             say!(
                 lang,
-                "{other} and {first} are cut off from each other. Without pre-election, a timeout preempts the leader.",
-                "{other} 与 {first} 不连通。没有预选，一次超时就会抢占领导者。"
+                "{other} and {first} are cut off. With no trial vote (pre-election), either can depose the other.",
+                "{other} 与 {first} 不连通。没有预选（试探性投票），双方都可能罢免对方。"
             ),
             say!(
                 lang,
-                "No pre-election: {other}, {first} preempt each other.",
-                "没有预选：{other} 与 {first} 互相抢占。"
+                "No trial vote: {other}, {first} can depose each other.",
+                "没有预选：{other} 与 {first} 可能互相罢免。"
             ),
             Tone::Bad,
         ),

@@ -7,7 +7,7 @@ use lamplight_scene::{say, word};
 
 use super::Log;
 use crate::protocol::Ballot;
-use crate::protocol::multi::{MultiPaxos, Role};
+use crate::protocol::multi::{MultiPaxos, Role, Slot};
 use crate::scene::picture::{missing_vote, tally, vote};
 
 fn promised(log: &Log, id: NodeId) -> Option<Ballot> {
@@ -51,6 +51,13 @@ pub(super) fn phase_1(log: &Log) -> Tally {
     tally(title, votes, log.quorums.phase_1, Tone::Contender, lang)
 }
 
+/// Whether a node's row shows an acceptance that does not count until it is durable.
+fn is_saving(log: &Log, id: NodeId, slot: Slot, ballot: Ballot) -> bool {
+    let cluster = log.moment.cluster;
+    cluster.node(id).and_then(|node| node.slots().accepted(slot)).is_some_and(|it| it.ballot == ballot)
+        && cluster.host(id).is_some_and(|host| host.disk.has_unsynced())
+}
+
 pub(super) fn phase_2(log: &Log) -> Tally {
     let lang = log.lang;
     let current = log.leader.and_then(|leader| {
@@ -64,7 +71,17 @@ pub(super) fn phase_2(log: &Log) -> Tally {
                 say!(lang, "Phase 2: accepted for slot {slot}", "阶段二：接受槽位 {slot}"),
                 say!(lang, "Slot {slot}", "槽位 {slot}"),
             );
-            (title, votes(log, Some(ballot), by))
+            let mut votes = votes(log, Some(ballot), by);
+            for (id, shown) in log.acceptors.iter().zip(&mut votes) {
+                if !by.contains(id) && is_saving(log, id, slot, ballot) {
+                    *shown = vote(
+                        id,
+                        VoteState::Pending,
+                        Label::or(word!(lang, "saving to disk", "正在写盘"), ""),
+                    );
+                }
+            }
+            (title, votes)
         }
         None => {
             let title = Label::or(

@@ -8,16 +8,13 @@ use lamplight_scene::{say, word};
 use super::Decree;
 use crate::protocol::Ballot;
 use crate::protocol::synod::Phase;
-use crate::scene::picture::{Note, ballot_tone, clipped, missing_vote, tally, vote};
+use crate::scene::picture::{Note, ballot_tone, missing_vote, quoted, tally, vote};
 
 const HISTORY_ROWS: usize = 3;
 /// With more acceptors than this, the history counts them in one column.
 const HISTORY_COLUMNS_MAX: u16 = 5;
 
 fn missing(decree: &Decree, id: NodeId) -> Vote {
-    if decree.forgotten(id).is_some_and(|ballot| Some(ballot) == decree.highest()) {
-        return vote(id, VoteState::No, Label::or(word!(decree.lang, "forgot", "已遗忘"), ""));
-    }
     missing_vote(decree.moment.cluster, id, decree.highest(), decree.promised(id), decree.lang)
 }
 
@@ -30,6 +27,10 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
         _ => None,
     };
     let vote = |id: NodeId| {
+        // The promise counted when it was given.
+        if ballot.is_some() && decree.forgotten(id) == ballot {
+            return vote(id, VoteState::Yes, Label::or(word!(lang, "then forgot", "后来遗忘"), ""));
+        }
         let is_received = received.is_some_and(|received| received.contains(id));
         let Some(ballot) = ballot.filter(|_| is_received || decree.promised(id) == ballot) else {
             return missing(decree, id);
@@ -37,7 +38,7 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
         if received.is_some() && !is_received {
             return vote(id, VoteState::Pending, Label::or(word!(lang, "not yet heard", "尚未收到"), ""));
         }
-        let report = match decree.accepted_before(id, ballot).map(|earlier| clipped(&earlier.value)) {
+        let report = match decree.accepted_before(id, ballot).map(|earlier| quoted(&earlier.value)) {
             Some(value) => say!(lang, "had {value}", "曾接受 {value}"),
             None => say!(lang, "had none", "没有值"),
         };
@@ -62,7 +63,7 @@ pub(super) fn phase_2(decree: &Decree) -> Tally {
         Some(_) => missing(decree, id),
     };
     let short = word!(lang, "Phase 2: accepted", "阶段二：接受");
-    let title = match proposal.map(|(proposal, _)| clipped(&proposal.value)) {
+    let title = match proposal.map(|(proposal, _)| quoted(&proposal.value)) {
         Some(value) => Label::or(say!(lang, "Phase 2: accepted {value}", "阶段二：接受 {value}"), short),
         None => Label::or(word!(lang, "Phase 2: not started", "阶段二：未开始"), short),
     };

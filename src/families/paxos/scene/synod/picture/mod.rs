@@ -7,13 +7,13 @@ mod notes;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Picture, Symbol};
+use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol};
 use lamplight_scene::{Lang, say, word};
 
 use super::held_by_quorum;
-use crate::protocol::synod::{Command, Message, Proposal, Synod};
+use crate::protocol::synod::{Command, Message, Proposal, Rule, Synod};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::{ballot_key, beside_clients, clients, clipped};
+use crate::scene::picture::{ballot_key, beside_clients, bug_note, clients, clipped, quoted};
 
 /// The facts that several parts of the picture need.
 struct Decree<'a> {
@@ -102,21 +102,37 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let (verdict, cause) = (notes::verdict(&decree).text().bold(), notes::cause(&decree).text());
     let adoption = notes::adoption(&decree).text().lines(2);
     let phases = vec![ballots::phase_1(&decree).block(), ballots::phase_2(&decree).block()];
+    let rules = moment.options().break_rules;
+    let is_broken = |index| {
+        let mut with_it = rules;
+        with_it.break_rule(index);
+        with_it == rules
+    };
+    let bug = bug_note::<Synod>(Rule::NAMES, is_broken, lang);
+    let mut summary = vec![verdict.clone().block(), cause.clone().block()];
+    summary.extend(bug.clone().map(|bug| bug.text().lines(2).block()));
     let panel = Block::column(vec![
-        Block::column(vec![verdict.clone().block(), cause.clone().block()]).gaps(0, 2),
+        Block::column(summary).gaps(0, 2),
         Block::row(phases).gaps(24, 0),
         adoption.clone().block(),
         history.clone().secondary(),
     ]);
     let wide =
         Block::row(vec![beside_clients(clients, nodes.clone()).weight(4), panel.gaps(0, 14).weight(3)]);
-    let notes = Block::column(vec![verdict.block(), cause.block(), adoption.block()]).gaps(0, 0);
+    let reason = bug.map_or(adoption, |bug| bug.text().lines(2));
+    let notes = Block::column(vec![verdict.block(), cause.block(), reason.block()]).gaps(0, 0);
     let narrow = Block::column(vec![nodes, notes, history.aside()]).gaps(0, 4);
     let (ballot, meaning) = ballot_key(lang);
     Picture::new(Block::either(wide.gaps(32, 0), narrow))
         .explain(ballot, meaning)
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "not chosen", "未选定"))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "chosen", "已选定"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "not chosen", "未选定"))
+        .explain(
+            Symbol::Tile(Fill::Filled, Tone::Era(0)),
+            Label::or(
+                word!(lang, "chosen; color: proposer", "已选定；颜色表示提议者"),
+                word!(lang, "chosen", "已选定"),
+            ),
+        )
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
@@ -124,10 +140,10 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Prepare { ballot } => ballot.to_string(),
         Message::Promise { accepted: None, .. } => say!(lang, "no value", "没有值"),
         Message::Promise { accepted: Some(accepted), .. } => {
-            say!(lang, "reports {}", "报告 {}", clipped(&accepted.value))
+            say!(lang, "reports {}", "报告 {}", quoted(&accepted.value))
         }
         Message::Accept(proposal) | Message::Accepted(proposal) | Message::Chosen(proposal) => {
-            clipped(&proposal.value)
+            quoted(&proposal.value)
         }
         Message::Refused { promised, .. } => say!(lang, "promised {promised}", "已承诺 {promised}"),
         Message::Ask { .. } => String::new(),

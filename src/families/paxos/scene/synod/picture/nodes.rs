@@ -8,7 +8,7 @@ use lamplight_sim::Address;
 
 use super::Decree;
 use crate::protocol::synod::{Command, Phase, Proposal, Synod};
-use crate::scene::picture::{Note, ballot_tone, clipped, quarantined, reachable, with_rows};
+use crate::scene::picture::{Note, ballot_tone, quarantined, quoted, reachable, with_rows};
 
 pub(super) fn lanes(decree: &Decree) -> Lanes {
     let (lang, nodes) = (decree.lang, decree.moment.cluster.setup().nodes);
@@ -36,11 +36,6 @@ fn row(decree: &Decree, id: NodeId) -> Lane {
     let (moment, lang) = (decree.moment, decree.lang);
     let node = moment.state(id);
     let is_proposer = moment.options().proposers(moment.cluster.setup().nodes).contains(id);
-    let tone = match moment.cluster.node(id).map(|node| &node.proposer().phase) {
-        Some(Phase::Proposing { .. }) => Tone::Leader,
-        Some(Phase::Idle) | None => Tone::Member,
-        Some(_) => Tone::Contender,
-    };
     let role = match (is_proposer, decree.acceptors.contains(id)) {
         (true, _) => word!(lang, "proposer", "提议者"),
         (false, true) => word!(lang, "acceptor", "接受者"),
@@ -52,7 +47,7 @@ fn row(decree: &Decree, id: NodeId) -> Lane {
         id.to_string(),
         node.map(|node| tiles(decree, node)).unwrap_or_default(),
     )
-    .status(role, tone)
+    .status(role, Tone::Member)
     .note(note.label, note.tone)
 }
 
@@ -78,7 +73,11 @@ fn tiles(decree: &Decree, node: &Synod) -> Vec<Option<Tile>> {
     });
     let learned = node.chosen().map(|learned| {
         let is_right = is(decree.chosen, &learned.value) && decree.also_chosen.is_none();
-        Tile::new(&*learned.value, Fill::Solid, if is_right { Tone::Good } else { Tone::Bad })
+        Tile::new(
+            &*learned.value,
+            Fill::Filled,
+            if is_right { ballot_tone(learned.ballot) } else { Tone::Bad },
+        )
     });
     let nothing = Tile::new("–", Fill::Bare, Tone::Absent);
     vec![
@@ -106,7 +105,7 @@ fn note(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
 
 fn proposer_note(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
     let lang = decree.lang;
-    let wish = node.proposer().wish.as_deref().map(clipped);
+    let wish = node.proposer().wish.as_deref().map(quoted);
     let with_wish = |doing: String, tone| match &wish {
         Some(wish) => Note::or(say!(lang, "wants {wish}; {doing}", "想要 {wish}；{doing}"), doing, tone),
         None => Note::new(doing, tone),
@@ -136,7 +135,7 @@ fn proposer_note(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
         Phase::Preparing { ballot, .. } => stuck(decree.quorums.phase_1)
             .unwrap_or_else(|| with_wish(say!(lang, "prepares {ballot}", "准备 {ballot}"), Tone::Contender)),
         Phase::Proposing { proposal, .. } => stuck(decree.quorums.phase_2).unwrap_or_else(|| {
-            let value = clipped(&proposal.value);
+            let value = quoted(&proposal.value);
             let doing = say!(lang, "proposes {value}", "提议 {value}");
             if wish.as_ref() == Some(&value) {
                 Note::new(doing, Tone::Leader)
@@ -153,14 +152,10 @@ fn overruled(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
     let clients = decree.moment.cluster.clients().iter().filter_map(|client| client.outstanding.as_ref());
     let mut requests = clients.filter(|it| it.asked == id).map(|it| &it.command);
     let Command::Propose { value } = requests.find(|Command::Propose { value }| value != learned)?;
-    let (wanted, learned) = (clipped(value), clipped(learned));
+    let (wanted, learned) = (quoted(value), quoted(learned));
     Some(Note::or(
-        say!(
-            decree.lang,
-            "its client wants {wanted}, but gets {learned}",
-            "客户端想要 {wanted}，得到 {learned}"
-        ),
-        say!(decree.lang, "client wants {wanted}", "客户端想要 {wanted}"),
+        say!(decree.lang, "asked for {wanted}, but gets {learned}", "客户端想要 {wanted}，得到 {learned}"),
+        say!(decree.lang, "asked for {wanted}", "客户端想要 {wanted}"),
         Tone::Contender,
     ))
 }

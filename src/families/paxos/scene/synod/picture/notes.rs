@@ -6,22 +6,25 @@ use lamplight_scene::say;
 
 use super::Decree;
 use crate::protocol::synod::{Phase, Proposal};
-use crate::scene::picture::{Note, clipped, duel_note, names, quorum_note};
+use crate::scene::picture::{Note, duel_note, names, quorum_note, quoted};
 
 pub(super) fn verdict(decree: &Decree) -> Note {
     let lang = decree.lang;
     let Some(chosen) = decree.chosen else {
-        return Note::new(say!(lang, "No value is chosen yet.", "尚未选定任何值。"), Tone::Plain);
+        return Note::new(
+            say!(lang, "Paxos has not chosen a value yet.", "Paxos 尚未选定任何值。"),
+            Tone::Plain,
+        );
     };
-    let (value, ballot) = (clipped(&chosen.value), chosen.ballot);
-    if let Some(other) = decree.also_chosen.map(|other| clipped(&other.value)) {
+    let (value, ballot) = (quoted(&chosen.value), chosen.ballot);
+    if let Some(other) = decree.also_chosen.map(|other| quoted(&other.value)) {
         return Note::or(
             say!(
                 lang,
-                "Agreement is violated: both {value} and {other} are chosen.",
-                "一致性被破坏：{value} 和 {other} 都被选定。"
+                "Agreement is violated: Paxos chose both {value} and {other}.",
+                "一致性被破坏：Paxos 同时选定了 {value} 和 {other}。"
             ),
-            say!(lang, "Two values chosen: {value}, {other}", "选定了两个值：{value}、{other}"),
+            say!(lang, "Paxos chose two values.", "Paxos 选定了两个值。"),
             Tone::Bad,
         );
     }
@@ -29,10 +32,10 @@ pub(super) fn verdict(decree: &Decree) -> Note {
     Note::or(
         say!(
             lang,
-            "Chosen: {value}. A quorum ({by}) accepted it in ballot {ballot}.",
-            "已选定 {value}：法定人数（{by}）在编号 {ballot} 下接受了它。"
+            "Paxos chose {value}: a quorum ({by}) accepted it in ballot {ballot}.",
+            "Paxos 已选定 {value}：法定人数（{by}）在编号 {ballot} 下接受了它。"
         ),
-        say!(lang, "Chosen: {value}, by a quorum in {ballot}", "已选定 {value}（编号 {ballot}）"),
+        say!(lang, "Paxos chose {value} in ballot {ballot}", "Paxos 已选定 {value}（编号 {ballot}）"),
         Tone::Good,
     )
 }
@@ -81,7 +84,7 @@ pub(super) fn adoption(decree: &Decree) -> Note {
     let proposer = ballot.node;
     let text = match decree.moment.cluster.node(proposer).map(|node| &node.proposer().phase) {
         Some(Phase::Preparing { highest: Some(reported), .. }) => {
-            let (value, from) = (clipped(&reported.value), reported.ballot);
+            let (value, from) = (quoted(&reported.value), reported.ballot);
             let text = say!(
                 lang,
                 "A promise reports {value} from {from}. {proposer} must adopt the value of the highest ballot reported.",
@@ -101,10 +104,10 @@ pub(super) fn adoption(decree: &Decree) -> Note {
 
 fn proposed(decree: &Decree, proposal: &Proposal) -> Note {
     let lang = decree.lang;
-    let (proposer, value) = (proposal.ballot.node, clipped(&proposal.value));
+    let (proposer, value) = (proposal.ballot.node, quoted(&proposal.value));
     let is_lower = |other: &Proposal| other.ballot < proposal.ballot;
     if let Some(chosen) = decree.chosen.filter(|chosen| is_lower(chosen) && chosen.value != proposal.value) {
-        let (other, ballot) = (clipped(&chosen.value), chosen.ballot);
+        let (other, ballot) = (quoted(&chosen.value), chosen.ballot);
         let text = say!(
             lang,
             "{proposer} proposed {value}, although the lower ballot {ballot} has chosen {other}.",
@@ -117,7 +120,7 @@ fn proposed(decree: &Decree, proposal: &Proposal) -> Note {
     if let Some(from) = accepted().filter(|other| other.value == proposal.value).last().map(|it| it.ballot) {
         let text = say!(
             lang,
-            "{proposer} proposed {value} again, as in {from}: a proposer must adopt the latest value that its promises report.",
+            "{proposer} proposed {value} again, as in {from}: it must adopt the latest reported value.",
             "{proposer} 再次提议 {from} 的值 {value}：提议者必须沿用承诺所报告的最新的值。"
         );
         return Note::new(text, Tone::Contender);
