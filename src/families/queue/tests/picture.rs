@@ -17,9 +17,9 @@ fn picture_at_point(id: &str) -> String {
 #[test]
 fn a_failure_is_named_and_its_fix_is_free_of_it() {
     for (shows, lacks, note) in [
-        ("acks-1", "acks-all", "A lost"),
-        ("retry-duplicates", "retry-deduplicated", "duplicate: A"),
-        ("commit-first", "commit-last", "B skipped"),
+        ("acks-1", "acks-all", "lost: “A”"),
+        ("retry-duplicates", "retry-deduplicated", "duplicate: “A”"),
+        ("commit-first", "commit-last", "“B” skipped"),
         ("kip-279", "kip-279-fixed", "diverges from the leader"),
     ] {
         assert!(picture_at_point(&format!("queue/{shows}")).contains(note), "{shows} lacks “{note}”");

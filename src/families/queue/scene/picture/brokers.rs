@@ -23,15 +23,8 @@ pub(super) fn lane(shown: &Shown<'_>, node: NodeId, labels_pointers: bool) -> La
     let label = Label::or(say!(lang, "high watermark {high_watermark}", "高水位 {high_watermark}"), "");
     let line = |after| Pointer::new(after, PointerShape::Line, Tone::Plain, label);
     let (status, tone) = status(shown, node, replica);
-    let mut tiles: Vec<_> = shown.offsets().map(|offset| tile(shown, replica, offset)).collect();
+    let tiles: Vec<_> = shown.offsets().map(|offset| tile(shown, replica, offset)).collect();
     let (remark, remark_tone) = if shown.leader().is_some() && shown.state.leader == Some(node) {
-        // In a longer log, other records may have taken the offsets of the lost ones.
-        if replica.log.end() == 0 && shown.offsets().start == 0 {
-            let label = |item| Label::or(say!(lang, "{item} lost", "{item} 丢失"), format!("{item}"));
-            tiles = Vec::from_iter(
-                shown.lost().next().map(|item| Some(Tile::new(label(item), Fill::Outlined, Tone::Bad))),
-            );
-        }
         leader_note(shown, replica)
     } else {
         follower_note(shown, node, replica)
@@ -95,6 +88,11 @@ fn status(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
         (word!(lang, "starting", "启动中"), Tone::Contender)
     } else if shown.state.leader == Some(node) {
         (word!(lang, "elected", "已当选"), Tone::Contender)
+    } else if shown.state.isr.contains(node)
+        && shown.offsets().any(|offset| replica.log.get(offset).is_some() && diverges(shown, replica, offset))
+    {
+        let text = word!(lang, "presumed in sync", "被当作同步");
+        return (Label::or(text, word!(lang, "follower", "跟随者")), Tone::Contender);
     } else if shown.state.isr.contains(node) {
         let text = word!(lang, "in-sync follower", "同步的跟随者");
         return (Label::or(text, word!(lang, "in sync", "同步")), Tone::Member);
@@ -107,24 +105,33 @@ fn status(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
 fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
     let (options, lang) = (shown.options, shown.lang);
     if let Some(lost) = listed(shown.lost(), lang) {
-        return note(
-            say!(lang, "{lost} lost: not in the leader's log", "{lost} 已丢失：不在领导者的日志中"),
-            say!(lang, "lost: {lost}", "丢失：{lost}"),
-            Tone::Bad,
-        );
+        let text = if shown.shows_lost_record() {
+            say!(
+                lang,
+                "lacks {lost}: consumers read only the leader's log",
+                "缺少 {lost}：消费者只读领导者的日志"
+            )
+        } else {
+            say!(lang, "the leader lacks {lost}: data is lost", "{lost} 已丢失：不在领导者的日志中")
+        };
+        return note(text, say!(lang, "lacks {lost}", "缺少 {lost}"), Tone::Bad);
     }
     match shown.offsets().find_map(|offset| misplacement(shown, replica, offset)) {
         Some(Misplacement::Duplicate(item)) => {
             return note(
-                say!(lang, "duplicate: {item} was appended again", "重复：{item} 被再次追加"),
+                say!(lang, "duplicate: “{item}” was appended again", "重复：{item} 被再次追加"),
                 say!(lang, "duplicate {item}", "{item} 重复"),
                 Tone::Bad,
             );
         }
         Some(Misplacement::Late { item, after }) => {
             return note(
-                say!(lang, "out of order: {item} was sent before {after}", "乱序：{item} 先于 {after} 发出"),
-                say!(lang, "{item} out of order", "{item} 乱序"),
+                say!(
+                    lang,
+                    "out of order: “{item}” was sent before “{after}”",
+                    "乱序：{item} 先于 {after} 发出"
+                ),
+                say!(lang, "“{item}” out of order", "{item} 乱序"),
                 Tone::Bad,
             );
         }
@@ -160,7 +167,7 @@ fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
     if let Some(items) = listed(uncommitted, lang) {
         return note(
             say!(lang, "waits for in-sync replicas to fetch {items}", "等待同步副本拉取 {items}"),
-            say!(lang, "uncommitted: {items}", "未提交：{items}"),
+            say!(lang, "awaits copies", "等待复制"),
             Tone::Plain,
         );
     }
@@ -180,9 +187,9 @@ fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
         return (word!(lang, "no records", "没有记录").into(), Tone::Plain);
     }
     note(
-        say!(lang, "all its records are committed", "它的记录都已提交"),
-        say!(lang, "all committed", "都已提交"),
-        Tone::Good,
+        say!(lang, "all its records can be read", "它的记录都可读取"),
+        say!(lang, "all readable", "都可读取"),
+        Tone::Plain,
     )
 }
 

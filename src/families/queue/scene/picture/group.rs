@@ -54,7 +54,7 @@ pub(super) fn lane(shown: &Shown<'_>) -> Lane {
         Some(Pointer::new(shown.column(offset)?, shape, Tone::Contender, label))
     };
     let committed = shown.cluster.monitor().metadata.group.offset(shown.number);
-    let text = say!(lang, "committed offset {committed}", "已提交位移 {committed}");
+    let text = say!(lang, "saved offset {committed}", "保存的位移 {committed}");
     let mut pointers = Vec::from_iter(pointer(committed, PointerShape::Triangle, Label::or(text, "")));
     let claims = members(shown).filter_map(|(_, consumer)| claim(shown, consumer?));
     // A position at the committed offset would cover its mark.
@@ -74,7 +74,7 @@ fn verdict(shown: &Shown<'_>) -> Note {
     let records = || shown.offsets().filter_map(|offset| processed(shown, offset));
     if monitor.has_offset_moved_backward() {
         return note(
-            say!(lang, "a commit has moved an offset backward", "一次提交让位移倒退了"),
+            say!(lang, "a saved offset has moved backward", "保存的位移曾倒退"),
             say!(lang, "offset moved back", "位移曾倒退"),
             Tone::Bad,
         );
@@ -108,12 +108,12 @@ pub(super) fn policy(shown: &Shown<'_>) -> Block {
     let (options, lang) = (shown.options, shown.lang);
     let order = match options.delivery {
         Delivery::AtMostOnce => Label::or(
-            word!(lang, "commits, then processes", "先提交，后处理"),
-            word!(lang, "commits first", "先提交"),
+            word!(lang, "saves offset, then processes", "先保存位移，后处理"),
+            word!(lang, "saves first", "先保存"),
         ),
         Delivery::AtLeastOnce => Label::or(
-            word!(lang, "processes, then commits", "先处理，后提交"),
-            word!(lang, "commits last", "后提交"),
+            word!(lang, "processes, then saves offset", "先处理，后保存位移"),
+            word!(lang, "saves last", "后保存"),
         ),
     };
     let title = Label::or(word!(lang, "consumer group", "消费者组"), word!(lang, "group", "消费者组"));
@@ -130,7 +130,7 @@ pub(super) fn policy(shown: &Shown<'_>) -> Block {
         ))
     }));
     let refused = shown.cluster.monitor().fenced_commits;
-    let fenced = Label::or(say!(lang, "stale commits refused: {refused}", "已拒绝过期提交：{refused}"), "");
+    let fenced = Label::or(say!(lang, "stale offsets refused: {refused}", "已拒绝过期位移：{refused}"), "");
     texts.push(Text::new(if refused > 0 { fenced } else { Label::default() }).tone(Tone::Good));
     Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 1)
 }

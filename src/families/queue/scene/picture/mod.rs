@@ -35,7 +35,10 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
     let picture = with_links(Picture::new(Block::column(blocks)), &shown)
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Era(0)),
-            Label::or(word!(lang, "committed record", "已提交的记录"), word!(lang, "committed", "已提交")),
+            Label::or(
+                word!(lang, "committed; color: epoch", "已提交；颜色表示纪元"),
+                word!(lang, "committed", "已提交"),
+            ),
         )
         .explain(
             Symbol::Tile(Fill::Outlined, Tone::Era(0)),
@@ -48,7 +51,20 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
             Symbol::Corner("0".to_owned()),
             Label::or(word!(lang, "leader epoch", "领导者纪元"), word!(lang, "epoch", "纪元")),
         )
-        .explain(Symbol::Pointer(PointerShape::Line, Tone::Plain), word!(lang, "high watermark", "高水位"))
+        .explain(
+            Symbol::Tile(Fill::Outlined, Tone::Bad),
+            Label::or(
+                word!(lang, "problem: see its row", "有问题：见该行说明"),
+                word!(lang, "problem", "有问题"),
+            ),
+        )
+        .explain(
+            Symbol::Pointer(PointerShape::Line, Tone::Plain),
+            Label::or(
+                word!(lang, "high watermark: committed up to here", "高水位：此前的已提交"),
+                word!(lang, "commit point", "高水位"),
+            ),
+        )
         .explain(
             Symbol::Disk,
             Label::or(word!(lang, "flushed to disk", "已刷盘"), word!(lang, "on disk", "已刷盘")),
@@ -59,7 +75,10 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
     picture
         .explain(
             Symbol::Pointer(PointerShape::Triangle, Tone::Contender),
-            word!(lang, "committed offset", "已提交位移"),
+            Label::or(
+                word!(lang, "consumers' saved offset", "消费者保存的位移"),
+                word!(lang, "saved offset", "保存的位移"),
+            ),
         )
         .explain(
             Symbol::Pointer(PointerShape::HollowTriangle, Tone::Contender),
@@ -107,7 +126,10 @@ fn logs(shown: &Shown<'_>, width: Width) -> Block {
     let mut rows: Vec<_> = ids.clone().map(|node| brokers::lane(shown, node, labels_pointers)).collect();
     rows.extend((options.consumers > 0).then(|| group::lane(shown)));
     let lanes = Lanes {
-        axis: word!(lang, "offset", "位移").into(),
+        axis: match width {
+            Width::Wide => word!(lang, "Kafka log offset", "Kafka 日志位移").into(),
+            Width::Narrow => word!(lang, "offset", "位移").into(),
+        },
         columns: shown.offsets().map(|offset| offset.to_string()).collect(),
         rows,
         machines,
@@ -137,10 +159,30 @@ fn broken_rule(moment: &Moment<'_, Queue>) -> Option<Block> {
     let rule = moment.options().first_broken_rule()?;
     let (name, text) = (rule.name, rule_text(rule.name, lang).unwrap_or(rule.meaning).trim());
     let label = Label::or(
-        say!(lang, "Broken on purpose: {text}", "故意违反规则：{text}"),
-        say!(lang, "Broken: {}", "违反规则：{}", name.replace('_', " ")),
+        say!(lang, "Deliberate bug: {text}", "故意引入的缺陷：{text}"),
+        say!(lang, "Deliberate bug: {}", "故意引入的缺陷：{}", bug_in_short(name, lang)),
     );
     Some(Text::new(label).tone(Tone::Bad).block())
+}
+
+fn bug_in_short(rule: &str, lang: Lang) -> &'static str {
+    match rule {
+        "truncate_to_high_watermark" => word!(lang, "followers truncate too much", "跟随者截断过多"),
+        "ignore_epoch_gaps" => word!(lang, "diverged logs pass as equal", "有分歧的日志被当作一致"),
+        "expand_isr_early" => word!(lang, "laggards count as in sync", "落后者被算作同步"),
+        "ignore_pending_isr" => word!(lang, "commits skip a new follower", "提交不等新的跟随者"),
+        "commit_below_min_isr" => word!(lang, "too few copies can commit", "副本不足也能提交"),
+        "trust_restarted_broker" => word!(lang, "a restarted broker may lead", "重启的 broker 仍可当选"),
+        "ignore_broker_epoch" => word!(lang, "a restart goes unnoticed", "忽略跟随者的重启"),
+        "acknowledge_before_commit" => word!(lang, "acknowledges too early", "过早确认"),
+        "accept_duplicates" => word!(lang, "retries are appended again", "重试被再次追加"),
+        "accept_sequence_gaps" => word!(lang, "records may skip ahead", "记录可以插队"),
+        "serve_uncommitted" => word!(lang, "serves uncommitted records", "发出未提交的记录"),
+        "ignore_generation" => word!(lang, "ex-members can save offsets", "旧成员仍能保存位移"),
+        "commit_on_fetch" => word!(lang, "offsets are saved too early", "过早保存位移"),
+        "skip_commit_wait" => word!(lang, "processes before saving", "位移未保存就处理"),
+        _ => word!(lang, "a rule is switched off", "关闭了一条规则"),
+    }
 }
 
 fn broker_name(node: NodeId) -> String {
@@ -149,10 +191,10 @@ fn broker_name(node: NodeId) -> String {
 
 /// One or two records by name, or the first of more.
 fn listed(items: impl IntoIterator<Item = Item>, lang: Lang) -> Option<String> {
-    let mut items = items.into_iter();
+    let mut items = items.into_iter().map(|item| format!("“{item}”"));
     let first = items.next()?;
     Some(match (items.next(), items.next()) {
-        (None, _) => first.to_string(),
+        (None, _) => first,
         (Some(second), None) => say!(lang, "{first}, {second}", "{first}、{second}"),
         (Some(_), Some(_)) => say!(lang, "{first} etc.", "{first} 等"),
     })

@@ -81,6 +81,14 @@ impl<'a> Shown<'a> {
         partition.into_iter().flat_map(|(ledger, _)| ledger.lost_items())
     }
 
+    /// Whether some broker shows a copy of a record that the leader has lost.
+    pub(super) fn shows_lost_record(&self) -> bool {
+        let holds = |replica: &Replica, item| {
+            self.offsets().any(|offset| replica.log.get(offset).is_some_and(|entry| entry.item == item))
+        };
+        self.lost().next().is_some_and(|item| self.replicas.iter().any(|(_, replica)| holds(replica, item)))
+    }
+
     /// One line about a partition that is not shown.
     pub(super) fn summary(&self, number: u8) -> Text {
         let (monitor, lang) = (self.cluster.monitor(), self.lang);

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use lamplight_protocol::NodeId;
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Card, CardStyle, Label, Text};
 use lamplight_scene::{say, word};
@@ -30,6 +31,16 @@ pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
         1 => say!(lang, "producer", "生产者"),
         count => say!(lang, "{count} producers", "{count} 个生产者"),
     };
+    let title: Label = match width {
+        Width::Wide => title.into(),
+        Width::Narrow if options.producers == 1 => Label::or(format!("Kafka {title}"), title),
+        Width::Narrow => Label::or(say!(lang, "Kafka producers", "Kafka 生产者"), title),
+    };
+    let awaited = match options.acks {
+        Acks::Zero => word!(lang, "no waiting", "不等待"),
+        Acks::One => word!(lang, "leader only", "只等领导者"),
+        Acks::All => word!(lang, "all in sync", "等同步副本"),
+    };
     let acks = match options.acks {
         Acks::Zero => "acks = 0",
         Acks::One => "acks = 1",
@@ -37,6 +48,8 @@ pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
     };
     let setting = if options.idempotent {
         Label::or(say!(lang, "{acks}, idempotent", "{acks}，幂等"), acks)
+    } else if width == Width::Narrow {
+        Label::or(say!(lang, "{acks}: {awaited}", "{acks}：{awaited}"), acks)
     } else {
         acks.into()
     };
@@ -50,7 +63,7 @@ pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
     let pending = || producers.iter().flat_map(|producer| producer.unacknowledged());
     let done = match producers.as_slice() {
         [producer] => producer.settled().checked_sub(1).map(|last| match last {
-            0 => record_name(0),
+            0 => format!("“{}”", record_name(0)),
             _ => format!("{}–{}", record_name(0), record_name(last)),
         }),
         _ => None,
@@ -63,16 +76,25 @@ pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
         ),
     });
     let waiting = listed(pending(), lang).map(|items| {
-        Label::or(
-            say!(lang, "{items} unacknowledged", "{items} 未获确认"),
-            say!(lang, "waits: {items}", "等待 {items}"),
-        )
+        Label::or(say!(lang, "{items} unacknowledged", "{items} 未获确认"), say!(lang, "waiting", "等待中"))
     });
     let mut texts = vec![Text::new(setting)];
     if width == Width::Narrow {
         texts.push(Text::new(waiting.or(done).unwrap_or_default()));
     } else {
-        let lost = listed(shown.lost(), lang).map(|items| say!(lang, "lost: {items}", "已丢失：{items}"));
+        let meaning = match options.acks {
+            Acks::Zero => word!(lang, "waits for no broker", "不等待任何 broker"),
+            Acks::One => word!(lang, "waits for the leader only", "只等待领导者"),
+            Acks::All => word!(lang, "waits for in-sync brokers", "等待所有同步副本"),
+        };
+        texts.push(Text::new(Label::or(meaning, awaited)));
+        let lost = listed(shown.lost(), lang).map(|items| match shown.shows_lost_record() {
+            true => Label::or(say!(lang, "the leader lacks {items}", "领导者缺少 {items}"), ""),
+            false => Label::or(
+                say!(lang, "lost: {items}", "已丢失：{items}"),
+                word!(lang, "data lost", "数据丢失"),
+            ),
+        });
         texts.push(Text::new(done.unwrap_or_default()).bold());
         texts.push(match lost {
             Some(lost) => Text::new(lost).tone(Tone::Bad).bold(),
@@ -99,13 +121,18 @@ pub(super) fn controller(shown: &Shown<'_>, width: Width) -> Block {
     };
     let (in_sync, needed) = (state.isr.len(), options.min_insync_replicas);
     let isr = Text::new(Label::or(
-        say!(lang, "{in_sync} in sync (ISR), min. {needed}", "同步副本（ISR）{in_sync}，至少 {needed}"),
-        say!(lang, "{in_sync} in sync, min. {needed}", "同步 {in_sync}，至少 {needed}"),
+        say!(
+            lang,
+            "{in_sync} broker{} in sync (min. {needed})",
+            "{in_sync} 个同步副本，至少 {needed} 个{:.0}",
+            plural(in_sync)
+        ),
+        say!(lang, "in sync: {in_sync} of {}", "同步：{in_sync} / {}", options.replication_factor),
     ));
     let policy = if options.unclean_election {
         Some(Label::or(
-            word!(lang, "unclean election is on", "允许非同步选举"),
-            word!(lang, "unclean election", "非同步选举"),
+            word!(lang, "unsafe: any broker may lead", "不安全：未同步者也可当选"),
+            word!(lang, "unsafe election", "不安全的选举"),
         ))
     } else {
         options.elect_last_known_leader.then(|| {
@@ -129,5 +156,6 @@ pub(super) fn clients(shown: &Shown<'_>) -> Option<Block> {
         count => say!(lang, "{count} clients", "{count} 个客户端"),
     };
     let addresses = clients.iter().map(|client| Address::Client(client.id));
-    Some(Card::new(addresses, title).style(CardStyle::Supporting).block().aside())
+    let job = Label::or(word!(lang, "feeds the producer", "向生产者提供记录"), "");
+    Some(Card::new(addresses, title).status(job, Tone::Plain).style(CardStyle::Supporting).block().aside())
 }
