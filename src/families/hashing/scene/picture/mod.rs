@@ -9,20 +9,46 @@ mod walk;
 
 use std::sync::Arc;
 
+use lamplight_protocol::RuleName;
 use lamplight_scene::circle::Placed;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Glyph, Label, Part, Picture, Symbol};
-use lamplight_scene::word;
+use lamplight_scene::picture::{Block, Fill, Glyph, Label, Part, Picture, PointerShape, Symbol, Text};
+use lamplight_scene::{say, word};
 use lamplight_sim::{ClusterSetup, Intervention};
 
 use super::circle::has_ranges;
-use crate::protocol::store::{Dynamo, Place, key_name};
+use super::properties::rule_text;
+use crate::protocol::store::{Dynamo, Place, Rule, key_name};
 
 /// The most keys that are listed by name.
 const NAMED_KEYS_MAX: usize = 6;
 
 pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
+    let picture = of_setup(moment);
+    let Some(bug) = bug(moment) else { return picture };
+    Picture { root: Block::column(vec![bug.block(), picture.root]).gaps(0, 2), ..picture }
+}
+
+/// What the first broken rule does.
+fn bug(moment: &Moment<'_, Dynamo>) -> Option<Text> {
+    let (rules, lang) = (moment.options().break_rules, moment.lang);
+    let is_broken = |rule: &&RuleName| {
+        let mut with_it = rules;
+        with_it.break_rule(rule.index);
+        with_it == rules
+    };
+    let rule = Rule::NAMES.iter().find(is_broken)?;
+    let text = rule_text(rule.name, lang).unwrap_or(rule.meaning).trim();
+    let short = match rule.name {
+        "range_handed_over_before_it_arrived" => word!(lang, "takes over keys too early", "过早接管键"),
+        _ => word!(lang, "a rule is switched off", "关闭了一条规则"),
+    };
+    let label = |text| say!(lang, "Deliberate bug: {text}", "故意引入的缺陷：{text}");
+    Some(Text::new(Label::or(label(text), label(short))).tone(Tone::Bad))
+}
+
+fn of_setup(moment: &Moment<'_, Dynamo>) -> Picture {
     let setup = moment.cluster.setup();
     let scripted = scripted_keys(setup);
     let is_about_one_key =
@@ -57,7 +83,7 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
     let is_ring = has_ranges(moment.options().algorithm);
     let keys = if is_ring { Part::Keys.into() } else { buckets::block(moment, placed) };
     let shares = shares::of_keys(moment, placed);
-    let mut picture = Picture::new(Block::flow(vec![keys.weight(2), shares.weight(3)]).gaps(100, 8));
+    let mut picture = Picture::new(Block::flow(vec![keys.weight(2), shares.weight(3)]).gaps(120, 8));
     if is_ring {
         let meaning = Label::or(
             word!(lang, "a key; each arc is a range of one node", "一个键；每段弧是一个节点的区间"),
@@ -69,10 +95,13 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
     }
     picture
         .explain(
-            Symbol::Tile(Fill::Filled, Tone::Plain),
-            Label::or(word!(lang, "keys that stay", "不迁移的键"), word!(lang, "stay", "不迁移")),
+            Symbol::Tile(Fill::Filled, Tone::Owner(0)),
+            Label::or(
+                word!(lang, "keys that stay; color: node", "不迁移的键；颜色表示节点"),
+                word!(lang, "stay", "不迁移"),
+            ),
         )
         .explain(Symbol::Tile(Fill::Solid, Tone::Leader), word!(lang, "moved here", "已迁入"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Leader), word!(lang, "yet to arrive", "尚未到达"))
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Absent), word!(lang, "given up", "让出"))
+        .explain(Symbol::Pointer(PointerShape::Line, Tone::Plain), word!(lang, "mean", "平均"))
 }

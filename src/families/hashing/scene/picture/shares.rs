@@ -5,7 +5,6 @@ use std::iter::repeat_n;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::circle::{Placed, ratio_text};
-use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{
@@ -117,10 +116,10 @@ fn condition(
         Status::Member if share.missing > 0 && !node.is_recovering() => short(
             say!(
                 lang,
-                "is primary of {} key{} that it lacks",
-                "是 {} 个键的主节点，却没有它们{:.0}",
+                "still lacks {} of its {} keys",
+                "仍缺 {} 个键（共 {} 个）",
                 share.missing,
-                plural(share.missing)
+                share.after()
             ),
             &say!(lang, "lacks {}", "缺 {} 个", share.missing),
             Tone::Bad,
@@ -150,15 +149,14 @@ fn condition(
 
 pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
     let (options, lang, shares) = (moment.options(), moment.lang, shares(moment, placed));
-    let longest = shares.iter().map(|share| share.after() + share.given_up).max().unwrap_or(0);
-    let (unit, keys, members) =
-        (longest.div_ceil(COLUMNS).max(1), placed.keys.len(), placed.members.then.len());
+    let (keys, members) = (placed.keys.len(), placed.members.then.len());
+    let longest = shares.iter().map(|share| share.after()).max().unwrap_or(0);
+    let unit = longest.div_ceil(COLUMNS).max(1);
     let row = |(id, share): (NodeId, &Share)| {
         let segments = [
             (share.kept - share.unfilled, Fill::Filled, Tone::Owner(id.0)),
             (share.arrived, Fill::Solid, Tone::Leader),
             (share.awaited + share.unfilled, Fill::Outlined, Tone::Leader),
-            (share.given_up, Fill::Outlined, Tone::Absent),
         ];
         let (before, after) = (share.kept + share.given_up, share.after());
         let count = if placed.has_change() { format!("{before} → {after}") } else { after.to_string() };
@@ -187,28 +185,32 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
         Lane::new(Some(Address::Node(id)), name, bar(&segments, unit)).note(note, tone)
     };
     let rows: Vec<Lane> = moment.node_ids().zip(&shares).map(row).collect();
-    let counted = say!(lang, "Keys per node", "各节点的键数");
+    let counted = say!(lang, "Dynamo: keys per node", "Dynamo：各节点的键数");
+    let scale = if placed.has_change() {
+        say!(
+            lang,
+            "before → after (bar: after, 1 tile ≈ {unit})",
+            "变更前 → 后（条形为变更后，每格约 {unit} 个）"
+        )
+    } else {
+        say!(lang, "1 tile ≈ {unit}", "每格约 {unit} 个")
+    };
+    let text = say!(lang, "Dynamo: keys per primary, {scale}", "Dynamo：各主节点的键数，{scale}");
     let title = match options.settings().virtual_nodes {
         Some(count) => Label::or(
-            say!(
-                lang,
-                "Keys per node, as primary (1 tile = {unit}) · virtual nodes: {count}",
-                "各节点作为主节点的键数（每格 {unit} 个） · 虚拟节点：{count}"
-            ),
-            say!(lang, "{counted} · virtual nodes: {count}", "{counted} · 虚拟节点：{count}"),
+            say!(lang, "{text} · virtual nodes: {count}", "{text} · 虚拟节点：{count}"),
+            say!(lang, "Dynamo keys · virtual nodes: {count}", "Dynamo 键数 · 虚拟节点：{count}"),
         ),
-        None => Label::or(
-            say!(
-                lang,
-                "Keys per node, as primary (1 tile = {unit})",
-                "各节点作为主节点的键数（每格 {unit} 个）"
-            ),
-            counted,
-        ),
+        None => Label::or(text, say!(lang, "{counted} (tile ≈ {unit})", "{counted}（每格约 {unit}）")),
     };
     let lanes = Lanes { title, lines: Some(even_share(moment, keys, members, unit)), rows, ..empty() };
     let wide = if moment.cluster.setup().nodes <= CARDS_MAX {
-        Lanes { machines: true, ..lanes.clone() }.block()
+        let mut cards = Lanes { machines: true, ..lanes.clone() };
+        // The first card's partition tag takes the place of the line's label.
+        if !moment.cluster.network().is_whole() {
+            cards.lines.iter_mut().flatten().for_each(|line| line.label = Label::default());
+        }
+        cards.block()
     } else {
         shared_card(moment, lanes.clone(), WIDE_ROWS_MAX)
     };
@@ -253,7 +255,8 @@ fn narrow(moment: &Moment<'_, Dynamo>, mut lanes: Lanes) -> Block {
         let short = row.note.short.as_deref().unwrap_or_default();
         Text::new(Label::or(format!("{id} {}", row.note.text), format!("{id} {short}"))).tone(row.note_tone)
     });
-    shorten(moment, &mut lanes, NARROW_ROWS_MAX);
+    // The line about a broken rule takes the place of a row.
+    shorten(moment, &mut lanes, NARROW_ROWS_MAX - usize::from(moment.options().break_rules.any()));
     let lanes = Lanes { name_width: 104, tile_width: 7, ..lanes };
     Block::column(vec![lanes.block(), remark.unwrap_or_else(|| Text::new("")).block()]).gaps(0, 2)
 }

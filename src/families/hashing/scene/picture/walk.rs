@@ -12,7 +12,7 @@ use lamplight_sim::Address;
 
 use super::copies::{self, Copies, value};
 use super::shares;
-use crate::protocol::store::{Dynamo, Options, Place, Siblings};
+use crate::protocol::store::{Dynamo, Options, Place, Siblings, Version};
 use crate::scene::circle::has_ranges;
 use crate::scene::command_text;
 use crate::scene::key::vector_text;
@@ -144,7 +144,7 @@ impl Walk<'_> {
             Some(siblings) if siblings.len() > 2 => {
                 vec![tile(&say!(lang, "{} values", "{} 个值", siblings.len()))]
             }
-            Some(siblings) => siblings.iter().map(|version| tile(value(version, lang))).collect(),
+            Some(siblings) => siblings.iter().map(|version| tile(&self.name(version))).collect(),
             None if rank.is_some() && copies.is_behind(node) => {
                 vec![Tile::new(word!(lang, "missing", "缺失"), Fill::Outlined, Tone::Bad)]
             }
@@ -160,6 +160,19 @@ impl Walk<'_> {
         }
         let (address, name) = (Some(Address::Node(node)), node.to_string());
         Some(RingStop { position: self.position(node)?, address, name, tone, caption, tiles })
+    }
+
+    /// A workload's values are random numbers that only seem to have an order, so they are named by their age.
+    fn name(&self, version: &Version) -> String {
+        let (latest, lang) = (&self.copies.latest, self.moment.lang);
+        if self.moment.cluster.setup().workload.is_none() || version.is_deleted {
+            return value(version, lang).to_owned();
+        }
+        match latest.iter().position(|other| other.dot == version.dot) {
+            None => say!(lang, "old value", "旧值"),
+            Some(_) if latest.len() == 1 => say!(lang, "new value", "新值"),
+            Some(place) => say!(lang, "sibling {}", "并发值 {}", place + 1),
+        }
     }
 
     fn requests(&self, node: NodeId) -> u64 {
@@ -198,13 +211,13 @@ impl Walk<'_> {
         let quorums = Label::or(
             say!(
                 lang,
-                "N = {replicas} replicas. A write waits for W = {write_quorum}, a read for R = {read_quorum}.",
-                "N = {replicas} 个副本。写入等待 W = {write_quorum} 个，读取等待 R = {read_quorum} 个。"
+                "Dynamo: N = {replicas} replicas. A write waits for W = {write_quorum}, a read for R = {read_quorum}.",
+                "Dynamo：N = {replicas} 个副本。写入等待 W = {write_quorum} 个，读取等待 R = {read_quorum} 个。"
             ),
             say!(
                 lang,
-                "N = {replicas} replicas, write W = {write_quorum}, read R = {read_quorum}",
-                "N = {replicas} 个副本，写 W = {write_quorum}，读 R = {read_quorum}"
+                "Dynamo: N={replicas} copies, write W={write_quorum}, read R={read_quorum}",
+                "Dynamo：N={replicas} 个副本，写 W={write_quorum}，读 R={read_quorum}"
             ),
         );
         let mut texts = vec![Text::new(quorums).bold(), self.guarantee(), self.obstacle()];
@@ -234,10 +247,16 @@ impl Walk<'_> {
             let writer = version.dot.writer.node;
             let short = say!(lang, "written through {writer}", "经 {writer} 写入");
             Text::new(Label::or(
-                say!(lang, "“{}”, {short}: {vector}", "“{}”，{short}：{vector}", value(version, lang)),
+                say!(lang, "“{}”, {short}: {vector}", "“{}”，{short}：{vector}", self.name(version)),
                 short,
             ))
         }));
+        let reading = word!(
+            lang,
+            "A vector such as [n1: 2] covers n1's writes up to number 2.",
+            "向量 [n1: 2] 表示涵盖n1 序号不超过 2 的写入。"
+        );
+        texts.insert(1, Text::new(Label::or(reading, "")));
         let count = latest.len();
         let remark = Label::or(
             say!(
@@ -267,7 +286,14 @@ impl Walk<'_> {
         } else if self.shows_load {
             Text::new(word!(lang, "No bound on a node's share of the reads", "节点承担的读请求没有上限"))
         } else if options.sloppy_quorum {
-            Text::new(word!(lang, "Sloppy quorum: fallback nodes count too", "宽松法定人数：后备节点也计入"))
+            Text::new(Label::or(
+                word!(
+                    lang,
+                    "Sloppy quorum: a hint, a copy kept for an unreachable replica, counts too",
+                    "宽松法定人数：后备节点替不可达的副本暂存写入，也计入"
+                ),
+                word!(lang, "Hint: a copy kept for an unreachable replica", "后备节点替不可达的副本暂存写入"),
+            ))
         } else if options.quorums_intersect() {
             Text::new(word!(lang, "R + W > N: reads and writes overlap", "R + W > N：读写必相交"))
                 .tone(Tone::Good)
@@ -286,15 +312,20 @@ impl Walk<'_> {
         let Some(node) = self.order.iter().copied().max_by_key(|node| cut_off(*node).count()) else {
             return Text::new("");
         };
-        let names: Vec<String> =
-            cut_off(node).collect::<NodeSet>().iter().map(|node| node.to_string()).collect();
-        if names.is_empty() {
+        let far: NodeSet = cut_off(node).collect();
+        if far.is_empty() {
             return Text::new("");
         }
-        let (count, names) = (names.len(), names.join(if lang == Lang::En { ", " } else { "、" }));
+        let near: NodeSet =
+            self.order.iter().copied().filter(|other| cut_off(*other).collect::<NodeSet>() == far).collect();
+        let names = |nodes: NodeSet| {
+            let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
+            names.join(if lang == Lang::En { ", " } else { "、" })
+        };
+        let (near, far) = (names(near), names(far));
         Text::new(Label::or(
-            say!(lang, "Partition: {node} cannot reach {names}", "网络分区：{node} 无法到达 {names}"),
-            say!(lang, "{node} cannot reach {count} nodes", "{node} 无法到达 {count} 个节点"),
+            say!(lang, "Partition: {near} cannot reach {far}", "网络分区：{near} 无法到达 {far}"),
+            say!(lang, "{near} cannot reach {far}", "{near} 无法到达 {far}"),
         ))
         .tone(Tone::Bad)
     }
@@ -307,7 +338,7 @@ fn clients(moment: &Moment<'_, Dynamo>) -> Option<Block> {
         Some((id, request)) => {
             Label::or(format!("{id}: {}", command_text(&request.command)), word!(lang, "waiting", "等待中"))
         }
-        None => word!(lang, "no request in flight", "没有在途请求").into(),
+        None => word!(lang, "none is waiting", "都没有在等待").into(),
     };
     let card =
         Card::new(clients.iter().map(|client| Address::Client(client.id)), word!(lang, "clients", "客户端"));
