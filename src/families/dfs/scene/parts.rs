@@ -71,12 +71,36 @@ pub(super) fn broken_rule<P: Portray>(break_rules: &impl Serialize, lang: Lang) 
     let switches = serde_json::to_value(break_rules).ok()?;
     let name = P::RULES.iter().map(|rule| rule.name).find(|name| switches.get(name) == Some(&true.into()))?;
     let meaning = P::rule_text(name, lang)?;
+    let brief = brief(name, lang).unwrap_or(meaning);
     let label = label!(
         lang,
-        "Broken rule: {meaning}",
-        "被破坏的规则：{meaning}",
-        "Broken rule: {name}",
-        "被破坏的规则：{name}"
+        "Deliberate bug: {meaning}",
+        "故意引入的缺陷：{meaning}",
+        "Deliberate bug: {brief}",
+        "故意引入的缺陷：{brief}"
     );
     Some(Text::new(label).tone(Tone::Bad).centered().block().secondary())
+}
+
+/// A broken rule in a few words, for a narrow stage.
+fn brief(rule: &str, lang: Lang) -> Option<&'static str> {
+    Some(match rule {
+        "ack_before_downstream" => word!(lang, "packets acknowledged early", "过早确认数据包"),
+        "keep_generation_stamp" => word!(lang, "recovery keeps the old stamp", "恢复时沿用旧世代戳"),
+        "accept_older_stamp" => word!(lang, "stamps can go backward", "世代戳可以倒退"),
+        "hsync_without_fsync" => word!(lang, "syncs never reach the disk", "同步写入不落盘"),
+        "grant_second_lease" => word!(lang, "two writers share a file", "两个写入者同写一个文件"),
+        "skip_block_recovery" => word!(lang, "block recovery is skipped", "跳过块恢复"),
+        "recover_longest" => word!(lang, "recovery picks the longest", "恢复时选择最长的副本"),
+        "recover_without_fencing" => word!(lang, "old writer is not stopped", "不阻止原写入者"),
+        "ignore_checksums" => word!(lang, "checksums are ignored", "不验证校验和"),
+        "ignore_racks" => word!(lang, "placement ignores racks", "放置副本不考虑机架"),
+        "skip_edit_sync" => word!(lang, "the edit log is not synced", "编辑日志不落盘"),
+        "skip_dirty_mark" => word!(lang, "files are not marked dirty", "不把文件标记为脏"),
+        "skip_blame" => word!(lang, "missed writes go unrecorded", "不记录错过的写入"),
+        "read_blamed_brick" => word!(lang, "reads use blamed bricks", "读取被指责的砖块"),
+        "write_without_source" => word!(lang, "writes need no trusted copy", "没有可信副本也写入"),
+        "ignore_locks" => word!(lang, "bricks ignore locks", "砖块无视锁"),
+        _ => return None,
+    })
 }

@@ -20,14 +20,22 @@ fn assert_says<P: Portray>(scenario: &str, present: &[&str], absent: &str) {
 #[test]
 fn hdfs_shows_lost_bytes_and_missing_replicas() {
     let sound = "No acknowledged byte lost";
-    assert_says::<Hdfs>("hdfs/early-ack", &["A replica lacks acknowledged bytes", "1 → 3 → 4"], sound);
-    assert_says::<Hdfs>("hdfs/power-cut", &["1 acknowledged byte lost"], sound);
-    assert_says::<Hdfs>("hdfs/rack-lost", &["b1 is under-replicated: 2 of 3", sound], "is missing");
+    assert_says::<Hdfs>("hdfs/early-ack", &["A replica lacks acknowledged bytes", "n3 → n5 → n6"], sound);
+    assert_says::<Hdfs>("hdfs/power-cut", &["1 acknowledged byte lost in a crash"], sound);
+    assert_says::<Hdfs>(
+        "hdfs/rack-lost",
+        &["b1 is under-replicated: 2 of 3", "b2: knows of only 2", sound],
+        "is missing",
+    );
 }
 
 #[test]
 fn gluster_tells_a_split_brain_from_an_unreachable_source() {
-    let split = "Split brain: every copy is blamed";
+    let split = "Split brain: each copy missed a write";
     assert_says::<Gluster>("gluster/split-brain", &[split, "“cat”", "“dog”"], "copies agree");
-    assert_says::<Gluster>("gluster/arbiter", &["write “dog” failed: no trusted copy"], split);
+    assert_says::<Gluster>(
+        "gluster/arbiter",
+        &["write “dog” failed: no trusted copy", "prevents a split brain"],
+        split,
+    );
 }

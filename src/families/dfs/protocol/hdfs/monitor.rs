@@ -282,6 +282,12 @@ impl HdfsMonitor {
         before_cut.map_or(self.acknowledged(block), |lengths| lengths.acknowledged)
     }
 
+    /// Whether a block that was cut short had lost bytes in a DataNode's crash.
+    #[cfg(feature = "scene")]
+    pub(crate) fn has_crash_loss(&self) -> bool {
+        self.accounts.values().any(|account| account.before_cut.is_some() && account.crash_stamp > 0)
+    }
+
     /// The lost bytes that are known never to have been covered by an hsync.
     #[cfg(feature = "scene")]
     pub(crate) fn lost_unsynced(&self) -> u64 {

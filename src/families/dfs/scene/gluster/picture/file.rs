@@ -55,6 +55,37 @@ impl Set {
         Set { number, bricks, file, files: names.len() }
     }
 
+    /// A longer verdict with the cause, for a volume whose only set has the whole width.
+    pub(super) fn explanation(&self, moment: &Moment) -> Option<Note> {
+        let (lang, options) = (moment.lang, moment.options());
+        let file = self.file.as_ref().filter(|_| options.sets(moment.cluster.setup().nodes) == 1)?;
+        if file.health == Health::Split {
+            let label = label!(
+                lang,
+                "Split brain: each brick missed a write that another accepted, so no copy can be trusted",
+                "脑裂：每个砖块都错过了别的砖块接受的写入，因此没有可信的副本",
+                "Split brain: each copy missed a write",
+                "脑裂：每个副本都错过了写入"
+            );
+            return Some(Note::new(label, Tone::Bad));
+        }
+        let is_up = |brick| moment.cluster.node(brick).is_some();
+        let is_vetoed = |brick| file.accusers(moment, brick).iter().any(|other| options.is_arbiter(other));
+        let is_guarded = options.quorum
+            && options.break_rules == Default::default()
+            && !file.sources.is_empty()
+            && !file.sources.iter().any(is_up)
+            && self.bricks.iter().any(|brick| is_up(brick) && is_vetoed(brick));
+        let label = label!(
+            lang,
+            "The trusted copy (the source) is down. Even with a quorum, writes are refused: that prevents a split brain",
+            "可信的副本（源）已宕机。即使达到法定人数也拒绝写入，以防止脑裂",
+            "Safe: no writes without a trusted copy",
+            "安全：没有可信副本就拒绝写入"
+        );
+        is_guarded.then(|| Note::new(label, Tone::Contender))
+    }
+
     pub(super) fn verdict(&self, moment: &Moment) -> Note {
         let lang = moment.lang;
         let Some(file) = &self.file else {

@@ -7,8 +7,8 @@ mod sets;
 use file::Set;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Fill, Picture, Symbol, Text};
-use lamplight_scene::word;
+use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol, Text};
+use lamplight_scene::{say, word};
 
 use crate::protocol::gluster::transaction::Transaction;
 use crate::protocol::gluster::{Gluster, Role};
@@ -27,14 +27,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
         Block::column(vec![mounts::narrow(moment, &sets), sets::narrow(moment, &sets)])
             .gaps(0, if sets.len() == 1 { 32 } else { 8 }),
     );
-    let quorum = match (options.quorum, options.replica) {
-        (false, _) => {
-            word!(lang, "No quorum: one brick can accept a write", "无法定人数：一个砖块即可接受写入")
-        }
-        (true, 2) => word!(lang, "Quorum: the first brick of the set", "法定人数：副本集的第一个砖块"),
-        (true, _) => word!(lang, "Quorum: 2 of a set's 3 bricks", "法定人数：副本集 3 个砖块中的 2 个"),
-    };
-    let mut column = vec![stage, Text::new(quorum).centered().block().secondary()];
+    let mut column = vec![stage, Text::new(quorum(moment)).centered().block().secondary()];
     column.extend(broken_rule::<Gluster>(&options.break_rules, lang));
     Picture::new(Block::column(column).gaps(0, 4))
         .explain(
@@ -61,6 +54,56 @@ pub(super) fn picture(moment: &Moment) -> Picture {
                 "过时或被指责"
             ),
         )
+        .explain(
+            Symbol::Sample(say!(lang, "blames", "指责")),
+            word!(lang, "says it missed a write", "称对方错过写入"),
+        )
+}
+
+/// The system, and what it requires of a write.
+fn quorum(moment: &Moment) -> Label {
+    let (options, lang) = (moment.options(), moment.lang);
+    let (rule, brief) = match (options.quorum, options.replica) {
+        (false, _) => (
+            word!(
+                lang,
+                "Quorum is turned off (unsafe): one brick alone can accept a write",
+                "法定人数已关闭（不安全）：单个砖块即可接受写入"
+            ),
+            word!(lang, "quorum is turned off (unsafe)", "法定人数已关闭（不安全）"),
+        ),
+        (true, 2) => (
+            word!(
+                lang,
+                "Quorum: a write needs the first brick of its set",
+                "法定人数：写入需要副本集的第一个砖块"
+            ),
+            word!(lang, "a write needs its set's first brick", "写入需要副本集的第一个砖块"),
+        ),
+        _ if options.set(0).iter().any(|brick| options.is_arbiter(brick)) => (
+            word!(
+                lang,
+                "A write needs 2 of 3 bricks. The arbiter only records who missed a write",
+                "写入需要 3 个砖块中的 2 个。仲裁砖块只记录谁错过了写入"
+            ),
+            word!(lang, "the arbiter only records missed writes", "仲裁砖块只记录谁错过了写入"),
+        ),
+        _ => (
+            word!(
+                lang,
+                "Quorum: a write needs 2 of its set's 3 bricks",
+                "法定人数：写入需要副本集 3 个砖块中的 2 个"
+            ),
+            word!(lang, "a write needs 2 of 3 bricks", "写入需要 3 个砖块中的 2 个"),
+        ),
+    };
+    label!(
+        lang,
+        "GlusterFS: mounts write files to bricks (storage servers). {rule}",
+        "GlusterFS：挂载点把文件写入砖块（存储服务器）。{rule}",
+        "GlusterFS: {brief}",
+        "GlusterFS：{brief}"
+    )
 }
 
 /// Bricks by their numbers, from 1.

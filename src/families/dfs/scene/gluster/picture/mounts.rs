@@ -92,7 +92,7 @@ fn result(moment: &Moment, node: NodeId) -> Note {
     let (label, tone) = match (answer, goal) {
         (Answer::Failed(error), _) => {
             let cause = match error {
-                Error::NoQuorum => word!(lang, "no quorum", "不足法定人数"),
+                Error::NoQuorum => word!(lang, "quorum not met", "不足法定人数"),
                 Error::NoSource => word!(lang, "no trusted copy", "没有可信副本"),
                 Error::SplitBrain => word!(lang, "split brain", "脑裂"),
                 Error::Refused | Error::Invalid => word!(lang, "refused", "被拒绝"),
@@ -121,7 +121,7 @@ fn result(moment: &Moment, node: NodeId) -> Note {
             Tone::Good,
         ),
         (_, Goal::Write(text)) => (
-            label!(lang, "wrote “{text}” to {file}", "已把“{text}”写入 {file}", "write done", "已写入"),
+            label!(lang, "wrote “{text}” to “{file}”", "已把“{text}”写入“{file}”", "write done", "已写入"),
             Tone::Good,
         ),
         _ => (Label::default(), Tone::Plain),
@@ -170,7 +170,7 @@ fn tally(moment: &Moment, node: NodeId, set: &Set) -> Tally {
         title: Label::default(),
         votes: set.bricks.iter().map(vote).collect(),
         needed: 2,
-        threshold: word!(lang, "quorum: 2 of 3", "法定人数：2/3").into(),
+        threshold: word!(lang, "2 needed", "需要 2 个").into(),
         tone: Tone::Member,
     }
 }

@@ -41,10 +41,10 @@ fn title(moment: &Moment, set: &Set) -> Label {
     if sets == 1 {
         return label!(
             lang,
-            "replica set · file {name}{others}",
-            "副本集 · 文件 {name}{others}",
-            "file {name}",
-            "文件 {name}"
+            "bricks (storage servers) with copies of file “{name}”{others}",
+            "砖块（存储服务器）上文件“{name}”的副本{others}",
+            "storage servers · file “{name}”",
+            "存储服务器 · 文件“{name}”"
         );
     }
     label!(
@@ -87,10 +87,9 @@ fn zone(moment: &Moment, set: &Set, weight: u8) -> Block {
     let cards = set.bricks.iter().map(|node| brick(moment, set.file.as_ref(), node).weight(weight));
     let mut zone = Card::new([], title(moment, set)).style(CardStyle::Zone);
     zone.body.extend(placement(moment, set));
-    zone.with(
-        Block::column(vec![spaced(cards), set.verdict(moment).text().bold().centered().block()]).gaps(0, 10),
-    )
-    .block()
+    let verdict = set.explanation(moment).unwrap_or_else(|| set.verdict(moment));
+    zone.with(Block::column(vec![spaced(cards), verdict.text().bold().centered().block()]).gaps(0, 10))
+        .block()
 }
 
 fn brick(moment: &Moment, file: Option<&File>, node: NodeId) -> Block {
@@ -180,9 +179,14 @@ fn status(moment: &Moment, file: Option<&File>, node: NodeId) -> Note {
 }
 
 fn accusation(moment: &Moment, file: &File, node: NodeId) -> Option<Note> {
-    let others = bricks(moment, blamed(node, file.copy(node)?, moment.options()));
-    let label =
-        label!(moment.lang, "blames brick {others}", "指责砖块 {others}", "blames {others}", "指责 {others}");
+    let (lang, targets) = (moment.lang, blamed(node, file.copy(node)?, moment.options()));
+    let (others, s) = (bricks(moment, targets), plural(targets.iter().count()));
+    let short = match Vec::from_iter(targets.iter()).as_slice() {
+        [only] => say!(lang, "blames {only}", "指责 {only}"),
+        [_, _] => say!(lang, "blames two", "指责两个"),
+        _ => say!(lang, "blames all", "指责全部"),
+    };
+    let label = Label::or(say!(lang, "blames brick{s} {others}", "指责砖块 {others}"), short);
     (!others.is_empty()).then(|| Note::new(label, Tone::Contender))
 }
 

@@ -13,7 +13,7 @@ use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol};
 use lamplight_scene::{Portray, say, word};
 
 use crate::protocol::hdfs::Hdfs;
-use crate::scene::parts::{Note, broken_rule, clients, numbers, spaced};
+use crate::scene::parts::{Note, broken_rule, clients, spaced};
 
 type Moment<'a> = lamplight_scene::moment::Moment<'a, Hdfs>;
 
@@ -41,6 +41,10 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     }
     picture
         .explain(
+            Symbol::Sample("b1".to_owned()),
+            label!(lang, "block (stamp: its version)", "块（世代戳即其版本）", "block", "块"),
+        )
+        .explain(
             Symbol::Tile(Fill::Outlined, Tone::Good),
             label!(lang, "byte not yet acknowledged", "尚未确认的字节", "not acknowledged", "未确认"),
         )
@@ -56,9 +60,8 @@ pub(super) fn picture(moment: &Moment) -> Picture {
         .explain(Symbol::Disk, word!(lang, "on disk", "已落盘"))
 }
 
-/// DataNodes by their numbers, from 1.
-fn data_nodes(moment: &Moment, nodes: impl IntoIterator<Item = NodeId>, separator: &str) -> String {
-    numbers(nodes, moment.options().writers + 1, separator)
+fn addresses(nodes: impl IntoIterator<Item = NodeId>, separator: &str) -> String {
+    Vec::from_iter(nodes.into_iter().map(|node| node.to_string())).join(separator)
 }
 
 /// The worst thing that is true now. If nothing is wrong, what has been repaired.
@@ -73,16 +76,36 @@ fn verdict(moment: &Moment, blocks: &Blocks) -> Note {
         if monitor.lost_unsynced() < lost {
             return Note::new(text, Tone::Bad);
         }
-        let label = label!(
-            lang,
-            "{text}: written with hflush, which does not sync to disk",
-            "{text}：它们由 hflush 写入，而 hflush 不落盘",
-            "{text}: no hsync",
-            "{text}：未 hsync"
-        );
+        let label = if monitor.has_crash_loss() {
+            label!(
+                lang,
+                "{text} in a crash: the write (hflush) had reached memory, but not the disk",
+                "崩溃导致{text}：写入（hflush）只到达内存，尚未落盘",
+                "A crash lost {lost} byte{s} not yet on disk",
+                "崩溃丢失了 {lost} 个未落盘的字节"
+            )
+        } else {
+            label!(
+                lang,
+                "{text}: written with hflush, which does not sync to disk",
+                "{text}：它们由 hflush 写入，而 hflush 不落盘",
+                "{text}",
+                "{text}"
+            )
+        };
         return Note::new(label, Tone::Bad);
     }
     if writers::has_wrong_read(moment) {
+        if blocks.shown.iter().any(is_short) {
+            let label = label!(
+                lang,
+                "A read returned wrong data. A replica lacks bytes, yet has the current stamp",
+                "读取返回了错误的数据。有副本缺少字节，却带着最新的世代戳",
+                "Wrong read: short replica, current stamp",
+                "读取出错：副本不完整，世代戳却最新"
+            );
+            return Note::new(label, Tone::Bad);
+        }
         return Note::new(word!(lang, "A read returned wrong data", "读取返回了错误的数据"), Tone::Bad);
     }
     if blocks.shown.iter().any(is_short) {

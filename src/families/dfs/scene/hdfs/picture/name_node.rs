@@ -2,16 +2,16 @@
 
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, CardStyle};
-use lamplight_scene::{say, word};
 
-use super::blocks::{Blocks, ROWS, Shown};
-use super::{Moment, data_nodes};
+use super::blocks::{Blocks, ROWS, Shown, replica};
+use super::{Moment, addresses};
 use crate::protocol::hdfs::block::Lease;
-use crate::protocol::hdfs::{Hdfs, NAME_NODE};
+use crate::protocol::hdfs::{Chunk, Hdfs, NAME_NODE, ReplicaState};
 use crate::scene::parts::{self, Note, comma};
 
 pub(super) fn card(moment: &Moment, blocks: &Blocks) -> Block {
-    let mut card = parts::card(NAME_NODE, "NameNode", status(moment, blocks)).style(CardStyle::Supporting);
+    let mut card =
+        parts::card(NAME_NODE, "HDFS NameNode", status(moment, blocks)).style(CardStyle::Supporting);
     let line = |row: usize| blocks.shown.get(row).and_then(|block| belief(moment, blocks, block));
     let lines = (0..ROWS).map(|row| line(row).unwrap_or_else(Note::empty).text().block());
     card = card.with(Block::column(lines.collect()).gaps(0, 0));
@@ -22,7 +22,7 @@ fn status(moment: &Moment, blocks: &Blocks) -> Note {
     let lang = moment.lang;
     let Some(state) = moment.state(NAME_NODE) else { return Note::empty() };
     let Some(node) = state.name_node() else {
-        return Note::new(word!(lang, "metadata lost", "元数据丢失"), Tone::Bad);
+        return Note::new(label!(lang, "metadata lost", "元数据丢失", "disk lost", "磁盘丢失"), Tone::Bad);
     };
     let (live, all) = (node.peers.len(), moment.options().data_nodes(moment.cluster.setup().nodes).len());
     let total = blocks.shown.len() + blocks.omitted;
@@ -33,7 +33,13 @@ fn status(moment: &Moment, blocks: &Blocks) -> Note {
         )
     } else if blocks.omitted > 0 {
         Note::new(
-            say!(lang, "{ROWS} of {total} blocks shown", "显示 {total} 个块中的 {ROWS} 个"),
+            label!(
+                lang,
+                "{ROWS} of {total} blocks shown",
+                "显示 {total} 个块中的 {ROWS} 个",
+                "{total} blocks",
+                "共 {total} 个块"
+            ),
             Tone::Plain,
         )
     } else {
@@ -46,6 +52,16 @@ fn status(moment: &Moment, blocks: &Blocks) -> Note {
         );
         Note::new(label, Tone::Plain)
     }
+}
+
+/// The replicas on running DataNodes, whether or not the NameNode has heard of them.
+fn usable_replicas(moment: &Moment, block: &Shown) -> usize {
+    let running = moment.node_ids().filter(|node| moment.cluster.node(*node).is_some());
+    running
+        .filter_map(|node| replica(moment, node, block.id))
+        .filter(|replica| replica.state == ReplicaState::Finalized)
+        .filter(|replica| !block.is_stale(replica) && Chunk::are_intact(&replica.chunks))
+        .count()
 }
 
 fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
@@ -66,6 +82,7 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
     };
     let is_open = inode.under_construction().is_some_and(|open| open.id == id);
     let length = inode.blocks.iter().find(|other| other.id == id)?.length;
+    let existing = usable_replicas(moment, block);
     let (label, tone) = match block.holders {
         _ if is_open && matches!(inode.lease, Lease::Recovering(_)) => (
             label!(
@@ -78,7 +95,7 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
             Tone::Contender,
         ),
         _ if is_open => {
-            let nodes = data_nodes(moment, inode.pipeline.iter().copied(), comma(lang));
+            let nodes = addresses(inode.pipeline.iter().copied(), comma(lang));
             let label = label!(
                 lang,
                 "block {id}, stamp {stamp}: open on DataNodes {nodes}",
@@ -105,6 +122,16 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
                 "块 {id}：已报告 {count}/{wanted} 个副本",
                 "{id}: {count} of {wanted} reported",
                 "{id}：已报告 {count}/{wanted}"
+            ),
+            Tone::Contender,
+        ),
+        Some(count) if count > 0 && count < existing => (
+            label!(
+                lang,
+                "block {id}: knows of only {count} of the {existing} live replicas",
+                "块 {id}：实有 {existing} 个副本，它只知道 {count} 个",
+                "{id}: knows of only {count}",
+                "{id}：只知道 {count} 个"
             ),
             Tone::Contender,
         ),

@@ -3,16 +3,16 @@
 use lamplight_protocol::{NodeId, wal};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Card, CardStyle, Fill, Label, Lane, Lanes, Tile};
+use lamplight_scene::picture::{Block, Card, CardStyle, Fill, Lane, Lanes, Tile};
 use lamplight_scene::say;
 use lamplight_sim::Address;
 
-use super::blocks::{Blocks, ROWS, Shown, replica};
+use super::blocks::{Blocks, ROWS, Shown, replica, replicas};
 use super::writers::rest_of_pipeline;
-use super::{Moment, data_nodes};
+use super::{Moment, addresses};
 use crate::protocol::hdfs::{Chunk, Record, Replica, ReplicaState};
 use crate::scene::hdfs::messages::replica_text;
-use crate::scene::parts::{Note, card, rows_of, spaced};
+use crate::scene::parts::{Note, card, numbers, rows_of, spaced};
 
 /// Larger blocks are one tile each.
 const BYTE_TILES_MAX: u8 = 4;
@@ -86,7 +86,7 @@ fn data_node(moment: &Moment, blocks: &Blocks, node: NodeId, shows_bytes: bool) 
         tile_width: if shows_bytes { 20 } else { 48 },
         ..Lanes::default()
     };
-    let number = data_nodes(moment, [node], "");
+    let number = numbers([node], moment.options().writers + 1, "");
     let title =
         label!(moment.lang, "DataNode {number}", "DataNode {number}", "node {number}", "节点 {number}");
     card(node, title, status(moment, blocks, node)).with(lanes).block()
@@ -95,12 +95,7 @@ fn data_node(moment: &Moment, blocks: &Blocks, node: NodeId, shows_bytes: bool) 
 fn tables(moment: &Moment, blocks: &Blocks, racks: &[Vec<NodeId>], per_row: usize) -> Block {
     let lane = |&node: &NodeId| {
         let tile = |block| Some(whole_tile(moment, block, replica(moment, node, block.id)?));
-        let number = data_nodes(moment, [node], "");
-        let name = match moment.cluster.node(node) {
-            Some(_) => number.into(),
-            None => Label::from(format!("{number} ✕")),
-        };
-        Lane::new(Some(Address::Node(node)), name, blocks.shown.iter().map(tile).collect())
+        Lane::new(Some(Address::Node(node)), node.to_string(), blocks.shown.iter().map(tile).collect())
     };
     let header = |row: usize| {
         blocks.shown.get(row).map_or_else(|| "–".to_owned(), |block: &Shown| block.id.to_string())
@@ -118,10 +113,11 @@ fn tables(moment: &Moment, blocks: &Blocks, racks: &[Vec<NodeId>], per_row: usiz
         let (status, tone) = match down {
             0 => {
                 let ends = nodes.first().into_iter().chain(nodes.iter().skip(1).next_back());
-                let range = data_nodes(moment, ends.copied(), "–");
-                (say!(lang, "DataNode{} {range}", "DataNode{:.0} {range}", plural(count)), Tone::Plain)
+                let range = addresses(ends.copied(), "–");
+                let s = plural(count);
+                (label!(lang, "DataNode{s} {range}", "DataNode {range}", "{range}", "{range}"), Tone::Plain)
             }
-            _ => (say!(lang, "✕ {down} of {count} crashed", "✕ {down}/{count} 已崩溃"), Tone::Bad),
+            _ => (say!(lang, "{down} of {count} crashed", "{down}/{count} 已崩溃").into(), Tone::Bad),
         };
         let lanes = Block::row(nodes.chunks(TABLE_ROWS_MAX).map(|nodes| table(nodes).block()).collect());
         let card = Card::new(nodes.iter().copied().map(Address::Node), rack_name(moment, index));
@@ -176,7 +172,7 @@ fn whole_tile(moment: &Moment, block: &Shown, replica: &Replica) -> Tile {
     Tile::new(text, fill, tone).hint(replica_text(replica, moment.lang))
 }
 
-/// What is wrong with its replicas, or else its place in a pipeline.
+/// What is wrong with its replicas, or else its stamp or place in a pipeline.
 fn status(moment: &Moment, blocks: &Blocks, node: NodeId) -> Note {
     let lang = moment.lang;
     let problem = |block: &Shown| {
@@ -187,6 +183,21 @@ fn status(moment: &Moment, blocks: &Blocks, node: NodeId) -> Note {
         } else if block.is_stale(replica) {
             Note::new(
                 label!(lang, "stale: stamp {stamp}", "过时：世代戳 {stamp}", "stale", "已过时"),
+                Tone::Bad,
+            )
+        } else if block.lacks(replica) > 0
+            && rest_of_pipeline(moment, node).is_none()
+            && replicas(moment, id).iter().any(|other| other.stamp == stamp && block.lacks(other) == 0)
+        {
+            // The stamp is what makes it pass for one of the complete replicas.
+            Note::new(
+                label!(
+                    lang,
+                    "short, yet stamp {stamp}",
+                    "不完整，世代戳却是 {stamp}",
+                    "stamp {stamp}",
+                    "世代戳 {stamp}"
+                ),
                 Tone::Bad,
             )
         } else if block.lacks(replica) > 0 {
@@ -210,12 +221,16 @@ fn status(moment: &Moment, blocks: &Blocks, node: NodeId) -> Note {
         })
     };
     let place = || {
-        let label = match rest_of_pipeline(moment, node)?.first().map(|next| data_nodes(moment, [*next], ""))
-        {
-            Some(next) => {
-                label!(lang, "forwards to {next}", "转发给 DataNode {next}", "on to {next}", "转发给 {next}")
+        let next = rest_of_pipeline(moment, node)?.first();
+        let held = blocks.shown.iter().filter_map(|block| replica(moment, node, block.id));
+        let stamp =
+            held.rev().find(|replica| replica.state != ReplicaState::Finalized).map(|replica| replica.stamp);
+        let label = match (stamp, next) {
+            (Some(stamp), _) => say!(lang, "stamp {stamp}", "世代戳 {stamp}").into(),
+            (None, Some(next)) => {
+                label!(lang, "forwards to {next}", "转发给 {next}", "on to {next}", "转发给 {next}")
             }
-            None => label!(lang, "ends the pipeline", "流水线末端", "last hop", "末端"),
+            (None, None) => label!(lang, "ends the pipeline", "流水线末端", "last hop", "末端"),
         };
         Some(Note::new(label, Tone::Member))
     };

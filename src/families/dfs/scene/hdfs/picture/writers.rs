@@ -6,7 +6,7 @@ use lamplight_scene::picture::{Block, Card, Label};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{Moment, data_nodes};
+use super::{Moment, addresses};
 use crate::protocol::hdfs::writer::{Task, Writer};
 use crate::protocol::hdfs::{Answer, Role};
 use crate::scene::hdfs::messages::error_text;
@@ -87,31 +87,54 @@ fn task(moment: &Moment, node: NodeId) -> Option<Note> {
     let Some((file, task)) = writer.task() else {
         let label = match writer.stream.as_ref().map(|stream| stream.file) {
             Some(file) => {
-                label!(lang, "has file {file} open", "已打开文件 {file}", "file open", "文件已打开")
+                label!(lang, "open file: “{file}”", "已打开文件“{file}”", "file open", "文件已打开")
             }
             None => word!(lang, "no file open", "未打开文件").into(),
         };
         return Some(Note::new(label, Tone::Plain));
     };
-    let (verb, text) = match task {
-        Task::Append { text, sync } => (if sync { "hsync" } else { "hflush" }, format!(" “{text}”")),
-        Task::Close => ("close", String::new()),
-        Task::Read => ("read", String::new()),
-        Task::Recover => ("recover", String::new()),
-        Task::Delete => ("delete", String::new()),
+    let label = match task {
+        Task::Append { text, sync: true } => label!(
+            lang,
+            "writing “{text}” to disk (hsync)",
+            "把“{text}”写入磁盘（hsync）",
+            "writing to disk",
+            "写入磁盘"
+        ),
+        Task::Append { text, sync: false } => label!(
+            lang,
+            "writing “{text}” to memory (hflush)",
+            "把“{text}”写入内存（hflush）",
+            "writing to memory",
+            "写入内存"
+        ),
+        Task::Close => {
+            label!(lang, "closing file “{file}”", "正在关闭文件“{file}”", "closing a file", "关闭文件")
+        }
+        Task::Read => {
+            label!(lang, "reading file “{file}”", "正在读取文件“{file}”", "reading a file", "读取文件")
+        }
+        Task::Recover => {
+            label!(lang, "recovering file “{file}”", "正在恢复文件“{file}”", "recovering a file", "恢复文件")
+        }
+        Task::Delete => {
+            label!(lang, "deleting file “{file}”", "正在删除文件“{file}”", "deleting a file", "删除文件")
+        }
     };
-    Some(Note::new(Label::or(format!("{verb} {file}{text}"), verb), Tone::Member))
+    Some(Note::new(label, Tone::Member))
 }
 
 fn pipeline(moment: &Moment, node: NodeId) -> Option<Note> {
     let nodes = &writer(moment, node)?.stream.as_ref()?.pipeline;
-    let [route, short] = [" → ", "→"].map(|arrow| data_nodes(moment, nodes.iter().copied(), arrow));
+    let [route, short] = [" → ", "→"].map(|arrow| addresses(nodes.iter().copied(), arrow));
     let short = if short.chars().count() <= 6 {
         say!(moment.lang, "pipeline {short}", "流水线 {short}")
-    } else {
+    } else if nodes.len() <= 3 {
         short
+    } else {
+        say!(moment.lang, "pipeline of {}", "{} 节点流水线", nodes.len())
     };
-    let label = Label::or(say!(moment.lang, "pipeline: DataNode {route}", "流水线：DataNode {route}"), short);
+    let label = Label::or(say!(moment.lang, "pipeline: {route}", "流水线：{route}"), short);
     (!nodes.is_empty()).then(|| Note::new(label, Tone::Member))
 }
 
