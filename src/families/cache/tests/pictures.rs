@@ -21,12 +21,12 @@ fn assert_says(scenario: &str, present: &[&str], absent: &str) {
 
 #[test]
 fn a_stale_entry_is_marked_beside_the_databases_row() {
-    assert_says("cache/stale-set", &["0 (v1) stale", "42 (v2)", "set v1"], "No stale entry");
+    assert_says("cache/stale-set", &["0 (v1) stale", "42 (v2)", "set v1", "A slow reader"], "No stale entry");
     assert_says("cache/stale-set-leases", &["No stale entry", "refuses v1"], "0 (v1) stale");
 }
 
 #[test]
 fn a_stampede_counts_the_reads_that_the_database_has_not_served_yet() {
-    let present = ["Database reads: 15 received, 0 served.", "14 queries all read k1", "k1 expired"];
+    let present = ["Database reads: 15 received, 0 served.", "14 duplicate queries for k1", "k1 expired"];
     assert_says("cache/stampede", &present, "No query rejected");
 }

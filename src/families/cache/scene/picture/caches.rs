@@ -60,7 +60,7 @@ fn card(moment: &Moment, group: Range<u16>) -> Card {
         (
             label!(
                 lang,
-                "{moved} of {keys} keys moved away",
+                "{moved} of {keys} keys remapped",
                 "{keys} 个键中 {moved} 个已改归他处",
                 "{moved} moved",
                 "迁走 {moved}"
@@ -77,7 +77,7 @@ fn card(moment: &Moment, group: Range<u16>) -> Card {
 }
 
 /// The entries that an application server no longer looks for on these nodes, because it has ejected a node.
-fn moved(moment: &Moment, group: Range<u16>) -> usize {
+pub(super) fn moved(moment: &Moment, group: Range<u16>) -> usize {
     let router = moment.cluster.nodes().iter().flatten().find_map(|node| match &node.role {
         Role::App(app) if !app.router.ejected.is_empty() => Some(&app.router),
         _ => None,

@@ -1,15 +1,19 @@
 //! The two lines below the picture: what is going right or wrong, and the options that decide it.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Label, Text};
-use lamplight_scene::{say, word};
+use lamplight_scene::{Lang, Portray, say, word};
 
-use super::{Moment, cache_ids, database};
+use super::{Moment, cache_ids, caches, database};
 use crate::protocol::database::State;
+use crate::protocol::history::{Event, Holding};
 use crate::protocol::statistics::RECENT_US;
-use crate::protocol::{Invalidation, Mode, Placement, Role};
+use crate::protocol::{Cache, Invalidation, Mode, Placement, Role};
+
+/// How many Latin characters fit in a line of a narrow stage.
+const NARROW_CHARS: usize = 48;
 
 pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
     let (lang, monitor) = (moment.lang, moment.cluster.monitor());
@@ -23,6 +27,7 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
     } else {
         String::new()
     };
+    let moved = caches::moved(moment, cache_ids(moment));
     let (label, tone): (Label, _) = if lost > 0 {
         let s = plural(lost);
         (
@@ -37,6 +42,17 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
         )
     } else if database::running(moment).is_none_or(|database| database.state == State::Lost) {
         (word!(lang, "The database is unavailable", "数据库不可用").into(), Tone::Plain)
+    } else if is_rejecting && moved > 1 {
+        (
+            label!(
+                lang,
+                "The database is overloaded · dropping a cache node remapped {moved} cached keys to other nodes",
+                "数据库过载 · 剔除缓存节点后，{moved} 个已缓存的键改归其他节点",
+                "Overload: {moved} keys moved to other caches",
+                "过载：{moved} 个键改归其他缓存节点"
+            ),
+            Tone::Bad,
+        )
     } else if is_rejecting {
         (
             label!(
@@ -45,6 +61,17 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
                 "数据库过载 · 被拒绝的查询：{rejected}{expiries}",
                 "Database overloaded{expiries}",
                 "数据库过载{expiries}"
+            ),
+            Tone::Bad,
+        )
+    } else if stale > 0 && is_late_fill(moment) {
+        (
+            label!(
+                lang,
+                "A slow reader cached the old value after the database had changed",
+                "数据库更新之后，一个较慢的读取者把旧值写入了缓存",
+                "A slow reader cached the old value",
+                "较慢的读取者把旧值写入了缓存"
             ),
             Tone::Bad,
         )
@@ -81,6 +108,14 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
     Text::new(label).tone(tone)
 }
 
+/// Whether the followed key's entry was already stale when an application server stored it.
+fn is_late_fill(moment: &Moment) -> bool {
+    let history = &moment.cluster.monitor().history;
+    let Some(&(since_us, Some(Holding::Stale))) = history.holdings.last() else { return false };
+    moment.options().mode == Mode::CacheAside
+        && history.events.iter().any(|(at_us, event)| *at_us == since_us && matches!(event, Event::Stored(_)))
+}
+
 /// The TTL of new entries, which an operator can change.
 fn ttl_us(moment: &Moment) -> u64 {
     let options = moment.options();
@@ -95,10 +130,13 @@ fn ttl_us(moment: &Moment) -> u64 {
 
 pub(super) fn settings(moment: &Moment) -> Text {
     let (lang, options) = (moment.lang, moment.options());
+    if let Some(label) = deliberate_bug(moment) {
+        return Text::new(label).tone(Tone::Bad);
+    }
     let is_aside = options.mode == Mode::CacheAside;
     let pattern = match (options.mode, options.invalidation) {
-        (Mode::WriteThrough, _) => word!(lang, "write-through", "同步写穿"),
-        (Mode::WriteBehind, _) => word!(lang, "write-behind", "异步回写"),
+        (Mode::WriteThrough, _) => word!(lang, "Write-through", "同步写穿"),
+        (Mode::WriteBehind, _) => word!(lang, "Write-behind", "异步回写"),
         (_, Invalidation::Never) => word!(lang, "no invalidation", "没有失效机制"),
         (_, Invalidation::DeleteBefore) => word!(lang, "delete, then write", "先删缓存，再写数据库"),
         (_, Invalidation::DeleteAfter) => word!(lang, "write, then delete", "先写数据库，再删缓存"),
@@ -113,7 +151,7 @@ pub(super) fn settings(moment: &Moment) -> Text {
     };
     let placement = match options.placement {
         Placement::Ring => word!(lang, "keys on a hash ring", "哈希环分配"),
-        Placement::Modulo => word!(lang, "keys by hash modulo", "取模分配"),
+        Placement::Modulo => word!(lang, "node = key hash mod node count", "节点 = 键的哈希 mod 节点数"),
     };
     let negative = if options.negative_caching {
         word!(lang, "negative caching", "缓存空值")
@@ -121,22 +159,60 @@ pub(super) fn settings(moment: &Moment) -> Text {
         word!(lang, "no negative caching", "不缓存空值")
     };
     let misses = match (options.leases, options.single_flight) {
-        (true, _) => word!(lang, "leases", "租约"),
+        (true, _) => word!(lang, "leases (one reader may fill)", "租约（一个键只许一方回填）"),
         (false, true) => word!(lang, "single flight", "请求合并"),
-        (false, false) => word!(lang, "no leases", "无租约"),
+        (false, false) => word!(lang, "no leases (any reader may fill)", "无租约（任何读取者都可回填）"),
     };
     let has_writes = options.write_percent > 0 || !super::has_load(moment.cluster);
-    // The most unusual come first, because a narrow stage shows only two.
+    // The most unusual come first, because a narrow stage shows at most two.
     let parts = [
         (options.missing_percent > 0, negative),
         (options.zipf_keys, word!(lang, "skewed keys", "少数键很热门")),
         (options.eject_us > 0, placement),
-        (has_writes || !is_aside, pattern),
+        (has_writes && is_aside, pattern),
         (ttl_us > 0, &ttl),
         (is_aside, misses),
         (ttl_us == 0, &ttl),
     ];
     let parts: Vec<_> = parts.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text).collect();
-    let short = Vec::from_iter(parts.iter().copied().take(2)).join(" · ");
-    Text::new(Label::or(say!(lang, "Settings: {}", "设置：{}", parts.join(" · ")), short))
+    let system = if is_aside { word!(lang, "Cache-aside", "旁路缓存") } else { pattern };
+    let line = |count: usize| {
+        let parts = Vec::from_iter(parts.iter().copied().take(count)).join(" · ");
+        say!(lang, "{system}: {parts}", "{system}：{parts}")
+    };
+    let width = |text: &String| text.chars().map(|c| if c.len_utf8() > 2 { 2 } else { 1 }).sum::<usize>();
+    let short = Some(line(2)).filter(|text| width(text) <= NARROW_CHARS).unwrap_or_else(|| line(1));
+    Text::new(Label::or(line(parts.len()), short))
+}
+
+/// Names the first rule that is broken on purpose.
+fn deliberate_bug(moment: &Moment) -> Option<Label> {
+    let (lang, switches) = (moment.lang, serde_json::to_value(moment.options().break_rules).ok()?);
+    let rule = Cache::RULES.iter().find(|rule| switches.get(rule.name) == Some(&true.into()))?;
+    let meaning = Cache::rule_text(rule.name, lang).unwrap_or(rule.meaning.trim());
+    let brief = brief(rule.name, lang)?;
+    Some(label!(
+        lang,
+        "Deliberate bug: {meaning}",
+        "故意引入的缺陷：{meaning}",
+        "Deliberate bug: {brief}",
+        "故意引入的缺陷：{brief}"
+    ))
+}
+
+/// A broken rule in a few words, for a narrow stage.
+fn brief(rule: &str, lang: Lang) -> Option<&'static str> {
+    Some(match rule {
+        "ignore_lease_token" => word!(lang, "leases are not checked", "不检查租约"),
+        "delete_keeps_lease" => word!(lang, "a delete keeps the lease", "删除后租约仍有效"),
+        "fill_without_lease" => word!(lang, "apps fill without a lease", "没有租约也回填"),
+        "acknowledge_before_delete" => word!(lang, "writes acknowledged early", "过早确认写入"),
+        "hit_renews_ttl" => word!(lang, "each hit delays expiry", "每次命中都推迟过期"),
+        "write_around_cache" => word!(lang, "writes bypass the cache", "写入绕过缓存"),
+        "read_around_cache" => word!(lang, "reads bypass the cache", "读取绕过缓存"),
+        "clean_before_commit" => word!(lang, "rows marked flushed early", "过早标记为已回写"),
+        "skip_log_after_restart" => word!(lang, "restarts skip invalidations", "重启后跳过失效通知"),
+        "commit_before_sync" => word!(lang, "commits are not yet on disk", "落盘之前就提交"),
+        _ => return None,
+    })
 }

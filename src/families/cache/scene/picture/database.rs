@@ -91,9 +91,9 @@ fn waste(moment: &Moment) -> Option<Text> {
     } else if is_most(same) {
         label!(
             lang,
-            "{same} queries all read {key}",
+            "{same} duplicate queries for {key}",
             "{same} 个查询都在读取 {key}",
-            "{same} all read {key}",
+            "{same} reads of {key}",
             "{same} 个都读 {key}"
         )
     } else {

@@ -7,6 +7,7 @@ use lamplight_scene::picture::{Block, Label, Plot, Threshold};
 use lamplight_scene::{say, word};
 
 use super::{Moment, cache_ids, database};
+use crate::protocol::Role;
 use crate::protocol::history::Outage;
 use crate::protocol::statistics::{INTERVAL_US, Meter};
 use crate::scene::load::WINDOW_US;
@@ -55,7 +56,7 @@ pub(super) fn all(moment: &Moment) -> [Block; 3] {
     let station = database::running(moment).map(|database| &database.station);
 
     let series = vec![
-        Series::new(word!(lang, "cache hits", "缓存命中"), Tone::Good, rates(&statistics.hits, now_us)),
+        Series::new(word!(lang, "recent hits", "近期命中"), Tone::Good, rates(&statistics.hits, now_us)),
         Series::new(
             word!(lang, "database", "数据库"),
             Tone::Member,
@@ -64,10 +65,10 @@ pub(super) fn all(moment: &Moment) -> [Block; 3] {
     ];
     let subtitle = label!(
         lang,
-        "over 250 ms, and the database's capacity",
-        "按 250 ms 统计，及数据库的处理能力",
-        "over 250 ms",
-        "按 250 ms 统计"
+        "averaged over the last 250 ms",
+        "最近 250 ms 的平均值",
+        "250 ms average",
+        "250 ms 平均值"
     );
     let mut reads = plot(moment, word!(lang, "Reads per second", "每秒读取数"), subtitle, series);
     let query_us =
@@ -91,8 +92,11 @@ pub(super) fn all(moment: &Moment) -> [Block; 3] {
             samples(&statistics.read_p99, now_us),
         ),
     ];
-    let subtitle = Label::or(word!(lang, "of answered reads, over 1 s", "已完成的读取，按 1 s 统计"), "");
-    let latency =
-        Plot { unit: " ms".to_owned(), ..plot(moment, word!(lang, "Latency", "延迟"), subtitle, series) };
+    let apps = moment.cluster.nodes().iter().flatten();
+    let waiting: usize =
+        apps.map(|node| if let Role::App(app) = &node.role { app.in_flight() } else { 0 }).sum();
+    let subtitle = Label::or(say!(lang, "omits {waiting} still waiting", "不含仍在等待的 {waiting} 个"), "");
+    let title = word!(lang, "Latency of answered reads", "已完成读取的延迟");
+    let latency = Plot { unit: " ms".to_owned(), ..plot(moment, title, subtitle, series) };
     [reads.block(), queue.block(), latency.block()]
 }

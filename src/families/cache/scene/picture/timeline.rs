@@ -79,7 +79,10 @@ pub(super) fn block(moment: &Moment) -> Block {
     let start_us = (monitor.committed(history.key) > 0 && !is_created).then_some(from_us);
     let starts: Vec<_> = start_us.into_iter().chain(database.marks.iter().map(|mark| mark.at_us)).collect();
     let ends = starts.iter().copied().skip(1).chain([now_us]);
-    database.bars.extend(starts.iter().zip(ends).map(|(start_us, end_us)| (0, *start_us, end_us)));
+    // The kind for the database's earlier versions follows those of the holdings.
+    let kind = |index: usize| if index + 1 < starts.len() { kinds.len() as u8 } else { 0 };
+    let spans = starts.iter().zip(ends).enumerate();
+    database.bars.extend(spans.map(|(index, (start_us, end_us))| (kind(index), *start_us, end_us)));
     let mut cache = row(Place::Cache, word!(lang, "cache", "缓存"));
     let ends = history.holdings.iter().skip(1).map(|(at_us, _)| *at_us).chain([now_us]);
     for (&(start_us, holding), end_us) in history.holdings.iter().zip(ends) {
@@ -97,6 +100,8 @@ pub(super) fn block(moment: &Moment) -> Block {
     timeline.to_us = from_us + (now_us.saturating_sub(from_us) * 9 / 8).max(WINDOW_US_MIN);
     timeline.from_us = from_us;
     timeline.kinds = kinds.into_iter().map(|(_, kind)| kind).collect();
+    let replaced = word!(lang, "replaced", "已覆盖");
+    timeline.kinds.push(BarKind::new(replaced, replaced, BarStyle::Outlined, Tone::Plain));
     timeline.rows = vec![database, cache, apps];
     Part::Timeline(say!(lang, "{} over time", "{} 随时间的变化", history.key).into(), timeline).into()
 }
