@@ -21,7 +21,7 @@ const SYMBOL: f64 = 16.0;
 /// An entry's symbol, centered on the origin, the symbol's width, and its meaning.
 type Entry = (Item, f64, Label);
 
-/// The key and its height. Except for a partition, it lists the same entries at every step.
+/// The key and its height. What comes and goes during a run never adds a row, so that nothing moves.
 pub(super) fn key(sheet: &Sheet<'_>, picture: &Picture, width: f64) -> (Vec<Item>, f64) {
     let lang = sheet.view.lang;
     let mut parts = Vec::new();
@@ -55,13 +55,14 @@ pub(super) fn key(sheet: &Sheet<'_>, picture: &Picture, width: f64) -> (Vec<Item
         ]
         .map(|(item, meaning)| (item, SYMBOL, meaning)),
     );
-    if sheet.sides.exist() && sheet.is_wide {
+    let permanent = entries.len();
+    if sheet.sides.exist() {
         let half = |x: f64, tone| Rect::around((x, 0.0), 7.0, 10.0).item(3.0).fill(Paint::solid(tone));
         let tag = Item::group(vec![half(-4.0, Tone::Bad), half(4.0, Tone::Plain)]);
-        entries.push((tag, SYMBOL, word!(lang, "sides of a network partition", "网络分区的两侧").into()));
+        entries.push((tag, SYMBOL, word!(lang, "network partition", "网络分区").into()));
     }
     let (mut x, mut row, mut items) = (0.0, 0.0, Vec::new());
-    for (symbol, symbol_width, meaning) in entries {
+    for (index, (symbol, symbol_width, meaning)) in entries.into_iter().enumerate() {
         let text = meaning.short.as_ref().filter(|_| !sheet.is_wide).unwrap_or(&meaning.text);
         if text.is_empty() {
             continue;
@@ -69,6 +70,9 @@ pub(super) fn key(sheet: &Sheet<'_>, picture: &Picture, width: f64) -> (Vec<Item
         let text = TEXT.fit(text, width - symbol_width - 4.0);
         let needs = symbol_width + 4.0 + TEXT.width(&text);
         if x > 0.0 && x + needs > width {
+            if index >= permanent {
+                break;
+            }
             (x, row) = (0.0, row + 1.0);
         }
         let label = line((symbol_width / 2.0 + 4.0, 0.0), text, TEXT, Anchor::Start).fill(Paint::Muted);

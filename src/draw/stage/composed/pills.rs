@@ -45,6 +45,11 @@ impl Composed {
                 continue;
             }
             links.push((from, to));
+            // Two pills show that a message is a broadcast, and more would only hide the arrows.
+            let alike = kinds.iter().filter(|kind| **kind == &message.kind).count();
+            if alike >= if message.fate == Fate::Lost { 1 } else { 2 } {
+                continue;
+            }
             let route = self.routes.between(from, to);
             let route = if message.fate == Fate::Lost { first_half(&route) } else { route };
             let gist = match message.fate {
@@ -56,11 +61,11 @@ impl Composed {
             };
             // Half a field would mislead, and the tooltip has all of it.
             let gist = if TEXT.width(gist) <= GIST_WIDTH_MAX { gist } else { "" };
-            let may_intrude = items.len() < INTRUDING_MAX && !kinds.contains(&&message.kind);
+            let may_intrude = items.len() < INTRUDING_MAX && alike == 0;
             let attempts = [(gist, cards.as_slice()), ("", &cards), (gist, &[]), ("", &[])];
             let found =
                 attempts.into_iter().take(if may_intrude { 4 } else { 2 }).find_map(|(gist, avoided)| {
-                    let width = BOLD.width(&message.kind)
+                    let width = BOLD.width(&name(message))
                         + 14.0
                         + if gist.is_empty() { 0.0 } else { TEXT.width(gist) + 6.0 };
                     let is_free = |area: &Area| {
@@ -85,6 +90,11 @@ fn collect_contents(item: &Item, contents: &mut Vec<Area>) {
     contents.extend(Area::placed(item).filter(|_| item.style.fill.is_some() && item.class != "body"));
 }
 
+/// Some released kinds are identifiers, such as `still_following`.
+fn name(message: &Message) -> String {
+    message.kind.replace('_', " ")
+}
+
 fn places(route: &[Point], width: f64) -> impl Iterator<Item = Area> {
     let points = PLACES.map(|place| midway(route, place));
     SHIFTS.into_iter().flat_map(move |(right, down)| {
@@ -101,17 +111,18 @@ fn pill(message: &Message, gist: &str, area: Area, view: &View) -> Item {
     let is_hollow = message.answer || message.fate == Fate::Lost;
     let (fill, ink) =
         if is_hollow { (Paint::Raised, Paint::text(tone)) } else { (Paint::solid(tone), Paint::on(tone)) };
+    let name = name(message);
     let ring = area.grown(3.0).item().class("ring");
     let mut parts = vec![
         if is_selected { ring.stroke(Paint::Ink, 2.0) } else { ring },
         area.item().class("box").fill(fill).stroke(Paint::line(tone), 1.4),
     ];
     if gist.is_empty() {
-        parts.push(line(area.centre, &*message.kind, BOLD, Anchor::Middle).fill(ink));
+        parts.push(line(area.centre, &name, BOLD, Anchor::Middle).fill(ink));
     } else {
         // Both texts start at the split, so a narrower font leaves no hole between them.
-        let (split, y) = (Rect::of(area).x + 7.0 + BOLD.width(&message.kind), area.centre.1);
-        parts.push(line((split, y), &*message.kind, BOLD, Anchor::End).fill(ink));
+        let (split, y) = (Rect::of(area).x + 7.0 + BOLD.width(&name), area.centre.1);
+        parts.push(line((split, y), &name, BOLD, Anchor::End).fill(ink));
         parts.push(line((split + 6.0, y), gist, TEXT, Anchor::Start).class("value").fill(if is_hollow {
             Paint::Ink
         } else {
