@@ -185,7 +185,7 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
         Lane::new(Some(Address::Node(id)), name, bar(&segments, unit)).note(note, tone)
     };
     let rows: Vec<Lane> = moment.node_ids().zip(&shares).map(row).collect();
-    let counted = say!(lang, "Dynamo: keys per node", "Dynamo：各节点的键数");
+    let counted = say!(lang, "Keys per node", "各节点的键数");
     let scale = if placed.has_change() {
         say!(
             lang,
@@ -195,11 +195,11 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
     } else {
         say!(lang, "1 tile ≈ {unit}", "每格约 {unit} 个")
     };
-    let text = say!(lang, "Dynamo: keys per primary, {scale}", "Dynamo：各主节点的键数，{scale}");
+    let text = say!(lang, "Keys per primary, {scale}", "各主节点的键数，{scale}");
     let title = match options.settings().virtual_nodes {
         Some(count) => Label::or(
             say!(lang, "{text} · virtual nodes: {count}", "{text} · 虚拟节点：{count}"),
-            say!(lang, "Dynamo keys · virtual nodes: {count}", "Dynamo 键数 · 虚拟节点：{count}"),
+            say!(lang, "Keys · virtual nodes: {count}", "键数 · 虚拟节点：{count}"),
         ),
         None => Label::or(text, say!(lang, "{counted} (tile ≈ {unit})", "{counted}（每格约 {unit}）")),
     };

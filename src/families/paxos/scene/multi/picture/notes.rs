@@ -247,7 +247,7 @@ fn disruption(log: &Log) -> Option<Note> {
         false => Note::or(
             say!(
                 lang,
-                "{other} and {first} are cut off. With no trial vote (pre-election), either can depose the other.",
+                "The {other}–{first} link is cut. With no trial vote (pre-election), either can depose the other.",
                 "{other} 与 {first} 不连通。没有预选（试探性投票），双方都可能罢免对方。"
             ),
             say!(
