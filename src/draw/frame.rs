@@ -1,6 +1,7 @@
 //! The input of the renderer: a [`Stage`] plus the state that only the drawing shows.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
@@ -61,7 +62,7 @@ pub struct Annotations {
     #[doc(hidden)]
     pub pipeline: Vec<Address>,
     #[doc(hidden)]
-    pub picture: Option<Rc<Picture>>,
+    pub picture: Option<Arc<Picture>>,
 }
 
 /// What a protocol with `Portray::SHOWS_LOAD` shows.

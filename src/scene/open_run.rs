@@ -2,6 +2,7 @@
 
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
+use std::sync::Arc;
 
 use super::account::{self, Account};
 use super::circle::Circle;
@@ -410,7 +411,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let cluster = self.history.cluster();
         let mut annotations = Annotations::default();
         annotations.picture =
-            super::moment::picture(cluster, self.circle_now().as_deref(), lang).map(Rc::new);
+            super::moment::picture(cluster, self.circle_now().as_deref(), lang).map(Arc::new);
         annotations.violation = violation;
         annotations.quorum_names = super::stage::quorum_names(cluster, lang);
         annotations.durable = durable;

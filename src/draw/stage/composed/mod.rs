@@ -21,7 +21,7 @@ mod tally;
 mod tiles;
 mod timeline;
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use self::rect::{Extent, Rect};
 use self::routes::{Routes, midway};
@@ -51,7 +51,7 @@ pub(super) const WIDTH_MIN: f64 = 300.0;
 /// A picture with everything in place.
 #[derive(Clone, Debug)]
 pub(super) struct Composed {
-    picture: Rc<Picture>,
+    picture: Arc<Picture>,
     /// It is higher than the stage if the picture does not fit.
     pub size: Point,
     pub keys: Option<HashRing>,
@@ -67,7 +67,7 @@ pub(super) struct Composed {
 
 impl Composed {
     pub(super) fn new(
-        picture: &Rc<Picture>,
+        picture: &Arc<Picture>,
         frame: &Frame,
         view: &View,
         (width, height): Point,
@@ -95,7 +95,7 @@ impl Composed {
         let key_top = room + 2.0 * VERTICAL_MARGIN;
         let routes = Routes::new((width, key_top), sheet.obstacles, previous.map(|previous| previous.routes));
         let mut composed = Composed {
-            picture: Rc::clone(picture),
+            picture: Arc::clone(picture),
             size: (width, key_top + key_height),
             keys: sheet.keys.map(|keys| HashRing { room: (width, key_top), ..keys }),
             links: sheet.sides.cut_links(&frame.stage, &sheet.machines, &routes),
