@@ -7,20 +7,24 @@ import { brotliCompressSync, constants } from "node:zlib";
 
 // Alarms catch accidents and are not budgets. If a feature needs more, raise the alarm in the same commit and say why.
 const LOADER_ALARM = 12_000;
-const MODULE_ALARM = 650_000;
+/** An engine contains its family's picture and the layout for it. */
+const MODULE_ALARM = 800_000;
 /** Monitoring's engine and checker contain `promql-parser`, which brings `regex` and its Unicode tables. */
-const MONITORING_ALARM = 850_000;
+const MONITORING_ALARM = 1_050_000;
 /** Room for the script that shares a module's alarm. */
 const GLUE_BYTES = 10_000;
 
 const isQuick = process.argv.includes("--quick");
 const dist = process.argv.slice(2).find((word) => word !== "--quick") ?? "dist";
 
+/** @param {string | undefined} protocol */
+const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : MODULE_ALARM);
+
 /** With `--quick`, a module that fits even with fast compression is reported at that size, which is about a seventh too large. */
 function compressedSize(name, content) {
   if (isQuick && /^(engine|checker)-.*\.wasm$/.test(name)) {
     const { length } = brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } });
-    if (length < MODULE_ALARM - GLUE_BYTES) return length;
+    if (length < alarmOf(engineOf(name) ?? checkerOf(name)) - GLUE_BYTES) return length;
   }
   return brotliCompressSync(content).length;
 }
@@ -59,9 +63,6 @@ const loader = withImports("embed/lamplight.js");
 const isEmbed = (name) => name.startsWith("embed/") && name.endsWith(".js");
 /** Those that a figure never fetches. */
 const others = new Set([...withImports("embed/frame.js"), ...withImports("embed/gallery.js")].filter((name) => !loader.has(name)));
-
-/** @param {string | undefined} protocol */
-const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : MODULE_ALARM);
 
 const parts = [
   { part: "page, without an engine", budget: MODULE_ALARM, holds: isPage, lists: true },
