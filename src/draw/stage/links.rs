@@ -111,7 +111,3 @@ pub(super) fn quorums(layout: &StageLayout, stage: &Stage, names: &[(Tone, Strin
     };
     stage.quorums.iter().filter_map(draw).collect()
 }
-
-pub(super) fn partition_line((from, to): (Point, Point)) -> Item {
-    Item::line(from, to).key("partition").class("knife").stroke(Paint::Bad, 2.0).dash(7.0, 5.0)
-}

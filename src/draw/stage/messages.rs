@@ -2,6 +2,7 @@
 
 use super::glyphs::{self, LETTER_RADIUS_MIN, ORIGIN};
 use super::layout::StageLayout;
+use super::marks::tooltip;
 use super::routes::route;
 use crate::Selection;
 use crate::list::{Item, Layer};
@@ -58,15 +59,6 @@ fn flight(message: &Message, route: &[Point]) -> Motion {
     let half: Vec<Point> = route.iter().copied().take(route.len() / 2).chain([along(route, 0.5)]).collect();
     let to_us = if fate == Fate::Held { sent_us } else { sent_us.midpoint(due_us) };
     Motion::new(Effect::Travel, &half, sent_us, to_us)
-}
-
-pub(super) fn tooltip(message: &Message) -> String {
-    let Message { kind, description, .. } = message;
-    match description.get(..kind.len()) {
-        _ if description.is_empty() => kind.to_string(),
-        Some(start) if start.eq_ignore_ascii_case(kind) => description.clone(),
-        _ => [kind, ": ", description].concat(),
-    }
 }
 
 fn dot(message: &Message, radius: f64) -> Item {

@@ -11,7 +11,9 @@ pub(crate) mod hash_ring;
 mod layout;
 mod legend;
 mod links;
+mod marks;
 mod messages;
+mod numbers;
 mod parties;
 mod queues;
 mod routes;
@@ -74,7 +76,7 @@ impl StageLayout {
         }
         let messages = self.messages(&stage.messages, view);
         let timers = Layer::new("timers", parties::timers(self, stage, circle));
-        labels.extend(view.partition_line.map(links::partition_line));
+        labels.extend(view.partition_line.map(marks::partition_line));
         // Messages are behind all text, so they cannot hide a label even where no free route exists.
         layers.extend([
             Layer::new("links", links::links(self, stage)),

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use super::annex;
 use super::glyphs::{self, ORIGIN, SMALL, label};
 use super::layout::{StageLayout, Status};
+use super::marks::perimeter;
 use crate::area::Area;
 use crate::circle::Circle;
 use crate::frame::Frame;
@@ -12,9 +13,8 @@ use crate::list::{Font, Item};
 use crate::model::{Party, Stage, Tone};
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
-use crate::path::{Path, Segment};
 use crate::view::View;
-use crate::{Lang, Selection, turn};
+use crate::{Lang, Selection};
 use crate::{say, word};
 
 /// The least half height of a node with text and markers, and of one with a timer.
@@ -224,21 +224,4 @@ pub(super) fn timers(layout: &StageLayout, stage: &Stage, circle: Option<&Circle
         )))
     };
     stage.parties.iter().filter_map(draw).collect()
-}
-
-/// The outline of an area, clockwise from the top.
-pub(super) fn perimeter(area: Area) -> Path {
-    let Area { centre: (x, y), half, corner: radius } = area;
-    let mut path = Path::through([(x, y - half.1)]);
-    if area.is_circle() {
-        path.push(Segment::Arc { centre: (x, y), radius, from: 0.0, to: 1.0 });
-        return path;
-    }
-    for (right, down, from) in [(1.0, -1.0, 0.0), (1.0, 1.0, 0.25), (-1.0, 1.0, 0.5), (-1.0, -1.0, 0.75)] {
-        let centre = (x + right * (half.0 - radius), y + down * (half.1 - radius));
-        path.push(Segment::Line(turn::at(centre, radius, from)));
-        path.push(Segment::Arc { centre, radius, from, to: from + 0.25 });
-    }
-    path.push(Segment::Line((x, y - half.1)));
-    path
 }

@@ -2,12 +2,13 @@
 
 use super::glyphs::{SMALL, SMALL_BOLD, label};
 use super::layout::StageLayout;
-use crate::kit::timeline::{BarKind, BarStyle, Timeline, TimelineMark};
+use super::marks::bar;
+use crate::kit::timeline::{BarKind, Timeline, TimelineMark};
 use crate::lang::Lang;
 use crate::lang::time;
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
-use crate::path::{Path, Point};
+use crate::path::Point;
 
 const MARGIN: f64 = 6.0;
 /// The width of the row headers.
@@ -83,25 +84,6 @@ pub(super) fn timeline(layout: &StageLayout, timeline: &Timeline, lang: Lang) ->
         }
     }
     items
-}
-
-/// A bar that starts at `left` and is centered on `y`.
-pub(super) fn bar(kind: &BarKind, (left, y): Point, width: f64, height: f64) -> Item {
-    let (line, width, top) = (Paint::line(kind.tone), width.max(1.5), y - height / 2.0);
-    match kind.style {
-        BarStyle::Dashed => Item::line((left, y), (left + width, y)).stroke(line, 1.6).dash(3.0, 2.5),
-        BarStyle::Outlined => {
-            Item::rect((left, top), width, height, 2.0).fill(Paint::soft(kind.tone)).stroke(line, 1.2)
-        }
-        BarStyle::Solid => Item::rect((left, y - height * 0.2), width, height * 0.4, 0.0).fill(line),
-        BarStyle::Hatched => {
-            let mut strokes = Path::default();
-            for start in (0..(width / 6.0).ceil() as u32).map(|step| left + 6.0 * f64::from(step)) {
-                strokes.polyline([(start, top + height + 1.0), ((start + 4.0).min(left + width), top - 1.0)]);
-            }
-            Item::path(strokes).stroke(line, 1.2)
-        }
-    }
 }
 
 /// A box with the mark's text if it has a half width, and a tick otherwise.

@@ -12,7 +12,7 @@ use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::Path;
 use crate::stage::glyphs::{self, ORIGIN};
-use crate::stage::timeline::bar;
+use crate::stage::marks::bar;
 use crate::{say, word};
 
 const ROW: f64 = 18.0;

@@ -12,7 +12,7 @@ use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
 use crate::path::{Path, Point, distance};
 use crate::stage::glyphs::{self, ORIGIN};
-use crate::stage::messages::tooltip;
+use crate::stage::marks::tooltip;
 use crate::view::View;
 
 /// With more messages than this, they are dots on straight lines.

@@ -161,7 +161,7 @@ impl Composed {
             ),
             None => Default::default(),
         };
-        labels.extend(view.partition_line.map(super::links::partition_line));
+        labels.extend(view.partition_line.map(super::marks::partition_line));
         if frame.annotations.violated().is_some() {
             let border = Rect::new(0.0, 0.0, self.size.0, self.size.1).inset(1.0, 1.0);
             labels.push(border.item(9.0).key("border").stroke(Paint::Bad, 2.0));

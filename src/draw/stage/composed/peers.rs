@@ -10,7 +10,7 @@ use crate::model::Tone;
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
 use crate::path::Point;
-use crate::stage::parties::perimeter;
+use crate::stage::marks::perimeter;
 use crate::turn;
 
 /// The space around a peer for its timer.

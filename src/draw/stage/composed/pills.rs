@@ -11,7 +11,7 @@ use crate::list::{Anchor, Item};
 use crate::model::{Fate, Message, Tone};
 use crate::palette::Paint;
 use crate::path::Point;
-use crate::stage::messages::tooltip;
+use crate::stage::marks::tooltip;
 use crate::view::View;
 use crate::{Selection, word};
 

@@ -7,7 +7,7 @@ use crate::lang::{self, Units};
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
 use crate::path::{Path, Segment};
-use crate::stage::charts::{ceiling, number};
+use crate::stage::numbers::{ceiling, number};
 use crate::word;
 
 pub(super) const EXTENT: Extent = Extent::new(150.0, 280.0);

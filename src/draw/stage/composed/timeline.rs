@@ -8,7 +8,7 @@ use crate::kit::picture::{Fill, Label, Tile};
 use crate::kit::timeline::{Timeline, TimelineRow};
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
-use crate::stage::timeline::bar;
+use crate::stage::marks::bar;
 
 const NAME_WIDTH_MAX: f64 = 130.0;
 const MARK_HEIGHT: f64 = 17.0;
