@@ -191,9 +191,19 @@ pub(super) fn machine(
         (is_acting, "is-here"),
         (is_pointed, "is-pointed"),
     ];
+    let label = spoken(&description, &items);
     let group =
         Item::group(items).key(party.address.to_string()).class(glyphs::class("party", party.tone, &flags));
-    sheet.push(group.target(Selection::Party(party.address), &description, is_selected).tooltip(description));
+    sheet.push(group.target(Selection::Party(party.address), label, is_selected).tooltip(description));
+}
+
+/// An accessible name: the description, followed by the visible text that it lacks (WCAG 2.5.3, Label in Name).
+pub(super) fn spoken(description: &str, items: &[Item]) -> String {
+    items.iter().fold(description.to_owned(), |name, item| match &item.shape {
+        Shape::Text { text, .. } if !name.contains(text) => format!("{name}; {text}"),
+        Shape::Group { items } => spoken(&name, items),
+        _ => name,
+    })
 }
 
 /// The machine's side of a partition, on the first place of its border that covers no text.

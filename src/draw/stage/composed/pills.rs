@@ -1,7 +1,7 @@
 //! The pills that name messages, each on a free place of its arrow.
 
 use super::Composed;
-use super::card::CORNER;
+use super::card::{CORNER, spoken};
 use super::messages::{ARROWS_MAX, SPARSE_MESSAGES_MAX, tone};
 use super::rect::Rect;
 use super::routes::{first_half, midway};
@@ -129,6 +129,8 @@ fn pill(message: &Message, gist: &str, area: Area, view: &View) -> Item {
             ink
         }));
     }
-    let item = Item::group(parts).key(format!("p{}", message.id.0)).class("pill").tooltip(tooltip(message));
-    item.target(selection, &message.description, is_selected)
+    let label = spoken(&message.description, &parts);
+    let item =
+        Item::group(parts).key(format!("p{}", message.id.0)).class("message pill").tooltip(tooltip(message));
+    item.target(selection, label, is_selected)
 }
