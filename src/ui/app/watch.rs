@@ -39,7 +39,7 @@ impl Page {
         self.mode == Mode::Watch && self.prefs.skips_routine
     }
 
-    /// Steps to the next or previous step that is not routine. Returns whether the page is drawn anew.
+    /// Steps to the next or previous step that is not routine. Returns whether the page is redrawn.
     pub(super) async fn skip_routine(&mut self, forward: bool) -> bool {
         let Some(run) = self.run.clone() else { return false };
         self.is_fault_said = false;
