@@ -35,6 +35,8 @@ pub mod load;
 pub mod metrics;
 #[doc(hidden)]
 pub mod moment;
+#[doc(hidden)]
+pub mod names;
 mod notices;
 mod open_error;
 pub mod open_run;

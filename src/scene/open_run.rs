@@ -18,6 +18,7 @@ use super::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Sentence, SourceSpot, SpaceTime,
     Stage, Table, Tape,
 };
+use super::names::Roles;
 use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
 use super::workbench::{Action, Ahead, Refusal, Selection, Workbench};
@@ -394,7 +395,8 @@ impl<P: Portray> Workbench for OpenRun<P> {
             .recording()
             .and_then(|recording| recording.violations().find(|(step, _)| *step < cursor));
         if let Some((_, violation)) = broken {
-            stage.headline = telling::violation_text::<P>(violation, lang);
+            let names = Roles::<P>::new(&self.history.cluster().setup().options, lang);
+            stage.headline = telling::named_violation::<P>(violation, &names);
         }
         stage
     }

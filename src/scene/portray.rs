@@ -15,6 +15,7 @@ use super::grid::Grid;
 use super::model::Prompt;
 use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
 use super::moment::Moment;
+use super::names::Names;
 use super::picture::Picture;
 use super::property::Property;
 use super::slider::Slider;
@@ -226,9 +227,52 @@ pub trait Portray: Presets {
         false
     }
 
-    /// What a node is called on the stage.
+    /// A node's name on the stage and in the API.
     fn name_of(node: NodeId, _options: &Self::Options, _lang: Lang) -> String {
         node.to_string()
+    }
+
+    /// A node's name by role, as it reads inside a sentence: `broker 2`, `database`. No two nodes have the same one, and
+    /// equal peers have none. Scripts and conditions accept the English name.
+    #[doc(hidden)]
+    fn role_name(_node: NodeId, _options: &Self::Options, _lang: Lang) -> Option<String> {
+        None
+    }
+
+    /// [`Portray::headline_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_headline(headline: &Self::Headline, names: &dyn Names) -> String {
+        Self::headline_text(headline, names.lang())
+    }
+
+    /// [`Portray::reason_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_reason(why: &Self::Reason, node: NodeId, names: &dyn Names) -> String {
+        Self::reason_text(why, node, names.lang())
+    }
+
+    /// [`Portray::message_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_message(message: &Self::Message, names: &dyn Names) -> String {
+        Self::message_text(message, names.lang())
+    }
+
+    /// [`Portray::answer_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_answer(answer: &Self::Answer, names: &dyn Names) -> String {
+        Self::answer_text(answer, names.lang())
+    }
+
+    /// [`Portray::timer_name`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_timer(timer: Self::Timer, names: &dyn Names) -> String {
+        Self::timer_name(timer, names.lang())
+    }
+
+    /// [`Portray::violation_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
+        Self::violation_text(violation, names.lang())
     }
 
     /// How a kind of message looks; the position is that of [`Participant::MESSAGE_KINDS`].

@@ -2,6 +2,7 @@
 
 use super::Lang;
 use super::model::{Cut, Fate, Message, Outline, Party, Pending, Stage, TimerArc, Tone};
+use super::names::Roles;
 use super::portray::{Face, Layout, Portray};
 use super::telling::address_name;
 use super::turn;
@@ -48,7 +49,7 @@ pub fn stage<P: Portray>(cluster: &Cluster<P>, lang: Lang) -> Stage {
         }
     }
     Stage {
-        headline: P::headline_text(&P::headline(cluster), lang),
+        headline: P::named_headline(&P::headline(cluster), &Roles::<P>::new(&setup.options, lang)),
         parties,
         cuts: cuts(cluster),
         quorums: P::quorums(cluster.nodes(), &setup.options),

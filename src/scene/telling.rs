@@ -6,6 +6,7 @@ pub use lamplight_scenario::problems::refusal::problem_text;
 use super::Lang;
 use super::detail::Detail;
 use super::model::{Sentence, SourceSpot};
+use super::names::{Names, Roles};
 use super::portray::{Portray, ViolationOf};
 use crate::lang::{plural, time};
 use crate::protocol::{Effect, EffectBody, Input, NodeId};
@@ -17,7 +18,7 @@ use crate::{say, word};
 /// What a party is called.
 pub fn address_name<P: Portray>(address: Address, options: &P::Options, lang: Lang) -> String {
     match address {
-        Address::Node(node) => P::name_of(node, options, lang),
+        Address::Node(node) => Roles::<P>::new(options, lang).of(node),
         Address::Client(client) => client.to_string(),
     }
 }
@@ -34,7 +35,7 @@ pub fn sentence<P: Portray>(detail: &Detail<P>, options: &P::Options, lang: Lang
     let node = detail.party.and_then(Address::node);
     let mut text = match (&detail.happening, leading, node) {
         (Happening::Input { .. } | Happening::Boot, Some(effect), Some(node)) => {
-            P::reason_text(&effect.why, node, lang)
+            P::named_reason(&effect.why, node, &Roles::<P>::new(options, lang))
         }
         (Happening::NotPossible { act, problem }, ..) if detail.chosen => {
             skipped_text::<P>(act, problem, options, lang)
@@ -43,13 +44,14 @@ pub fn sentence<P: Portray>(detail: &Detail<P>, options: &P::Options, lang: Lang
             let mut text = happening_text::<P>(happening, detail.party, options, lang);
             if let (Some(effect), Some(node)) = (leading, node) {
                 text.push_str(word!(lang, " ", ""));
-                text.push_str(&P::reason_text(&effect.why, node, lang));
+                text.push_str(&P::named_reason(&effect.why, node, &Roles::<P>::new(options, lang)));
             }
             text
         }
     };
     if let Some(violation) = &detail.violation {
-        text = violation_text::<P>(violation, lang) + word!(lang, " ", "") + &text;
+        text =
+            named_violation::<P>(violation, &Roles::<P>::new(options, lang)) + word!(lang, " ", "") + &text;
     }
     let source = leading.map(|effect| P::reason_source(&effect.why)).filter(|source| !source.is_empty());
     Sentence {
@@ -65,7 +67,13 @@ pub fn sentence<P: Portray>(detail: &Detail<P>, options: &P::Options, lang: Lang
 
 /// What is violated, and the facts that contradict each other, in a sentence.
 pub fn violation_text<P: Portray>(violation: &ViolationOf<P>, lang: Lang) -> String {
-    let (name, facts) = P::violation_text(violation, lang);
+    named_violation::<P>(violation, &lang)
+}
+
+/// [`violation_text`] with these names for nodes.
+#[doc(hidden)]
+pub fn named_violation<P: Portray>(violation: &ViolationOf<P>, names: &dyn Names) -> String {
+    let (lang, (name, facts)) = (names.lang(), P::named_violation(violation, names));
     // A name of several words reads as a part of the sentence unless something holds it together.
     if name.contains(' ') {
         say!(lang, "“{name}” is violated: {facts}", "违反了“{name}”：{facts}")
@@ -106,7 +114,7 @@ pub fn happening_text<P: Portray>(
             (None, _) => say!(lang, "{who} continues.", "{who} 继续运行。"),
         },
         Happening::Ask { command, node, retries, .. } => {
-            let (command, node) = (P::command_text(command), P::name_of(*node, options, lang));
+            let (command, node) = (P::command_text(command), Roles::<P>::new(options, lang).of(*node));
             match retries {
                 0 => say!(
                     lang,
@@ -121,7 +129,8 @@ pub fn happening_text<P: Portray>(
             }
         }
         Happening::Answered { command, answer, .. } => {
-            let (command, answer) = (P::command_text(command), P::answer_text(answer, lang));
+            let (command, answer) =
+                (P::command_text(command), P::named_answer(answer, &Roles::<P>::new(options, lang)));
             say!(
                 lang,
                 "{who} receives the response to {command}: {answer}.",
@@ -150,11 +159,14 @@ pub fn happening_text<P: Portray>(
 fn input_text<P: Portray>(input: &Input<P>, who: &str, options: &P::Options, lang: Lang) -> String {
     match input {
         Input::Message { from, message } => {
-            let (from, message) = (P::name_of(*from, options, lang), P::message_text(message, lang));
+            let (from, message) = (
+                Roles::<P>::new(options, lang).of(*from),
+                P::named_message(message, &Roles::<P>::new(options, lang)),
+            );
             say!(lang, "{who} receives “{message}” from {from}.", "{who} 收到 {from} 发来的“{message}”。")
         }
         Input::Timer(timer) => {
-            let timer = P::timer_name(*timer, lang);
+            let timer = P::named_timer(*timer, &Roles::<P>::new(options, lang));
             say!(lang, "{who}'s {timer} timer expires.", "{who} 的{timer}定时器到期。")
         }
         Input::Request { client, command, .. } => {
@@ -180,7 +192,7 @@ fn input_text<P: Portray>(input: &Input<P>, who: &str, options: &P::Options, lan
 /// An intervention as a sentence.
 pub fn act_text<P: Portray>(act: &InterventionOf<P>, options: &P::Options, lang: Lang) -> String {
     use Intervention as I;
-    let name = |node: &NodeId| P::name_of(*node, options, lang);
+    let name = |node: &NodeId| Roles::<P>::new(options, lang).of(*node);
     let party = |address: &Address| address_name::<P>(*address, options, lang);
     match act {
         I::Crash { node, unsent: unsent @ 1.., .. } => {
@@ -440,18 +452,19 @@ pub(crate) fn skipped_text<P: Portray>(
 
 /// An effect in short, for the inspector.
 pub fn effect_text<P: Portray>(effect: &Effect<P>, options: &P::Options, lang: Lang) -> String {
-    let name = |node: NodeId| P::name_of(node, options, lang);
+    let name = |node: NodeId| Roles::<P>::new(options, lang).of(node);
     match &effect.body {
         EffectBody::Send { to, message } => {
-            let (to, message) = (name(*to), P::message_text(message, lang));
+            let (to, message) = (name(*to), P::named_message(message, &Roles::<P>::new(options, lang)));
             say!(lang, "sends {message} to {to}", "向 {to} 发送 {message}")
         }
         EffectBody::SetTimer { timer, after_us } => {
-            let (timer, after) = (P::timer_name(*timer, lang), time(*after_us, lang));
+            let (timer, after) =
+                (P::named_timer(*timer, &Roles::<P>::new(options, lang)), time(*after_us, lang));
             say!(lang, "sets the {timer} timer to {after}", "设置{timer}定时器：{after}")
         }
         EffectBody::CancelTimer { timer } => {
-            let timer = P::timer_name(*timer, lang);
+            let timer = P::named_timer(*timer, &Roles::<P>::new(options, lang));
             say!(lang, "cancels the {timer} timer", "取消{timer}定时器")
         }
         EffectBody::Append { record } => {
@@ -464,7 +477,7 @@ pub fn effect_text<P: Portray>(effect: &Effect<P>, options: &P::Options, lang: L
         }
         EffectBody::Sync { .. } => word!(lang, "calls fsync", "调用 fsync").to_owned(),
         EffectBody::Reply { client, answer, .. } => {
-            let answer = P::answer_text(answer, lang);
+            let answer = P::named_answer(answer, &Roles::<P>::new(options, lang));
             say!(lang, "replies to {client}: {answer}", "响应 {client}：{answer}")
         }
         EffectBody::Note => word!(lang, "records a note", "记录说明").to_owned(),
