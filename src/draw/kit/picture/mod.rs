@@ -33,11 +33,14 @@ pub struct Picture {
     pub links: Vec<(Address, Address)>,
     /// The key field of each message in flight.
     pub gists: Vec<(EventId, String)>,
+    /// The faults so far, oldest first, such as `1.2 s broker 1 crashed`. The latest that fit are shown above the key.
+    #[serde(default)]
+    pub faults: Vec<Label>,
 }
 
 impl Picture {
     pub fn new(root: Block) -> Picture {
-        Picture { root, key: Vec::new(), links: Vec::new(), gists: Vec::new() }
+        Picture { root, key: Vec::new(), links: Vec::new(), gists: Vec::new(), faults: Vec::new() }
     }
 
     /// Adds faint lines from one machine to each of the others.
