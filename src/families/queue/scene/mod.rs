@@ -7,6 +7,7 @@ mod picture;
 mod properties;
 mod reasons;
 mod ribbons;
+mod roles;
 
 use lamplight_protocol::{NodeId, NodeSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
@@ -184,6 +185,10 @@ impl Portray for Queue {
 
     fn message_gist(message: &Message, lang: Lang) -> String {
         messages::gist(message, lang)
+    }
+
+    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+        Some(roles::name(node, options, lang))
     }
 
     fn face(kind: u8) -> Face {
