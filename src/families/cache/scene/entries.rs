@@ -6,8 +6,8 @@ use lamplight_scene::model::{Cell, Row as TableRow, Table, Tone};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
-use super::guarantee_name;
 use super::messages::row_text;
+use super::{guarantee_name, roles};
 use crate::protocol::server::Server;
 use crate::protocol::{Cache, Key, Options};
 
@@ -68,7 +68,8 @@ pub(super) fn table(nodes: &[Option<Cache>], options: &Options, lang: Lang) -> T
         let row = |node: Option<NodeId>, [version, age]: [Option<Cell>; 2]| {
             let committed =
                 committed.and_then(|row| cell(row.to_string(), Tone::Good, true, row_text(row, lang)));
-            let name = node.and_then(|node| cell(node.to_string(), Tone::Plain, false, String::new()));
+            let name = node.map(|node| roles::name(node, nodes.len() as u16, options, lang));
+            let name = name.and_then(|name| cell(name, Tone::Plain, false, String::new()));
             let (address, cells) = (node.map(Address::Node), vec![committed, version, name, age]);
             TableRow { name: key.to_string(), address, faint: false, key: None, is_current: false, cells }
         };

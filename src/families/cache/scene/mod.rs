@@ -18,6 +18,7 @@ mod messages;
 mod picture;
 mod properties;
 mod reasons;
+mod roles;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::chart::Chart;
@@ -25,6 +26,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::{plural, time};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -183,6 +185,11 @@ impl Portray for Cache {
         load::sliders(cluster, lang)
     }
 
+    /// Only the cluster's size tells a cache node from the database, and the options do not have it.
+    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+        (node.0 < options.apps).then(|| roles::name(node, options.apps + 2, options, lang))
+    }
+
     fn face(kind: u8) -> Face {
         messages::face(kind)
     }
@@ -271,7 +278,11 @@ impl Portray for Cache {
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        format!("{node} {}", reasons::predicate(*why, lang))
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(*why, node, names)
     }
 
     fn reason_source(why: &Reason) -> &'static str {

@@ -1,19 +1,26 @@
 //! One sentence for each reason.
 
-use lamplight_protocol::Watched;
-use lamplight_scene::{Lang, say};
+use lamplight_protocol::{NodeId, Watched};
+use lamplight_scene::names::Names;
+use lamplight_scene::say;
 
 use super::input::operation_text;
 use super::messages::short;
+use super::roles::inline;
 use crate::protocol::{Cache, Reason as R};
 
+pub(super) fn text(why: R, node: NodeId, names: &dyn Names) -> String {
+    say!(names.lang(), "{} {}", "{}{}", inline(node, names).trim_start(), predicate(why, names))
+}
+
 /// The sentence without its subject, which is the node's name.
-pub(super) fn predicate(why: R, lang: Lang) -> String {
+fn predicate(why: R, names: &dyn Names) -> String {
+    let (lang, name) = (names.lang(), |node| inline(node, names));
     macro_rules! it {
         ($($text:tt)+) => { say!(lang, $($text)+) };
     }
     match why {
-        R::AppStarts => it!("starts as an application server.", "作为应用服务器启动。"),
+        R::AppStarts => it!("starts, and accepts requests.", "启动，开始接受请求。"),
         R::AwaitsArrival => it!("waits for the next request.", "等待下一个请求。"),
         R::Reports(_, arrivals) => it!(
             "reports its load. Requests since its last report: {arrivals}.",
@@ -24,9 +31,13 @@ pub(super) fn predicate(why: R, lang: Lang) -> String {
         R::Sheds => {
             it!("rejects a request, because too many are in flight.", "因在途请求过多而拒绝一个请求。")
         }
-        R::Gets(key, cache) => it!("looks up {key} at {cache}.", "到 {cache} 查找 {key}。"),
+        R::Gets(key, cache) => it!("looks up {key} in {}.", "到{}查找 {key}。", name(cache)),
         R::Forwards(key, cache) => {
-            it!("sends a request for {key} to its owner, {cache}.", "把对 {key} 的请求发给负责它的 {cache}。")
+            it!(
+                "sends a request for {key} to its owner, {}.",
+                "把对 {key} 的请求发给负责它的{}。",
+                name(cache).trim_end()
+            )
         }
         R::Queries(key) => it!("queries the database for {key}.", "向数据库查询 {key}。"),
         R::Joins(key) => it!(
@@ -38,7 +49,11 @@ pub(super) fn predicate(why: R, lang: Lang) -> String {
             "稍后再查找 {key}，因为它的租约已经发出。"
         ),
         R::Fills(key, row, cache) => {
-            it!("returns {key} {row}, and sends it to {cache}.", "返回 {key} {row}，并把它回填到 {cache}。")
+            it!(
+                "returns {key} {row}, and sends it to {}.",
+                "返回 {key} {row}，并把它回填到{}。",
+                name(cache).trim_end()
+            )
         }
         R::Releases(key) => it!(
             "has nothing to cache, and releases its lease on {key}.",
@@ -54,21 +69,22 @@ pub(super) fn predicate(why: R, lang: Lang) -> String {
             it!("returns {key} {row} after a database query.", "经数据库查询后返回 {key} {row}。")
         }
         R::Writes(key) => it!("sends a write of {key} to the database.", "把对 {key} 的写入发给数据库。"),
-        R::Invalidates(key, cache) => it!("asks {cache} to delete {key}.", "要求 {cache} 删除 {key}。"),
+        R::Invalidates(key, cache) => it!("asks {} to delete {key}.", "要求{}删除 {key}。", name(cache)),
         R::Acknowledges(key, row) => {
             it!("acknowledges the write of {key} {row}.", "确认 {key} {row} 的写入。")
         }
         R::Fails(_, key) => it!("fails a request for {key}.", "对 {key} 的一个请求失败。"),
-        R::TimesOut(node) => it!("times out waiting for {node}.", "等待 {node} 超时。"),
+        R::TimesOut(node) => it!("times out waiting for {}.", "等待{}超时。", name(node)),
         R::Ejects(cache) => it!(
-            "ejects {cache} after two timeouts, and recomputes the owner of every key.",
-            "在两次超时后摘除 {cache}，并重新计算每个键的归属。"
+            "ejects {} after two timeouts, and recomputes the owner of every key.",
+            "在两次超时后摘除{}，并重新计算每个键的归属。",
+            name(cache).trim_end()
         ),
-        R::Readmits(cache) => it!("routes keys to {cache} again.", "重新把键路由到 {cache}。"),
+        R::Readmits(cache) => it!("routes keys to {} again.", "重新把键路由到{}。", name(cache).trim_end()),
 
-        R::CacheStarts => it!("starts with an empty cache.", "启动，缓存为空。"),
+        R::CacheStarts => it!("starts with no entries.", "启动，没有任何条目。"),
         R::Hits(key, row) if !row.exists() => {
-            it!("has cached that {key} does not exist: a hit.", "缓存了 {key} 不存在这一结果：命中。")
+            it!("has cached that {key} does not exist: a hit.", "存有 {key} 不存在这一结果：命中。")
         }
         R::Hits(key, row) => it!("has {key} {row}: a hit.", "有 {key} {row}：命中。"),
         R::Misses(key) => it!("has no entry for {key}: a miss.", "没有 {key} 的条目：未命中。"),
@@ -82,12 +98,12 @@ pub(super) fn predicate(why: R, lang: Lang) -> String {
             "没有 {key} 的值，且已发放过租约。"
         ),
         R::Stores(key, row) if !row.exists() => {
-            it!("caches that {key} does not exist.", "缓存 {key} 不存在这一结果。")
+            it!("records that {key} does not exist.", "存入 {key} 不存在这一结果。")
         }
-        R::Stores(key, row) => it!("stores {key} {row}.", "缓存 {key} {row}。"),
+        R::Stores(key, row) => it!("stores {key} {row}.", "存入 {key} {row}。"),
         R::RefusesSet(key, row) => it!(
             "refuses to store {key} {row}, because the lease is no longer valid.",
-            "拒绝缓存 {key} {row}，因为租约已失效。"
+            "拒绝存入 {key} {row}，因为租约已失效。"
         ),
         R::Deletes(key) => it!("deletes its entry for {key}.", "删除 {key} 的条目。"),
         R::Revokes(key) => it!("cancels the lease on {key}.", "撤销 {key} 的租约。"),
@@ -152,7 +168,7 @@ pub(super) fn predicate(why: R, lang: Lang) -> String {
         R::Scans => it!("scans the database to warm up.", "扫描数据库以预热。"),
         R::Warms(count) => it!("finishes warming up. Rows stored: {count}.", "完成预热，缓存了 {count} 行。"),
 
-        R::Recovers => it!("recovers the database from its commit log.", "从提交日志恢复数据库。"),
+        R::Recovers => it!("recovers its rows from its commit log.", "从提交日志恢复各行数据。"),
         R::Opens => it!("has synced its log, and accepts queries.", "已将日志落盘，开始接受查询。"),
         R::DataLost => it!("has lost its data, and serves no queries.", "丢失了数据，不再处理查询。"),
         R::Unavailable => it!("cannot serve this query now.", "现在无法处理这个查询。"),
@@ -179,8 +195,9 @@ pub(super) fn predicate(why: R, lang: Lang) -> String {
             "发送截至日志位置 {position} 的失效通知。"
         ),
         R::LogAcknowledged(cache, position) => it!(
-            "learns that {cache} has applied the invalidations up to log position {position}.",
-            "得知 {cache} 已处理截至日志位置 {position} 的失效通知。"
+            "learns that {} has applied the invalidations up to log position {position}.",
+            "得知{}已处理截至日志位置 {position} 的失效通知。",
+            name(cache)
         ),
 
         R::Stops => it!(
@@ -192,7 +209,7 @@ pub(super) fn predicate(why: R, lang: Lang) -> String {
             "没有运行中的进程，它的主机拒绝连接。"
         ),
         R::CannotConnect(cache) => {
-            it!("learns that {cache} refused the connection.", "得知 {cache} 拒绝了连接。")
+            it!("learns that {} refused the connection.", "得知{}拒绝了连接。", name(cache))
         }
 
         R::Configures(operation) => it!("applies “{}”.", "应用“{}”。", operation_text(operation)),
