@@ -41,6 +41,8 @@ export default defineConfig({
         // Chromium's sandbox refuses to run as root and in most containers; it sees nothing but our page here.
         "--no-sandbox",
         "--disable-dev-shm-usage",
+        // Without a graphics card, emulating one costs more than compositing in software.
+        "--disable-gpu",
       ],
     },
   },
