@@ -1,6 +1,7 @@
 //! Cards, and the frame that every machine has: its faults, its selection and the mark of the current step.
 
 use super::containers;
+use super::partition::{side_box, side_ink};
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font, whole};
 use crate::area::Area;
@@ -147,6 +148,7 @@ pub(super) fn machine(
 
     let outside = std::mem::take(&mut sheet.items);
     if is_acting {
+        sheet.marks.has_step = true;
         sheet.push(area.grown(3.0).item().key("step").stroke(Paint::Amber, 6.0).opacity(0.35));
     }
     let ring = area.grown(3.0).item().key("ring").class("ring");
@@ -166,21 +168,25 @@ pub(super) fn machine(
     if !sheet.is_inside {
         sheet.obstacles.push(area);
     }
-    if !addresses.is_empty() {
-        sheet.machines.push(Machine { addresses: addresses.to_vec(), area });
-    }
-    let Some(party) = party else { return sheet.push(Item::group(items).class("card")) };
     let name = items.iter().find(|item| item.class == "name").and_then(|item| match &item.shape {
-        Shape::Text { text, .. } if !party.description.contains(text) => Some(text),
+        Shape::Text { text, .. } => Some(text),
         _ => None,
     });
+    if !addresses.is_empty() {
+        // A small peer shows only its number.
+        let name = name.filter(|name| name.parse::<u16>().is_err() && !name.ends_with('…')).cloned();
+        sheet.machines.push(Machine { addresses: addresses.to_vec(), area, name });
+    }
+    let Some(party) = party else { return sheet.push(Item::group(items).class("card")) };
+    let name = name.filter(|name| !party.description.contains(*name));
     let description =
         name.map_or_else(|| party.description.clone(), |name| format!("{name}: {}", party.description));
     if area.half.1 >= 12.0 {
         let tag = sheet
             .sides
             .tag(party.address, view.lang)
-            .map(|(text, tone)| side_tag(&text, tone, area, &items, &sheet.items));
+            .map(|(text, side)| side_tag(&text, side, area, &items, &sheet.items));
+        sheet.has_side_tags |= tag.is_some();
         items.extend(tag);
     }
     let flags = [
@@ -206,8 +212,9 @@ pub(super) fn spoken(description: &str, items: &[Item]) -> String {
     })
 }
 
-/// The machine's side of a partition, on the first place of its border that covers no text.
-fn side_tag(text: &str, tone: Tone, area: Area, contents: &[Item], around: &[Item]) -> Item {
+/// The machine's side of a partition. It is inside the card if that has room, because a tag between two cards has no clear
+/// owner, and otherwise on the first place of the border that covers no text.
+fn side_tag(text: &str, side: usize, area: Area, contents: &[Item], around: &[Item]) -> Item {
     let (rect, width) = (Rect::of(area), BOLD.width(text) + 8.0);
     let xs = if rect.width < 110.0 {
         vec![area.centre.0]
@@ -215,8 +222,14 @@ fn side_tag(text: &str, tone: Tone, area: Area, contents: &[Item], around: &[Ite
         let places = ((rect.width - width - 16.0) / 12.0) as u16;
         (0..=places.min(60)).map(|at| rect.right() - width / 2.0 - 8.0 - 12.0 * f64::from(at)).collect()
     };
-    let ys = [rect.y - if rect.width < 110.0 { 3.0 } else { 0.0 }, rect.bottom(), rect.y + 8.0];
-    let places = || ys.into_iter().flat_map(|y| xs.iter().map(move |x| Rect::around((*x, y), width, 14.0)));
+    let row = |y: f64| xs.iter().map(move |x| Rect::around((*x, y), width, 14.0));
+    let filled = contents.iter().filter(|item| item.style.fill.is_some() && item.class != "body");
+    let filled: Vec<Area> = filled.filter_map(Area::placed).collect();
+    let mut inside =
+        [rect.y + 12.0, rect.bottom() - 12.0].into_iter().filter(|_| area.corner == CORNER).flat_map(row);
+    let inside = inside.find(|place| filled.iter().all(|other| other.gap(place.area(0.0)) >= 2.0));
+    let ys = [rect.y - if rect.width < 110.0 { 3.0 } else { -2.0 }, rect.y, rect.bottom(), rect.y + 8.0];
+    let places = || inside.into_iter().chain(ys.into_iter().flat_map(row));
     let neighbors = around.iter().flat_map(Item::children);
     let neighbors = neighbors.clone().chain(neighbors.flat_map(Item::children));
     let texts = contents
@@ -227,8 +240,8 @@ fn side_tag(text: &str, tone: Tone, area: Area, contents: &[Item], around: &[Ite
     let texts: Vec<Area> = texts.filter_map(Area::placed).collect();
     let free = places().find(|place| texts.iter().all(|text| text.gap(place.area(0.0)) >= 0.0));
     let place = free.or_else(|| places().next()).unwrap_or(rect);
-    let pill = place.item(7.0).fill(Paint::solid(tone));
-    Item::group(vec![pill, line(place.center(), text, BOLD, Anchor::Middle).fill(Paint::on(tone))])
+    let pill = side_box(place.item(7.0), side);
+    Item::group(vec![pill, line(place.center(), text, BOLD, Anchor::Middle).fill(side_ink(side))])
         .key("side")
         .class("side")
 }

@@ -72,7 +72,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
 }
 
 /// The gaps between this many stacked blocks.
-fn gaps(gap: f64, blocks: usize) -> Extent {
+pub(super) fn gaps(gap: f64, blocks: usize) -> Extent {
     Extent::new(gap.min(28.0), gap * 1.5).times(blocks.saturating_sub(1))
 }
 

@@ -1,103 +1,165 @@
-//! The key below a picture.
+//! The key below a picture. Its entries keep their places during a run; those whose marks are absent have a faint symbol.
 
 use super::containers::shown;
-use super::messages::arrowhead;
+use super::messages::{arrowhead, disc, lost_arrow, plain_arrow};
 use super::rect::Rect;
-use super::sheet::{BOLD, Sheet, TEXT, line};
-use super::{small_parts, tiles};
+use super::sheet::{Sheet, TEXT, line};
+use super::{peers, small_parts, tiles};
 use crate::kit::picture::{Block, Fill, Label, Part, Picture, PointerShape, Symbol};
 use crate::kit::timeline::BarKind;
-use crate::list::{Anchor, Item};
+use crate::list::{Anchor, Item, Shape};
 use crate::model::Tone;
 use crate::palette::Paint;
-use crate::path::Path;
-use crate::stage::glyphs::{self, ORIGIN};
+use crate::path::{Path, Point};
+use crate::stage::glyphs::ORIGIN;
 use crate::stage::marks::bar;
-use crate::{say, word};
+use crate::{Lang, word};
 
-const ROW: f64 = 18.0;
-const SYMBOL: f64 = 16.0;
+pub(super) const ROW: f64 = 16.0;
+pub(super) const SYMBOL: f64 = 16.0;
+/// The ends of a line that serves as a symbol.
+pub(super) const ENDS: [Point; 2] = [(-9.0, 0.0), (9.0, 0.0)];
+const TILE_HEIGHT: f64 = 13.0;
+const ERA_WIDTH: f64 = 19.0;
+const ABSENT_OPACITY: f64 = 0.35;
 
-/// An entry's symbol, centered on the origin, the symbol's width, and its meaning.
-type Entry = (Item, f64, Label);
+pub(super) struct Entry {
+    /// Names a mark that the layout adds. It is empty for those of the family.
+    class: &'static str,
+    /// Centered on the origin.
+    symbol: Item,
+    symbol_width: f64,
+    pub meaning: Label,
+}
 
-/// The key and its height. What comes and goes during a run never adds a row, so that nothing moves.
-pub(super) fn key(sheet: &Sheet<'_>, picture: &Picture, width: f64) -> (Vec<Item>, f64) {
-    let lang = sheet.view.lang;
-    let mut parts = Vec::new();
-    collect(sheet, &picture.root, &mut parts);
-    let has_timers = parts.iter().any(|part| matches!(part, Part::Peers(_)));
-    let has_time_axis = parts.iter().any(|part| matches!(part, Part::Plot(_) | Part::Timeline(..)));
-    let own = picture.key.iter().filter(|(symbol, _)| has_timers || *symbol != Symbol::Timer);
-    let mut entries: Vec<Entry> = own.map(|(symbol, meaning)| entry(symbol, meaning)).collect();
-    for entry in parts.into_iter().flat_map(entries_of) {
-        if entries.iter().all(|known| known.2.text != entry.2.text) {
-            entries.push(entry);
-        }
+impl Entry {
+    pub(super) fn new(
+        class: &'static str,
+        symbol: Item,
+        symbol_width: f64,
+        meaning: impl Into<Label>,
+    ) -> Entry {
+        Entry { class, symbol, symbol_width, meaning: meaning.into() }
     }
-    if has_time_axis {
-        entries.push(entry(
-            &Symbol::Pointer(PointerShape::Line, Tone::Leader),
-            &word!(lang, "now", "当前时刻").into(),
-        ));
+
+    fn present(self, is_present: bool) -> Entry {
+        if is_present { self } else { Entry { symbol: faint(self.symbol), ..self } }
     }
-    let pill = || Rect::around(ORIGIN, SYMBOL, 10.0).item(5.0);
-    let lost = word!(lang, "lost, or link cut", "丢失或链路切断");
-    entries.extend(
-        [
-            (pill().fill(Paint::Member), word!(lang, "request", "请求").into()),
-            (pill().stroke(Paint::Member, 1.4), word!(lang, "response", "响应").into()),
-            (lost_symbol(), Label::or(lost, word!(lang, "lost", "丢失"))),
-            (
-                Rect::around(ORIGIN, 12.0, 10.0).item(3.0).stroke(Paint::Amber, 4.0).opacity(0.35),
-                word!(lang, "this step", "当前步骤").into(),
-            ),
-        ]
-        .map(|(item, meaning)| (item, SYMBOL, meaning)),
-    );
-    let permanent = entries.len();
-    if sheet.sides.exist() {
-        let half = |x: f64, tone| Rect::around((x, 0.0), 7.0, 10.0).item(3.0).fill(Paint::solid(tone));
-        let tag = Item::group(vec![half(-4.0, Tone::Bad), half(4.0, Tone::Plain)]);
-        entries.push((tag, SYMBOL, word!(lang, "network partition", "网络分区").into()));
+
+    pub(super) fn width_with(&self, text: &str) -> f64 {
+        self.symbol_width + 4.0 + TEXT.width(text)
     }
-    let (mut x, mut row, mut items) = (0.0, 0.0, Vec::new());
-    for (index, (symbol, symbol_width, meaning)) in entries.into_iter().enumerate() {
-        let text = meaning.short.as_ref().filter(|_| !sheet.is_wide).unwrap_or(&meaning.text);
+
+    /// The entry with one form of its meaning, from the middle of its left edge.
+    pub(super) fn item(self, text: String, (x, y): Point) -> Item {
+        let half = self.symbol_width / 2.0;
+        let label = line((half + 4.0, 0.0), text, TEXT, Anchor::Start).fill(Paint::Muted);
+        Item::group(vec![self.symbol.class(self.class), label]).class("entry").at((x + half, y))
+    }
+}
+
+/// Text keeps its contrast.
+fn faint(mut item: Item) -> Item {
+    match &mut item.shape {
+        Shape::Group { items } => *items = std::mem::take(items).into_iter().map(faint).collect(),
+        Shape::Text { .. } => {}
+        _ => item.style.opacity = Some(item.style.opacity.unwrap_or(1.0) * ABSENT_OPACITY),
+    }
+    item
+}
+
+/// The height of the key and of the line above it.
+pub(super) fn height(sheet: &Sheet<'_>, picture: &Picture, width: f64) -> f64 {
+    draw(sheet, picture, width, false).1.bottom() + 3.0
+}
+
+/// The key, from the second row on, and what is left of its last row.
+pub(super) fn draw(sheet: &Sheet<'_>, picture: &Picture, width: f64, has_lost: bool) -> (Vec<Item>, Rect) {
+    let flow = |wording| flow(entries(sheet, picture, width, has_lost), width, wording);
+    if !sheet.is_wide {
+        return flow(Wording::Short);
+    }
+    let (long, mixed) = (flow(Wording::Long), flow(Wording::LongForFamily));
+    if mixed.1.y < long.1.y { mixed } else { long }
+}
+
+/// Which entries use the long form of their meaning.
+#[derive(Clone, Copy, PartialEq)]
+enum Wording {
+    Long,
+    LongForFamily,
+    Short,
+}
+
+fn flow(entries: Vec<Entry>, width: f64, wording: Wording) -> (Vec<Item>, Rect) {
+    let (mut x, mut y, mut items) = (0.0, ROW, Vec::new());
+    for entry in entries {
+        let is_short =
+            wording == Wording::Short || (wording == Wording::LongForFamily && !entry.class.is_empty());
+        let text = entry.meaning.short.as_ref().filter(|_| is_short).unwrap_or(&entry.meaning.text);
         if text.is_empty() {
             continue;
         }
-        let text = TEXT.fit(text, width - symbol_width - 4.0);
-        let needs = symbol_width + 4.0 + TEXT.width(&text);
+        let text = TEXT.fit(text, width - entry.symbol_width - 4.0);
+        let needs = entry.width_with(&text);
         if x > 0.0 && x + needs > width {
-            if index >= permanent {
-                break;
-            }
-            (x, row) = (0.0, row + 1.0);
+            (x, y) = (0.0, y + ROW);
         }
-        let label = line((symbol_width / 2.0 + 4.0, 0.0), text, TEXT, Anchor::Start).fill(Paint::Muted);
-        items.push(
-            Item::group(vec![symbol, label]).class("entry").at((x + symbol_width / 2.0, (row + 0.5) * ROW)),
-        );
-        x += needs + if sheet.is_wide { 16.0 } else { 8.0 };
+        items.push(entry.item(text, (x, y + ROW / 2.0)));
+        x += needs + if wording == Wording::Long { 14.0 } else { 8.0 };
     }
-    items.extend(banner(sheet, Rect::new(x, row * ROW, width - x, ROW)));
-    (items, (row + 1.0) * ROW + 4.0)
+    (items, Rect::new(x, y, width - x, ROW))
 }
 
-/// Names the violation or hazard in the rest of the key's last row, if it fits there.
-fn banner(sheet: &Sheet<'_>, room: Rect) -> Option<Item> {
-    let (lang, annotations) = (sheet.view.lang, &sheet.frame.annotations);
-    let (text, tone, class) = match (annotations.violated(), annotations.hazard()) {
-        (Some(invariant), _) => {
-            (say!(lang, "Violated: {invariant}", "违反：{invariant}"), Tone::Bad, "violation")
+/// A narrow key explains lost messages only while there are some.
+pub(super) fn lists_lost(width: f64) -> bool {
+    width >= super::MEDIUM_MIN
+}
+
+pub(super) fn lost(lang: Lang) -> Entry {
+    let meaning = Label::or(word!(lang, "lost message", "丢失的消息"), word!(lang, "lost", "丢失"));
+    Entry::new("lost", Item::group(lost_arrow(&[(-9.0, 0.0), (11.0, 0.0)])), SYMBOL, meaning)
+}
+
+fn entries(sheet: &Sheet<'_>, picture: &Picture, width: f64, has_lost: bool) -> Vec<Entry> {
+    let lang = sheet.view.lang;
+    let mut parts = Vec::new();
+    collect(sheet, &picture.root, &mut parts);
+    let has = |is_it: fn(&Part) -> bool| parts.iter().any(|part| is_it(part));
+    let has_timers = has(|part| matches!(part, Part::Peers(_)));
+    let own = picture.key.iter().filter(|(symbol, _)| has_timers || *symbol != Symbol::Timer);
+    let mut entries: Vec<Entry> = own
+        .map(|(symbol, meaning)| {
+            entry(sheet, symbol, meaning).present(sheet.marks.shows(symbol, &picture.key))
+        })
+        .collect();
+    for entry in parts.iter().flat_map(|part| entries_of(sheet, part)) {
+        if entries.iter().all(|known| known.meaning.text != entry.meaning.text) {
+            entries.push(entry);
         }
-        (None, hazard) => (say!(lang, "Hazard: {}", "隐患：{}", hazard?), Tone::Leader, "hazard"),
+    }
+    let rule = |tone| Symbol::Pointer(PointerShape::Line, tone);
+    if has(|part| matches!(part, Part::Tally(_)))
+        && picture.key.iter().all(|(known, _)| *known != rule(Tone::Plain))
+    {
+        let meaning = Label::or(word!(lang, "votes needed", "所需票数"), word!(lang, "needed", "所需票数"));
+        entries.push(Entry { class: "needed", ..entry(sheet, &rule(Tone::Plain), &meaning) });
+    }
+    if has(|part| matches!(part, Part::Plot(_) | Part::Timeline(..))) {
+        entries.push(entry(sheet, &rule(Tone::Leader), &word!(lang, "now", "当前时刻").into()));
+    }
+    let message = |class, is_response, meaning| {
+        let mut parts = plain_arrow(&[(-8.0, 0.0), (10.0, 0.0)], Paint::Member);
+        parts.push(disc(Paint::Member, is_response).at((-5.0, 0.0)));
+        Entry::new(class, Item::group(parts), SYMBOL + 2.0, meaning)
     };
-    let width = Some(BOLD.width(&text) + 12.0).filter(|width| *width <= room.width)?;
-    let place = Rect::new(room.right() - width, room.y, width, room.height);
-    let text = line(place.center(), text, BOLD, Anchor::Middle).fill(Paint::on(tone));
-    Some(Item::group(vec![place.item(5.0).fill(Paint::solid(tone)), text]).class(class))
+    entries.push(message("request", false, word!(lang, "request", "请求")));
+    entries.push(message("response", true, word!(lang, "response", "响应")));
+    entries.extend(lists_lost(width).then(|| lost(lang).present(has_lost)));
+    let halo = Rect::around(ORIGIN, 12.0, 9.0).item(3.0).stroke(Paint::Amber, 4.0).opacity(0.45);
+    let step = Entry::new("step", halo, SYMBOL, word!(lang, "this step", "当前步骤"));
+    entries.push(step.present(sheet.marks.has_step));
+    entries
 }
 
 /// Adds the parts that are shown.
@@ -111,33 +173,43 @@ fn collect<'a>(sheet: &Sheet<'_>, block: &'a Block, parts: &mut Vec<&'a Part>) {
 }
 
 /// The entries that a part brings along.
-fn entries_of(part: &Part) -> Vec<Entry> {
+fn entries_of(sheet: &Sheet<'_>, part: &Part) -> Vec<Entry> {
+    let of_bar = |kind: &BarKind| {
+        let symbol = Symbol::Bar(kind.style, kind.tone);
+        entry(sheet, &symbol, &kind.label.as_str().into()).present(sheet.marks.shows(&symbol, &[]))
+    };
     match part {
-        Part::Timeline(_, timeline) => timeline
-            .kinds
-            .iter()
-            .map(|kind| entry(&Symbol::Bar(kind.style, kind.tone), &kind.label.as_str().into()))
-            .collect(),
+        Part::Timeline(_, timeline) => timeline.kinds.iter().map(of_bar).collect(),
         Part::Tree(tree) => tree
             .legend
             .iter()
-            .map(|(marker, meaning)| (small_parts::marker(*marker, ORIGIN), 10.0, meaning.as_str().into()))
+            .map(|(marker, meaning)| {
+                let entry = Entry::new("", small_parts::marker(*marker, ORIGIN), 10.0, meaning.as_str());
+                entry.present(tree.rows.iter().any(|row| row.marker == *marker))
+            })
             .collect(),
         _ => Vec::new(),
     }
 }
 
-fn entry(symbol: &Symbol, meaning: &Label) -> Entry {
-    let tile = |width: f64| Rect::around(ORIGIN, width, 14.0).item(3.0);
+fn entry(sheet: &Sheet<'_>, symbol: &Symbol, meaning: &Label) -> Entry {
+    let tile = |width: f64| Rect::around(ORIGIN, width, TILE_HEIGHT).item(3.0);
     let (half, mut width) = (SYMBOL / 2.0, SYMBOL);
     let item = match symbol {
-        // These colors stand for numbers, so the key shows several of them.
-        Symbol::Tile(fill, tone @ (Tone::Era(_) | Tone::Owner(_))) => {
+        Symbol::Tile(Fill::Filled, Tone::Era(_)) => {
+            let places = if sheet.is_wide { 3 } else { 2 };
+            width = ERA_WIDTH * f64::from(places);
+            eras(sheet, places)
+        }
+        Symbol::Tile(fill, tone @ Tone::Era(_)) => {
+            let latest = sheet.marks.eras(1).last().map_or(*tone, |(era, _)| Tone::Era(*era));
+            tiles::painted(tile(SYMBOL), *fill, latest)
+        }
+        // These colors stand for nodes, so the key shows several of them.
+        Symbol::Tile(fill, Tone::Owner(_)) => {
             width = 2.0 * SYMBOL - 4.0;
             let sample = |(number, x): (u16, f64)| {
-                let tone =
-                    if matches!(tone, Tone::Era(_)) { Tone::Era(number.into()) } else { Tone::Owner(number) };
-                tiles::painted(Rect::around((x, 0.0), 8.0, 14.0).item(2.0), *fill, tone)
+                tiles::painted(Rect::around((x, 0.0), 8.0, TILE_HEIGHT).item(2.0), *fill, Tone::Owner(number))
             };
             Item::group([(0, -10.0), (1, 0.0), (2, 10.0)].map(sample).into())
         }
@@ -151,7 +223,7 @@ fn entry(symbol: &Symbol, meaning: &Label) -> Entry {
         }
         Symbol::Disk => tiles::disk_bar(1.5 - half, half - 1.5, 0.0),
         Symbol::Pointer(shape, tone) => {
-            width = 10.0;
+            width = if *shape == PointerShape::Line { 4.0 } else { 10.0 };
             tiles::pointer(*shape, *tone, 0.0, if *shape == PointerShape::Line { -6.0 } else { 4.0 }, 6.0)
         }
         Symbol::Glyph(glyph, tone) => {
@@ -160,9 +232,8 @@ fn entry(symbol: &Symbol, meaning: &Label) -> Entry {
         }
         Symbol::Worker => tile(14.0).fill(Paint::Raised).stroke(Paint::Ink, 1.3),
         Symbol::Timer => {
-            let mut arc = Path::default();
-            arc.arc(ORIGIN, 6.0, 0.0, 0.7);
-            Item::path(arc).stroke(Paint::Member, 2.2).round()
+            width = 12.0;
+            Item::group(peers::clock(ORIGIN, 0.7).into())
         }
         Symbol::Bar(style, tone) => bar(&BarKind::new("", "", *style, *tone), (-half, 0.0), SYMBOL, 12.0),
         Symbol::Arrow { tone, dashed } => {
@@ -172,11 +243,23 @@ fn entry(symbol: &Symbol, meaning: &Label) -> Entry {
             Item::group(std::iter::once(shaft).chain(arrowhead(&ends, paint)).collect())
         }
     };
-    (item, width, meaning.clone())
+    Entry::new("", item, width, meaning.clone())
 }
 
-/// The dashed line tells it from a family's own crosses.
-fn lost_symbol() -> Item {
-    let line = Item::line((-SYMBOL / 2.0 - 1.0, 0.0), (1.0, 0.0)).stroke(Paint::Bad, 1.4).dash(3.0, 2.0);
-    Item::group(vec![line, glyphs::cross(3.5).at((4.5, 0.0))])
+/// A tile for each of the latest eras in the picture, with its name. Together they are always equally wide.
+fn eras(sheet: &Sheet<'_>, places: u8) -> Item {
+    let (mut latest, total) = (sheet.marks.eras(places.into()), ERA_WIDTH * f64::from(places));
+    if latest.is_empty() {
+        latest.extend((0..places).map(|era| (era.into(), String::new())));
+    }
+    let mut rest = Rect::around(ORIGIN, total, TILE_HEIGHT);
+    let mut items = Vec::new();
+    for (era, name) in &latest {
+        let place = rest.take_left(total / latest.len() as f64).inset(0.5, 0.0);
+        items.push(tiles::painted(place.item(3.0), Fill::Filled, Tone::Era(*era)));
+        if !name.is_empty() && TEXT.width(name) <= place.width {
+            items.push(line(place.center(), name, TEXT, Anchor::Middle));
+        }
+    }
+    Item::group(items)
 }

@@ -4,9 +4,10 @@ use std::ops::Range;
 
 use super::card::{self, Heading, Look};
 use super::rect::{Extent, Rect, within};
+use super::routes::{GUTTER, Stack};
 use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, forms, line, note_font, title_height, whole};
 use super::tiles;
-use crate::kit::picture::{Fill, Label, Lane, Lanes, Pointer, PointerShape};
+use crate::kit::picture::{Fill, Label, Lane, Lanes, Pointer, PointerShape, Symbol};
 use crate::list::{Anchor, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
@@ -21,6 +22,8 @@ const PADDING: f64 = 10.0;
 /// The width of the ellipsis that stands for hidden columns.
 const FOLD: f64 = 14.0;
 const TILE_GAP: f64 = 4.0;
+/// Up to this many machines have room for arrows between their rows.
+const LOOSE_MACHINES_MAX: usize = 3;
 
 fn is_dense(lanes: &Lanes) -> bool {
     lanes.rows.len() > LABELED_ROWS_MAX
@@ -30,6 +33,16 @@ fn is_machine(lanes: &Lanes, lane: &Lane) -> bool {
     lanes.machines && lane.address.is_some() && !is_dense(lanes)
 }
 
+fn machines(lanes: &Lanes) -> usize {
+    lanes.rows.iter().filter(|lane| is_machine(lanes, lane)).count()
+}
+
+/// The room on the left for the messages between the rows.
+fn gutter(lanes: &Lanes) -> f64 {
+    if machines(lanes) > 2 { GUTTER } else { 0.0 }
+}
+
+/// The width includes the gutter.
 fn is_stacked(lanes: &Lanes, width: f64) -> bool {
     lanes.machines && width < NAME_BESIDE_MIN && !is_dense(lanes)
 }
@@ -55,10 +68,10 @@ fn row_extent(lanes: &Lanes, lane: &Lane, width: f64) -> Extent {
 
 /// The gap above each row.
 fn gaps(lanes: &Lanes) -> impl Iterator<Item = Extent> {
-    let machines = lanes.rows.iter().filter(|lane| is_machine(lanes, lane)).count();
+    let machines = machines(lanes);
     let between = lanes.rows.iter().zip(lanes.rows.iter().skip(1)).map(move |(above, lane)| {
         match (is_machine(lanes, above), is_machine(lanes, lane)) {
-            (true, true) if machines <= 3 => Extent::new(27.0, 52.0),
+            (true, true) if machines <= LOOSE_MACHINES_MAX => Extent::new(27.0, 52.0),
             (true, true) => Extent::new(8.0, 44.0),
             (false, false) => Extent::default(),
             _ => Extent::new(6.0, 12.0),
@@ -85,11 +98,13 @@ struct Columns {
     visible: Range<usize>,
     count: usize,
     has_notes: bool,
+    is_stacked: bool,
 }
 
 impl Columns {
     fn new(lanes: &Lanes, rect: Rect) -> Columns {
-        let inner = rect.inset(if lanes.machines { PADDING } else { 0.0 }, 0.0);
+        let mut inner = rect.inset(if lanes.machines { PADDING } else { 0.0 }, 0.0);
+        inner.take_left(gutter(lanes));
         let stacked = is_stacked(lanes, rect.width);
         let name_width = if stacked { 0.0 } else { f64::from(lanes.name_width).min(inner.width / 2.0) };
         let has_notes = !stacked && lanes.note_width > 0 && rect.width >= NOTES_MIN;
@@ -99,6 +114,8 @@ impl Columns {
         let count =
             lanes.rows.iter().map(|lane| lane.tiles.len()).fold(lanes.columns.len(), usize::max).max(1);
         let least = if is_dense(lanes) { 3.0 } else { f64::from(lanes.tile_width.max(8)) + TILE_GAP };
+        // The tiles give way to the gutter rather than fold.
+        let least = least * room / (room + gutter(lanes));
         let fold = if least * count as f64 > room { FOLD } else { 0.0 };
         let shown = (((room - 2.0 * fold) / least) as usize).clamp(1, count);
         let last_tile =
@@ -118,6 +135,7 @@ impl Columns {
             visible: end - shown..end,
             count,
             has_notes,
+            is_stacked: stacked,
         }
     }
 
@@ -139,6 +157,13 @@ impl Columns {
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, lanes: &Lanes, rect: Rect) {
     let (columns, share) = (Columns::new(lanes, rect), extent(lanes, rect.width).share(rect.height));
+    let (width, mut rect) = (rect.width, rect);
+    rect.take_left(gutter(lanes));
+    if gutter(lanes) > 0.0 {
+        sheet
+            .stacks
+            .push(Stack { rect: rect.inset(-1.0, -1.0), is_loose: machines(lanes) <= LOOSE_MACHINES_MAX });
+    }
     let mut rest = rect;
     sheet.title(&mut rest, &lanes.title);
     let labels = lanes.lines.as_ref().map(|_| rest.take_top(LINE));
@@ -154,7 +179,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lanes: &Lanes, rect: Rect) {
     } else {
         for (lane, gap) in lanes.rows.iter().zip(gaps(lanes)) {
             rest.take_top(gap.at(share));
-            let mut strip = rest.take_top(row_extent(lanes, lane, rect.width).at(share));
+            let mut strip = rest.take_top(row_extent(lanes, lane, width).at(share));
             if lane.rule_above {
                 let y = strip.take_top(6.0).center().1;
                 sheet.push(Item::line((rect.x, y), (columns.end(), y)).stroke(Paint::Muted, 1.0));
@@ -166,6 +191,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lanes: &Lanes, rect: Rect) {
         for pointer in lines.iter().filter(|pointer| columns.shows(pointer)) {
             let x = columns.edge(pointer.after.into());
             let from = if pointer.shape == PointerShape::Line { labels.y + 2.0 } else { labels.bottom() };
+            sheet.marks.add(Symbol::Pointer(pointer.shape, pointer.tone));
             sheet.push(tiles::pointer(pointer.shape, pointer.tone, x, from, rect.bottom()));
         }
         pointer_labels(sheet, lines, &columns, labels);
@@ -203,7 +229,7 @@ fn headers(sheet: &mut Sheet<'_>, lanes: &Lanes, columns: &Columns, strip: Rect)
 }
 
 fn row(sheet: &mut Sheet<'_>, lanes: &Lanes, lane: &Lane, columns: &Columns, strip: Rect) {
-    let stacked = is_stacked(lanes, strip.width);
+    let stacked = columns.is_stacked;
     let addresses = lane.address.as_slice();
     if is_machine(lanes, lane) {
         let inner = strip
@@ -222,12 +248,14 @@ fn row(sheet: &mut Sheet<'_>, lanes: &Lanes, lane: &Lane, columns: &Columns, str
         sheet.occupy(strip);
     }
     if lane.address.is_some() && lane.address == sheet.view.acting {
+        sheet.marks.has_step = true;
         sheet.push(strip.inset(-4.0, 0.0).item(6.0).class("step").fill(Paint::Marker));
     }
     let was_down = sheet.is_down;
     sheet.is_down |= card::sole_party(sheet, addresses).is_some_and(|party| !party.up);
     let inner = Rect::new(columns.left, strip.y, columns.right - columns.left, strip.height);
-    contents(sheet, lane, columns, inner.inset(0.0, (strip.height / 12.0).min(3.0)), Header::Table, stacked);
+    let padding = if lane.on_disk > 0 { (strip.height - 21.0) / 4.0 } else { strip.height / 12.0 };
+    contents(sheet, lane, columns, inner.inset(0.0, padding.clamp(0.0, 3.0)), Header::Table, stacked);
     sheet.is_down = was_down;
 }
 
@@ -299,10 +327,11 @@ fn contents(
         }
     }
     if usize::from(lane.on_disk) > columns.visible.start {
+        sheet.marks.add(Symbol::Disk);
         sheet.push(tiles::disk_bar(
             columns.start + 3.0,
             columns.edge(lane.on_disk.into()) - 3.0,
-            rect.bottom() + 4.0,
+            rect.bottom() + 3.0,
         ));
     }
     for pointer in lane.pointers.iter().filter(|pointer| columns.shows(pointer)) {
@@ -313,6 +342,7 @@ fn contents(
             (_, None) => rect.y + 4.0,
         };
         let x = columns.edge(pointer.after.into());
+        sheet.marks.add(Symbol::Pointer(pointer.shape, pointer.tone));
         sheet.push(tiles::pointer(pointer.shape, sheet.tone(pointer.tone), x, top, rect.bottom() + 4.0));
     }
     if let Some(labels) = labels {
@@ -409,11 +439,14 @@ fn dense_rows(sheet: &mut Sheet<'_>, lanes: &Lanes, columns: &Columns, rect: Rec
         }
     }
     for ((fill, tone), path) in paths.into_iter().filter(|((fill, _), _)| *fill != Fill::Bare) {
+        sheet.marks.add(Symbol::Tile(fill, tone));
         let (height, opacity) = match fill {
             Fill::Outlined => (pitch / 2.0, 0.8),
             Fill::Filled if tone != Tone::Bad => (pitch - 1.0, 0.3),
             _ => (pitch - 1.0, 1.0),
         };
-        sheet.push(Item::path(path).class("tiles").stroke(Paint::line(tone), height).opacity(opacity));
+        sheet.push(
+            Item::path(path).class("tiles").stroke(Paint::line(tiles::calm(tone)), height).opacity(opacity),
+        );
     }
 }

@@ -1,88 +1,115 @@
-//! Messages between the machines of a picture: an arrow for each link in use, and a dot that travels for each message.
-
-use std::cmp::Reverse;
+//! Draws the messages of a picture: the arrows of its wires, and a dot that travels for each message.
 
 use super::Composed;
-use super::routes::{first_half, midway, straight};
+use super::routes::{length, midway, point_at, straight};
+use super::wires::{Placed, SPARSE_MESSAGES_MAX, Wire};
 use crate::Selection;
-use crate::area::Area;
 use crate::list::{Item, Layer};
 use crate::model::{Fate, Message, Tone};
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
 use crate::path::{Path, Point, distance};
 use crate::stage::glyphs::{self, ORIGIN};
-use crate::stage::marks::tooltip;
+use crate::stage::marks;
 use crate::view::View;
 
-/// With more messages than this, they are dots on straight lines.
-pub(super) const SPARSE_MESSAGES_MAX: usize = 60;
-/// Only the most important messages have an arrow.
-pub(super) const ARROWS_MAX: usize = 14;
-const DOT_RADIUS: f64 = 4.5;
+const DOT_RADIUS: f64 = 4.0;
+const HEAD_LENGTH: f64 = 9.0;
 /// How many waypoints approximate a route with bends.
 const WAYPOINTS: u8 = 24;
+/// An arrow without a pill stays in the background.
+const UNNAMED_OPACITY: f64 = 0.5;
 
 impl Composed {
-    /// The messages between two different places of the picture, the most important first, with those places.
-    pub(super) fn visible<'a>(&self, messages: &'a [Message], view: &View) -> Vec<(&'a Message, Area, Area)> {
-        let placed = messages
-            .iter()
-            .filter_map(|message| Some((message, self.place(message.from)?, self.place(message.to)?)));
-        let mut visible: Vec<_> = placed.filter(|(_, from, to)| from != to).collect();
-        let is_selected = |message: &Message| view.selection == Some(Selection::Message(message.id));
-        visible.sort_by_key(|(message, ..)| {
-            let is_of_step = Some(message.from) == view.acting;
-            // Of the messages that one step sends, the first is usually the point and the others follow from it.
-            (
-                Reverse((is_selected(message), is_of_step, message.fate != Fate::Lost, message.sent_us)),
-                message.id,
-            )
-        });
-        visible
-    }
-
+    /// The messages may be newer than the frame that was laid out.
     pub(in crate::stage) fn messages(&self, messages: &[Message], view: &View) -> Layer {
         let dense = messages.len() > SPARSE_MESSAGES_MAX;
+        let items = if dense {
+            self.crowd(messages, view)
+        } else if messages.iter().map(|message| message.id).eq(self.planned.iter().copied()) {
+            self.traffic(&self.wires, messages, view)
+        } else {
+            self.traffic(&self.plan_wires(messages, view), messages, view)
+        };
+        Layer { animated: true, dense, ..Layer::new("messages", items) }
+    }
+
+    fn crowd(&self, messages: &[Message], view: &View) -> Vec<Item> {
         let mut visible = self.visible(messages, view);
-        if dense {
-            // A canvas paints consecutive items of one style as a single path.
-            visible.sort_by_key(|(message, ..)| {
-                (message.fate == Fate::Lost, Paint::line(tone(message)), message.answer)
-            });
-        }
-        let (mut arrows, mut items) = (Vec::new(), Vec::new());
-        for (message, from, to) in visible {
+        // A canvas paints consecutive items of one style as a single path.
+        visible.sort_by_key(|Placed { message, .. }| {
+            (message.fate == Fate::Lost, Paint::line(tone(message)), message.answer)
+        });
+        let item = |Placed { message, from, to }| {
             let selection = Selection::Message(message.id);
             let is_selected = view.selection == Some(selection);
-            let route = if dense { straight(from, to).to_vec() } else { self.routes.between(from, to) };
-            let mut item = dot(message, is_selected).motion(flight(message, &route));
-            if !dense {
-                if arrows.len() < ARROWS_MAX && !arrows.contains(&(from, to)) {
-                    arrows.push((from, to));
-                    items.push(
-                        Item::group(arrow(message, &route)).key(format!("a{}", message.id.0)).class("arrow"),
-                    );
-                }
-                item = Item::group(vec![focus_ring(&item), item.class("disc")]).class(match message.fate {
-                    Fate::Flying => "message is-flying",
-                    Fate::Lost => "message is-lost",
-                    Fate::Held => "message is-held",
-                });
-            }
+            let dot = dot(message, is_selected).motion(flight(message, &straight(from, to)));
+            let dot = dot.key(format!("m{}", message.id.0)).tooltip(tooltip(message));
+            dot.target(selection, &message.description, is_selected)
+        };
+        visible.into_iter().map(item).collect()
+    }
+
+    fn traffic(&self, wires: &[Wire], messages: &[Message], view: &View) -> Vec<Item> {
+        // The lost branches of a broadcast come first, so that its other branches cover the shared trunk.
+        let (lost, others): (Vec<&Wire>, Vec<&Wire>) = wires.iter().partition(|wire| wire.is(Fate::Lost));
+        let mut items = Vec::new();
+        for wire in lost.into_iter().chain(others) {
+            let is_faint = !wire.has_pill && !wire.is(Fate::Lost) && wires.iter().any(|wire| wire.has_pill);
+            items.extend(wire.branches.iter().map(|branch| {
+                let parts = arrow(&branch.message, &branch.route).into_iter();
+                let parts = parts.map(|part| part.opacity(if is_faint { UNNAMED_OPACITY } else { 1.0 }));
+                Item::group(parts.collect()).key(format!("a{}", branch.message.id.0)).class("arrow")
+            }));
+        }
+        for (message, motion) in self.riders(wires, messages, view) {
+            let selection = Selection::Message(message.id);
+            let is_selected = view.selection == Some(selection);
+            let dot = dot(message, is_selected).motion(motion);
+            let item = Item::group(vec![focus_ring(&dot), dot.class("disc")]).class(match message.fate {
+                Fate::Flying => "message is-flying",
+                Fate::Lost => "message is-lost",
+                Fate::Held => "message is-held",
+            });
             let item = item.key(format!("m{}", message.id.0)).tooltip(tooltip(message));
             // A pill is the larger target, so the message's dot is one only where it has none.
-            let has_pill = self
-                .pills
-                .iter()
-                .any(|pill| pill.target.as_ref().is_some_and(|target| target.selection == selection));
+            let mut pills = self.pills.iter().filter_map(|pill| pill.target.as_ref());
+            let has_pill = pills.any(|target| target.selection == selection);
             items.push(if has_pill {
                 item
             } else {
                 item.target(selection, &message.description, is_selected)
             });
         }
-        Layer { animated: true, dense, ..Layer::new("messages", items) }
+        items
+    }
+
+    /// The messages that have a dot: those on a wire, unless a more important one is at the same place.
+    pub(super) fn riders<'a>(
+        &self,
+        wires: &[Wire],
+        messages: &'a [Message],
+        view: &View,
+    ) -> Vec<(&'a Message, Motion)> {
+        let mut riders: Vec<(Placed<'a>, Motion)> = Vec::new();
+        for placed in self.visible(messages, view) {
+            let link = (placed.from, placed.to);
+            let mut branches = wires.iter().flat_map(|wire| &wire.branches);
+            let Some(branch) = branches.find(|branch| {
+                (branch.from, branch.to) == link && branch.message.fate == placed.message.fate
+            }) else {
+                continue;
+            };
+            let motion = flight(placed.message, &branch.route);
+            let is_covered = riders.iter().any(|(other, theirs)| {
+                (other.from, other.to) == link
+                    && distance(theirs.position(self.now_us), motion.position(self.now_us)) < 3.0 * DOT_RADIUS
+            });
+            if !is_covered {
+                riders.push((placed, motion));
+            }
+        }
+        riders.into_iter().map(|(placed, motion)| (placed.message, motion)).collect()
     }
 }
 
@@ -92,27 +119,39 @@ pub(super) fn tone(message: &Message) -> Tone {
     if message.tone == Tone::Bad { Tone::Bad } else { Tone::Member }
 }
 
-/// A held message waits halfway, and a lost one gets no further than that.
+pub(super) fn is_client_response(message: &Message) -> bool {
+    message.to.node().is_none() && message.kind == "Answer"
+}
+
+pub(super) fn tooltip(message: &Message) -> String {
+    if is_client_response(message) { message.description.clone() } else { marks::tooltip(message) }
+}
+
+/// A dot stays clear of its sender and of the arrowhead. A held message waits halfway.
 fn flight(message: &Message, route: &[Point]) -> Motion {
     let Message { sent_us, due_us, fate, .. } = *message;
-    let (reach, to_us) = match fate {
-        Fate::Flying => (1.0, due_us),
-        Fate::Lost => (0.5, sent_us.midpoint(due_us)),
-        Fate::Held => (0.5, sent_us),
-    };
+    if fate == Fate::Held {
+        return Motion::new(Effect::Travel, &[midway(route, 0.5); 2], sent_us, sent_us);
+    }
+    let start = DOT_RADIUS + 2.0;
+    let way = (length(route) - start - HEAD_LENGTH - DOT_RADIUS - 2.0).max(0.0);
     let legs = if route.len() > 2 { WAYPOINTS } else { 1 };
     let points: Vec<Point> =
-        (0..=legs).map(|at| midway(route, reach * f64::from(at) / f64::from(legs))).collect();
-    Motion::new(Effect::Travel, &points, sent_us, to_us)
+        (0..=legs).map(|at| point_at(route, start + way * f64::from(at) / f64::from(legs))).collect();
+    Motion::new(Effect::Travel, &points, sent_us, due_us)
+}
+
+/// The dot of a request, or the hollow one of a response.
+pub(super) fn disc(paint: Paint, is_response: bool) -> Item {
+    let circle = Item::circle(ORIGIN, DOT_RADIUS);
+    if is_response { circle.fill(Paint::Paper).stroke(paint, 1.5) } else { circle.fill(paint) }
 }
 
 fn dot(message: &Message, is_selected: bool) -> Item {
-    let (circle, paint) = (Item::circle(ORIGIN, DOT_RADIUS), Paint::line(tone(message)));
     let dot = match message.fate {
         Fate::Lost => Item::circle(ORIGIN, 2.5).fill(Paint::Bad),
         Fate::Held => glyphs::pause(),
-        Fate::Flying if message.answer => circle.fill(Paint::Paper).stroke(paint, 1.5),
-        Fate::Flying => circle.fill(paint),
+        Fate::Flying => disc(Paint::line(tone(message)), message.answer),
     };
     if !is_selected {
         return dot;
@@ -122,23 +161,38 @@ fn dot(message: &Message, is_selected: bool) -> Item {
 
 /// An unpainted circle that moves with a dot. It enlarges the hit area, and shows keyboard focus.
 fn focus_ring(dot: &Item) -> Item {
-    Item { motion: dot.motion.clone(), ..Item::circle(ORIGIN, DOT_RADIUS + 6.0).class("ring") }
+    Item { motion: dot.motion.clone(), ..Item::circle(ORIGIN, DOT_RADIUS + 6.5).class("ring") }
 }
 
 fn arrow(message: &Message, route: &[Point]) -> Vec<Item> {
     if message.fate == Fate::Lost {
-        let line = Item::path(Path::through(first_half(route))).stroke(Paint::Bad, 1.4).dash(4.0, 3.0);
-        return vec![line, glyphs::cross(5.0).at(midway(route, 0.5))];
+        lost_arrow(route)
+    } else {
+        plain_arrow(route, Paint::line(tone(message)))
     }
-    let paint = Paint::line(tone(message));
-    let line = Item::path(Path::through(route.iter().copied())).stroke(paint, 1.4);
+}
+
+pub(super) fn plain_arrow(route: &[Point], paint: Paint) -> Vec<Item> {
+    let line = Item::path(shortened(route, HEAD_LENGTH - 2.0)).stroke(paint, 1.6);
     std::iter::once(line).chain(arrowhead(route, paint)).collect()
+}
+
+/// It has a cross in place of its head, so that it still shows whom the message was for.
+pub(super) fn lost_arrow(route: &[Point]) -> Vec<Item> {
+    let line = Item::path(shortened(route, 7.0)).stroke(Paint::Bad, 1.5).dash(4.0, 3.0);
+    vec![line, glyphs::cross(4.2).at(point_at(route, length(route) - 7.0))]
+}
+
+/// A route whose last leg ends this much earlier.
+fn shortened(route: &[Point], by: f64) -> Path {
+    let corners = route.split_last().map_or(route, |(_, corners)| corners);
+    Path::through(corners.iter().copied().chain([point_at(route, length(route) - by)]))
 }
 
 pub(super) fn arrowhead(route: &[Point], paint: Paint) -> Option<Item> {
     let [.., from, tip] = *route else { return None };
     let length = distance(from, tip).max(0.1);
     let (x, y) = ((tip.0 - from.0) / length, (tip.1 - from.1) / length);
-    let corner = |side: f64| (tip.0 - 8.0 * x - side * y, tip.1 - 8.0 * y + side * x);
-    Some(Item::path(Path::through([corner(4.0), tip, corner(-4.0)])).fill(paint))
+    let corner = |side: f64| (tip.0 - HEAD_LENGTH * x - side * y, tip.1 - HEAD_LENGTH * y + side * x);
+    Some(Item::path(Path::through([corner(4.5), tip, corner(-4.5)])).class("head").fill(paint))
 }

@@ -5,6 +5,10 @@
 
 mod card;
 mod containers;
+mod cuts;
+mod drawn;
+mod footer;
+mod halves;
 mod key;
 mod lanes;
 mod messages;
@@ -20,30 +24,37 @@ mod small_parts;
 mod tally;
 mod tiles;
 mod timeline;
+mod wires;
 
+use std::mem::take;
 use std::sync::Arc;
 
+use self::cuts::CutLink;
+use self::halves::Halves;
 use self::rect::{Extent, Rect};
-use self::routes::{Routes, midway};
+use self::routes::{Routes, Track};
 use self::sheet::{Machine, Sheet};
+use self::wires::Wire;
 use super::hash_ring::HashRing;
 use crate::area::Area;
 use crate::circle::Circle;
 use crate::frame::Frame;
 use crate::kit::picture::{Importance, Picture};
 use crate::list::{Item, Layer};
-use crate::model::{Cut, Stage};
 use crate::palette::Paint;
-use crate::path::{Path, Point, distance};
-use crate::sim::Address;
+use crate::path::{Path, Point};
+use crate::sim::{Address, EventId};
 use crate::view::View;
 
 /// Stages of at least this width show the wide arrangement.
 const WIDE_MIN: f64 = 900.0;
+/// Narrower stages show fewer messages and a shorter key.
+const MEDIUM_MIN: f64 = 560.0;
 /// Larger stages magnify the picture, so that it is legible on a projector.
 pub(super) const UNSCALED_MAX: Point = (1_366.0, 470.0);
-/// Room for a tag on the top border of a card.
-const VERTICAL_MARGIN: f64 = 8.0;
+/// Room for a tag on the top border of a card, and for the mark of the current step below one.
+const TOP_MARGIN: f64 = 8.0;
+const BOTTOM_MARGIN: f64 = 5.0;
 const LINKS_MAX: usize = 24;
 /// The parts need this width.
 pub(super) const WIDTH_MIN: f64 = 300.0;
@@ -58,11 +69,40 @@ pub(super) struct Composed {
     machines: Vec<Machine>,
     routes: Routes,
     zones: Vec<Item>,
-    links: Vec<Item>,
+    cuts: Vec<CutLink>,
+    now_us: u64,
+    /// The messages that the wires were planned for.
+    planned: Vec<EventId>,
+    wires: Vec<Wire>,
     pills: Vec<Item>,
     timers: Vec<Item>,
     parts: Vec<Item>,
     key: Vec<Item>,
+}
+
+/// The arrangement that shows the most of a picture.
+struct Fit<'a> {
+    halves: Option<Halves<'a>>,
+    extent: Extent,
+    key_height: f64,
+}
+
+/// Leaves out less important blocks until the picture fits, in one column or in two halves.
+fn fit<'a>(sheet: &mut Sheet<'_>, picture: &'a Picture, (width, height): Point) -> Fit<'a> {
+    let mut fit = Fit { halves: None, extent: Extent::default(), key_height: 0.0 };
+    for least in [Importance::Aside, Importance::Secondary, Importance::Essential] {
+        sheet.least_importance = least;
+        let key_height = if sheet.view.legend { key::height(sheet, picture, width) } else { 0.0 };
+        let room = height - key_height - TOP_MARGIN - BOTTOM_MARGIN;
+        let whole = containers::extent(sheet, &picture.root, width);
+        let halves = (whole.min > room).then(|| Halves::of(sheet, &picture.root, width)).flatten();
+        let halves = halves.filter(|halves| halves.extent.min < whole.min);
+        fit = Fit { extent: halves.as_ref().map_or(whole, |halves| halves.extent), halves, key_height };
+        if fit.extent.min <= room {
+            break;
+        }
+    }
+    fit
 }
 
 impl Composed {
@@ -77,38 +117,42 @@ impl Composed {
         // The margins are also the channels through which messages pass a machine.
         let margin = if sheet.is_wide { 24.0 } else { 14.0 };
         let inner = width - 2.0 * margin;
-        let (mut key, mut key_height, mut extent) = (Vec::new(), 0.0, Extent::default());
-        for least in [Importance::Aside, Importance::Secondary, Importance::Essential] {
-            sheet.least_importance = least;
-            if view.legend {
-                (key, key_height) = key::key(&sheet, picture, inner);
-            }
-            extent = containers::extent(&sheet, &picture.root, inner);
-            if extent.min + key_height + 2.0 * VERTICAL_MARGIN <= height {
-                break;
-            }
-        }
-        let room = (height - key_height - 2.0 * VERTICAL_MARGIN).max(extent.min);
+        let Fit { halves, extent, key_height } = fit(&mut sheet, picture, (inner, height));
+        let room = (height - key_height - TOP_MARGIN - BOTTOM_MARGIN).max(extent.min);
         let used = room.min(extent.max);
-        let top = VERTICAL_MARGIN + (room - used) / 2.0;
-        containers::draw(&mut sheet, &picture.root, Rect::new(margin, top, inner, used));
-        let key_top = room + 2.0 * VERTICAL_MARGIN;
-        let routes = Routes::new((width, key_top), sheet.obstacles, previous.map(|previous| previous.routes));
+        let rect = Rect::new(margin, TOP_MARGIN + (room - used) / 2.0, inner, used);
+        match halves {
+            Some(halves) => halves.draw(&mut sheet, rect),
+            None => containers::draw(&mut sheet, &picture.root, rect),
+        }
+        let key_top = TOP_MARGIN + room + BOTTOM_MARGIN;
+        let (messages, routes) = (&frame.stage.messages, previous.map(|previous| previous.routes));
         let mut composed = Composed {
             picture: Arc::clone(picture),
             size: (width, key_top + key_height),
             keys: sheet.keys.map(|keys| HashRing { room: (width, key_top), ..keys }),
-            links: sheet.sides.cut_links(&frame.stage, &sheet.machines, &routes),
+            machines: take(&mut sheet.machines),
+            routes: Routes::new(
+                (width, key_top),
+                take(&mut sheet.obstacles),
+                take(&mut sheet.stacks),
+                routes,
+            ),
+            zones: take(&mut sheet.zones),
+            cuts: Vec::new(),
+            now_us: frame.stage.now_us,
+            planned: messages.iter().map(|message| message.id).collect(),
+            wires: Vec::new(),
             pills: Vec::new(),
-            machines: sheet.machines,
-            routes,
-            zones: sheet.zones,
-            timers: sheet.timers,
-            parts: sheet.items,
-            key: vec![Item::group(key).class("key").at((margin, key_top))],
+            timers: take(&mut sheet.timers),
+            parts: take(&mut sheet.items),
+            key: Vec::new(),
         };
-        composed.links.insert(0, composed.usual_links());
-        composed.pills = composed.place_pills(&frame.stage.messages, view);
+        composed.cuts = composed.cut_links(&frame.stage, &sheet.sides);
+        composed.wires = composed.plan_wires(messages, view);
+        composed.place_pills(view);
+        let footer = if view.legend { composed.footer(&sheet, inner) } else { Vec::new() };
+        composed.key = vec![Item::group(footer).class("key").at((margin, key_top))];
         composed
     }
 
@@ -122,7 +166,7 @@ impl Composed {
         {
             if ends.0 != ends.1 && !drawn.contains(&ends) && drawn.len() < LINKS_MAX {
                 drawn.push(ends);
-                path.polyline(self.routes.between(ends.0, ends.1));
+                path.polyline(self.routes.between(ends.0, ends.1, Track::Inner).points);
             }
         }
         Item::path(path).class("mesh").stroke(Paint::Edge, 1.4)
@@ -133,23 +177,6 @@ impl Composed {
         self.machines
             .iter()
             .flat_map(|machine| machine.addresses.iter().map(|address| (*address, machine.area)))
-    }
-
-    /// The cut link at a point. Open links are not drawn, so they cannot be pointed at.
-    pub(super) fn link_at(&self, stage: &Stage, point: Point, reach: f64) -> Option<Cut> {
-        let is_marked_here = |cut: &&Cut| {
-            let ends = self.place(cut.from).zip(self.place(cut.to));
-            ends.is_some_and(|(from, to)| {
-                distance(midway(&self.routes.between(from, to), 0.5), point) <= 2.0 * reach
-            })
-        };
-        stage
-            .cuts
-            .iter()
-            .filter(|_| self.links.iter().any(|link| link.class == partition::CUT_CLASS))
-            .take(partition::CUT_LINKS_MAX)
-            .find(is_marked_here)
-            .copied()
     }
 
     /// The layers, back to front. Arrows and dots pass behind the parts, so they never hide a label.
@@ -167,9 +194,10 @@ impl Composed {
             labels.push(border.item(9.0).key("border").stroke(Paint::Bad, 2.0));
         }
         let messages = self.messages(&frame.stage.messages, view);
+        let links = std::iter::once(self.usual_links()).chain(self.cuts.iter().map(CutLink::item));
         layers.extend([
             Layer::new("zones", self.zones.clone()),
-            Layer::new("links", self.links.clone()),
+            Layer::new("links", links.collect()),
             Layer { animated: true, dense: messages.dense, ..Layer::new("timers", self.timers.clone()) },
             messages,
             Layer::new("parties", self.parts.clone()),

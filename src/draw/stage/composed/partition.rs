@@ -1,19 +1,19 @@
-//! Shows a partition as sides where it has them, and as single cut links otherwise.
+//! Finds the sides of a partition, if it has them.
 
-use super::messages::arrowhead;
-use super::routes::{Routes, midway};
-use super::sheet::Machine;
 use crate::list::Item;
-use crate::model::{Stage, Tone};
+use crate::model::Stage;
 use crate::palette::Paint;
-use crate::path::Path;
 use crate::sim::Address;
-use crate::stage::glyphs;
 use crate::{Lang, say, word};
 
-pub(super) const CUT_CLASS: &str = "link is-cut";
-/// More cut links than this would hide the picture.
-pub(super) const CUT_LINKS_MAX: usize = 16;
+/// Paints the box of a side's tag. Neither side is the faulty one, so they are solid and hollow in a neutral color.
+pub(super) fn side_box(item: Item, side: usize) -> Item {
+    item.fill(if side.is_multiple_of(2) { Paint::Ink } else { Paint::Raised }).stroke(Paint::Ink, 1.2)
+}
+
+pub(super) fn side_ink(side: usize) -> Paint {
+    if side.is_multiple_of(2) { Paint::Paper } else { Paint::Ink }
+}
 
 /// The groups of nodes that reach each other and no other node. Empty if the cuts do not divide the nodes in that way.
 #[derive(Default)]
@@ -51,42 +51,15 @@ impl Sides {
         !self.0.is_empty()
     }
 
-    /// The name and color of a machine's side. The rest of a cluster from which single nodes are cut off has none.
-    pub(super) fn tag(&self, address: Address, lang: Lang) -> Option<(String, Tone)> {
+    /// The name and index of a machine's side. The rest of a cluster from which single nodes are cut off has none.
+    pub(super) fn tag(&self, address: Address, lang: Lang) -> Option<(String, usize)> {
         let side = self.0.iter().find(|side| side.contains(&address))?;
         if side.len() == 1 {
-            return Some((word!(lang, "cut off", "已隔离").to_owned(), Tone::Bad));
+            return Some((word!(lang, "cut off", "已隔离").to_owned(), 0));
         }
         let groups = || self.0.iter().filter(|side| side.len() > 1);
         let index = groups().position(|group| group == side).filter(|_| groups().count() > 1)?;
-        let (number, tone) = (index + 1, if index.is_multiple_of(2) { Tone::Bad } else { Tone::Plain });
-        Some((say!(lang, "side {number}", "分区 {number}"), tone))
-    }
-
-    /// The cut links that the tags do not show.
-    pub(super) fn cut_links(&self, stage: &Stage, machines: &[Machine], routes: &Routes) -> Vec<Item> {
-        let find = |address| machines.iter().find(|machine| machine.addresses.contains(&address));
-        let mut drawn = Vec::new();
-        let mut items = Vec::new();
-        for cut in
-            stage.cuts.iter().filter(|cut| !self.exist() || cut.from.node().and(cut.to.node()).is_none())
-        {
-            let Some((from, to)) = find(cut.from).zip(find(cut.to)).map(|(from, to)| (from.area, to.area))
-            else {
-                continue;
-            };
-            if from == to || drawn.contains(&(from, to)) || drawn.len() == CUT_LINKS_MAX {
-                continue;
-            }
-            drawn.push((from, to));
-            let route = routes.between(from, to);
-            let line =
-                Item::path(Path::through(route.iter().copied())).stroke(Paint::Bad, 1.0).dash(3.0, 5.0);
-            let mut parts = vec![line.opacity(0.7), glyphs::cross(5.0).at(midway(&route, 0.5))];
-            parts.extend(arrowhead(&route, Paint::Bad).filter(|_| !cut.both_ways));
-            items.push(Item::group(parts).class(CUT_CLASS));
-        }
-        items
+        Some((say!(lang, "side {}", "分区 {}", index + 1), index))
     }
 }
 

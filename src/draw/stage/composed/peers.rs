@@ -2,19 +2,22 @@
 
 use super::card::{self, Look};
 use super::rect::{Extent, Rect, within};
+use super::routes::intersects;
 use super::sheet::{BOLD, Sheet, TEXT, TITLE, forms, line};
 use crate::area::Area;
-use crate::kit::picture::{Label, Peer};
+use crate::kit::picture::{Label, Peer, Symbol};
 use crate::list::{Anchor, Item};
 use crate::model::Tone;
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
-use crate::path::Point;
-use crate::stage::marks::perimeter;
+use crate::path::{Path, Point};
 use crate::turn;
 
 /// The space around a peer for its timer.
 const RIM: f64 = 7.0;
+const CLOCK_RADIUS: f64 = 6.0;
+/// With more peers than this, their links fill the ring anyway.
+const LINKED_PEERS_MAX: usize = 7;
 const TAG_LINE: f64 = 14.0;
 
 #[derive(Clone, Copy)]
@@ -78,19 +81,27 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, peers: &[Peer], rect: Rect) {
         (are_apart && 2.0 * form.half.1 <= rect.height) || form.spacing == 0.0
     };
     let Some((form, areas)) = candidates.find(fits) else { return };
+    let mut taken: Vec<Area> =
+        areas.iter().map(|area| area.grown(if form.lines > 1 { 4.0 } else { 1.0 })).collect();
     for (peer, area) in peers.iter().zip(&areas) {
         card::machine(sheet, &[peer.address], *area, Look::disc(peer.tone), |sheet| {
             inscribe(sheet, peer, *area, form.lines)
         });
-        let timer = sheet.party(peer.address).and_then(|party| party.timer).filter(|_| form.half.1 >= 15.0);
-        sheet.timers.extend(timer.map(|timer| {
-            let arc = Item::path(perimeter(area.grown(4.0))).key(format!("t{}", peer.address)).class("timer");
+        if form.half.1 < 15.0 {
+            continue;
+        }
+        let center = clock_place(*area, rect.center());
+        taken.push(Area::circle(center, CLOCK_RADIUS));
+        if let Some(timer) = sheet.party(peer.address).and_then(|party| party.timer) {
+            let [face, rest] = clock(center, 1.0);
             let countdown = Motion::new(Effect::Countdown, &[], timer.set_us, timer.due_us);
-            arc.stroke(Paint::line(peer.tone), 2.5).round().motion(countdown)
-        }));
+            sheet.marks.add(Symbol::Timer);
+            sheet.timers.push(face.key(format!("f{}", peer.address)));
+            sheet.timers.push(rest.key(format!("t{}", peer.address)).class("timer").motion(countdown));
+        }
     }
-    let mut taken: Vec<Area> =
-        areas.iter().map(|area| area.grown(if form.lines > 1 { 4.0 } else { 1.0 })).collect();
+    let centers: Vec<Point> = areas.iter().map(|area| area.centre).collect();
+    let linked = if centers.len() <= LINKED_PEERS_MAX { centers.as_slice() } else { &[] };
     // The side of a partition is on a peer's top border.
     if sheet.sides.exist() {
         taken.extend(
@@ -109,8 +120,26 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, peers: &[Peer], rect: Rect) {
             None if form.lines < 2 && peer.tone != Tone::Member => (&peer.role, peer.tone),
             _ => (&peer.tag, peer.tag_tone),
         };
-        tag(sheet, label, tone, area, rect, &mut taken);
+        tag(sheet, (label, tone), area, rect, linked, &mut taken);
     }
+}
+
+/// A clock's face, and the sector of the time that is left.
+pub(super) fn clock(center: Point, left: f64) -> [Item; 2] {
+    let (mut sector, radius) = (Path::default(), CLOCK_RADIUS);
+    sector.arc(center, radius / 2.0, 0.0, left);
+    let face = Item::circle(center, CLOCK_RADIUS).fill(Paint::Raised).stroke(Paint::Member, 1.2);
+    let hands = Path::through([(center.0, center.1 - 4.0), center, (center.0 + 3.0, center.1)]);
+    let face = Item::group(vec![face, Item::path(hands).stroke(Paint::Ink, 1.1)]);
+    [face, Item::path(sector).stroke(Paint::Member, radius).opacity(0.3)]
+}
+
+/// At the corner of a peer that faces away from the middle of the ring, where no messages pass.
+fn clock_place(peer: Area, middle: Point) -> Point {
+    let (x, y) = peer.centre;
+    let (right, down) = (if x < middle.0 - 1.0 { -1.0 } else { 1.0 }, if y < middle.1 { -1.0 } else { 1.0 });
+    let reach = (peer.corner + CLOCK_RADIUS + 1.0) * std::f64::consts::FRAC_1_SQRT_2 - peer.corner;
+    (x + right * (peer.half.0 + reach), y + down * (peer.half.1 + reach))
 }
 
 fn inscribe(sheet: &mut Sheet<'_>, peer: &Peer, area: Area, lines: u8) {
@@ -139,8 +168,15 @@ fn inscribe(sheet: &mut Sheet<'_>, peer: &Peer, area: Area, lines: u8) {
     }
 }
 
-/// Puts a remark outside the ring, where it is not in the way of messages, or else on another free side of its peer.
-fn tag(sheet: &mut Sheet<'_>, label: &Label, tone: Tone, peer: Area, room: Rect, taken: &mut Vec<Area>) {
+/// Puts a remark on a free side of its peer, off the lines to the `linked` peers.
+fn tag(
+    sheet: &mut Sheet<'_>,
+    (label, tone): (&Label, Tone),
+    peer: Area,
+    room: Rect,
+    linked: &[Point],
+    taken: &mut Vec<Area>,
+) {
     let (x, y) = peer.centre;
     let (right, down) =
         (if x < room.center().0 - 1.0 { -1.0 } else { 1.0 }, if y < room.center().1 { -1.0 } else { 1.0 });
@@ -165,8 +201,11 @@ fn tag(sheet: &mut Sheet<'_>, label: &Label, tone: Tone, peer: Area, room: Rect,
             })
         })
     });
-    let is_free =
-        |rect: Rect| room.contains(rect) && taken.iter().all(|other| other.gap(rect.area(0.0)) >= 1.0);
+    let is_free = |rect: Rect| {
+        room.contains(rect)
+            && taken.iter().all(|other| other.gap(rect.area(0.0)) >= 1.0)
+            && linked.iter().all(|a| linked.iter().all(|b| !intersects(rect.inset(-4.0, -4.0), *a, *b)))
+    };
     let Some((lines, rect)) = places.find(|(_, rect)| is_free(*rect)) else { return };
     taken.push(rect.area(0.0));
     sheet.occupy(rect);

@@ -1,87 +1,156 @@
-//! The pills that name messages, each on a free place of its arrow.
+//! The pills that name messages. Each is on its wire or tied to it, and covers no text, arrowhead or cross.
 
 use super::Composed;
 use super::card::{CORNER, spoken};
-use super::messages::{ARROWS_MAX, SPARSE_MESSAGES_MAX, tone};
+use super::messages::{is_client_response, tone, tooltip};
 use super::rect::Rect;
-use super::routes::{first_half, midway};
+use super::routes::{intersects, legs, length, midway, point_at};
 use super::sheet::{BOLD, TEXT, line};
+use super::wires::{Branch, Wire};
 use crate::area::Area;
 use crate::list::{Anchor, Item};
 use crate::model::{Fate, Message, Tone};
 use crate::palette::Paint;
 use crate::path::Point;
-use crate::stage::marks::tooltip;
+use crate::sim::Address;
 use crate::view::View;
-use crate::{Selection, word};
+use crate::{Lang, Selection, say, word};
 
-const PILLS_MAX: usize = 5;
-const NARROW_PILLS_MAX: usize = 2;
-/// How many of the first pills may cover an empty part of a card if they find no other place.
-const INTRUDING_MAX: usize = 2;
-const HEIGHT: f64 = 20.0;
+const HEIGHT: f64 = 18.0;
 const GIST_WIDTH_MAX: f64 = 210.0;
-/// Where a pill is tried along its route, and how far beside it, as a fraction of its size.
-const PLACES: [f64; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.17, 0.83, 0.08, 0.92];
-const SHIFTS: [Point; 5] = [(0.0, 0.0), (0.46, 0.0), (-0.46, 0.0), (0.0, -0.5), (0.0, 0.5)];
+/// Where the names of its machines are wider, a pill uses their addresses.
+const NAMES_WIDTH_MAX: f64 = 150.0;
+/// Where a pill is tried along a route.
+const PLACES: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
+/// A pill is tried on its wire, and then on each side of it.
+const SIDES: [Point; 5] = [(0.0, 0.0), (-1.0, 0.0), (1.0, 0.0), (0.0, -1.0), (0.0, 1.0)];
+/// The distance between a wire and a pill beside it, which clears an arrowhead.
+const TIE: f64 = 7.0;
+/// What it costs to cover an empty part of a card, and another wire. Each shorter text costs [`SHORTER_COST`].
+const CARD_COST: u8 = 2;
+const WIRE_COST: u8 = 2;
+const SHORTER_COST: u8 = 3;
+
+/// What is in the way of pills.
+struct Surroundings {
+    room: Point,
+    /// They must not be covered.
+    contents: Vec<Area>,
+    cards: Vec<Area>,
+}
+
+/// A place for a pill, and the point of its wire that it belongs to.
+struct Spot {
+    area: Area,
+    anchor: Point,
+}
 
 impl Composed {
-    pub(super) fn place_pills(&self, messages: &[Message], view: &View) -> Vec<Item> {
-        if messages.len() > SPARSE_MESSAGES_MAX {
-            return Vec::new();
+    /// Names the wires that have room for it. A lost message is dropped if nothing would say what it was.
+    pub(super) fn place_pills(&mut self, view: &View) {
+        if self.wires.is_empty() {
+            return;
         }
-        // Side tags stick out of their machines, so even a pill between the cards must avoid the contents.
-        let mut contents: Vec<Area> =
-            self.routes.obstacles().iter().copied().filter(|area| area.corner != CORNER).collect();
-        let cards: Vec<Area> =
-            self.routes.obstacles().iter().copied().filter(|area| area.corner == CORNER).collect();
-        if !messages.is_empty() {
-            self.parts.iter().for_each(|item| collect_contents(item, &mut contents));
+        let (cards, mut contents): (Vec<Area>, Vec<Area>) =
+            self.routes.obstacles().iter().partition(|area| area.corner == CORNER);
+        self.parts.iter().chain(&self.timers).for_each(|item| collect_contents(item, &mut contents));
+        contents.extend(self.cuts.iter().map(|cut| Area::circle(cut.mark, 6.0)));
+        contents.extend(self.wires.iter().flat_map(|wire| &wire.branches).flat_map(ends));
+        let mut around = Surroundings { room: self.routes.room(), contents, cards };
+        let mut wires = std::mem::take(&mut self.wires);
+        for at in 0..wires.len() {
+            let item = wires.get(at).and_then(|wire| {
+                let (note, spot) = self.best_spot(wire, &wires, &around, view.lang)?;
+                around.contents.push(Area { corner: 0.0, ..spot.area });
+                Some(pill(wire.first()?, &note, &spot, view))
+            });
+            wires.get_mut(at).into_iter().for_each(|wire| wire.has_pill = item.is_some());
+            self.pills.extend(item);
         }
-        let (mut links, mut kinds, mut items) = (Vec::new(), Vec::new(), Vec::new());
-        let pills_max = if self.size.0 < super::WIDE_MIN { NARROW_PILLS_MAX } else { PILLS_MAX };
-        for (message, from, to) in self.visible(messages, view) {
-            if links.contains(&(from, to)) || links.len() == ARROWS_MAX || items.len() == pills_max {
-                continue;
-            }
-            links.push((from, to));
-            // Two pills show that a message is a broadcast, and more would only hide the arrows.
-            let alike = kinds.iter().filter(|kind| **kind == &message.kind).count();
-            if alike >= if message.fate == Fate::Lost { 1 } else { 2 } {
-                continue;
-            }
-            let route = self.routes.between(from, to);
-            let route = if message.fate == Fate::Lost { first_half(&route) } else { route };
-            let gist = match message.fate {
-                Fate::Flying => {
-                    self.picture.gists.iter().find(|(id, _)| *id == message.id).map_or("", |(_, gist)| gist)
-                }
-                Fate::Lost => word!(view.lang, "(lost)", "（丢失）"),
-                Fate::Held => word!(view.lang, "(held)", "（已扣留）"),
-            };
-            // Half a field would mislead, and the tooltip has all of it.
-            let gist = if TEXT.width(gist) <= GIST_WIDTH_MAX { gist } else { "" };
-            let may_intrude = items.len() < INTRUDING_MAX && alike == 0;
-            let attempts = [(gist, cards.as_slice()), ("", &cards), (gist, &[]), ("", &[])];
-            let found =
-                attempts.into_iter().take(if may_intrude { 4 } else { 2 }).find_map(|(gist, avoided)| {
-                    let width = BOLD.width(&name(message))
-                        + 14.0
-                        + if gist.is_empty() { 0.0 } else { TEXT.width(gist) + 6.0 };
-                    let is_free = |area: &Area| {
-                        area.is_within(self.routes.room())
-                            && avoided.iter().chain(&contents).all(|other| other.gap(*area) >= 1.5)
-                    };
-                    Some((gist, places(&route, width).find(is_free)?))
-                });
-            if let Some((gist, area)) = found {
-                contents.push(Area { corner: 0.0, ..area });
-                kinds.push(&message.kind);
-                items.push(pill(message, gist, area, view));
-            }
-        }
-        items
+        // The key names the first wire if it has no pill.
+        let is_named = |(at, wire): &(usize, &Wire)| {
+            let has_named_sibling = wires.iter().any(|other| other.has_pill && other.is_sibling_of(wire));
+            *at == 0 || wire.has_pill || !wire.is(Fate::Lost) || has_named_sibling
+        };
+        self.wires = wires.iter().enumerate().filter(is_named).map(|(_, wire)| wire.clone()).collect();
     }
+
+    /// What the most important wire's pill would say, if it has none.
+    pub(super) fn missing_pill(&self, lang: Lang) -> Option<String> {
+        let wire = self.wires.first().filter(|wire| !wire.has_pill)?;
+        Some(format!("{} {}", name(wire.first()?, lang), course(wire, lang, |at| at.to_string())))
+    }
+
+    /// What may follow the name on a pill, the most informative first.
+    fn notes(&self, wire: &Wire, message: &Message, lang: Lang) -> Vec<String> {
+        let gist = match message.fate {
+            // Half a field would mislead, and the tooltip has all of it.
+            Fate::Flying => Some(self.gist(message)).filter(|gist| TEXT.width(gist) <= GIST_WIDTH_MAX),
+            Fate::Lost => Some(word!(lang, "lost", "丢失")),
+            Fate::Held => Some(word!(lang, "held", "已扣留")),
+        };
+        let gist = gist.unwrap_or_default();
+        let is_obvious = matches!(wire.branches.as_slice(), [branch] if branch.route.len() == 2);
+        let addresses = course(wire, lang, |at| at.to_string());
+        let names = Some(course(wire, lang, |at| self.name_of(at)));
+        let names = names.filter(|names| TEXT.width(names) <= NAMES_WIDTH_MAX).unwrap_or(addresses.clone());
+        let with_gist =
+            |course: &str| if gist.is_empty() { course.to_owned() } else { format!("{gist} · {course}") };
+        let mut notes = match message.fate {
+            Fate::Flying if is_obvious => vec![gist.to_owned(), String::new()],
+            Fate::Flying => vec![with_gist(&names), with_gist(&addresses), addresses, String::new()],
+            _ => vec![with_gist(&names), with_gist(&addresses), gist.to_owned()],
+        };
+        notes.dedup();
+        notes
+    }
+
+    fn name_of(&self, address: Address) -> String {
+        let machine = self.machines.iter().find(|machine| machine.addresses.contains(&address));
+        machine.and_then(|machine| machine.name.clone()).unwrap_or_else(|| address.to_string())
+    }
+
+    fn best_spot(
+        &self,
+        wire: &Wire,
+        all: &[Wire],
+        around: &Surroundings,
+        lang: Lang,
+    ) -> Option<(String, Spot)> {
+        let message = wire.first()?;
+        let others = all.iter().filter(|other| !std::ptr::eq(*other, wire)).flat_map(|other| &other.branches);
+        let others: Vec<(Point, Point)> = others.flat_map(|branch| legs(&branch.route)).collect();
+        let anchors: Vec<Point> =
+            wire.branches.iter().take(3).flat_map(|branch| anchors(&branch.route, &around.cards)).collect();
+        let mut best: Option<(u8, String, Spot)> = None;
+        for (least, note) in (0..).step_by(SHORTER_COST.into()).zip(self.notes(wire, message, lang)) {
+            let width = BOLD.width(&name(message, lang)) + 14.0;
+            let width = width + if note.is_empty() { 0.0 } else { TEXT.width(&note) + 6.0 };
+            for spot in spots(&anchors, width) {
+                let limit = best.as_ref().map_or(u8::MAX, |(cost, ..)| *cost);
+                if limit <= least {
+                    break;
+                }
+                if !spot.area.is_within(around.room) {
+                    continue;
+                }
+                let is_on_card = around.cards.iter().any(|card| card.gap(spot.area) < 1.0);
+                let is_on_wire =
+                    others.iter().any(|(a, b)| intersects(Rect::of(spot.area.grown(2.0)), *a, *b));
+                let cost = least + u8::from(is_on_card) * CARD_COST + u8::from(is_on_wire) * WIRE_COST;
+                if cost < limit && around.contents.iter().all(|other| other.gap(spot.area) >= 1.0) {
+                    best = Some((cost, note.clone(), spot));
+                }
+            }
+        }
+        best.map(|(_, note, spot)| (note, spot))
+    }
+}
+
+/// The start of an arrow and its head, which must stay visible.
+fn ends(branch: &Branch) -> [Area; 3] {
+    let end = length(&branch.route);
+    [4.0, end - 10.0, end - 4.0].map(|at| Area::circle(point_at(&branch.route, at), 5.0))
 }
 
 /// Adds what a pill must not cover: text, tiles and queues.
@@ -91,43 +160,71 @@ fn collect_contents(item: &Item, contents: &mut Vec<Area>) {
 }
 
 /// Some released kinds are identifiers, such as `still_following`.
-fn name(message: &Message) -> String {
-    message.kind.replace('_', " ")
+fn name(message: &Message, lang: Lang) -> String {
+    if is_client_response(message) {
+        word!(lang, "Response", "响应").to_owned()
+    } else if message.from.node().is_none() && message.kind == "Request" {
+        word!(lang, "Request", "请求").to_owned()
+    } else {
+        message.kind.replace('_', " ")
+    }
 }
 
-fn places(route: &[Point], width: f64) -> impl Iterator<Item = Area> {
-    let points = PLACES.map(|place| midway(route, place));
-    SHIFTS.into_iter().flat_map(move |(right, down)| {
-        points.map(|(x, y)| {
-            Rect::around((x + right * width, y + down * HEIGHT), width, HEIGHT).area(HEIGHT / 2.0)
+/// The senders and receivers of a wire, such as `n2→n3,n4`.
+fn course(wire: &Wire, lang: Lang, name: impl Fn(Address) -> String) -> String {
+    let list = |end: fn(&Message) -> Address| {
+        let mut ends: Vec<Address> = wire.branches.iter().map(|branch| end(&branch.message)).collect();
+        ends.sort();
+        ends.dedup();
+        match ends.len() {
+            count @ 5.. => say!(lang, "{count} others", "其他 {count} 个"),
+            _ => ends.into_iter().map(&name).collect::<Vec<_>>().join(","),
+        }
+    };
+    format!("{}→{}", list(|message| message.from), list(|message| message.to))
+}
+
+/// The points of a route that a pill may belong to. Between stacked cards, only the gap above a card has room.
+fn anchors(route: &[Point], cards: &[Area]) -> Vec<Point> {
+    let mut anchors = PLACES.map(|place| midway(route, place)).to_vec();
+    for (a, b) in legs(route).filter(|(a, b)| a.0 == b.0) {
+        let gaps = cards.iter().map(|card| Rect::of(*card).y - 5.0);
+        anchors.extend(gaps.filter(|y| (a.1.min(b.1)..a.1.max(b.1)).contains(y)).map(|y| (a.0, y)));
+    }
+    anchors
+}
+
+fn spots(anchors: &[Point], width: f64) -> impl Iterator<Item = Spot> {
+    SIDES.into_iter().flat_map(move |(right, down)| {
+        anchors.iter().map(move |&(x, y)| {
+            let center = (x + right * (width / 2.0 + TIE), y + down * (HEIGHT / 2.0 + TIE));
+            Spot { area: Rect::around(center, width, HEIGHT).area(HEIGHT / 2.0), anchor: (x, y) }
         })
     })
 }
 
-fn pill(message: &Message, gist: &str, area: Area, view: &View) -> Item {
+fn pill(message: &Message, note: &str, &Spot { area, anchor }: &Spot, view: &View) -> Item {
     let selection = Selection::Message(message.id);
     let is_selected = view.selection == Some(selection);
     let tone = if message.fate == Fate::Lost { Tone::Bad } else { tone(message) };
     let is_hollow = message.answer || message.fate == Fate::Lost;
     let (fill, ink) =
         if is_hollow { (Paint::Raised, Paint::text(tone)) } else { (Paint::solid(tone), Paint::on(tone)) };
-    let name = name(message);
+    let name = name(message, view.lang);
     let ring = area.grown(3.0).item().class("ring");
     let mut parts = vec![
+        Item::line(anchor, area.centre).stroke(Paint::line(tone), 1.4),
         if is_selected { ring.stroke(Paint::Ink, 2.0) } else { ring },
         area.item().class("box").fill(fill).stroke(Paint::line(tone), 1.4),
     ];
-    if gist.is_empty() {
+    if note.is_empty() {
         parts.push(line(area.centre, &name, BOLD, Anchor::Middle).fill(ink));
     } else {
         // Both texts start at the split, so a narrower font leaves no hole between them.
         let (split, y) = (Rect::of(area).x + 7.0 + BOLD.width(&name), area.centre.1);
+        let note = line((split + 6.0, y), note, TEXT, Anchor::Start).class("value");
         parts.push(line((split, y), &name, BOLD, Anchor::End).fill(ink));
-        parts.push(line((split + 6.0, y), gist, TEXT, Anchor::Start).class("value").fill(if is_hollow {
-            Paint::Ink
-        } else {
-            ink
-        }));
+        parts.push(note.fill(if is_hollow { Paint::Ink } else { ink }));
     }
     let label = spoken(&message.description, &parts);
     let item =

@@ -10,9 +10,11 @@ use crate::path::{Path, Segment};
 use crate::stage::numbers::{ceiling, number};
 use crate::word;
 
-pub(super) const EXTENT: Extent = Extent::new(150.0, 280.0);
+pub(super) const EXTENT: Extent = Extent::new(146.0, 280.0);
 const AXIS_WIDTH: f64 = 38.0;
 const LABEL_HEIGHT: f64 = 13.0;
+/// The names of periods are above the plot area, where no line can strike them.
+const HEADROOM: f64 = 13.0;
 
 /// Maps a window of virtual time to a horizontal range.
 #[derive(Clone, Copy)]
@@ -72,6 +74,8 @@ impl TimeAxis {
 
 /// A label at the right of the plot.
 struct End {
+    /// The height of its line, and its own top.
+    level: f64,
     y: f64,
     name: String,
     value: String,
@@ -91,9 +95,9 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
     let ends_width = (rect.width * 0.34).min(150.0);
     let area = Rect::new(
         rect.x + AXIS_WIDTH,
-        rect.y + 7.0,
+        rect.y + HEADROOM,
         rect.width - AXIS_WIDTH - ends_width,
-        rect.height - 7.0 - LINE - 2.0,
+        rect.height - HEADROOM - LINE - 2.0,
     );
     let axis = TimeAxis { from_us: chart.from_us, to_us: chart.to_us, rect: area };
     let is_visible = |point: &&(u64, Option<i64>)| (chart.from_us..=chart.to_us).contains(&point.0);
@@ -116,11 +120,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
     for value in std::iter::once(top).chain(third).filter(is_apart).chain([0]) {
         let paint = if value == 0 { Paint::Absent } else { Paint::Hairline };
         sheet.push(
-            Item::line(
-                (area.x, y(value)),
-                (if value == 0 { area.right() } else { axis.x(sheet.frame.stage.now_us) }, y(value)),
-            )
-            .stroke(paint, 1.0),
+            Item::line((area.x, y(value)), (axis.x(sheet.frame.stage.now_us), y(value))).stroke(paint, 1.0),
         );
         let tick = TEXT.fit(&number(value, chart.decimals), AXIS_WIDTH - 4.0);
         sheet.push(
@@ -141,6 +141,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
                 .dash(2.0, 3.0),
         );
         ends.push(End {
+            level,
             y: level,
             name: threshold.label.clone(),
             value: amount(threshold.value),
@@ -166,6 +167,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
         let last = series.points.iter().rfind(is_visible).and_then(|(_, value)| *value);
         let value = last.map_or_else(|| word!(sheet.view.lang, "(no data)", "（无数据）").to_owned(), amount);
         ends.push(End {
+            level: y(last.unwrap_or(0)),
             y: y(last.unwrap_or(0)),
             name: series.label.clone(),
             value,
@@ -185,10 +187,10 @@ fn periods(sheet: &mut Sheet<'_>, plot: &Plot, axis: TimeAxis) {
         let band =
             Rect::new(axis.x(*from_us), area.y, (axis.x(*to_us) - axis.x(*from_us)).max(1.5), area.height);
         sheet.push(band.item(0.0).class("period").fill(Paint::solid(*tone)).opacity(0.14).tooltip(text));
-        let (width, end) = (TEXT.width(text), axis.x(sheet.frame.stage.now_us).max(band.right()));
-        let left = (band.x + 3.0).min(end - width - 3.0);
+        let (width, end) = (TEXT.width(text), axis.x(sheet.frame.stage.now_us));
+        let left = band.x.min(end - width);
         if left >= free_from {
-            sheet.push(line((left, area.y + 9.0), text, TEXT, Anchor::Start).fill(Paint::text(*tone)));
+            sheet.push(line((left, area.y - 7.0), text, TEXT, Anchor::Start).fill(Paint::text(*tone)));
             free_from = left + width + 6.0;
         }
     }
@@ -219,6 +221,10 @@ fn label_ends(sheet: &mut Sheet<'_>, mut ends: Vec<End>, room: Rect) {
             vec![both.as_str()]
         };
         let mut rest = Rect { y: end.y, ..room };
+        let middle = end.y + height(end) / 2.0;
+        if (middle - end.level).abs() > LABEL_HEIGHT / 2.0 {
+            sheet.push(Item::line((room.x - 7.0, end.level), (room.x - 1.0, middle)).stroke(end.paint, 0.8));
+        }
         for text in lines {
             let font = if end.is_series && BOLD.width(text) <= room.width { BOLD } else { TEXT };
             let label = crate::kit::picture::Label::or(text, if text == both { &end.name } else { text });

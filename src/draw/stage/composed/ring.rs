@@ -8,7 +8,7 @@ use super::rect::{Extent, Rect, within};
 use super::sheet::{BOLD, LINE, Sheet, TEXT, TITLE, line, note_font};
 use super::tiles;
 use crate::area::Area;
-use crate::kit::picture::{Glyph, Label, Ring, RingArc, RingStop};
+use crate::kit::picture::{Fill, Glyph, Label, Ring, RingArc, RingStop, Symbol};
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
@@ -24,6 +24,7 @@ pub(super) fn extent(width: f64) -> Extent {
 
 pub(super) fn keys(sheet: &mut Sheet<'_>, rect: Rect) {
     let radius = (rect.width.min(rect.height) / 2.0 - 30.0).max(8.0);
+    sheet.marks.is_incomplete = true;
     sheet.keys = Some(HashRing { centre: rect.center(), radius, room: (rect.right(), rect.bottom()) });
 }
 
@@ -59,6 +60,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &Ring, rect: Rect) {
     };
     sheet.zones.push(Item::circle(center, radius).stroke(Paint::Lane, 6.0));
     for arc in &ring.arcs {
+        let band = Symbol::Tile(Fill::Solid, arc.tone);
+        sheet.marks.add(if arc.arrow { Symbol::Arrow { tone: arc.tone, dashed: arc.dashed } } else { band });
         sheet.zones.extend(draw_arc(arc, (moved(arc.from), moved(arc.to)), center, radius, disc));
     }
     let lines = ring.center.iter().take(4);
@@ -80,6 +83,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &Ring, rect: Rect) {
         let area = Area::circle(*place, if stop.address.is_some() { disc } else { 7.0 });
         taken.push(area);
         let Some(address) = stop.address else {
+            sheet.marks.add(Symbol::Glyph(Glyph::Diamond, stop.tone));
             sheet.push(tiles::glyph(Glyph::Diamond, stop.tone, *place, 6.5).tooltip(&stop.name));
             continue;
         };

@@ -6,33 +6,93 @@ use super::rect::{Rect, within};
 use crate::area::Area;
 use crate::path::{Point, distance, lerp};
 
-/// The distance between a route and a box that it follows.
-const CLEARANCE: f64 = 7.0;
-/// What a bend and a crossed box cost, in units of length.
+/// The distance between a box and the inner track beside it, and between two tracks.
+const CLEARANCE: f64 = 12.0;
+const PITCH: f64 = 8.0;
+/// What a stack of machines adds to the stage's margin, so that all tracks fit beside it.
+pub(super) const GUTTER: f64 = 17.0;
+/// How close a route may come to the edge of the stage, and to a box in a narrow passage.
+const EDGE: f64 = 3.0;
+const SQUEEZE: f64 = 5.0;
+/// A shorter last leg has no room for an arrowhead, and a shorter arrow has none for its shaft.
+const LEG_MIN: f64 = 10.0;
+const ARROW_MIN: f64 = 20.0;
+/// What a bend, a cramped arrow and a crossed box cost, in units of length.
 const BEND_COST: f64 = 30.0;
-const CROSSING_COST: f64 = 400.0;
+const CRAMPED_COST: f64 = 300.0;
+const CROSSING_COST: f64 = 900.0;
 /// With more obstacles than this, routes are straight.
 const OBSTACLES_MAX: usize = 48;
 const KNOWN_MAX: usize = 256;
 
+/// One of the parallel routes between two machines. Each has its own channels and its own places on a card's edge.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Track {
+    Inner,
+    Middle,
+    Outer,
+}
+
+impl Track {
+    fn pick<T>(self, [inner, middle, outer]: [T; 3]) -> T {
+        match self {
+            Track::Inner => inner,
+            Track::Middle => middle,
+            Track::Outer => outer,
+        }
+    }
+
+    fn clearance(self) -> f64 {
+        CLEARANCE + PITCH * self.pick([0.0, 1.0, 2.0])
+    }
+
+    /// The height at which it meets the side of a box.
+    fn port(self, rect: Rect) -> f64 {
+        rect.center().1 + self.pick([0.0, -1.0, 1.0]) * (rect.height / 4.0).min(18.0)
+    }
+}
+
+/// Machines that are the rows of a table. Their messages use the gutter on its left.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct Stack {
+    pub rect: Rect,
+    /// Whether neighbors are far enough apart for an arrow between them.
+    pub is_loose: bool,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Route {
+    /// Its corners, from the edge of one machine to the edge of the other.
+    pub points: Vec<Point>,
+    /// Whether it passes behind no other part.
+    pub is_clear: bool,
+}
+
 #[derive(Clone, Debug)]
 struct Known {
-    ends: (Area, Area),
-    route: Vec<Point>,
+    link: (Area, Area, Track),
+    route: Route,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Routes {
     room: Point,
     obstacles: Vec<Area>,
+    stacks: Vec<Stack>,
     known: RefCell<Vec<Known>>,
 }
 
 impl Routes {
     /// Keeps the routes of the previous frame if nothing has moved.
-    pub(super) fn new(room: Point, obstacles: Vec<Area>, previous: Option<Routes>) -> Routes {
-        let same = previous.filter(|previous| previous.room == room && previous.obstacles == obstacles);
-        same.unwrap_or(Routes { room, obstacles, known: RefCell::default() })
+    pub(super) fn new(
+        room: Point,
+        obstacles: Vec<Area>,
+        stacks: Vec<Stack>,
+        previous: Option<Routes>,
+    ) -> Routes {
+        let same =
+            previous.filter(|old| old.room == room && old.obstacles == obstacles && old.stacks == stacks);
+        same.unwrap_or(Routes { room, obstacles, stacks, known: RefCell::default() })
     }
 
     pub(super) fn obstacles(&self) -> &[Area] {
@@ -43,17 +103,17 @@ impl Routes {
         self.room
     }
 
-    /// The corners of the route, from the edge of one machine to the edge of the other.
-    pub(super) fn between(&self, from: Area, to: Area) -> Vec<Point> {
-        if self.obstacles.len() > OBSTACLES_MAX {
-            return straight(from, to).to_vec();
+    pub(super) fn between(&self, from: Area, to: Area, track: Track) -> Route {
+        // Round machines are peers on a ring, where lines point at the centers.
+        if self.obstacles.len() > OBSTACLES_MAX || (is_round(from) && is_round(to)) {
+            return Route { points: straight(from, to).to_vec(), is_clear: true };
         }
-        let mut known = self.known.take();
-        let found = known.iter().find(|known| known.ends == (from, to)).map(|known| known.route.clone());
+        let (mut known, link) = (self.known.take(), (from, to, track));
+        let found = known.iter().find(|known| known.link == link).map(|known| known.route.clone());
         let route = found.unwrap_or_else(|| {
-            let route = self.search(from, to);
+            let route = self.along_gutter(from, to, track).unwrap_or_else(|| self.search(from, to, track));
             if known.len() < KNOWN_MAX {
-                known.push(Known { ends: (from, to), route: route.clone() });
+                known.push(Known { link, route: route.clone() });
             }
             route
         });
@@ -61,42 +121,75 @@ impl Routes {
         route
     }
 
-    fn search(&self, from: Area, to: Area) -> Vec<Point> {
+    fn along_gutter(&self, from: Area, to: Area, track: Track) -> Option<Route> {
         let (a, b) = (Rect::of(from), Rect::of(to));
-        let mut direct: Vec<Vec<Point>> = Vec::new();
-        // Round machines are peers on a ring, where lines point at the centers.
-        match [from, to].map(|area| area.corner > 12.0 || area.is_circle()) {
-            [true, true] => return straight(from, to).to_vec(),
-            [false, false] => direct.extend(both_ways(a, b, facing)),
-            _ => {}
+        let stack = self.stacks.iter().find(|stack| stack.rect.contains(a) && stack.rect.contains(b))?;
+        let are_neighbors = from.gap(to) < a.height + 20.0;
+        if stack.is_loose && are_neighbors {
+            return None;
         }
-        direct.push(straight(from, to).to_vec());
-        if let Some(free) = direct.iter().find(|route| self.crossings(route, from, to) == 0) {
-            return free.clone();
+        let (x, start, end) = (a.x - track.clearance(), track.port(a), track.port(b));
+        let points = vec![(a.x, start), (x, start), (x, end), (b.x, end)];
+        Some(Route { is_clear: self.crossings(&points, from, to) == 0, points })
+    }
+
+    fn search(&self, from: Area, to: Area, track: Track) -> Route {
+        let (a, b) = (Rect::of(from), Rect::of(to));
+        let mut direct = Vec::new();
+        if !is_round(from) && !is_round(to) {
+            direct.extend(facing(a, b, track));
+            direct.extend(facing(transpose(a), transpose(b), track).into_iter().map(flip));
         }
-        let boxes: Vec<Rect> = self.obstacles.iter().map(|area| Rect::of(*area)).collect();
-        let xs = channels(boxes.iter().copied(), self.room.0);
-        let ys = channels(boxes.iter().copied().map(transpose), self.room.1);
-        let sideways = detours(a, b, &xs);
-        let upright = detours(transpose(a), transpose(b), &ys).into_iter().map(flip);
-        let cost = |route: &[Point]| {
-            length(route)
-                + BEND_COST * route.len() as f64
-                + CROSSING_COST * self.crossings(route, from, to) as f64
-        };
-        let costed = direct.into_iter().chain(sideways).chain(upright).map(|route| (cost(&route), route));
-        costed.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, route)| route).unwrap_or_default()
+        if direct.iter().all(|route| cramped_cost(route) == 0.0) {
+            direct.push(straight(from, to).to_vec());
+        }
+        let is_good =
+            |route: &&Vec<Point>| cramped_cost(route) == 0.0 && self.crossings(route, from, to) == 0;
+        if let Some(good) = direct.iter().find(is_good) {
+            return Route { points: good.clone(), is_clear: true };
+        }
+        let boxes = || self.obstacles.iter().map(|area| Rect::of(*area));
+        let sideways = detours(a, b, &channels(boxes(), self.room.0, track), track);
+        let ys = channels(boxes().map(transpose), self.room.1, track);
+        let upright = detours(transpose(a), transpose(b), &ys, track).into_iter().map(flip);
+        let cost = |route: &[Point]| length(route) + BEND_COST * route.len() as f64 + cramped_cost(route);
+        let mut costed: Vec<_> =
+            direct.into_iter().chain(sideways).chain(upright).map(|route| (cost(&route), route)).collect();
+        costed.sort_by(|a, b| a.0.total_cmp(&b.0));
+        // Counting crossings takes the time, so it stops at the first route that cannot win.
+        let (mut least, mut best) = (f64::INFINITY, Route::default());
+        for (cost, points) in costed {
+            if cost >= least {
+                break;
+            }
+            let crossings = self.crossings(&points, from, to);
+            if cost + CROSSING_COST * (crossings as f64) < least {
+                least = cost + CROSSING_COST * crossings as f64;
+                best = Route { is_clear: crossings == 0 && cramped_cost(&points) == 0.0, points };
+            }
+        }
+        best
     }
 
     fn crossings(&self, route: &[Point], from: Area, to: Area) -> usize {
         let crosses = |area: &&Area| {
+            let rounding = if is_round(**area) { 0.3 * area.corner } else { 0.0 };
             let is_end = **area == from || **area == to;
-            let margin = 0.3 * area.corner + if is_end { 1.0 } else { -2.0 };
+            let margin = if is_end { 0.3 * area.corner + 1.0 } else { rounding - 2.5 };
             let rect = Rect::of(**area).inset(margin, margin);
             legs(route).any(|(a, b)| intersects(rect, a, b))
         };
         self.obstacles.iter().filter(crosses).count()
     }
+}
+
+fn is_round(area: Area) -> bool {
+    area.corner > 12.0 || area.is_circle()
+}
+
+fn cramped_cost(route: &[Point]) -> f64 {
+    let has_room = legs(route).last().is_some_and(|(a, b)| distance(a, b) >= LEG_MIN);
+    if has_room && length(route) >= ARROW_MIN { 0.0 } else { CRAMPED_COST }
 }
 
 fn transpose(rect: Rect) -> Rect {
@@ -107,14 +200,8 @@ fn flip(route: Vec<Point>) -> Vec<Point> {
     route.into_iter().map(|(x, y)| (y, x)).collect()
 }
 
-fn both_ways(a: Rect, b: Rect, routes: fn(Rect, Rect) -> Vec<Vec<Point>>) -> Vec<Vec<Point>> {
-    let mut all = routes(a, b);
-    all.extend(routes(transpose(a), transpose(b)).into_iter().map(flip));
-    all
-}
-
 /// Lines between the facing sides of boxes that are side by side. The two directions take different heights.
-fn facing(a: Rect, b: Rect) -> Vec<Vec<Point>> {
+fn facing(a: Rect, b: Rect, track: Track) -> Vec<Vec<Point>> {
     let (start, end, side) = match () {
         () if a.right() <= b.x => (a.right(), b.x, -1.0),
         () if b.right() <= a.x => (a.x, b.right(), 1.0),
@@ -126,23 +213,30 @@ fn facing(a: Rect, b: Rect) -> Vec<Vec<Point>> {
             let y = (top + bottom) / 2.0 + side * share * (bottom - top);
             vec![(start, y), (end, y)]
         };
-        return vec![level(if bottom - top < 110.0 { 0.25 } else { 0.2 }), level(0.4), level(0.0)];
+        let near = if bottom - top < 110.0 { 0.25 } else { 0.2 };
+        // The middle track is that of responses, which are already on the other side.
+        return track.pick([[near, 0.4, 0.0], [near, 0.0, 0.4], [0.0, 0.4, near]]).map(level).into();
     }
     if (end - start).abs() < 24.0 {
         return Vec::new();
     }
     let height = |own: Rect, other: Rect| {
         let middle = own.center().1;
-        within(middle + 0.2 * (other.center().1 - middle) + side * 8.0, own.y + 8.0, own.bottom() - 8.0)
+        let toward =
+            within(0.2 * (other.center().1 - middle), 18.0 - own.height / 2.0, own.height / 2.0 - 18.0);
+        within(middle + toward + side * track.pick([10.0, 10.0, 0.0]), own.y + 8.0, own.bottom() - 8.0)
     };
     vec![vec![(start, height(a, b)), (end, height(b, a))]]
 }
 
-/// The positions just left and right of all boxes.
-fn channels(boxes: impl Iterator<Item = Rect>, limit: f64) -> Vec<f64> {
+/// The positions of a track left and right of all boxes, and in the margins of the stage.
+fn channels(boxes: impl Iterator<Item = Rect> + Clone, limit: f64, track: Track) -> Vec<f64> {
+    let beside = |by: f64| boxes.clone().flat_map(move |rect| [rect.x - by, rect.right() + by]);
+    // A margin has room for one route, so the tracks try different ones.
+    let margins = track.pick([vec![EDGE, limit - EDGE], vec![limit - EDGE], vec![EDGE]]);
     let mut places: Vec<f64> = Vec::new();
-    for place in boxes.flat_map(|rect| [rect.x - CLEARANCE, rect.right() + CLEARANCE]) {
-        if (1.0..limit - 1.0).contains(&place) && places.iter().all(|known| (known - place).abs() > 4.0) {
+    for place in beside(track.clearance()).chain(margins).chain(beside(SQUEEZE)) {
+        if (EDGE..=limit - EDGE).contains(&place) && places.iter().all(|known| (known - place).abs() > 2.0) {
             places.push(place);
         }
     }
@@ -150,16 +244,13 @@ fn channels(boxes: impl Iterator<Item = Rect>, limit: f64) -> Vec<f64> {
 }
 
 /// Routes along one of these vertical channels. They leave a box through its side, top or bottom.
-fn detours(a: Rect, b: Rect, channels: &[f64]) -> Vec<Vec<Point>> {
-    let side = if a.y < b.y { 1.0 } else { -1.0 };
+fn detours(a: Rect, b: Rect, channels: &[f64], track: Track) -> Vec<Vec<Point>> {
+    let (inset, stub) = (track.clearance() + 4.0, CLEARANCE + track.pick([0.0, 6.0, 12.0]));
     let exits = |own: Rect, other: Rect, x: f64| {
-        let near = within(x, own.x + 16.0, own.right() - 16.0);
-        let (edge, beyond) = if other.y > own.y {
-            (own.bottom(), own.bottom() + 2.0 * CLEARANCE)
-        } else {
-            (own.y, own.y - 2.0 * CLEARANCE)
-        };
-        let y = own.center().1 + side * 5.0;
+        let near = within(x, own.x + inset, own.right() - inset);
+        let (edge, beyond) =
+            if other.y > own.y { (own.bottom(), own.bottom() + stub) } else { (own.y, own.y - stub) };
+        let y = track.port(own);
         match () {
             () if near == x => vec![vec![(x, edge)]],
             () if (own.x..own.right()).contains(&x) => Vec::new(),
@@ -203,7 +294,7 @@ fn edge(area: Area, inside: Point, outside: Point) -> Point {
 }
 
 /// Whether a line passes through a box (Liang–Barsky clipping).
-fn intersects(rect: Rect, a: Point, b: Point) -> bool {
+pub(super) fn intersects(rect: Rect, a: Point, b: Point) -> bool {
     let (mut enters, mut leaves) = (0.0, 1.0);
     for (start, delta, low, high) in
         [(a.0, b.0 - a.0, rect.x, rect.right()), (a.1, b.1 - a.1, rect.y, rect.bottom())]
@@ -220,17 +311,22 @@ fn intersects(rect: Rect, a: Point, b: Point) -> bool {
     enters < leaves
 }
 
-fn legs(route: &[Point]) -> impl Iterator<Item = (Point, Point)> {
+pub(super) fn legs(route: &[Point]) -> impl Iterator<Item = (Point, Point)> {
     route.iter().copied().zip(route.iter().copied().skip(1))
 }
 
-fn length(route: &[Point]) -> f64 {
+pub(super) fn length(route: &[Point]) -> f64 {
     legs(route).map(|(a, b)| distance(a, b)).sum()
 }
 
 /// The point at a fraction of a route's length.
 pub(super) fn midway(route: &[Point], fraction: f64) -> Point {
-    let mut left = length(route) * fraction;
+    point_at(route, length(route) * fraction)
+}
+
+/// The point at a distance from the start of a route.
+pub(super) fn point_at(route: &[Point], along: f64) -> Point {
+    let mut left = along.max(0.0);
     for (a, b) in legs(route) {
         let leg = distance(a, b);
         if left <= leg && leg > 0.0 {
@@ -241,13 +337,23 @@ pub(super) fn midway(route: &[Point], fraction: f64) -> Point {
     route.last().copied().unwrap_or_default()
 }
 
-/// The corners of the first half of a route.
-pub(super) fn first_half(route: &[Point]) -> Vec<Point> {
-    let mut left = length(route) / 2.0;
-    let passed = legs(route).map_while(|(a, b)| {
-        let is_reached = left > 0.0;
-        left -= distance(a, b);
-        is_reached.then_some(a)
+/// Whether two routes could be mistaken for each other: they run together for a while, or end at the same place.
+pub(super) fn overlap(a: &[Point], b: &[Point]) -> bool {
+    let ends = |route: &[Point]| [route.first().copied(), route.last().copied()].into_iter().flatten();
+    let is_bent = a.len() > 2 || b.len() > 2;
+    let share_an_end = is_bent && ends(a).any(|end| ends(b).any(|other| distance(end, other) < 7.0));
+    share_an_end || legs(a).any(|leg| legs(b).any(|other| run_together(leg, other)))
+}
+
+fn run_together((start, end): (Point, Point), other: (Point, Point)) -> bool {
+    let length = distance(start, end).max(0.1);
+    let (x, y) = ((end.0 - start.0) / length, (end.1 - start.1) / length);
+    // The other leg, measured along and across this one.
+    let [a, b] = [other.0, other.1].map(|point| {
+        let (right, down) = (point.0 - start.0, point.1 - start.1);
+        (right * x + down * y, down * x - right * y)
     });
-    passed.chain([midway(route, 0.5)]).collect()
+    let (from, to) = (a.0.min(b.0).max(0.0), a.0.max(b.0).min(length));
+    let across = |along: f64| (a.1 + (b.1 - a.1) * (along - a.0) / (b.0 - a.0)).abs();
+    to - from > 6.0 && across(from) < 4.5 && across(to) < 4.5
 }

@@ -1,7 +1,9 @@
 //! What the parts draw on, and the text styles that they share.
 
+use super::drawn::Drawn;
 use super::partition::Sides;
 use super::rect::Rect;
+use super::routes::Stack;
 use crate::area::Area;
 use crate::frame::Frame;
 use crate::kit::picture::{Importance, Label};
@@ -25,6 +27,8 @@ pub(super) const TITLE_LINE: f64 = 20.0;
 pub(super) struct Machine {
     pub addresses: Vec<Address>,
     pub area: Area,
+    /// Its title as drawn.
+    pub name: Option<String>,
 }
 
 pub(super) struct Sheet<'a> {
@@ -33,6 +37,8 @@ pub(super) struct Sheet<'a> {
     pub is_wide: bool,
     pub least_importance: Importance,
     pub sides: Sides,
+    pub has_side_tags: bool,
+    pub marks: Drawn,
     /// Whether the current part is inside a machine, and whether that machine is down.
     pub is_inside: bool,
     pub is_down: bool,
@@ -42,6 +48,7 @@ pub(super) struct Sheet<'a> {
     pub machines: Vec<Machine>,
     /// What messages go around.
     pub obstacles: Vec<Area>,
+    pub stacks: Vec<Stack>,
     pub keys: Option<HashRing>,
     /// The box of the last chart and its plot area, so that a timeline below it can share its time axis.
     pub last_plot: Option<(Rect, Rect)>,
@@ -55,6 +62,8 @@ impl<'a> Sheet<'a> {
             is_wide,
             least_importance: Importance::Aside,
             sides: Sides::of(&frame.stage),
+            has_side_tags: false,
+            marks: Drawn::default(),
             is_inside: false,
             is_down: false,
             zones: Vec::new(),
@@ -62,6 +71,7 @@ impl<'a> Sheet<'a> {
             timers: Vec::new(),
             machines: Vec::new(),
             obstacles: Vec::new(),
+            stacks: Vec::new(),
             keys: None,
             last_plot: None,
         }

@@ -3,7 +3,7 @@
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, line, whole};
 use super::tiles::glyph;
-use crate::kit::picture::{Figure, Glyph, Label, Queue, Steps, Text};
+use crate::kit::picture::{Figure, Glyph, Label, Queue, Steps, Symbol, Text};
 use crate::kit::tree::{Marker, TreeView};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
@@ -108,30 +108,31 @@ pub(super) fn queue(sheet: &mut Sheet<'_>, queue: &Queue, mut rect: Rect) {
     sheet.push(tray.item(side / 2.0).class("tray").fill(Paint::Soft));
     let pitch = ((tray.width - 12.0) / places as f64).clamp(9.0, 18.0);
     let fitting = ((tray.width - 12.0) / pitch + 0.01) as usize;
+    let more = |count: usize| say!(sheet.view.lang, "{count} more", "另 {count} 个");
     let shown = if waiting > fitting.min(queue.waiting.len()) {
-        fitting.saturating_sub(5).min(queue.waiting.len())
+        let counted = ((TEXT.width(&more(waiting)) + 4.0) / pitch).ceil() as usize;
+        fitting.saturating_sub(counted).min(queue.waiting.len())
     } else {
         fitting.min(places)
     };
+    let rest = waiting.saturating_sub(shown);
+    let more = Label::or(more(rest), rest.to_string());
     for at in 0..shown {
         let (shape, tone) = queue.waiting.get(at).copied().unwrap_or((Glyph::Speck, Tone::Absent));
         let center = (tray.right() - 6.0 - pitch * (at as f64 + 0.5), y);
+        sheet.marks.add(Symbol::Glyph(shape, tone));
         sheet.push(glyph(shape, sheet.tone(tone), center, (pitch * 0.34).min(5.0)));
     }
-    if waiting > shown {
-        let more = Label::or(format!("+{}", waiting - shown), "");
-        sheet.write(
-            Rect::new(tray.x + 6.0, tray.y, tray.width - 12.0 - pitch * shown as f64, side),
-            &more,
-            TEXT,
-            Anchor::Start,
-            Paint::Muted,
-        );
+    let room = Rect::new(tray.x + 4.0, tray.y, tray.width - 12.0 - pitch * shown as f64, side);
+    if let Some(text) = whole(&more, TEXT, room.width).filter(|_| rest > 0) {
+        sheet.write(room, &text.into(), TEXT, Anchor::End, Paint::Muted);
     }
     for worker in serving {
         rect.take_left(4.0);
         let place = rect.take_left(side);
         sheet.push(place.item(7.0).fill(Paint::Raised).stroke(Paint::Ink, 1.3));
+        sheet.marks.add(Symbol::Worker);
+        worker.iter().for_each(|(shape, tone)| sheet.marks.add(Symbol::Glyph(*shape, *tone)));
         sheet.items.extend(worker.map(|(shape, tone)| glyph(shape, tone, place.center(), 5.0)));
     }
 }

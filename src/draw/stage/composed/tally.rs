@@ -34,16 +34,15 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, tally: &Tally, rect: Rect) {
     if !votes.is_empty() {
         let (before, after) = (x - rect.x - 6.0, rect.right() - x - 6.0);
         let is_after =
-            forms(&tally.threshold).next().is_some_and(|text| BOLD.width(text) <= after) || after > before;
+            forms(&tally.threshold).next().is_some_and(|text| BOLD.width(text) > before) && after > before;
         let (left, width, anchor) =
             if is_after { (x + 6.0, after, Anchor::Start) } else { (rect.x, before, Anchor::End) };
-        sheet.write(Rect::new(left, label.y - 1.0, width, LINE), &tally.threshold, BOLD, anchor, Paint::Ink);
-        sheet.push(
-            Item::line((x, label.y + 1.0), (x, boxes.bottom() + 6.0))
-                .class("threshold")
-                .stroke(Paint::Ink, 2.2)
-                .round(),
-        );
+        sheet.write(Rect::new(left, label.y - 2.5, width, LINE), &tally.threshold, BOLD, anchor, Paint::Ink);
+        // The line turns into a bracket over the votes that are needed.
+        let bracket = [(rect.x + 2.0, boxes.y + 1.0), (rect.x + 2.0, boxes.y - 2.5), (x, boxes.y - 2.5)];
+        sheet.push(Item::path(Path::through(bracket)).stroke(Paint::Ink, 1.0));
+        let rule = Item::line((x, label.y + 1.0), (x, boxes.bottom() + 3.0));
+        sheet.push(rule.class("threshold").stroke(Paint::Ink, 2.2).round());
     }
     for (at, vote) in votes.into_iter().enumerate() {
         let left = rect.x + pitch * at as f64 + if at < needed { 0.0 } else { DIVIDE };

@@ -12,8 +12,20 @@ const LARGE: Font = Font::regular(14.0);
 /// Lower tiles have no text.
 const TEXT_HEIGHT_MIN: f64 = 15.0;
 
+/// Eras skip the palette's amber, which means leader and this step here, and its pink, which looks like an error.
+pub(super) fn calm(tone: Tone) -> Tone {
+    let Tone::Era(era) = tone else { return tone };
+    Tone::Era(match era % 4 {
+        0 => 0,
+        1 => 2,
+        2 => 5,
+        _ => 4,
+    })
+}
+
 /// Paints a tile's box.
 pub(super) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
+    let tone = calm(tone);
     match fill {
         Fill::Filled if matches!(tone, Tone::Absent | Tone::Plain) => {
             item.fill(Paint::Soft).stroke(Paint::Edge, 1.0)
@@ -30,6 +42,7 @@ pub(super) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
 
 pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
     let tone = sheet.tone(tile.tone);
+    sheet.marks.add_tile(tile, tone);
     let tooltip = if tile.hint.is_empty() { &tile.text.text } else { &tile.hint };
     sheet.push(painted(rect.item(4.0).class("tile"), tile.fill, tone).tooltip(tooltip));
     if rect.height < TEXT_HEIGHT_MIN {

@@ -4,9 +4,10 @@ use super::plot::TimeAxis;
 use super::rect::{Extent, Rect, within};
 use super::sheet::{BOLD, LINE, Sheet, line, title_height};
 use super::tiles;
-use crate::kit::picture::{Fill, Label, Tile};
+use crate::kit::picture::{Fill, Label, Symbol, Tile};
 use crate::kit::timeline::{Timeline, TimelineRow};
 use crate::list::{Anchor, Item};
+use crate::model::Tone;
 use crate::palette::Paint;
 use crate::stage::marks::bar;
 
@@ -37,6 +38,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, title: &Label, timeline: &Timeline, mu
     for (from_us, to_us) in timeline.hazards.iter().filter(|(_, to_us)| *to_us >= timeline.from_us) {
         let band =
             Rect::new(axis.x(*from_us), area.y, (axis.x(*to_us) - axis.x(*from_us)).max(2.0), area.height);
+        sheet.marks.add(Symbol::Tile(Fill::Filled, Tone::Bad));
         sheet.push(band.item(0.0).class("hazard-period").fill(Paint::Bad).opacity(0.16));
     }
     axis.draw(sheet);
@@ -59,6 +61,7 @@ fn draw_row(sheet: &mut Sheet<'_>, timeline: &Timeline, row: &TimelineRow, axis:
     sheet.push(Item::line((strip.x, y), (strip.right(), y)).stroke(Paint::Hairline, 1.0));
     for (index, kind) in (0..).zip(&timeline.kinds) {
         for (_, from_us, to_us) in row.bars.iter().filter(|bar| bar.0 == index && bar.2 >= timeline.from_us) {
+            sheet.marks.add(Symbol::Bar(kind.style, kind.tone));
             let (left, right) = (axis.x(*from_us), axis.x(*to_us));
             sheet.push(
                 bar(kind, (left, y), right - left, bars.height * 0.72).class("bar").tooltip(&kind.hint),

@@ -1,0 +1,69 @@
+//! Records which marks a picture has drawn, so that the key can tell them from those that are absent.
+
+use crate::kit::picture::{Label, Symbol, Tile};
+use crate::model::Tone;
+
+#[derive(Default)]
+pub(super) struct Drawn {
+    symbols: Vec<Symbol>,
+    /// The eras that have a tile, in order.
+    eras: Vec<u64>,
+    /// A ballot such as `2.n1` has the color of its proposer.
+    are_eras_proposers: bool,
+    pub has_step: bool,
+    /// Set by a part that draws marks without recording them.
+    pub is_incomplete: bool,
+}
+
+impl Drawn {
+    pub(super) fn add(&mut self, symbol: Symbol) {
+        let symbol = general(&symbol);
+        if !self.symbols.contains(&symbol) {
+            self.symbols.push(symbol);
+        }
+    }
+
+    pub(super) fn add_tile(&mut self, tile: &Tile, tone: Tone) {
+        self.add(Symbol::Tile(tile.fill, tone));
+        let Tone::Era(era) = tone else { return };
+        if let Err(at) = self.eras.binary_search(&era) {
+            self.eras.insert(at, era);
+        }
+        self.are_eras_proposers |= tile.corner.contains(".n");
+    }
+
+    /// The latest eras with their names, oldest first.
+    pub(super) fn eras(&self, count: usize) -> Vec<(u64, String)> {
+        let name = |era: u64| {
+            if self.are_eras_proposers { format!("n{}", era.saturating_add(1)) } else { era.to_string() }
+        };
+        self.eras.iter().skip(self.eras.len().saturating_sub(count)).map(|era| (*era, name(*era))).collect()
+    }
+
+    /// Whether an entry explains something that is drawn. A mark without an entry of its own counts for a similar one.
+    pub(super) fn shows(&self, symbol: &Symbol, key: &[(Symbol, Label)]) -> bool {
+        let symbol = general(symbol);
+        let is_similar = |drawn: &Symbol| match (drawn, &symbol) {
+            (Symbol::Tile(a, a_tone), Symbol::Tile(b, b_tone)) => {
+                a_tone == b_tone || (a == b && *b_tone == Tone::Plain)
+            }
+            (Symbol::Glyph(a, _), Symbol::Glyph(b, _)) => a == b,
+            (Symbol::Pointer(a, _), Symbol::Pointer(b, _)) => a == b,
+            _ => false,
+        };
+        let has_entry = |drawn: &Symbol| key.iter().any(|(known, _)| general(known) == *drawn);
+        self.is_incomplete
+            || matches!(symbol, Symbol::Sample(_) | Symbol::Corner(_))
+            || self.symbols.iter().any(|drawn| *drawn == symbol || (is_similar(drawn) && !has_entry(drawn)))
+    }
+}
+
+/// One entry stands for all eras, and one for all owners.
+fn general(symbol: &Symbol) -> Symbol {
+    match symbol {
+        Symbol::Tile(fill, Tone::Era(_)) => Symbol::Tile(*fill, Tone::Era(0)),
+        Symbol::Tile(fill, Tone::Owner(_)) => Symbol::Tile(*fill, Tone::Owner(0)),
+        Symbol::Arrow { dashed, .. } => Symbol::Arrow { tone: Tone::Plain, dashed: *dashed },
+        other => other.clone(),
+    }
+}
