@@ -21,6 +21,8 @@ pub(crate) enum Holding {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Event {
     Committed(Row),
+    /// The database served a read.
+    Queried(Row),
     Stored(Row),
     SetRefused(Row),
     /// A delete arrived, whether or not there was an entry.
@@ -34,7 +36,7 @@ pub(crate) enum Event {
 /// How a request ended.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Outcome {
-    Read { row: Row, is_stale: bool },
+    Read { row: Row, is_stale: bool, began_us: u64 },
     Wrote(Row),
     Failed,
 }
@@ -136,6 +138,7 @@ impl History {
             match why {
                 Reason::Acknowledges(key, row) => self.finish(step.node, key, Outcome::Wrote(row), now_us),
                 Reason::Fails(_, key) => self.finish(step.node, key, Outcome::Failed, now_us),
+                Reason::Reads(key, row) if row.exists() => self.record(key, Event::Queried(row), now_us),
                 Reason::Commits(key, row) => self.record(key, Event::Committed(row), now_us),
                 Reason::Stores(key, row) | Reason::Buffers(key, row) => {
                     self.record(key, Event::Stored(row), now_us)

@@ -200,7 +200,12 @@ impl CacheMonitor {
                 let now_us = self.statistics.now_us;
                 self.statistics.read_latencies.record(now_us, now_us.saturating_sub(read.began_us));
                 let is_stale = row.version < read.committed;
-                self.history.finish(step.node, key, Outcome::Read { row, is_stale }, now_us);
+                self.history.finish(
+                    step.node,
+                    key,
+                    Outcome::Read { row, is_stale, began_us: read.began_us },
+                    now_us,
+                );
                 if is_stale {
                     self.statistics.count_stale_read();
                 }

@@ -26,6 +26,11 @@ pub(super) fn has_load(cluster: &Cluster<Cache>) -> bool {
         || setup.script.iter().any(|scripted| sets_rate(&scripted.act))
 }
 
+/// A gauge's samples on the time axis.
+pub(super) fn samples(gauge: &Gauge, now_us: u64) -> Vec<(u64, Option<i64>)> {
+    gauge.samples(now_us).filter(|(at_us, _)| at_us + WINDOW_US >= now_us).collect()
+}
+
 pub(super) fn tiers(cluster: &Cluster<Cache>, lang: Lang) -> Vec<Tier> {
     let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
     let tier = |label, nodes: Range<u16>| Tier::new(label, nodes.map(|node| (NodeId(node), None)));
@@ -49,9 +54,7 @@ pub(super) fn charts(cluster: &Cluster<Cache>, lang: Lang) -> Vec<Chart> {
         return Vec::new();
     }
     let (statistics, now_us) = (&cluster.monitor().statistics, cluster.now_us());
-    let samples = |gauge: &Gauge| -> Vec<(u64, Option<i64>)> {
-        gauge.samples(now_us).filter(|(at_us, _)| at_us + WINDOW_US >= now_us).collect()
-    };
+    let samples = |gauge| samples(gauge, now_us);
     let chart = |title, series| Chart::new(title, now_us, WINDOW_US, series);
     let mut queue = chart(
         word!(lang, "Database queue", "数据库队列"),

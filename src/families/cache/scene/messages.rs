@@ -84,7 +84,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     fields
 }
 
-pub(super) fn gist(message: &Message) -> String {
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match *message {
         Message::Lookup(_, key, Lookup::Hit(row))
         | Message::Row(_, key, row, _)
@@ -93,7 +93,7 @@ pub(super) fn gist(message: &Message) -> String {
             if row.exists() {
                 format!("{key} = {}", row.value)
             } else {
-                key.to_string()
+                say!(lang, "no row {key}", "{key} 不存在")
             }
         }
         Message::Write(_, key, value) => format!("{key} = {value}"),
@@ -107,6 +107,7 @@ pub(super) fn gist(message: &Message) -> String {
             [key] => key.to_string(),
             [key, ..] => format!("{key}, …"),
         },
+        Message::Rows(_, ref rows) => say!(lang, "rows: {}", "{} 行", rows.len()),
         _ => String::new(),
     }
 }

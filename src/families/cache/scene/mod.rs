@@ -169,8 +169,8 @@ impl Portray for Cache {
         Some(picture::picture(moment))
     }
 
-    fn message_gist(message: &Message, _: Lang) -> String {
-        messages::gist(message)
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
     }
 
     fn tiers(cluster: &Cluster<Self>, lang: Lang) -> Vec<Tier> {

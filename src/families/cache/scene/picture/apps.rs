@@ -8,7 +8,7 @@ use lamplight_scene::picture::{Block, Card, CardStyle, Label, Text};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{Moment, groups};
+use super::{Moment, groups, name};
 use crate::protocol::Role;
 use crate::protocol::history::Outcome;
 use crate::scene::messages::row_text;
@@ -22,6 +22,7 @@ pub(super) fn clients(moment: &Moment) -> Option<Block> {
         say!(lang, "clients", "客户端")
     };
     let card = Card::new(clients.iter().map(|client| Address::Client(client.id)), title);
+    let card = card.status(word!(lang, "read and write", "发起读写"), Tone::Plain);
     (!clients.is_empty()).then(|| card.style(CardStyle::Supporting).block())
 }
 
@@ -32,7 +33,7 @@ pub(super) fn cards(moment: &Moment, is_loaded: bool) -> Vec<Block> {
 fn card(moment: &Moment, group: Range<u16>, is_loaded: bool) -> Block {
     let (lang, first, last) = (moment.lang, group.start + 1, group.end);
     let title = if first == last {
-        say!(lang, "app {first}", "应用 {first}")
+        name(moment, NodeId(group.start))
     } else {
         say!(lang, "apps {first}–{last}", "应用 {first}–{last}")
     };
@@ -72,7 +73,7 @@ fn result(moment: &Moment, node: NodeId) -> Text {
         return Text::new("");
     };
     let (label, tone): (Label, _) = match outcome {
-        Outcome::Read { row, is_stale } => {
+        Outcome::Read { row, is_stale, .. } => {
             let text = row_text(row, lang);
             if is_stale {
                 (

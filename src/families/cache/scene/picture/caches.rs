@@ -6,10 +6,10 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::lang::{plural, time};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Card, Figure, Fill, Label, Lane, Text, Tile};
-use lamplight_scene::{say, word};
+use lamplight_scene::word;
 use lamplight_sim::Address;
 
-use super::{Moment, cache_ids, groups, table, worst_copy};
+use super::{Moment, cache_ids, groups, name, table, worst_copy};
 use crate::protocol::history::Holding;
 use crate::protocol::{Cache, Key, Role};
 use crate::scene::entries::count;
@@ -19,8 +19,7 @@ fn card(moment: &Moment, group: Range<u16>) -> Card {
     let (lang, all, monitor) = (moment.lang, cache_ids(moment), moment.cluster.monitor());
     let (first, last) = (group.start - all.start + 1, group.end - all.start);
     let title: Label = match group.len() {
-        1 if all.len() == 1 => word!(lang, "cache", "缓存").into(),
-        1 => say!(lang, "cache {first}", "缓存 {first}").into(),
+        1 => name(moment, NodeId(group.start)).into(),
         _ => label!(lang, "caches {first}–{last}", "缓存 {first}–{last}", "{first}–{last}", "{first}–{last}"),
     };
     let servers = group.clone().filter_map(|node| moment.cluster.node(NodeId(node))?.server());
@@ -60,10 +59,10 @@ fn card(moment: &Moment, group: Range<u16>) -> Card {
         (
             label!(
                 lang,
-                "{moved} of {keys} keys remapped",
-                "{keys} 个键中 {moved} 个已改归他处",
-                "{moved} moved",
-                "迁走 {moved}"
+                "{moved} of {keys} keys unused",
+                "{keys} 个键中 {moved} 个闲置",
+                "{moved} idle",
+                "闲置 {moved}"
             ),
             Tone::Contender,
         )

@@ -46,10 +46,10 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
         (
             label!(
                 lang,
-                "The database is overloaded · dropping a cache node remapped {moved} cached keys to other nodes",
-                "数据库过载 · 剔除缓存节点后，{moved} 个已缓存的键改归其他节点",
-                "Overload: {moved} keys moved to other caches",
-                "过载：{moved} 个键改归其他缓存节点"
+                "Overload: the apps now look for {moved} cached keys on other nodes, and miss",
+                "过载：应用改到其他节点查找 {moved} 个已缓存的键，因此未命中",
+                "Overload: apps seek {moved} keys elsewhere",
+                "过载：应用改到别处查找 {moved} 个键"
             ),
             Tone::Bad,
         )
@@ -105,7 +105,9 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
     } else {
         (word!(lang, "No stale entry", "没有陈旧条目").into(), Tone::Good)
     };
-    Text::new(label).tone(tone)
+    // This line is about now, and must not look like a success after a stale read or beside a broken rule.
+    let is_doubtful = statistics.stale_reads.total > 0 || deliberate_bug(moment).is_some();
+    Text::new(label).tone(if tone == Tone::Good && is_doubtful { Tone::Plain } else { tone })
 }
 
 /// Whether the followed key's entry was already stale when an application server stored it.
@@ -151,7 +153,7 @@ pub(super) fn settings(moment: &Moment) -> Text {
     };
     let placement = match options.placement {
         Placement::Ring => word!(lang, "keys on a hash ring", "哈希环分配"),
-        Placement::Modulo => word!(lang, "node = key hash mod node count", "节点 = 键的哈希 mod 节点数"),
+        Placement::Modulo => word!(lang, "node = hash modulo node count", "节点 = 键的哈希除以节点数的余数"),
     };
     let negative = if options.negative_caching {
         word!(lang, "negative caching", "缓存空值")
@@ -159,9 +161,9 @@ pub(super) fn settings(moment: &Moment) -> Text {
         word!(lang, "no negative caching", "不缓存空值")
     };
     let misses = match (options.leases, options.single_flight) {
-        (true, _) => word!(lang, "leases (one reader may fill)", "租约（一个键只许一方回填）"),
-        (false, true) => word!(lang, "single flight", "请求合并"),
-        (false, false) => word!(lang, "no leases (any reader may fill)", "无租约（任何读取者都可回填）"),
+        (true, _) => word!(lang, "leases (one reader refills a key)", "租约（一个键只许一方回填）"),
+        (false, true) => word!(lang, "single flight (misses share a query)", "请求合并（共用一个查询）"),
+        (false, false) => word!(lang, "no leases (any reader refills)", "无租约（任何读取者都可回填）"),
     };
     let has_writes = options.write_percent > 0 || !super::has_load(moment.cluster);
     // The most unusual come first, because a narrow stage shows at most two.
@@ -171,7 +173,7 @@ pub(super) fn settings(moment: &Moment) -> Text {
         (options.eject_us > 0, placement),
         (has_writes && is_aside, pattern),
         (ttl_us > 0, &ttl),
-        (is_aside, misses),
+        (is_aside && options.eject_us == 0, misses),
         (ttl_us == 0, &ttl),
     ];
     let parts: Vec<_> = parts.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text).collect();

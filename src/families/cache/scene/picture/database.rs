@@ -7,7 +7,7 @@ use lamplight_scene::picture::{Block, Card, Fill, Glyph, Label, Lane, Queue, Tex
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{Moment, table};
+use super::{Moment, name, table};
 use crate::protocol::database::{Database, State};
 use crate::protocol::{Cache, Key, Message, options};
 use crate::scene::messages::row_text;
@@ -39,7 +39,7 @@ fn card(moment: &Moment) -> Card {
         }
         _ => (word!(lang, "idle", "空闲").into(), Tone::Plain),
     };
-    Card::new([Address::Node(id(moment))], word!(lang, "database", "数据库")).status(status, tone)
+    Card::new([Address::Node(id(moment))], name(moment, id(moment))).status(status, tone)
 }
 
 pub(super) fn with_rows(moment: &Moment, keys: &[Key]) -> Card {
@@ -54,7 +54,8 @@ pub(super) fn with_rows(moment: &Moment, keys: &[Key]) -> Card {
     card(moment).with(table(keys.iter().map(lane).collect())).with(Text::new(""))
 }
 
-pub(super) fn with_queue(moment: &Moment) -> Block {
+/// A narrow card needs all its room for the queries that wait.
+pub(super) fn with_queue(moment: &Moment, is_wide: bool) -> Block {
     let glyph = |job: &Job<(NodeId, Message)>| match job.work.1 {
         Message::Write(..) | Message::Flush(..) => (Glyph::Diamond, Tone::Contender),
         _ => (Glyph::Dot, Tone::Member),
@@ -62,7 +63,7 @@ pub(super) fn with_queue(moment: &Moment) -> Block {
     let (options, station) = (moment.options(), running(moment).map(|database| &database.station));
     let mut serving: Vec<_> =
         station.iter().flat_map(|station| station.slots()).map(|slot| slot.as_ref().map(glyph)).collect();
-    serving.resize(usize::from(options.slots).min(SLOTS_SHOWN), None);
+    serving.resize(if is_wide { usize::from(options.slots).min(SLOTS_SHOWN) } else { 0 }, None);
     let waiting = station.iter().flat_map(|station| station.queue()).map(glyph).collect();
     let queue = Queue { waiting, capacity: options.queue_capacity, serving, ..Queue::default() };
     card(moment).with(queue).with(waste(moment).unwrap_or_else(|| Text::new(""))).block()

@@ -11,10 +11,11 @@ use std::ops::Range;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Glyph, Lane, Lanes, Part, Picture, Symbol};
+use lamplight_scene::picture::{Block, Glyph, Label, Lane, Lanes, Part, Picture, Symbol};
 use lamplight_scene::word;
 
 use super::load::has_load;
+use super::roles;
 use crate::protocol::history::{Holding, holding};
 use crate::protocol::{Cache, Key};
 
@@ -26,7 +27,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     let column = vec![
         stage,
         captions::verdict(moment, is_loaded).bold().centered().block(),
-        captions::settings(moment).centered().block().secondary(),
+        captions::settings(moment).centered().block().aside(),
     ];
     let mut picture = Picture::new(Block::column(column).gaps(0, 2));
     if !is_loaded || cache_ids(moment).len() == 1 && moment.options().keys == 1 {
@@ -35,10 +36,10 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     }
     if is_loaded {
         picture = picture
-            .explain(Symbol::Glyph(Glyph::Dot, Tone::Member), word!(lang, "read query", "读查询"))
+            .explain(Symbol::Glyph(Glyph::Dot, Tone::Member), word!(lang, "read", "读取"))
             .explain(Symbol::Glyph(Glyph::Diamond, Tone::Contender), word!(lang, "write", "写入"))
-            .explain(Symbol::Worker, word!(lang, "being served", "处理中"))
-            .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), word!(lang, "free place", "空位"));
+            .explain(Symbol::Worker, Label::or(word!(lang, "being served", "处理中"), ""))
+            .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), word!(lang, "free", "空位"));
     }
     picture
 }
@@ -55,9 +56,9 @@ fn story(moment: &Moment) -> Block {
         Block::row(vec![space(), left, space(), middle.weight(6), space().weight(2)]).gaps(0, 0)
     };
     let clients = apps::clients(moment).unwrap_or_else(space);
-    let top = centered(clients.width(84), Block::row(apps.clone()).gaps(120, 0));
+    let top = centered(clients.width(116), Block::row(apps.clone()).gaps(120, 0));
     let machines = Block::either(
-        Block::column(vec![top, centered(space().width(84), stores.clone().gaps(50, 0))]).gaps(0, 48),
+        Block::column(vec![top, centered(space().width(116), stores.clone().gaps(50, 0))]).gaps(0, 48),
         Block::column(vec![Block::row(apps), stores.gaps(2, 0)]).gaps(0, 36),
     );
     Block::column(vec![machines, timeline::block(moment).secondary()])
@@ -67,24 +68,22 @@ fn under_load(moment: &Moment) -> Block {
     let has_hot_key = cache_ids(moment).len() == 1 && moment.options().keys == 1;
     let keys = keys(moment, has_hot_key.into());
     let caches = if has_hot_key { caches::with_rows(moment, &keys) } else { caches::summaries(moment) };
-    let (apps, database) = (apps::cards(moment, true), database::with_queue(moment));
-    let [reads, queue, latency] = plots::all(moment);
-    let wide = Block::row(vec![
-        Block::column(apps.clone()).weight(2),
-        caches.clone().weight(3),
-        database.clone().weight(3),
-    ]);
-    let narrow = Block::column(vec![
-        Block::row(apps),
-        Block::row(vec![caches.weight(6), database.weight(5)]).gaps(8, 0),
-    ]);
+    // The applications talk to both stores, so no message has to pass another machine.
+    let machines = |is_wide, gap_x, gap_y| {
+        let stores = vec![caches.clone().weight(6), database::with_queue(moment, is_wide).weight(5)];
+        Block::column(vec![Block::row(apps::cards(moment, true)), Block::row(stores).gaps(gap_x, 0)])
+            .gaps(0, gap_y)
+    };
+    let [reads, second] = plots::all(moment);
+    let charts = Block::column(vec![reads.clone(), second.secondary()]);
     Block::either(
-        Block::column(vec![
-            wide.gaps(84, 0),
-            Block::row(vec![reads.clone().weight(4), queue.weight(3), latency.weight(3)]).gaps(16, 0),
-        ]),
-        Block::column(vec![narrow.gaps(0, 24), reads]),
+        Block::row(vec![machines(true, 36, 64).weight(6), charts.weight(5)]).gaps(32, 0),
+        Block::column(vec![machines(false, 8, 30), reads.secondary()]).gaps(0, 4),
     )
+}
+
+fn name(moment: &Moment, node: NodeId) -> String {
+    roles::name(node, moment.cluster.setup().nodes, moment.options(), moment.lang)
 }
 
 fn cache_ids(moment: &Moment) -> Range<u16> {

@@ -1,22 +1,19 @@
 //! The charts of a run under load.
 
-use lamplight_protocol::gauges::Gauge;
+use lamplight_protocol::load::Distribution;
 use lamplight_scene::chart::{Chart, Series};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Label, Plot, Threshold};
 use lamplight_scene::{say, word};
+use lamplight_sim::Intervention;
 
-use super::{Moment, cache_ids, database};
-use crate::protocol::Role;
+use super::{Moment, database, name};
 use crate::protocol::history::Outage;
 use crate::protocol::statistics::{INTERVAL_US, Meter};
-use crate::scene::load::WINDOW_US;
+use crate::protocol::{Operation, Role};
+use crate::scene::load::{WINDOW_US, samples};
 
 type Points = Vec<(u64, Option<i64>)>;
-
-fn samples(gauge: &Gauge, now_us: u64) -> Points {
-    gauge.samples(now_us).filter(|(at_us, _)| at_us + WINDOW_US >= now_us).collect()
-}
 
 /// A burst must show before its interval ends. So the last point is a sliding window: the open interval, and the share
 /// of the previous one that completes it.
@@ -31,15 +28,9 @@ fn rates(meter: &Meter, now_us: u64) -> Points {
 }
 
 fn plot(moment: &Moment, title: &str, subtitle: Label, series: Vec<Series>) -> Plot {
-    let (lang, now_us, caches) = (moment.lang, moment.cluster.now_us(), cache_ids(moment));
+    let (lang, now_us) = (moment.lang, moment.cluster.now_us());
     let period = |&Outage { node, from_us, to_us }: &Outage| {
-        let text = match node.0 {
-            app if app < caches.start => say!(lang, "app {} down", "应用 {} 宕机", app + 1),
-            cache if cache < caches.end => {
-                say!(lang, "cache {} down", "缓存 {} 宕机", cache - caches.start + 1)
-            }
-            _ => say!(lang, "database down", "数据库宕机"),
-        };
+        let text = say!(lang, "{} down", "{} 宕机", name(moment, node));
         (from_us, to_us.unwrap_or(now_us), Tone::Bad, text)
     };
     // The window grows with a short run, so that its first seconds are not squeezed into a corner.
@@ -50,15 +41,28 @@ fn plot(moment: &Moment, title: &str, subtitle: Label, series: Vec<Series>) -> P
     Plot { subtitle, ..Plot::new(chart) }
 }
 
-pub(super) fn all(moment: &Moment) -> [Block; 3] {
+/// Whether the scenario is about slow reads. Otherwise their chart would mislead, since it omits those that are stuck.
+fn is_about_latency(moment: &Moment) -> bool {
+    let stops = |act: &_| matches!(act, &Intervention::Operation { operation: Operation::Stop, .. });
+    moment.options().service != Distribution::Constant
+        || moment.cluster.setup().script.iter().any(|it| stops(&it.act))
+}
+
+/// The chart of reads, and that of either the database's queue or latency.
+pub(super) fn all(moment: &Moment) -> [Block; 2] {
     let (lang, now_us, options) = (moment.lang, moment.cluster.now_us(), moment.options());
     let statistics = &moment.cluster.monitor().statistics;
     let station = database::running(moment).map(|database| &database.station);
 
     let series = vec![
-        Series::new(word!(lang, "recent hits", "近期命中"), Tone::Good, rates(&statistics.hits, now_us)),
         Series::new(
-            word!(lang, "database", "数据库"),
+            word!(lang, "all reads", "全部读取"),
+            Tone::Plain,
+            rates(&statistics.reads_begun, now_us),
+        )
+        .dashed(),
+        Series::new(
+            word!(lang, "to database", "到数据库"),
             Tone::Member,
             rates(&statistics.database_reads, now_us),
         ),
@@ -74,7 +78,7 @@ pub(super) fn all(moment: &Moment) -> [Block; 3] {
     let query_us =
         options.query_us * u64::from(station.map_or(100, |station| station.slowdown_percent())) / 100;
     let capacity = (u64::from(options.slots) * 1_000_000 / query_us.max(1)) as i64;
-    let label = say!(lang, "capacity", "处理能力");
+    let label = say!(lang, "database max", "数据库上限");
     reads.thresholds.push(Threshold { value: capacity, label, tone: Tone::Bad });
 
     let mut lengths = samples(&statistics.queue, now_us);
@@ -83,6 +87,10 @@ pub(super) fn all(moment: &Moment) -> [Block; 3] {
     let mut queue = plot(moment, word!(lang, "Database queue", "数据库队列"), Label::default(), series);
     let label = say!(lang, "limit", "上限");
     queue.thresholds.push(Threshold { value: options.queue_capacity.into(), label, tone: Tone::Bad });
+
+    if !is_about_latency(moment) {
+        return [reads.block(), queue.block()];
+    }
 
     let series = vec![
         Series::new(word!(lang, "median", "中位数"), Tone::Member, samples(&statistics.read_p50, now_us)),
@@ -98,5 +106,5 @@ pub(super) fn all(moment: &Moment) -> [Block; 3] {
     let subtitle = Label::or(say!(lang, "omits {waiting} still waiting", "不含仍在等待的 {waiting} 个"), "");
     let title = word!(lang, "Latency of answered reads", "已完成读取的延迟");
     let latency = Plot { unit: " ms".to_owned(), ..plot(moment, title, subtitle, series) };
-    [reads.block(), queue.block(), latency.block()]
+    [reads.block(), latency.block()]
 }

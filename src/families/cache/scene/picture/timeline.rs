@@ -5,7 +5,7 @@ use lamplight_scene::picture::{Block, Part};
 use lamplight_scene::timeline::{BarKind, BarStyle, Timeline, TimelineMark, TimelineRow};
 use lamplight_scene::{Lang, say, word};
 
-use super::{Moment, cache_ids};
+use super::{Moment, cache_ids, name};
 use crate::protocol::Mode;
 use crate::protocol::history::{Event, Holding, Outcome};
 use crate::scene::load::WINDOW_US;
@@ -19,19 +19,25 @@ enum Place {
     Apps,
 }
 
-fn describe(event: Event, lang: Lang) -> (Place, String, Tone) {
+/// `committed` is the newest version that the timeline has shown before the event.
+fn describe(event: Event, committed: u32, lang: Lang) -> (Place, String, Tone) {
     match event {
-        Event::Committed(row) => (Place::Database, say!(lang, "commits {row}", "提交 {row}"), Tone::Good),
-        Event::Stored(row) => (Place::Cache, say!(lang, "set {row}", "存入 {row}"), Tone::Member),
+        Event::Committed(row) => (Place::Database, say!(lang, "commit {row}", "提交 {row}"), Tone::Good),
+        Event::Queried(row) => (Place::Database, say!(lang, "sends {row}", "返回 {row}"), Tone::Member),
+        Event::Stored(row) => {
+            let tone = if row.version < committed { Tone::Bad } else { Tone::Member };
+            (Place::Cache, say!(lang, "set {row}", "存入 {row}"), tone)
+        }
         Event::SetRefused(row) => (Place::Cache, say!(lang, "refuses {row}", "拒绝 {row}"), Tone::Good),
         Event::Deleted => (Place::Cache, say!(lang, "delete", "删除"), Tone::Plain),
         Event::Expired => (Place::Cache, say!(lang, "expires", "过期"), Tone::Plain),
         Event::Lost => (Place::Cache, say!(lang, "crash", "崩溃"), Tone::Bad),
-        Event::Finished(Outcome::Read { row, is_stale }) => (
-            Place::Apps,
-            say!(lang, "read {row}", "读到 {row}"),
-            if is_stale { Tone::Bad } else { Tone::Member },
-        ),
+        Event::Finished(Outcome::Read { row, is_stale: true, .. }) => {
+            (Place::Apps, say!(lang, "stale {row}", "陈旧 {row}"), Tone::Bad)
+        }
+        Event::Finished(Outcome::Read { row, .. }) => {
+            (Place::Apps, say!(lang, "read {row}", "读到 {row}"), Tone::Member)
+        }
         Event::Finished(Outcome::Wrote(row)) => {
             (Place::Apps, say!(lang, "wrote {row}", "写入 {row}"), Tone::Member)
         }
@@ -67,8 +73,12 @@ pub(super) fn block(moment: &Moment) -> Block {
     let row = |place, name: &str| {
         let mut row = TimelineRow::default();
         row.name = name.to_owned();
+        let mut committed = 0;
         for &(at_us, event) in history.events.iter().filter(|(at_us, _)| *at_us >= from_us) {
-            let (at, text, tone) = describe(event, lang);
+            if let Event::Committed(row) = event {
+                committed = row.version;
+            }
+            let (at, text, tone) = describe(event, committed, lang);
             row.marks.extend((at == place).then(|| TimelineMark::new(at_us, text.clone(), text, tone)));
         }
         row
@@ -77,7 +87,11 @@ pub(super) fn block(moment: &Moment) -> Block {
     let is_created =
         history.events.iter().any(|(_, event)| matches!(event, Event::Committed(row) if row.version == 1));
     let start_us = (monitor.committed(history.key) > 0 && !is_created).then_some(from_us);
-    let starts: Vec<_> = start_us.into_iter().chain(database.marks.iter().map(|mark| mark.at_us)).collect();
+    let commits = history
+        .events
+        .iter()
+        .filter(|(at_us, event)| *at_us >= from_us && matches!(event, Event::Committed(_)));
+    let starts: Vec<_> = start_us.into_iter().chain(commits.map(|(at_us, _)| *at_us)).collect();
     let ends = starts.iter().copied().skip(1).chain([now_us]);
     // The kind for the database's earlier versions follows those of the holdings.
     let kind = |index: usize| if index + 1 < starts.len() { kinds.len() as u8 } else { 0 };
@@ -91,17 +105,24 @@ pub(super) fn block(moment: &Moment) -> Block {
     }
     let mut apps = row(Place::Apps, word!(lang, "apps", "应用"));
     for outage in history.outages.iter().filter(|outage| outage.node.0 < cache_ids(moment).start) {
-        let text = say!(lang, "app {} crashes", "应用 {} 崩溃", outage.node.0 + 1);
+        let text = say!(lang, "{} crashes", "{} 崩溃", name(moment, outage.node));
         apps.marks.push(TimelineMark::new(outage.from_us, text.clone(), text, Tone::Bad));
     }
     apps.marks.sort_by_key(|mark| mark.at_us);
+    // The kind for reads is the last.
+    apps.bars.extend(history.events.iter().filter_map(|&(at_us, event)| match event {
+        Event::Finished(Outcome::Read { began_us, .. }) => Some((kinds.len() as u8 + 1, began_us, at_us)),
+        _ => None,
+    }));
     let mut timeline = Timeline::default();
     // The space after the present is for the text of the latest marks.
     timeline.to_us = from_us + (now_us.saturating_sub(from_us) * 9 / 8).max(WINDOW_US_MIN);
     timeline.from_us = from_us;
     timeline.kinds = kinds.into_iter().map(|(_, kind)| kind).collect();
-    let replaced = word!(lang, "replaced", "已覆盖");
+    let replaced = word!(lang, "old", "旧值");
     timeline.kinds.push(BarKind::new(replaced, replaced, BarStyle::Outlined, Tone::Plain));
+    let reading = word!(lang, "reading", "读取中");
+    timeline.kinds.push(BarKind::new(reading, reading, BarStyle::Solid, Tone::Member));
     timeline.rows = vec![database, cache, apps];
     Part::Timeline(say!(lang, "{} over time", "{} 随时间的变化", history.key).into(), timeline).into()
 }
