@@ -11,6 +11,7 @@ use lamplight_scene::tiers::{Queue, Tier};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::Cluster;
 
+use super::roles;
 use crate::protocol::metrics::SECOND_US;
 use crate::protocol::server::Work;
 use crate::protocol::{AttemptKind, Balancing, Options, Summary};
@@ -91,8 +92,9 @@ pub(super) fn charts(cluster: &Cluster<Balancing>, lang: Lang) -> Vec<Chart> {
             summarized(cluster, word!(lang, "mean", "平均"), Tone::Member, |it| it.latency_ms),
         ],
     );
-    let of_server =
-        |(server, gauge): &(NodeId, Gauge)| line(&server.to_string(), Tone::Owner(server.0), gauge);
+    let of_server = |(server, gauge): &(NodeId, Gauge)| {
+        line(&roles::name(*server, &setup.options, lang), Tone::Owner(server.0), gauge)
+    };
     let mut queues: Vec<Series> = metrics.server_queues.iter().map(of_server).collect();
     if queues.is_empty() {
         queues.push(line(word!(lang, "total", "合计"), Tone::Member, &metrics.total_queue));

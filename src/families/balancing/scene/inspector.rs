@@ -7,7 +7,7 @@ use lamplight_scene::portray::Portrait;
 use lamplight_scene::{Lang, meaning, say, word};
 use lamplight_sim::Address;
 
-use super::facts;
+use super::{facts, roles};
 use crate::protocol::balancer::PICKS_KEPT;
 use crate::protocol::balancer::breaker::Breaker;
 use crate::protocol::balancer::peer::Peer;
@@ -20,8 +20,9 @@ fn cell(text: String, tone: Tone) -> Cell {
     Cell { text, tone, settled: true, changed: false, hint: String::new() }
 }
 
-fn pick(server: &NodeId) -> Cell {
-    Cell { hint: server.to_string(), ..cell((server.0 + 1).to_string(), Tone::Owner(server.0)) }
+fn pick(server: NodeId, options: &Options, lang: Lang) -> Cell {
+    let number = roles::server_number(server, options).to_string();
+    Cell { hint: roles::name(server, options, lang), ..cell(number, Tone::Owner(server.0)) }
 }
 
 pub(super) fn portrait(node: &Balancing, id: NodeId, options: &Options, lang: Lang) -> Portrait {
@@ -31,7 +32,11 @@ pub(super) fn portrait(node: &Balancing, id: NodeId, options: &Options, lang: La
         Role::Source(_) => ((normal, Tone::Plain), format!("{}/s", node.settings.rate)),
         Role::Balancer(balancer) => {
             tail.extend(
-                balancer.picks.iter().skip(balancer.picks.len().saturating_sub(PICKS_SHOWN)).map(pick),
+                balancer
+                    .picks
+                    .iter()
+                    .skip(balancer.picks.len().saturating_sub(PICKS_SHOWN))
+                    .map(|server| pick(*server, options, lang)),
             );
             let state = match balancer.breaker {
                 Breaker::Open => (word!(lang, "tripped", "已熔断"), Tone::Bad),
@@ -120,7 +125,11 @@ pub(super) fn fields(node: &Balancing, options: &Options, lang: Lang) -> Vec<Fie
                 );
             }
             let field = |peer: &Peer| {
-                Field::new(peer.id.to_string(), peer.id.to_string(), view(peer, options, lang).text)
+                Field::new(
+                    peer.id.to_string(),
+                    roles::name(peer.id, options, lang),
+                    view(peer, options, lang).text,
+                )
             };
             fields.extend(balancer.pool.peers.iter().map(field));
         }
@@ -146,7 +155,7 @@ pub(super) fn tables(nodes: &[Option<Balancing>], options: &Options, lang: Lang)
     let node = |id: NodeId| nodes.get(id.index())?.as_ref();
     let balancers = || options.balancers().map(NodeId);
     let row = |id: NodeId, cells| Row {
-        name: id.to_string(),
+        name: roles::name(id, options, lang),
         address: Some(Address::Node(id)),
         faint: node(id).is_none(),
         key: None,
@@ -163,7 +172,12 @@ pub(super) fn tables(nodes: &[Option<Balancing>], options: &Options, lang: Lang)
     };
     let picks = |id| {
         let picks = node(id).and_then(Balancing::balancer).map(|balancer| &balancer.picks);
-        row(id, (0..PICKS_KEPT).map(|index| picks?.get(index).map(pick)).collect())
+        row(
+            id,
+            (0..PICKS_KEPT)
+                .map(|index| picks?.get(index).map(|server| pick(*server, options, lang)))
+                .collect(),
+        )
     };
     let truth = [say!(lang, "received", "已收到"), say!(lang, "queued", "排队中")];
     vec![
@@ -177,7 +191,9 @@ pub(super) fn tables(nodes: &[Option<Balancing>], options: &Options, lang: Lang)
             ),
             columns: truth
                 .into_iter()
-                .chain(balancers().map(|id| say!(lang, "{id}'s view", "{id} 所见")))
+                .chain(
+                    balancers().map(|id| say!(lang, "{}'s view", "{} 所见", roles::name(id, options, lang))),
+                )
                 .collect(),
             rows: options.servers(nodes.len() as u16).enumerate().map(server).collect(),
         },

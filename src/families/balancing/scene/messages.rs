@@ -1,6 +1,7 @@
 //! Names and texts of messages, timers and failures.
 
 use lamplight_scene::model::{Field, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
@@ -46,9 +47,13 @@ pub(super) fn failure(failure: Failure, lang: Lang) -> &'static str {
     }
 }
 
-pub(super) fn outcome(outcome: Outcome, lang: Lang) -> String {
+pub(super) fn outcome(outcome: Outcome, names: &dyn Names) -> String {
+    let lang = names.lang();
     match outcome {
-        Outcome::Served(server, key) => say!(lang, "key {key} from {server}", "来自 {server} 的键 {key}"),
+        Outcome::Served(server, key) => {
+            let server = names.of(server);
+            say!(lang, "key {key} from {server}", "来自 {server} 的键 {key}")
+        }
         Outcome::Failed(why) => say!(lang, "failed ({})", "失败（{}）", failure(why, lang)),
     }
 }
@@ -67,17 +72,24 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             name(attempt.request)
         }
         Message::Check(_) => String::new(),
-        Message::Health { is_ready, .. } => verdict(is_ready, lang).to_owned(),
+        Message::Health { is_ready, .. } => {
+            if is_ready {
+                say!(lang, "check passed", "检查通过")
+            } else {
+                say!(lang, "check failed", "检查未通过")
+            }
+        }
     }
 }
 
-pub(super) fn text(message: &Message, lang: Lang) -> String {
+pub(super) fn text(message: &Message, names: &dyn Names) -> String {
+    let lang = names.lang();
     match *message {
         Message::Request(request, key) => {
             say!(lang, "Request {} for key {key}", "请求 {}，键 {key}", name(request))
         }
         Message::Response(request, result) => {
-            say!(lang, "Response to {}: {}", "{} 的响应：{}", name(request), outcome(result, lang))
+            say!(lang, "Response to {}: {}", "{} 的响应：{}", name(request), outcome(result, names))
         }
         Message::Attempt(attempt, key, kind) => {
             let kind = match kind {
@@ -88,7 +100,7 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
             say!(lang, "{kind} of {} for key {key}", "{} 的{kind}，键 {key}", name(attempt.request))
         }
         Message::Result(attempt, result) => {
-            say!(lang, "Result of {}: {}", "{} 的结果：{}", name(attempt.request), outcome(result, lang))
+            say!(lang, "Result of {}: {}", "{} 的结果：{}", name(attempt.request), outcome(result, names))
         }
         Message::Cancel(attempt) => say!(lang, "Cancel {}", "取消 {}", name(attempt.request)),
         Message::Check(round) => say!(lang, "Health check {round}", "第 {round} 轮健康检查"),
@@ -106,7 +118,7 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
 pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     let request = |request| Field::shown(word!(lang, "request", "请求"), name(request));
     let key = |key: u16| Field::shown(word!(lang, "key", "键"), key.to_string());
-    let result = |result| Field::shown(word!(lang, "outcome", "结果"), outcome(result, lang));
+    let result = |result| Field::shown(word!(lang, "outcome", "结果"), outcome(result, &lang));
     let number = |name, number: u32| Field::shown(name, number.to_string());
     let (attempt, check) = (word!(lang, "attempt ID", "尝试编号"), word!(lang, "round", "轮次"));
     match *message {

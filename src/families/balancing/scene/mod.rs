@@ -8,6 +8,8 @@ mod messages;
 mod picture;
 mod properties;
 mod reasons;
+mod roles;
+mod violations;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::chart::Chart;
@@ -15,6 +17,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Outline, Prompt, Table};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -125,6 +128,10 @@ impl Portray for Balancing {
         controls::sliders(cluster, lang)
     }
 
+    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+        Some(roles::name(node, options, lang))
+    }
+
     fn face(kind: u8) -> Face {
         messages::face(kind)
     }
@@ -164,7 +171,11 @@ impl Portray for Balancing {
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
@@ -172,7 +183,11 @@ impl Portray for Balancing {
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names)
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -216,7 +231,11 @@ impl Portray for Balancing {
     }
 
     fn answer_text(outcome: &Outcome, lang: Lang) -> String {
-        messages::outcome(*outcome, lang)
+        Self::named_answer(outcome, &lang)
+    }
+
+    fn named_answer(outcome: &Outcome, names: &dyn Names) -> String {
+        messages::outcome(*outcome, names)
     }
 
     fn operation_text(operation: &Operation) -> String {
@@ -244,7 +263,11 @@ impl Portray for Balancing {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        let (name, facts) = reasons::violation(violation, lang);
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        let (name, facts) = violations::text(violation, names);
         (name.to_owned(), facts)
     }
 

@@ -1,17 +1,21 @@
-//! A sentence for each reason and each violation.
+//! A sentence for each reason.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::{plural, time};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::names::Names;
+use lamplight_scene::{say, word};
 
 use super::controls::operation_text;
 use super::messages::{self, name, verdict};
-use crate::protocol::{AttemptKind, Basis, Failure, Operation, Reason, Violation};
+use super::roles::verb_ending;
+use crate::protocol::{AttemptKind, Basis, Failure, Operation, Reason};
 
-pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
+pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
     use Reason as R;
+    let (lang, node, s) = (names.lang(), names.of(id), verb_ending(id, names));
     let failed = |request, server: NodeId, failure| {
         let (request, failure) = (name(request), messages::failure(failure, lang));
+        let server = names.of(server);
         say!(
             lang,
             "Request {request} failed at {server} ({failure}).",
@@ -20,44 +24,47 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
     };
     match *why {
         R::Ignores => {
-            say!(lang, "{node} ignores a late or duplicate message.", "{node} 忽略一条迟到或重复的消息。")
+            say!(lang, "{node} ignore{s} a late or duplicate message.", "{node} 忽略一条迟到或重复的消息。")
         }
-        R::Applies(operation) => applies(operation, node, lang),
+        R::Applies(operation) => applies(operation, id, names),
         R::OutOfRange(operation) => {
             let (verb, value, range) = operation.parts();
             let (low, high) = range.into_inner();
             say!(
                 lang,
-                "{node} refuses “{verb} {value}”: the value must be from {low} to {high}.",
+                "{node} refuse{s} “{verb} {value}”: the value must be from {low} to {high}.",
                 "{node} 拒绝“{verb} {value}”：取值必须在 {low} 到 {high} 之间。"
             )
         }
         R::WrongRole(operation) => say!(
             lang,
-            "{node} refuses “{}”, which does not apply to its role.",
+            "{node} refuse{s} “{}”, which is for another role.",
             "{node} 拒绝“{}”：该命令不适用于它的角色。",
             operation_text(operation)
         ),
         R::SettingsDurable => {
-            say!(lang, "{node} has saved its settings to disk.", "{node} 已把设置保存到磁盘。")
+            say!(lang, "The settings of {node} are now on disk.", "{node} 已把设置保存到磁盘。")
         }
         R::NotBalancer => say!(
             lang,
-            "{node} is not a balancer, and rejects the request.",
+            "{node} reject{s} the request, because only a balancer accepts one.",
             "{node} 不是负载均衡器，拒绝该请求。"
         ),
 
         R::SourceStarts { rate } => say!(
             lang,
-            "{node} starts as the source, at a rate of {rate}/s.",
-            "{node} 作为流量源启动，每秒发出 {rate} 个请求。"
+            "{node} start{s} sending {rate} requests per second.",
+            "{node} 启动，每秒发出 {rate} 个请求。"
         ),
-        R::Generates { request, balancer } => say!(
-            lang,
-            "{node} sends request {} to {balancer}.",
-            "{node} 把请求 {} 发给 {balancer}。",
-            name(request)
-        ),
+        R::Generates { request, balancer } => {
+            let balancer = names.of(balancer);
+            say!(
+                lang,
+                "{node} send{s} request {} to {balancer}.",
+                "{node} 把请求 {} 发给 {balancer}。",
+                name(request)
+            )
+        }
         R::Succeeds { request, latency_us, .. } => say!(
             lang,
             "Request {} succeeds after {}.",
@@ -67,14 +74,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         ),
         R::Fails { request, failure } => say!(
             lang,
-            "{node} learns that request {} has failed ({}).",
+            "{node} learn{s} that request {} has failed ({}).",
             "{node} 得知请求 {} 失败（{}）。",
             name(request),
             messages::failure(failure, lang)
         ),
         R::Abandons(request) => say!(
             lang,
-            "{node} has no response to request {}, and stops waiting.",
+            "{node} stop{s} waiting for a response to request {}.",
             "{node} 没有收到请求 {} 的响应，不再等待。",
             name(request)
         ),
@@ -90,15 +97,11 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             }
             text
         }
-        R::Idles => say!(lang, "{node} has no traffic to report.", "{node} 没有流量可统计。"),
+        R::Idles => say!(lang, "{node} report{s} no traffic.", "{node} 没有流量可统计。"),
 
         R::BalancerStarts { servers } => {
             let s = plural(servers);
-            say!(
-                lang,
-                "{node} starts as a balancer for {servers} server{s}.",
-                "{node} 作为负载均衡器启动，后端有 {servers} 个服务器。"
-            )
+            say!(lang, "{node} starts with {servers} server{s}.", "{node} 启动，后端有 {servers} 个服务器。")
         }
         R::Accepts(request) => {
             say!(lang, "{node} receives request {}.", "{node} 收到请求 {}。", name(request))
@@ -107,7 +110,7 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             say!(lang, "{node} is already handling request {}.", "{node} 已经在处理请求 {}。", name(request))
         }
         R::Picks { request, kind, server, basis, in_panic } => {
-            let (request, basis) = (name(request), basis_text(basis, lang));
+            let (request, server, basis) = (name(request), names.of(server), basis_text(basis, names));
             let mut text = match kind {
                 AttemptKind::First => say!(
                     lang,
@@ -134,36 +137,42 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             }
             text
         }
-        R::Forwards { request, server } => say!(
-            lang,
-            "{node} forwards {server}'s result for request {}.",
-            "{node} 转发 {server} 对请求 {} 的结果。",
-            name(request)
-        ),
-        R::Cancels { request, server } => say!(
-            lang,
-            "{node} forwards the first result for request {}, and cancels the attempt at {server}.",
-            "{node} 转发请求 {} 最先返回的结果，并取消 {server} 上的尝试。",
-            name(request)
-        ),
+        R::Forwards { request, server } => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{node} forwards {server}'s result for request {}.",
+                "{node} 转发 {server} 对请求 {} 的结果。",
+                name(request)
+            )
+        }
+        R::Cancels { request, server } => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{node} forwards the first result for request {}, and cancels the attempt at {server}.",
+                "{node} 转发请求 {} 最先返回的结果，并取消 {server} 上的尝试。",
+                name(request)
+            )
+        }
         R::BacksOff { request, server, failure, delay_us } => {
             failed(request, server, failure)
                 + &say!(
                     lang,
-                    " {node} backs off for {} before a retry.",
+                    " After a backoff of {}, {node} will retry.",
                     "{node} 退避 {} 后重试。",
                     time(delay_us, lang)
                 )
         }
         R::AwaitsOther { request, server, failure } => {
             failed(request, server, failure)
-                + &say!(lang, " {node} waits for the other attempt.", "{node} 等待另一次尝试。")
+                + &say!(lang, " Now {node} waits for the other attempt.", "{node} 等待另一次尝试。")
         }
         R::GivesUp { request, server, failure } => {
             failed(request, server, failure)
                 + &say!(
                     lang,
-                    " {node} has no retry left, and returns the error.",
+                    " With no retry left, {node} returns the error.",
                     "{node} 没有剩余的重试次数，返回错误。"
                 )
         }
@@ -196,12 +205,15 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} 不对冲请求 {}：对冲需要有预算、未熔断，且有另一个服务器可选。",
             name(request)
         ),
-        R::Discards { request, server, .. } => say!(
-            lang,
-            "{node} no longer waits for {server}'s result for request {}, and discards it.",
-            "{node} 已不再等待 {server} 对请求 {} 的结果，将其丢弃。",
-            name(request)
-        ),
+        R::Discards { request, server, .. } => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{node} no longer waits for {server}'s result for request {}, and discards it.",
+                "{node} 已不再等待 {server} 对请求 {} 的结果，将其丢弃。",
+                name(request)
+            )
+        }
         R::BreakerOpens { failures } => say!(
             lang,
             "{failures} of the last 20 attempts failed, so {node} opens its circuit breaker.",
@@ -226,50 +238,69 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         R::Checks => {
             say!(lang, "{node} sends a health check to every server.", "{node} 向每个服务器发送健康检查。")
         }
-        R::NotesHealth { server, is_ready, load } => say!(
-            lang,
-            "{node} records {server}'s health check: {}, load {load}.",
-            "{node} 记录 {server} 的健康检查：{}，负载 {load}。",
-            verdict(is_ready, lang)
-        ),
-        R::MarksUnhealthy { server, checks } => say!(
-            lang,
-            "{node} marks {server} unhealthy (consecutive failed checks: {checks}).",
-            "{server} 连续 {checks} 次未通过检查，{node} 把它标记为不健康。"
-        ),
-        R::MarksHealthy { server, checks } => say!(
-            lang,
-            "{node} marks {server} healthy (consecutive passed checks: {checks}).",
-            "{server} 连续 {checks} 次通过检查，{node} 把它标记为健康。"
-        ),
-        R::Suspends { server, fails, for_us } => say!(
-            lang,
-            "{server} has reached max_fails (failures: {fails}), so {node} skips it for {}.",
-            "{server} 已失败 {fails} 次，达到 max_fails，{node} 在 {} 内跳过它。",
-            time(for_us, lang)
-        ),
-        R::Ejects { server, failures, for_us } => say!(
-            lang,
-            "{node} ejects {server} for {} (consecutive failures: {failures}).",
-            "{server} 连续失败 {failures} 次，{node} 把它摘除 {}。",
-            time(for_us, lang)
-        ),
+        R::NotesHealth { server, is_ready, load } => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{node} records {server}'s health check: {}, load {load}.",
+                "{node} 记录 {server} 的健康检查：{}，负载 {load}。",
+                verdict(is_ready, lang)
+            )
+        }
+        R::MarksUnhealthy { server, checks } => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{node} marks {server} unhealthy (consecutive failed checks: {checks}).",
+                "{server} 连续 {checks} 次未通过检查，{node} 把它标记为不健康。"
+            )
+        }
+        R::MarksHealthy { server, checks } => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{node} marks {server} healthy (consecutive passed checks: {checks}).",
+                "{server} 连续 {checks} 次通过检查，{node} 把它标记为健康。"
+            )
+        }
+        R::Suspends { server, fails, for_us } => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{server} has reached max_fails (failures: {fails}), so {node} skips it for {}.",
+                "{server} 已失败 {fails} 次，达到 max_fails，{node} 在 {} 内跳过它。",
+                time(for_us, lang)
+            )
+        }
+        R::Ejects { server, failures, for_us } => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{node} ejects {server} for {} (consecutive failures: {failures}).",
+                "{server} 连续失败 {failures} 次，{node} 把它摘除 {}。",
+                time(for_us, lang)
+            )
+        }
         R::RefusesConnection => say!(
             lang,
             "{node}'s process is not running, so its host refuses the connection.",
             "{node} 的进程没有运行，它的主机拒绝连接。"
         ),
-        R::CheckEndsEjection(server) => say!(
-            lang,
-            "{node} ends the ejection of {server} early, because {server} passed a health check.",
-            "{server} 通过了健康检查，{node} 提前结束对它的摘除。"
-        ),
+        R::CheckEndsEjection(server) => {
+            let server = names.of(server);
+            say!(
+                lang,
+                "{node} ends the ejection of {server} early, because {server} passed a health check.",
+                "{server} 通过了健康检查，{node} 提前结束对它的摘除。"
+            )
+        }
         R::EndsEjection(server) => {
+            let server = names.of(server);
             say!(lang, "{node} ends the ejection of {server}.", "{node} 结束对 {server} 的摘除。")
         }
 
         R::ServerStarts { is_cold: false } => {
-            say!(lang, "{node} starts as a server.", "{node} 作为服务器启动。")
+            say!(lang, "{node} starts.", "{node} 启动。")
         }
         R::ServerStarts { is_cold: true } => say!(
             lang,
@@ -326,11 +357,12 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
     }
 }
 
-fn applies(operation: Operation, node: NodeId, lang: Lang) -> String {
+fn applies(operation: Operation, id: NodeId, names: &dyn Names) -> String {
+    let (lang, node, s) = (names.lang(), names.of(id), verb_ending(id, names));
     match operation {
         Operation::Rate(rate) => say!(
             lang,
-            "{node} now sends requests at a rate of {rate}/s.",
+            "{node} now send{s} requests at a rate of {rate}/s.",
             "{node} 现在每秒发出 {rate} 个请求。"
         ),
         Operation::Timeout(ms) => {
@@ -371,7 +403,8 @@ fn applies(operation: Operation, node: NodeId, lang: Lang) -> String {
 }
 
 /// Why the server was picked, as a clause.
-fn basis_text(basis: Basis, lang: Lang) -> String {
+fn basis_text(basis: Basis, names: &dyn Names) -> String {
+    let lang = names.lang();
     let measure = |is_reported| {
         if is_reported {
             word!(lang, "last reported load", "上次报告的负载")
@@ -393,17 +426,23 @@ fn basis_text(basis: Basis, lang: Lang) -> String {
             "没有候选的单位权重负载更低（{}：{load}）",
             measure(is_reported)
         ),
-        Basis::LowerLoad { load, other, other_load, is_reported } => say!(
-            lang,
-            "it wins a random pairing with {other} ({}: {load} against {other_load})",
-            "它在与 {other} 的随机配对中胜出（{}：{load} 对 {other_load}）",
-            measure(is_reported)
-        ),
-        Basis::LowerCost { cost_ms, other, other_cost_ms } => say!(
-            lang,
-            "it wins a random pairing with {other} (estimated cost: {cost_ms} against {other_cost_ms} ms)",
-            "它在与 {other} 的随机配对中胜出（估计开销：{cost_ms} 对 {other_cost_ms} ms）"
-        ),
+        Basis::LowerLoad { load, other, other_load, is_reported } => {
+            let other = names.of(other);
+            say!(
+                lang,
+                "it wins a random pairing with {other} ({}: {load} against {other_load})",
+                "它在与 {other} 的随机配对中胜出（{}：{load} 对 {other_load}）",
+                measure(is_reported)
+            )
+        }
+        Basis::LowerCost { cost_ms, other, other_cost_ms } => {
+            let other = names.of(other);
+            say!(
+                lang,
+                "it wins a random pairing with {other} (estimated cost: {cost_ms} against {other_cost_ms} ms)",
+                "它在与 {other} 的随机配对中胜出（估计开销：{cost_ms} 对 {other_cost_ms} ms）"
+            )
+        }
         Basis::Hash { key } => say!(
             lang,
             "it is the first candidate after key {key} on the ring",
@@ -437,76 +476,5 @@ pub(super) fn weight(why: &Reason) -> u8 {
         | R::MarksHealthy { .. } => 8,
         R::Cancels { .. } | R::Sheds { .. } => 7,
         _ => 5,
-    }
-}
-
-pub(super) fn violation(violation: &Violation, lang: Lang) -> (&'static str, String) {
-    match *violation {
-        Violation::SecondResponse { balancer, request } => (
-            word!(lang, "One Response", "只响应一次"),
-            say!(
-                lang,
-                "{balancer} had responded to request {}, and responds again.",
-                "{balancer} 已响应过请求 {}，现在又响应一次。",
-                name(request)
-            ),
-        ),
-        Violation::WrongResponse { request, key, served_key } => (
-            word!(lang, "Matching Response", "响应匹配"),
-            say!(
-                lang,
-                "request {} asked for key {key}, but got key {served_key}.",
-                "请求 {} 要的是键 {key}，得到的却是键 {served_key}。",
-                name(request)
-            ),
-        ),
-        Violation::WrongCount { balancer, counted, actual } => (
-            word!(lang, "Exact Counts", "计数准确"),
-            say!(
-                lang,
-                "{balancer}'s in-flight counts add up to {counted}, but it waits for {actual}.",
-                "{balancer} 的在途计数合计为 {counted}，实际在等待的却是 {actual} 个。"
-            ),
-        ),
-        Violation::UnavailablePick { balancer, server } => (
-            word!(lang, "Available Picks", "只选可用服务器"),
-            say!(
-                lang,
-                "{balancer} has taken {server} out of service and is not in panic mode, but picks it.",
-                "{balancer} 已停用 {server}，且不在恐慌模式，却选中了它。"
-            ),
-        ),
-        Violation::TooManyEjected { balancer, ejected, servers } => (
-            word!(lang, "Ejection Limit", "摘除上限"),
-            say!(
-                lang,
-                "{balancer} has ejected {ejected} of {servers} servers, which exceeds its limit.",
-                "{balancer} 摘除了 {servers} 个服务器中的 {ejected} 个，超过了上限。"
-            ),
-        ),
-        Violation::OverBudget { balancer } => (
-            word!(lang, "Retry Budget", "重试预算"),
-            say!(
-                lang,
-                "{balancer} has exhausted its budget, but makes another attempt.",
-                "{balancer} 的预算已耗尽，却再次尝试。"
-            ),
-        ),
-        Violation::PastBreaker { balancer, server } => (
-            word!(lang, "Open Circuit", "熔断"),
-            say!(
-                lang,
-                "{balancer}'s circuit breaker admits no attempt, but one goes to {server}.",
-                "{balancer} 的熔断器不允许任何尝试，却有一次发往 {server}。"
-            ),
-        ),
-        Violation::Bunched { balancer, server, picked, of, weight, total_weight } => (
-            word!(lang, "Smoothness", "平滑性"),
-            say!(
-                lang,
-                "{balancer} has sent {picked} of {of} requests to {server}, at least one more than its share of {weight}/{total_weight}.",
-                "{balancer} 把 {of} 个请求中的 {picked} 个发给了 {server}，比它 {weight}/{total_weight} 的份额多出至少一个。"
-            ),
-        ),
     }
 }

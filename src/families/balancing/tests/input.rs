@@ -52,8 +52,8 @@ fn malformed_operations_and_commands_are_explained() {
 #[test]
 fn a_node_refuses_a_scripted_operation_that_is_out_of_range_or_not_for_its_role() {
     for (operation, expected) in [
-        (r#"{"rate": 4294967295}"#, "n1 refuses “rate 4294967295”: the value must be from 0 to 10000."),
-        (r#"{"slow": 200}"#, "n1 refuses “slow 200”, which does not apply to its role."),
+        (r#"{"rate": 4294967295}"#, "Clients refuse “rate 4294967295”: the value must be from 0 to 10000."),
+        (r#"{"slow": 200}"#, "Clients refuse “slow 200”, which is for another role."),
     ] {
         let act = format!(r#"{{"operation": {{"node": 0, "operation": {operation}}}}}"#);
         let mut bench = open::<Balancing>(&file(&format!(r#"{{"script": [{{"at_us": 1, "act": {act}}}]}}"#)));

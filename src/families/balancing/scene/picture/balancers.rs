@@ -6,10 +6,11 @@ use lamplight_scene::picture::{Block, Card, Figure, Fill, Label, Lane, Lanes, Te
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{View, duration, servers};
+use super::{View, duration};
 use crate::protocol::balancer::Balancer;
 use crate::protocol::balancer::breaker::Breaker;
-use crate::protocol::{Balancing, Policy, Settings};
+use crate::protocol::{Balancing, Policy};
+use crate::scene::roles;
 
 /// More balancers than this share one card.
 const CARDS_MAX: usize = 3;
@@ -23,10 +24,10 @@ fn policy(view: &View) -> &'static str {
     let lang = view.lang;
     match view.options.policy {
         Policy::RoundRobin => word!(lang, "round robin", "轮询"),
-        Policy::Weighted => word!(lang, "weighted round robin", "加权轮询"),
+        Policy::Weighted => word!(lang, "by weight, in turn", "加权轮询"),
         Policy::Random => word!(lang, "random", "随机"),
         Policy::LeastConnections => word!(lang, "least connections", "最少连接"),
-        Policy::TwoChoices => word!(lang, "best of two at random", "随机两个中择优"),
+        Policy::TwoChoices => word!(lang, "best of 2 at random", "随机两个中择优"),
         Policy::PeakEwma => word!(lang, "by recent latency", "按近期延迟"),
         Policy::ConsistentHash => word!(lang, "by hash of the key", "按键的哈希"),
     }
@@ -46,9 +47,9 @@ fn note(view: &View) -> Text {
     } else if any(&|it| matches!(it.breaker, Breaker::HalfOpen { .. })) {
         (say!(lang, "breaker half-open", "熔断器半开"), Tone::Leader)
     } else if any(&|it| it.pool.is_in_panic(options.panic_percent)) {
-        (say!(lang, "panic: ignores health", "恐慌：忽略健康状态"), Tone::Leader)
+        (say!(lang, "panic: uses all", "恐慌：全部使用"), Tone::Leader)
     } else if any(&|it| !it.budget.allows(settings.budget_percent)) {
-        (say!(lang, "retry budget is spent", "重试预算已用完"), Tone::Leader)
+        (say!(lang, "retry budget spent", "重试预算已用完"), Tone::Leader)
     } else {
         (safeguard(view), Tone::Plain)
     };
@@ -66,9 +67,9 @@ fn safeguard(view: &View) -> String {
     if settings.budget_percent > 0 {
         say!(lang, "retry budget {}%", "重试预算 {}%", settings.budget_percent)
     } else if options.breaker_percent > 0 {
-        say!(lang, "circuit breaker closed", "熔断器已关闭")
+        say!(lang, "breaker closed", "熔断器已关闭")
     } else if options.hedge_us > 0 {
-        say!(lang, "hedges after {}", "{} 后对冲", duration(options.hedge_us))
+        say!(lang, "2nd copy at {}", "{} 后发第二份", duration(options.hedge_us))
     } else if options.load_reports {
         say!(lang, "polls load every {}", "每 {} 获知负载", duration(options.check_us))
     } else if options.slow_start_us > 0 {
@@ -76,7 +77,7 @@ fn safeguard(view: &View) -> String {
     } else if settings.retries > 0 {
         say!(lang, "max retries: {}", "最多重试 {} 次", settings.retries)
     } else if options.check_ends_ejection && options.eject_after > 0 && options.check_us > 0 {
-        say!(lang, "a check ends ejection", "通过检查即结束摘除")
+        say!(lang, "checks end ejection", "通过检查即结束摘除")
     } else if options.check_us > 0 {
         say!(lang, "health checks on", "已启用健康检查")
     } else {
@@ -85,16 +86,15 @@ fn safeguard(view: &View) -> String {
 }
 
 /// The numbers of the servers that a balancer picked last, oldest first.
-fn picks(view: &View, node: NodeId, title: &str) -> Lanes {
+fn picks(view: &View, node: NodeId) -> Lanes {
     let tile = |server: &NodeId| {
-        let number = view.server_number(*server).to_string();
-        let tone = servers::fault(view, *server).map_or(Tone::Member, |(_, tone)| tone);
-        Some(Tile::new(number, Fill::Filled, tone).hint(view.name(*server)))
+        let number = roles::server_number(*server, view.options).to_string();
+        Some(Tile::new(number, Fill::Filled, Tone::Plain).hint(view.name(*server)))
     };
     let recent =
         balancer(view, node).map(|it| it.picks.iter().skip(it.picks.len().saturating_sub(shown(view))));
     Lanes {
-        title: title.into(),
+        title: word!(view.lang, "servers picked", "选中的服务器").into(),
         columns: vec![String::new(); shown(view)],
         rows: vec![Lane::new(None, "", recent.into_iter().flatten().map(tile).collect())],
         tile_width: 16,
@@ -102,17 +102,16 @@ fn picks(view: &View, node: NodeId, title: &str) -> Lanes {
     }
 }
 
-/// Explains the picks that are not first attempts, and so do not follow the policy's order.
+/// What adds to the first attempts, if the options allow anything to.
 fn repeats(view: &View) -> Option<Text> {
-    let (lang, hedges) = (view.lang, view.cluster.monitor().metrics().hedges);
+    let (lang, metrics) = (view.lang, view.cluster.monitor().metrics());
     if view.options.hedge_us > 0 {
-        let text =
-            say!(lang, "hedges (second copies) so far: {hedges}", "已发出的对冲（第二份请求）：{hedges}");
-        return Some(Text::new(text).lines(2).tone(Tone::Leader));
+        return Some(
+            Text::new(say!(lang, "hedges sent: {}", "已对冲 {} 次", metrics.hedges)).tone(Tone::Leader),
+        );
     }
-    let text = word!(lang, "retries skip servers they already tried", "重试会跳过已试过的服务器");
-    let is_in_turn = view.options.policy == Policy::RoundRobin;
-    (is_in_turn && Settings::of(view.options).retries > 0).then(|| Text::new(text).lines(2))
+    let text = say!(lang, "retries sent: {}", "已重试 {} 次", metrics.retries);
+    (view.options.retries > 0).then(|| Text::new(text).tone(Tone::Contender))
 }
 
 /// Numbers with two digits need wider tiles.
@@ -124,34 +123,25 @@ fn shown(view: &View) -> usize {
 fn shared_card(view: &View) -> Card {
     let title = match (view.balancers().next(), view.options.balancers) {
         (Some(only), 1) => view.name(only),
-        (_, count) => say!(view.lang, "{count} load balancers", "{count} 个负载均衡器"),
+        (_, count) => say!(view.lang, "{count} balancers", "{count} 个均衡器"),
     };
-    Card::new(view.balancers().map(Address::Node), title).with(Text::new(policy(view)))
+    Card::new(view.balancers().map(Address::Node), title).status(policy(view), Tone::Plain)
 }
 
 pub(super) fn narrow(view: &View) -> Card {
     let card = shared_card(view);
     // Weights show only in the order of the picks.
-    match view
-        .balancers()
-        .next()
-        .filter(|_| view.options.policy == Policy::Weighted && !view.options.weights.is_empty())
-    {
-        Some(node) if view.options.balancers == 1 => card.with(note(view)).with(picks(
-            view,
-            node,
-            word!(view.lang, "last servers picked", "最近选中的服务器"),
-        )),
-        _ => card.with(note(view)),
+    let is_weighted = view.options.policy == Policy::Weighted && !view.options.weights.is_empty();
+    match view.balancers().next().filter(|_| is_weighted && view.options.balancers == 1) {
+        Some(node) => card.with(note(view)).with(picks(view, node)),
+        None => card.with(note(view)),
     }
 }
 
 pub(super) fn wide(view: &View) -> Block {
     let (lang, count) = (view.lang, view.balancers().len());
-    let picked = word!(lang, "last servers picked", "最近选中的服务器");
     if (2..=CARDS_MAX).contains(&count) {
-        let card =
-            |node| Card::new([Address::Node(node)], view.name(node)).with(picks(view, node, picked)).block();
+        let card = |node| Card::new([Address::Node(node)], view.name(node)).with(picks(view, node)).block();
         let heading =
             Block::column(vec![Text::new(policy(view)).bold().block(), note(view).block()]).gaps(0, 0);
         return Block::column([heading].into_iter().chain(view.balancers().map(card)).collect()).gaps(0, 6);
@@ -161,12 +151,11 @@ pub(super) fn wide(view: &View) -> Block {
         .with(Figure::new(view.rate(view.recent.attempts), unit, Tone::Contender))
         .with(Text::new(say!(lang, "timeout {}", "超时 {}", duration(view.settings.timeout_us))))
         .with(note(view));
-    match view.balancers().next() {
-        Some(node) if count == 1 => {
-            let mut card = card.with(picks(view, node, picked));
-            card.body.extend(repeats(view).map(Text::block));
-            card.block()
-        }
-        _ => card.block(),
+    // Retries and hedges break the policy's order, so the picks would mislead.
+    match (repeats(view), view.balancers().next()) {
+        (Some(repeats), _) => card.with(repeats),
+        (None, Some(node)) if count == 1 => card.with(picks(view, node)),
+        _ => card,
     }
+    .block()
 }

@@ -2,17 +2,19 @@
 
 mod balancers;
 mod bug;
+mod key;
 mod plots;
 mod servers;
 
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Card, Figure, Glyph, Label, Picture, Symbol, Text};
+use lamplight_scene::picture::{Block, Card, Figure, Label, Picture, Plot, Text};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::{Address, Cluster};
 
 use crate::protocol::metrics::SECOND_US;
 use crate::protocol::{Balancing, Options, SOURCE, Settings, Summary};
+use crate::scene::roles;
 
 /// What all parts of the picture read.
 struct View<'a> {
@@ -33,21 +35,8 @@ impl View<'_> {
         self.options.balancers().map(NodeId)
     }
 
-    /// Servers are numbered from 1.
-    fn server_number(&self, server: NodeId) -> u16 {
-        server.0.saturating_sub(self.options.balancers)
-    }
-
     fn name(&self, node: NodeId) -> String {
-        let lang = self.lang;
-        match node {
-            SOURCE => say!(lang, "clients", "客户端"),
-            _ if node.0 > self.options.balancers => {
-                say!(lang, "server {}", "服务器 {}", self.server_number(node))
-            }
-            _ if self.options.balancers == 1 => say!(lang, "load balancer", "负载均衡器"),
-            _ => say!(lang, "load balancer {}", "负载均衡器 {}", node.0),
-        }
+        roles::name(node, self.options, self.lang)
     }
 
     /// Rates are unknown until a whole second has passed.
@@ -74,6 +63,10 @@ fn clients(view: &View, is_wide: bool) -> Card {
         [Address::Node(SOURCE)].into_iter().chain(senders.map(|(at, _)| Address::Client(ClientId(at))));
     let outcome = match view.recent.success_percent {
         None => Text::new(""),
+        Some(100) if servers::is_any_backed_up(view) => Text::new(Label::or(
+            word!(lang, "waits are long", "等待很久"),
+            word!(lang, "long waits", "等待很久"),
+        )),
         Some(100) => Text::new(word!(lang, "none fail", "没有失败")).tone(Tone::Good),
         Some(percent) => Text::new(say!(lang, "{}% fail", "{}% 失败", 100 - percent)).tone(Tone::Bad),
     };
@@ -86,10 +79,8 @@ fn clients(view: &View, is_wide: bool) -> Card {
             "请求/秒"
         )));
     } else if !is_skewed {
-        card = card.with(Text::new(Label::or(
-            say!(lang, "{offered} requests/s", "{offered} 请求/秒"),
-            format!("{offered}/s"),
-        )));
+        let rate = Label::or(say!(lang, "{offered} requests/s", "{offered} 请求/秒"), format!("{offered}/s"));
+        card = card.status(rate, Tone::Plain);
     }
     if is_skewed {
         card = card.with(Text::new(word!(lang, "key 0 is hot", "键 0 是热点")).tone(Tone::Leader));
@@ -105,38 +96,29 @@ pub(super) fn picture(cluster: &Cluster<Balancing>, lang: Lang) -> Picture {
     let view = &View { cluster, options, recent, settings, lang };
 
     let [first, second] = plots::plots(view);
-    let behind = Block::row(vec![balancers::wide(view).width(164), servers::wide(view)]).gaps(100, 0);
-    let machines = Block::row(vec![clients(view, true).block().width(104), behind]).gaps(28, 0);
-    let charts = Block::column(
-        bug::line(view).into_iter().chain([first.clone().block(), second.block().secondary()]).collect(),
-    );
-    let wide = Block::wrap(620, vec![machines, charts]).gaps(28, 12);
+    let mut picture = Picture::new(Block::either(wide(view, first.clone(), second), narrow(view, first)));
+    for balancer in view.balancers().map(Address::Node) {
+        picture =
+            picture.link(Address::Node(SOURCE), [balancer]).link(balancer, view.servers().map(Address::Node));
+    }
+    key::explain(view, picture)
+}
 
+fn wide(view: &View, first: Plot, second: Plot) -> Block {
+    let behind = Block::row(vec![balancers::wide(view).width(164), servers::wide(view)]).gaps(92, 0);
+    let machines = Block::row(vec![clients(view, true).block().width(100), behind]).gaps(40, 0);
+    let charts = bug::line(view).into_iter().chain([first.block(), second.block().secondary()]);
+    Block::wrap(620, vec![machines, Block::column(charts.collect())]).gaps(28, 12)
+}
+
+fn narrow(view: &View, mut plot: Plot) -> Block {
     let front = vec![clients(view, false).block().weight(2), balancers::narrow(view).block().weight(3)];
     let machines = Block::column(vec![Block::row(front).gaps(20, 0), servers::narrow(view)]).gaps(0, 24);
-    let narrow = Block::column(
-        [machines].into_iter().chain(bug::line(view)).chain([first.block().secondary()]).collect(),
-    );
-
-    let mark = |tone| Symbol::Glyph(servers::glyph(tone), tone);
-    let mut picture = Picture::new(Block::either(wide, narrow))
-        .explain(mark(Tone::Member), word!(lang, "first try", "首次尝试"))
-        .explain(mark(Tone::Contender), word!(lang, "retry", "重试"));
-    let mut abandoned = word!(lang, "timed out", "已超时");
-    if options.hedge_us > 0 {
-        picture = picture.explain(
-            mark(Tone::Leader),
-            Label::or(word!(lang, "hedge (second copy)", "对冲（第二份请求）"), word!(lang, "hedge", "对冲")),
-        );
-        abandoned = word!(lang, "abandoned", "已放弃");
+    let mut column: Vec<Block> = [machines].into_iter().chain(bug::line(view)).collect();
+    // The chart's title is the finding, which must stay where a second row of servers displaces the chart.
+    if !servers::fit_one_row(view) {
+        column.push(Text::new(std::mem::take(&mut plot.title)).bold().block());
     }
-    let wasted = say!(lang, "{abandoned}: nobody waits for its result", "{abandoned}：结果已无人等待");
-    picture
-        .explain(mark(Tone::Bad), Label::or(wasted, abandoned))
-        .explain(
-            Symbol::Glyph(Glyph::Speck, Tone::Plain),
-            Label::or(word!(lang, "free place in the queue", "队列空位"), word!(lang, "free", "空位")),
-        )
-        .explain(Symbol::Worker, Label::or(word!(lang, "in service", "处理中"), ""))
-        .explain(Symbol::Sample("#7".to_owned()), Label::or(word!(lang, "request number", "请求编号"), ""))
+    column.push(plot.block().secondary());
+    Block::column(column).gaps(0, 4)
 }

@@ -1,6 +1,7 @@
 //! The charts of rates, latency and queues. Their titles say what the newest values mean.
 
-use lamplight_protocol::NodeId;
+use std::collections::BTreeMap;
+
 use lamplight_protocol::gauges::Gauge;
 use lamplight_scene::chart::{Chart, Series};
 use lamplight_scene::model::Tone;
@@ -65,6 +66,16 @@ fn plot(view: &View, series: Vec<Series>, threshold: Threshold) -> Plot {
     Plot { thresholds: is_near.then_some(threshold).into_iter().collect(), ..Plot::new(chart) }
 }
 
+fn is_after_spike(view: &View) -> bool {
+    let episodes = &view.cluster.monitor().metrics().episodes;
+    let is_spike = |episode: &Episode| episode.condition == Condition::Spike;
+    episodes
+        .finished
+        .iter()
+        .any(|(episode, to_us)| is_spike(episode) && to_us + WINDOW_US > view.cluster.now_us())
+        && !episodes.open.iter().any(is_spike)
+}
+
 fn rates(view: &View) -> Plot {
     let (lang, cluster, recent) = (view.lang, view.cluster, view.recent);
     let series = vec![
@@ -83,7 +94,11 @@ fn rates(view: &View) -> Plot {
             && view.settings.retries > 0
             && view.options.hedge_us == 0 =>
         {
-            say!(lang, "Retries push load above capacity", "重试使负载超出容量")
+            if is_after_spike(view) {
+                say!(lang, "The spike is over, but retries go on", "高峰已过，重试仍在继续")
+            } else {
+                say!(lang, "Retries push load above capacity", "重试使负载超出容量")
+            }
         }
         Some(100) if recent.goodput * 10 < recent.offered * 9 => {
             say!(lang, "None fail, but some are still waiting", "没有失败，但部分请求仍在等待")
@@ -95,7 +110,10 @@ fn rates(view: &View) -> Plot {
     };
     Plot {
         title: title.into(),
-        subtitle: Label::or(word!(lang, "counts per second", "每秒数量"), word!(lang, "per second", "每秒")),
+        subtitle: Label::or(
+            word!(lang, "per second, over the last 2 s", "每秒数量，取最近 2 秒"),
+            word!(lang, "per second", "每秒"),
+        ),
         unit: "/s".to_owned(),
         ..plot(view, series, Threshold { value: capacity as i64, label, tone: Tone::Plain })
     }
@@ -110,7 +128,7 @@ fn latency(view: &View) -> Plot {
         let begun: u64 = window(&metrics.begun, at_us).sum();
         window(&metrics.waited_us, at_us).sum::<u64>().checked_div(begun * 1_000).map(|ms| ms as i64)
     };
-    let series = vec![
+    let mut series = vec![
         Series::new(
             word!(lang, "queue wait", "平均排队"),
             Tone::Contender,
@@ -127,6 +145,11 @@ fn latency(view: &View) -> Plot {
         .zip(metrics.p50_ms.latest(now_us))
         .and_then(|(p99, p50)| p99.checked_div(p50));
     let p99_ms = metrics.p99_ms.latest(now_us);
+    // Without a success there are no percentiles, and only the wait explains why.
+    let is_wait_only = p99_ms.is_none() && wait_ms(now_us) > Some(timeout_ms);
+    if is_wait_only {
+        series.truncate(1);
+    }
     let beaten_ms = servers::slow_service_ms(view).filter(|slow_ms| {
         metrics.hedges > 0
             && view.recent.attempts > view.recent.offered
@@ -144,31 +167,38 @@ fn latency(view: &View) -> Plot {
         _ => say!(lang, "Latency", "延迟"),
     };
     let threshold = Threshold { value: timeout_ms, label: say!(lang, "timeout", "超时"), tone: Tone::Bad };
-    Plot {
-        title: title.into(),
-        subtitle: if p99_ms.is_some() {
-            Label::or(word!(lang, "response time, in ms", "响应时间（ms）"), word!(lang, "in ms", "单位 ms"))
-        } else {
-            Label::or(
-                word!(lang, "no recent success, so no median", "近期没有成功的请求，因此没有中位数"),
-                "ms",
-            )
-        },
-        unit: " ms".to_owned(),
-        ..plot(view, series, threshold)
-    }
+    let what = if is_wait_only {
+        word!(lang, "mean wait, in ms", "平均等待（ms）")
+    } else {
+        word!(lang, "response time, in ms", "响应时间（ms）")
+    };
+    let mut plot = plot(view, series, threshold);
+    let slow_ms = servers::slow_service_ms(view).filter(|_| view.options.hedge_us > 0);
+    let label = say!(lang, "slow server", "慢服务器");
+    plot.thresholds.extend(slow_ms.map(|value| Threshold { value, label, tone: Tone::Bad }));
+    let subtitle = Label::or(what, word!(lang, "in ms", "单位 ms"));
+    Plot { title: title.into(), subtitle, unit: " ms".to_owned(), ..plot }
 }
 
 fn queues(view: &View) -> Plot {
     let (lang, now_us) = (view.lang, view.cluster.now_us());
     let queued = |node| view.cluster.node(node)?.queued();
-    let line = |(node, gauge): &(NodeId, Gauge)| {
-        let past = gauge.samples(now_us).filter(|(at_us, _)| at_us + WINDOW_US >= now_us && *at_us < now_us);
-        // The lines end at the present, so that they agree with the cards.
-        let points = past.chain([(now_us, queued(*node).map(i64::from))]);
-        Series::new(&say!(lang, "{}:", "{}：", view.name(*node)), Tone::Owner(node.0), points)
+    let mut samples: BTreeMap<u64, Vec<i64>> = BTreeMap::new();
+    for (_, gauge) in &view.cluster.monitor().metrics().server_queues {
+        for (at_us, length) in gauge.samples(now_us).filter(|(at_us, _)| at_us + WINDOW_US >= now_us) {
+            samples.entry(at_us).or_default().extend(length);
+        }
+    }
+    // The lines end at the present, so that they agree with the cards.
+    samples.insert(now_us, view.servers().filter_map(queued).map(i64::from).collect());
+    let line = |label, tone, pick: fn(i64, i64) -> i64| {
+        let points = samples.iter().map(|(at_us, lengths)| (*at_us, lengths.iter().copied().reduce(pick)));
+        Series::new(label, tone, points)
     };
-    let series = view.cluster.monitor().metrics().server_queues.iter().map(line).collect();
+    let series = vec![
+        line(word!(lang, "longest", "最长"), Tone::Contender, i64::max),
+        line(word!(lang, "shortest", "最短"), Tone::Member, i64::min),
+    ];
     let lengths = view.servers().filter_map(queued);
     let title = if lengths.clone().max() >= Some(LONG_QUEUE) && lengths.min() == Some(0) {
         word!(lang, "Stale load reports, uneven queues", "负载报告过时，队列长短不均")
@@ -176,8 +206,10 @@ fn queues(view: &View) -> Plot {
         word!(lang, "Queue lengths", "队列长度")
     };
     let every = duration(view.options.check_us);
-    let subtitle =
-        Label::or(say!(lang, "balancers see them only every {every}", "均衡器每 {every} 才获知一次"), "");
+    let subtitle = Label::or(
+        say!(lang, "queue lengths, reported only every {every}", "队列长度，每 {every} 才报告一次"),
+        word!(lang, "queue lengths", "队列长度"),
+    );
     let full = Threshold {
         value: view.options.queue_capacity.into(),
         label: say!(lang, "full at", "上限"),

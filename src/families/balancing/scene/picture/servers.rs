@@ -12,7 +12,7 @@ use crate::protocol::Balancing;
 use crate::protocol::balancer::peer::Peer;
 use crate::protocol::metrics::{GAUGED_SERVERS_MAX, window};
 use crate::protocol::server::{COLD_PENALTY, Server, Work};
-use crate::scene::charts;
+use crate::scene::{charts, roles};
 
 /// Up to this many servers have room for a note each.
 const DETAILED_MAX: usize = 3;
@@ -55,7 +55,7 @@ pub(super) fn capacity(view: &View) -> u64 {
 }
 
 /// What is wrong with a server, and whether that affects its requests.
-pub(super) fn fault(view: &View, node: NodeId) -> Option<(Label, Tone)> {
+fn fault(view: &View, node: NodeId) -> Option<(Label, Tone)> {
     let lang = view.lang;
     let Some(server) = server(view, node) else {
         return Some((word!(lang, "crashed", "已崩溃").into(), Tone::Bad));
@@ -119,7 +119,7 @@ fn backlog(view: &View, node: NodeId) -> (Label, Tone) {
         Label::or(
             say!(lang, "queue {queued} of {room}", "排队 {queued}/{room}"),
             if room < 100 {
-                say!(lang, "{queued} of {room}", "排队 {queued}/{room}")
+                say!(lang, "{queued} waiting", "排队 {queued}/{room}")
             } else {
                 format!("{queued}/{room}")
             },
@@ -128,13 +128,23 @@ fn backlog(view: &View, node: NodeId) -> (Label, Tone) {
     )
 }
 
+/// Whether any queue is long.
+pub(super) fn is_any_backed_up(view: &View) -> bool {
+    view.servers().any(|node| backlog(view, node).1 == Tone::Bad)
+}
+
+/// Whether a phone shows all servers side by side.
+pub(super) fn fit_one_row(view: &View) -> bool {
+    !(DETAILED_MAX + 1..=GAUGED_SERVERS_MAX).contains(&view.servers().len())
+}
+
 /// Why a balancer avoids a server, if one does.
 fn avoidance(view: &View, node: NodeId) -> Option<&'static str> {
     let (lang, options) = (view.lang, view.options);
     view.balancers().find_map(|id| {
         let pool = &view.cluster.node(id)?.balancer()?.pool;
         let Peer { is_healthy, is_ejected, fails, checked_us, slow_start_ends_us, .. } =
-            *pool.peers.get(usize::from(view.server_number(node)).checked_sub(1)?)?;
+            *pool.peers.get(usize::from(roles::server_number(node, view.options)).checked_sub(1)?)?;
         let now_us = view.cluster.host(id)?.process_us(view.cluster.now_us());
         if (1..=fails).contains(&options.max_fails) && now_us <= checked_us + options.fail_timeout_us {
             Some(word!(lang, "suspended", "已暂停使用"))
@@ -150,12 +160,24 @@ fn avoidance(view: &View, node: NodeId) -> Option<&'static str> {
     })
 }
 
-/// A server's share of the recent attempts, or why a balancer avoids it.
-fn treatment(view: &View, node: NodeId, is_harmful: bool) -> Text {
+/// Why a balancer avoids a server, or the work that it wastes, or else its share of the recent attempts.
+fn treatment(view: &View, node: NodeId, is_harmful: bool, is_wide: bool) -> Text {
     let (lang, metrics, now_us) = (view.lang, view.cluster.monitor().metrics(), view.cluster.now_us());
     if let Some(how) = avoidance(view, node) {
         let label = Label::or(say!(lang, "{how} by the balancer", "均衡器：{how}"), how);
         return Text::new(label).tone(Tone::Leader);
+    }
+    let station = server(view, node).map(|server| &server.station);
+    let queued = station.into_iter().flat_map(|station| station.queue());
+    let wasted = queued.filter(|job| charts::tone(job, view.cluster) == Tone::Bad).count();
+    if wasted > 1 && !is_harmful {
+        let long = say!(lang, "{wasted} will be served too late", "{wasted} 个处理完也已太迟");
+        return Text::new(Label::or(long, say!(lang, "{wasted} too late", "{wasted} 个已太迟")))
+            .tone(Tone::Bad);
+    }
+    // A narrow card has no boxes for its slots, and with several of them its queue stays empty.
+    if let Some(station) = station.filter(|_| !is_wide && view.options.slots > 1) {
+        return Text::new(say!(lang, "serving {}", "处理中 {}", station.busy()));
     }
     let own = metrics.server_attempts.iter().filter(|(server, _)| *server == node);
     let own: u64 = own.flat_map(|(_, gauge)| window(gauge, now_us)).sum();
@@ -214,7 +236,7 @@ fn card(view: &View, node: NodeId, has_note: bool, is_wide: bool) -> Block {
     let card = Card::new([Address::Node(node)], view.name(node))
         .status(status, tone)
         .with(queue(view, node, is_wide));
-    if has_note { card.with(treatment(view, node, is_harmful)) } else { card }.block()
+    if has_note { card.with(treatment(view, node, is_harmful, is_wide)) } else { card }.block()
 }
 
 /// One card for the servers after the first `shown`.
@@ -265,5 +287,5 @@ pub(super) fn wide(view: &View) -> Block {
 
 pub(super) fn narrow(view: &View) -> Block {
     let most = if view.servers().len() <= GAUGED_SERVERS_MAX { GAUGED_SERVERS_MAX } else { DETAILED_MAX };
-    Block::wrap(100, cards(view, most, false)).gaps(6, 6)
+    Block::wrap(96, cards(view, most, false)).gaps(6, 6)
 }

@@ -1,0 +1,28 @@
+//! The meanings of the marks in the queues.
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Glyph, Label, Picture, Symbol};
+use lamplight_scene::{say, word};
+
+use super::{View, servers};
+
+pub(super) fn explain(view: &View, picture: Picture) -> Picture {
+    let lang = view.lang;
+    let mark = |tone| Symbol::Glyph(servers::glyph(tone), tone);
+    let mut picture = picture
+        .explain(mark(Tone::Member), word!(lang, "first try", "首次尝试"))
+        .explain(mark(Tone::Contender), word!(lang, "retry", "重试"));
+    let mut abandoned = word!(lang, "timed out", "已超时");
+    if view.options.hedge_us > 0 {
+        let meaning = word!(lang, "hedge: a second copy", "对冲：第二份请求");
+        picture = picture.explain(mark(Tone::Leader), Label::or(meaning, word!(lang, "hedge", "对冲")));
+        abandoned = word!(lang, "abandoned", "已放弃");
+    }
+    let wasted = say!(lang, "{abandoned}, but still served", "{abandoned}，但仍会被处理");
+    let free = word!(lang, "free", "空位");
+    picture
+        .explain(mark(Tone::Bad), Label::or(wasted, abandoned))
+        .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), free)
+        .explain(Symbol::Worker, Label::or(word!(lang, "in service", "处理中"), ""))
+        .explain(Symbol::Sample("#7".to_owned()), Label::or(word!(lang, "request number", "请求编号"), ""))
+}
