@@ -6,14 +6,19 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::{Lang, word};
 use lamplight_sim::Cluster;
 
-use crate::protocol::Monitoring;
 use crate::protocol::alerts::State;
 use crate::protocol::history::History;
 use crate::protocol::promql::Expr;
+use crate::protocol::{Monitoring, Options};
 
 pub(super) const WINDOW_US: u64 = 30_000_000;
 /// Values beyond this, such as infinity, leave a gap.
 pub(super) const MILLIONTHS_MAX: i64 = 1 << 50;
+
+/// Whether the slowest requests are the subject. Otherwise their line would only flatten the others.
+pub(super) fn shows_tail(options: &Options, history: &History) -> bool {
+    options.tail_percent > 0 || matches!(*history.queries, [_, Some(Expr::Quantile(..))])
+}
 
 /// When a rule was pending or firing.
 pub(super) fn periods(
@@ -68,8 +73,7 @@ pub(super) fn charts(cluster: &Cluster<Monitoring>, lang: Lang) -> Vec<Chart> {
     let mut real = vec![
         line(word!(lang, "real mean", "实际平均"), Tone::Member, &history.mean_latency_us, 1_000).dashed(),
     ];
-    // The maximum flattens the other lines, so it is drawn only where the tail is the subject.
-    if options.tail_percent > 0 || matches!(*history.queries, [_, Some(Expr::Quantile(..))]) {
+    if shows_tail(options, history) {
         real.insert(
             0,
             line(word!(lang, "real max", "实际最大"), Tone::Plain, &history.max_latency_us, 1_000).dashed(),

@@ -102,7 +102,7 @@ pub(super) fn sliders(cluster: &Cluster<Monitoring>, lang: Lang) -> Vec<Slider> 
     vec![
         slider(word!(lang, "Load", "负载"), "rate", SOURCE.0..SOURCE.0 + 1, rate).in_steps_of(1, "/s"),
         slider(word!(lang, "Service time", "服务时间"), "slow", all, slowdown).in_steps_of(50, "%"),
-        slider(word!(lang, "Service time of n5", "n5 的服务时间"), "slow", first, slowdown)
+        slider(word!(lang, "Service time of server 1", "服务器 1 的服务时间"), "slow", first, slowdown)
             .in_steps_of(50, "%"),
     ]
 }

@@ -2,6 +2,7 @@
 
 use lamplight_scene::lang::{plural, time};
 use lamplight_scene::model::{Field, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
@@ -32,9 +33,10 @@ pub(super) fn timer_name(timer: Timer, lang: Lang) -> &'static str {
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match message {
-        Message::Request(request) => format!("#{request}"),
-        Message::Response(_, status) => status.to_string(),
-        Message::Scrape(_) | Message::BulkAck(_) => String::new(),
+        Message::Request(request) => say!(lang, "no. {request}", "第 {request} 个"),
+        Message::Response(_, status) => say!(lang, "status {status}", "状态码 {status}"),
+        Message::Scrape(_) => say!(lang, "get metrics", "读取指标"),
+        Message::BulkAck(_) => say!(lang, "lines stored", "日志已存储"),
         Message::Metrics(_, metrics) => say!(lang, "counter {}", "计数 {}", metrics.requests()),
         Message::Alerts(_, firing) => say!(lang, "{} firing", "{} 个触发中", firing.len()),
         Message::Bulk(lines) => {
@@ -119,7 +121,8 @@ pub(super) fn record_text(record: &Record, lang: Lang) -> String {
     }
 }
 
-pub(super) fn answer_text(answer: &Answer, lang: Lang) -> String {
+pub(super) fn answer_text(answer: &Answer, names: &dyn Names) -> String {
+    let lang = names.lang();
     match answer {
         Answer::Vector(vector) if vector.is_empty() => say!(lang, "no data", "没有数据"),
         Answer::Vector(vector) => {
@@ -135,7 +138,7 @@ pub(super) fn answer_text(answer: &Answer, lang: Lang) -> String {
             say!(lang, "{hits} hit{}{newest}", "{hits} 条结果{:.0}{newest}", plural(*hits))
         }
         Answer::Invalid => say!(lang, "syntax error", "语法错误"),
-        Answer::Redirect(node) => say!(lang, "redirect to {node}", "重定向到 {node}"),
+        Answer::Redirect(node) => say!(lang, "redirect to {}", "重定向到 {}", names.of(*node)),
         Answer::Unavailable => say!(lang, "unavailable", "不可用"),
     }
 }

@@ -7,13 +7,16 @@ mod messages;
 mod picture;
 mod properties;
 mod reasons;
+mod roles;
 mod tables;
+mod violations;
 
 use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
@@ -137,6 +140,10 @@ impl Portray for Monitoring {
         commands::sliders(cluster, lang)
     }
 
+    fn role_name(node: NodeId, _: &Options, lang: Lang) -> Option<String> {
+        Some(roles::name(node, lang))
+    }
+
     fn face(kind: u8) -> Face {
         messages::face(kind)
     }
@@ -229,7 +236,11 @@ impl Portray for Monitoring {
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names)
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -265,7 +276,11 @@ impl Portray for Monitoring {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
-        messages::answer_text(answer, lang)
+        Self::named_answer(answer, &lang)
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        messages::answer_text(answer, names)
     }
 
     fn operation_text(operation: &Operation) -> String {
@@ -293,7 +308,11 @@ impl Portray for Monitoring {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        reasons::violation(violation, lang)
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        violations::text(violation, names)
     }
 
     /// The facts, and the samples of each round of scrapes that has become durable in this step.

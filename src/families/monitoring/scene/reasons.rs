@@ -1,31 +1,35 @@
-//! A sentence for each reason and each violation.
+//! A sentence for each reason.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::{plural, time};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::names::Names;
+use lamplight_scene::say;
 
+use super::roles::verb_ending;
 use super::seconds;
-use crate::protocol::{Reason, Violation};
+use crate::protocol::Reason;
 
-pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
+pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
     use Reason as R;
+    let (lang, node, s) = (names.lang(), names.of(id), verb_ending(id, names));
     match *why {
         R::DiskLost => say!(
             lang,
-            "{node} finds its disk lost or damaged, and starts with what it can still read.",
+            "{node} start{s} with what is still readable on a lost or damaged disk.",
             "{node} 发现磁盘丢失或损坏，用仍可读取的数据启动。"
         ),
-        R::Durable => say!(lang, "{node}'s fsync completes.", "{node} 的 fsync 完成。"),
+        R::Durable => say!(lang, "An fsync completes at {node}.", "{node} 的 fsync 完成。"),
         R::Ignores => {
-            say!(lang, "{node} ignores a late or repeated message.", "{node} 忽略一条迟到或重复的消息。")
+            say!(lang, "{node} ignore{s} a late or repeated message.", "{node} 忽略一条迟到或重复的消息。")
         }
         R::RefusesOperation => say!(
             lang,
-            "{node} refuses: “rate” (0 to 1,000) is for the source, and “slow” (1 to 100,000) for a server.",
-            "{node} 拒绝：rate（0 到 1,000）用于请求源，slow（1 到 100,000）用于服务器。"
+            "{node} refuse{s}: “rate” (0 to 1,000) is for the clients, and “slow” (1 to 100,000) for a server.",
+            "{node} 拒绝：rate（0 到 1,000）用于客户端，slow（1 到 100,000）用于服务器。"
         ),
         R::Redirects { to } => {
-            say!(lang, "{node} redirects the client to {to}.", "{node} 将客户端重定向到 {to}。")
+            let to = names.of(to);
+            say!(lang, "{node} redirect{s} the command to {to}.", "{node} 将命令重定向到 {to}。")
         }
         R::Recovering => say!(
             lang,
@@ -37,16 +41,17 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         }
         R::SendsAt { rate } => say!(
             lang,
-            "{node} now sends {rate} request{} per second on average.",
+            "{node} now send{s} {rate} request{} per second on average.",
             "{node} 现在平均每秒发送 {rate} 个请求。{:.0}",
             plural(rate)
         ),
         R::Sends { request, to } => {
-            say!(lang, "{node} sends request {request} to {to}.", "{node} 向 {to} 发送请求 {request}。")
+            let to = names.of(to);
+            say!(lang, "{node} send{s} request {request} to {to}.", "{node} 向 {to} 发送请求 {request}。")
         }
         R::Completes { request, status } => say!(
             lang,
-            "{node} receives status {status} for request {request}.",
+            "{node} receive{s} status {status} for request {request}.",
             "{node} 收到请求 {request} 的响应，状态码 {status}。"
         ),
         R::ServerStarts { buffered: 0 } => say!(
@@ -141,23 +146,30 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} 跳过一次抓取：等待 fsync 的样本过多。"
         ),
         R::Scraped { target } => {
+            let target = names.of(target);
             say!(lang, "{node} receives {target}'s metrics.", "{node} 收到 {target} 的指标。")
         }
-        R::ScrapeFails { first, count: 1 } => say!(
-            lang,
-            "{node}'s scrape of {first} times out, so it records up = 0.",
-            "{node} 对 {first} 的抓取超时，记录 up = 0。"
-        ),
+        R::ScrapeFails { first, count: 1 } => {
+            let first = names.of(first);
+            say!(
+                lang,
+                "{node}'s scrape of {first} times out, so it records up = 0.",
+                "{node} 对 {first} 的抓取超时，记录 up = 0。"
+            )
+        }
         R::ScrapeFails { count, .. } => say!(
             lang,
             "{node}'s scrapes of {count} servers time out, so it records up = 0 for each.",
             "{node} 对 {count} 个服务器的抓取超时，分别记录 up = 0。"
         ),
-        R::CounterReset { target } => say!(
-            lang,
-            "{node} scrapes a lower request count from {target} than before: a counter reset.",
-            "{node} 从 {target} 抓取到的请求数比之前小：计数器已重置。"
-        ),
+        R::CounterReset { target } => {
+            let target = names.of(target);
+            say!(
+                lang,
+                "{node} scrapes a lower request count from {target} than before: a counter reset.",
+                "{node} 从 {target} 抓取到的请求数比之前小：计数器已重置。"
+            )
+        }
         R::WritesRound => say!(
             lang,
             "{node} has every server's metrics, and writes the samples to its WAL.",
@@ -219,36 +231,46 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} starts, with a document count of {documents}.",
             "{node} 启动，文档计数为 {documents}。"
         ),
-        R::Indexes { from, lines } => say!(
-            lang,
-            "{node} indexes {lines} log line{} from {from}.",
-            "{node} 将来自 {from} 的 {lines} 行日志写入索引。{:.0}",
-            plural(lines)
-        ),
-        R::Duplicates { from, lines } => say!(
-            lang,
-            "{node} indexes {from}'s batch, and so duplicates {lines} line{}.",
-            "{node} 将 {from} 的这批日志写入索引，其中 {lines} 行是重复的。{:.0}",
-            plural(lines)
-        ),
-        R::Deduplicates { from, lines } => say!(
-            lang,
-            "{node} recognizes {lines} line{} from {from} by ID, and stores no second copy.",
-            "{node} 通过 ID 认出来自 {from} 的 {lines} 行日志，不再重复存储。{:.0}",
-            plural(lines)
-        ),
+        R::Indexes { from, lines } => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{node} stores {lines} log line{} from {from}.",
+                "{node} 存入来自 {from} 的 {lines} 行日志。{:.0}",
+                plural(lines)
+            )
+        }
+        R::Duplicates { from, lines } => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{node} stores {from}'s batch, and so duplicates {lines} line{}.",
+                "{node} 存入 {from} 的这批日志，其中 {lines} 行是重复的。{:.0}",
+                plural(lines)
+            )
+        }
+        R::Deduplicates { from, lines } => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{node} recognizes {lines} line{} from {from} by ID, and stores no second copy.",
+                "{node} 通过 ID 认出来自 {from} 的 {lines} 行日志，不再重复存储。{:.0}",
+                plural(lines)
+            )
+        }
         R::IndexBusy => say!(
             lang,
             "{node} drops a batch: too many await fsync.",
             "{node} 丢弃一批日志：等待 fsync 的批次过多。"
         ),
         R::Acknowledges { to, .. } => {
+            let to = names.of(to);
             say!(lang, "{node} acknowledges {to}'s batch.", "{node} 确认 {to} 的这批日志。")
         }
         R::Finds { hits } => say!(
             lang,
-            "{node} searches its index and finds {hits} document{}.",
-            "{node} 搜索索引，找到 {hits} 个文档。{:.0}",
+            "{node} runs the search and finds {hits} document{}.",
+            "{node} 执行搜索，找到 {hits} 个文档。{:.0}",
             plural(hits)
         ),
     }
@@ -276,111 +298,4 @@ pub(super) fn source(why: &Reason) -> &'static str {
         }
         _ => "",
     }
-}
-
-pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
-    let (name, facts) = match *violation {
-        Violation::NegativeRate { target } => (
-            word!(lang, "Non-Negative Rate", "速率非负"),
-            say!(
-                lang,
-                "{target} cannot serve a negative number of requests, but its counter's rate is below 0.",
-                "{target} 处理的请求数不可能为负，但其计数器的速率小于 0。"
-            ),
-        ),
-        Violation::Staleness { target } => (
-            word!(lang, "Staleness", "序列过期"),
-            say!(
-                lang,
-                "the scrape of {target} failed, but queries still return its old values.",
-                "对 {target} 的抓取失败，但查询仍返回它的旧值。"
-            ),
-        ),
-        Violation::CumulativeBuckets { target } => (
-            word!(lang, "Cumulative Buckets", "桶的累积性"),
-            say!(
-                lang,
-                "a bucket of {target}'s histogram lacks requests that a lower bucket counts.",
-                "{target} 的直方图中，有一个桶缺少更低的桶所统计的请求。"
-            ),
-        ),
-        Violation::SampleDurability { at_ms } => (
-            word!(lang, "Sample Durability", "样本持久性"),
-            say!(
-                lang,
-                "Prometheus used the samples of {}, but restarted without them.",
-                "Prometheus 使用过 {} 的样本，重启后却没有它们。",
-                seconds(at_ms)
-            ),
-        ),
-        Violation::AlertTiming { name, held_ms, for_ms } => {
-            let (held, wait) = (seconds(held_ms), seconds(for_ms));
-            let facts = if held_ms < for_ms {
-                say!(
-                    lang,
-                    "{name} must wait for {wait}, but fired when its expression had held for {held}.",
-                    "{name} 必须等待 {wait}，却在表达式仅成立 {held} 时触发。"
-                )
-            } else {
-                say!(
-                    lang,
-                    "{name}'s state does not match an expression that has held for {held} of {wait}.",
-                    "{name} 的表达式已成立 {held}（需要 {wait}），告警状态却与此不符。"
-                )
-            };
-            (word!(lang, "Alert Timing", "告警时机"), facts)
-        }
-        Violation::AtLeastOnce { server, lines } => (
-            word!(lang, "At-Least-Once Delivery", "至少一次投递"),
-            say!(
-                lang,
-                "{server} discarded {lines} log line{} that the index had not made durable.",
-                "{server} 丢弃了 {lines} 行尚未在索引中持久化的日志。{:.0}",
-                plural(lines)
-            ),
-        ),
-        Violation::IndexDurability { acknowledged, recovered } => (
-            word!(lang, "Index Durability", "索引持久性"),
-            say!(
-                lang,
-                "the index acknowledged a document count of {acknowledged}, but restarted with {recovered}.",
-                "索引曾确认 {acknowledged} 个文档，重启后却只有 {recovered} 个。"
-            ),
-        ),
-        Violation::Idempotence { copies } => (
-            word!(lang, "Idempotent Indexing", "幂等写入"),
-            say!(
-                lang,
-                "document IDs must be unique, but the index has {copies} duplicate{}.",
-                "文档 ID 必须唯一，但索引中有 {copies} 个重复文档。{:.0}",
-                plural(copies)
-            ),
-        ),
-        Violation::AlertResolution { name, has_resolved, keep_firing_for_ms } => {
-            let keep = seconds(keep_firing_for_ms);
-            let facts = if has_resolved {
-                say!(
-                    lang,
-                    "{name} resolved before its expression had stopped holding for {keep}.",
-                    "{name} 的表达式不成立的时间还不到 {keep}，告警却已解除。"
-                )
-            } else {
-                say!(
-                    lang,
-                    "{name} is still firing, although its expression has not held for at least {keep}.",
-                    "{name} 的表达式已至少有 {keep} 不成立，告警却仍在触发。"
-                )
-            };
-            (word!(lang, "Alert Resolution", "告警解除"), facts)
-        }
-        Violation::ResolutionNotSent { name } => (
-            word!(lang, "Alert Resolution", "告警解除"),
-            say!(
-                lang,
-                "{name} has resolved, but Prometheus did not notify the pager.",
-                "{name} 已解除，但 Prometheus 没有通知寻呼器。"
-            ),
-        ),
-    };
-    (name.to_owned(), facts)
 }

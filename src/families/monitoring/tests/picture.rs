@@ -19,7 +19,7 @@ fn a_crashed_prometheus_is_not_shown_at_work() {
     let frame = frame("monitoring/watchdog", "cluster.pages = 1");
     let picture = format!("{:?}", frame.annotations.picture);
     for fact in
-        ["Prometheus down", "3 servers slow", "HighLatency: not evaluated", "paged: Prometheus is silent"]
+        ["Prometheus down", "3 servers slow", "HighLatency: unknown", "paged: Prometheus is silent"]
     {
         assert!(picture.contains(fact), "{fact}");
     }

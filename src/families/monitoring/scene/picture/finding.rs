@@ -1,14 +1,15 @@
-//! One line that says how what monitoring reports differs from what happened on the time axis.
+//! How what monitoring reports differs from what happened on the time axis, and why.
 
 use lamplight_protocol::gauges::Gauge;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::Text;
 use lamplight_scene::say;
 
-use super::{Subject, View, plot, timeline};
+use super::{Subject, View, bug, timeline};
 use crate::protocol::alerts::State;
 use crate::protocol::history::Seen;
 use crate::protocol::{PAGER, PROMETHEUS, Role};
+use crate::scene::charts;
 
 fn logs(view: &View) -> (String, Tone) {
     let (lang, ledger) = (view.lang, &view.cluster.monitor().ledger);
@@ -80,11 +81,7 @@ fn metrics(view: &View) -> (String, Tone) {
         let pager = view.cluster.node(PAGER).map(|node| &node.role);
         if matches!(pager, Some(Role::Pager(pager)) if pager.misses_prometheus) {
             (
-                say!(
-                    lang,
-                    "Prometheus is silent, so the watchdog paged",
-                    "Prometheus 没有消息，看门狗已呼叫"
-                ),
+                say!(lang, "Prometheus is silent: the watchdog paged", "Prometheus 没有消息，看门狗已呼叫"),
                 Tone::Plain,
             )
         } else if history.paged_us.back().copied() > since_us {
@@ -124,7 +121,10 @@ fn metrics(view: &View) -> (String, Tone) {
         (text, Tone::Bad)
     } else if last.failed > Some(0) {
         (say!(lang, "Scrapes fail, so data is missing", "抓取失败，数据缺失"), Tone::Bad)
-    } else if !has_alerted && plot::shows_tail(view) && !too_slow(view, &history.max_latency_us).is_empty() {
+    } else if !has_alerted
+        && charts::shows_tail(view.options, history)
+        && !too_slow(view, &history.max_latency_us).is_empty()
+    {
         (say!(lang, "Some requests were too slow, yet no alert", "部分请求过慢，却没有告警"), Tone::Bad)
     } else if history.counter_resets > 0 {
         (
@@ -138,5 +138,36 @@ fn metrics(view: &View) -> (String, Tone) {
 
 pub(super) fn finding(view: &View) -> Text {
     let (text, tone) = if view.subject == Subject::Logs { logs(view) } else { metrics(view) };
-    Text::new(text).tone(tone).bold()
+    // A broken rule may be violated in a way that this line does not cover.
+    let is_doubtful = tone == Tone::Good && bug::line(view).is_some();
+    Text::new(text).tone(if is_doubtful { Tone::Plain } else { tone }).bold()
+}
+
+/// What the time from the oldest fault that still lasts to the only page was spent on.
+fn delay(view: &View) -> Option<String> {
+    let began_us = view.history.episodes.open.iter().map(|it| it.from_us).min()?;
+    let paged_us = view.pages().last().filter(|_| view.history.pages == 1)?;
+    let noticed_us =
+        view.seen().filter(|it| it.at_us <= paged_us && it.state == State::Inactive).last()?.at_us
+            + view.options.scrape_interval_us;
+    let seconds = |us: u64| (us + 500_000) / 1_000_000;
+    let noticing = seconds(noticed_us.checked_sub(began_us)?);
+    let pending = seconds(paged_us.checked_sub(began_us)?).checked_sub(noticing).filter(|it| *it > 0)?;
+    Some(say!(
+        view.lang,
+        "{noticing} s to notice, then {pending} s pending",
+        "{noticing} 秒后才发现，又待定了 {pending} 秒"
+    ))
+}
+
+/// The cause of the finding, where the chart does not show it.
+pub(super) fn cause(view: &View) -> Text {
+    let lang = view.lang;
+    Text::new(if !view.is_running(PROMETHEUS) && view.cluster.now_us() > 0 {
+        say!(lang, "No alerting rule can report a fault now", "现在没有告警规则能报告故障")
+    } else if has_missed_latency(view) {
+        say!(lang, "Prometheus could not reach the servers then", "当时 Prometheus 联系不上服务器")
+    } else {
+        delay(view).unwrap_or_default()
+    })
 }

@@ -9,11 +9,12 @@ mod watchers;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Glyph, Label, Picture, Symbol};
-use lamplight_scene::{Lang, say, word};
-use lamplight_sim::Cluster;
+use lamplight_scene::picture::{Block, Fill, Glyph, Label, Picture, Symbol};
+use lamplight_scene::{Lang, word};
+use lamplight_sim::{Address, Cluster};
 
 use super::charts::WINDOW_US;
+use super::roles;
 use crate::protocol::history::{History, Seen};
 use crate::protocol::metrics::decimal;
 use crate::protocol::options::FIRST_SERVER;
@@ -50,18 +51,16 @@ impl View<'_> {
     }
 
     fn name(&self, node: NodeId) -> String {
-        let lang = self.lang;
-        match node {
-            SOURCE => say!(lang, "clients", "客户端"),
-            PROMETHEUS => "Prometheus".to_owned(),
-            INDEX => say!(lang, "log index", "日志索引"),
-            PAGER => say!(lang, "pager", "寻呼器"),
-            _ => say!(lang, "server {}", "服务器 {}", node.0 + 1 - FIRST_SERVER),
-        }
+        roles::name(node, self.lang)
     }
 
     fn is_running(&self, node: NodeId) -> bool {
         self.cluster.node(node).is_some() && self.cluster.host(node).is_some_and(|host| !host.paused)
+    }
+
+    /// The machine that collects what the chart is about.
+    fn watcher(&self) -> Address {
+        Address::Node(if self.subject == Subject::Logs { INDEX } else { PROMETHEUS })
     }
 
     /// Prometheus's evaluations on the time axis, oldest first.
@@ -93,21 +92,14 @@ pub(super) fn picture(cluster: &Cluster<Monitoring>, lang: Lang) -> Picture {
     let to_us = (cluster.now_us() + (cluster.now_us() - from_us) / 16).max(AXIS_US_MIN);
     let view = &View { cluster, options, history, subject, from_us, to_us, lang };
 
-    let behind = Block::row(vec![servers::wide(view).width(144), watchers::wide(view)]).gaps(76, 0);
-    let machines =
-        Block::row(vec![Block::column(servers::clients(view, true)).width(104), behind]).gaps(24, 0);
-    let verdict =
-        Block::column(bug::line(view).into_iter().chain([finding::finding(view).block()]).collect())
-            .gaps(0, 0);
-    let mut charts = vec![verdict.clone(), plot::plot(view, false).block()];
-    charts.extend((subject != Subject::Logs).then(|| timeline::timeline(view).secondary()));
-    let wide = Block::wrap(620, vec![machines, Block::column(charts)]).gaps(28, 12);
-
-    let machines = Block::column(vec![servers::narrow(view), watchers::narrow(view)]).gaps(0, 26);
-    let chart = plot::plot(view, true).block().secondary();
-    let narrow = Block::column(vec![machines, verdict, chart]);
-
-    let picture = Picture::new(Block::either(wide, narrow));
+    let mut picture = Picture::new(Block::either(wide(view), narrow(view)))
+        .link(Address::Node(SOURCE), view.servers().map(Address::Node))
+        .link(view.watcher(), view.servers().map(Address::Node))
+        .link(Address::Node(PROMETHEUS), [Address::Node(PAGER)]);
+    if subject == Subject::Latency {
+        let meaning = word!(lang, "above the threshold", "高于阈值");
+        picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Bad), Label::or(meaning, ""));
+    }
     if subject != Subject::Logs {
         return picture;
     }
@@ -118,4 +110,26 @@ pub(super) fn picture(cluster: &Cluster<Monitoring>, lang: Lang) -> Picture {
             Label::or(meaning, word!(lang, "buffered line", "缓冲的日志行")),
         )
         .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), word!(lang, "free", "空位"))
+}
+
+fn verdict(view: &View) -> Block {
+    let cause = (view.subject != Subject::Logs).then(|| finding::cause(view).block().secondary());
+    let lines = bug::line(view).into_iter().chain([finding::finding(view).block()]).chain(cause);
+    Block::column(lines.collect()).gaps(0, 0)
+}
+
+fn wide(view: &View) -> Block {
+    let behind = Block::row(vec![servers::wide(view).width(136), watchers::wide(view)]).gaps(70, 0);
+    let machines =
+        Block::row(vec![Block::column(servers::clients(view, true)).width(104), behind]).gaps(40, 0);
+    let mut charts = vec![verdict(view), plot::plot(view, false).block()];
+    charts.extend((view.subject != Subject::Logs).then(|| timeline::timeline(view).secondary()));
+    Block::wrap(620, vec![machines, Block::column(charts)]).gaps(28, 12)
+}
+
+/// The clients give way to the chart.
+fn narrow(view: &View) -> Block {
+    let clients = Block::row(servers::clients(view, false)).aside();
+    let machines = Block::column(vec![clients, servers::narrow(view), watchers::narrow(view)]).gaps(0, 24);
+    Block::column(vec![machines, verdict(view), plot::plot(view, true).block().secondary()]).gaps(0, 4)
 }

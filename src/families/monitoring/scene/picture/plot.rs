@@ -57,7 +57,9 @@ fn share_labels(view: &View, periods: &mut Vec<(u64, u64, Tone, String)>, room: 
         if let Some((start_us, end_us, _, label)) = labeled.filter(|_| tone == Tone::Absent)
             && from_us < (*end_us).min(*start_us + width(label) as u64 * character_us)
         {
-            let both = say!(view.lang, "{label}, {text}", "{label}，{text}");
+            let both = Some(say!(view.lang, "{label}, then {text}", "{label}，随后 {text}"))
+                .filter(|both| from_us > *start_us && width(both) <= room)
+                .unwrap_or_else(|| say!(view.lang, "{label}, {text}", "{label}，{text}"));
             if width(&both) > room {
                 continue;
             }
@@ -67,11 +69,6 @@ fn share_labels(view: &View, periods: &mut Vec<(u64, u64, Tone, String)>, room: 
         kept.push((from_us, to_us, tone, text));
     }
     *periods = kept;
-}
-
-/// Whether the slowest requests are the subject. Otherwise their line would only flatten the others.
-pub(super) fn shows_tail(view: &View) -> bool {
-    view.options.tail_percent > 0 || matches!(*view.history.queries, [_, Some(Expr::Quantile(..))])
 }
 
 /// `unit` is the number of the gauge's units in one of the chart's.
@@ -106,8 +103,15 @@ fn range(query: &str) -> Option<&str> {
 }
 
 fn subtitle(view: &View, query: &str, what: &str) -> Label {
-    let text = |range| say!(view.lang, "Prometheus: {what} over {range}", "Prometheus：{range} 内的{what}");
-    Label::or(range(query).map(text).unwrap_or_default(), "")
+    let text = |range| {
+        say!(
+            view.lang,
+            "Prometheus shows the {what} of the last {range}",
+            "Prometheus 显示最近 {range} 的{what}"
+        )
+    };
+    let short = |range| say!(view.lang, "Prometheus: last {range}", "Prometheus：最近 {range}");
+    Label::or(range(query).map(text).unwrap_or_default(), range(query).map(short).unwrap_or_default())
 }
 
 fn traffic(view: &View) -> Plot {
@@ -117,7 +121,7 @@ fn traffic(view: &View) -> Plot {
     plot.chart.decimals = 1;
     let query = &view.options.traffic_query;
     let what =
-        if query.contains("rate(") { word!(lang, "rate", "速率") } else { word!(lang, "query", "查询") };
+        if query.contains("rate(") { word!(lang, "rate", "速率") } else { word!(lang, "value", "值") };
     let subtitle = subtitle(view, query, what);
     Plot { title: word!(lang, "Responses per second", "每秒响应数").into(), subtitle, ..plot }
 }
@@ -125,7 +129,7 @@ fn traffic(view: &View) -> Plot {
 fn latency(view: &View) -> Plot {
     let (lang, history, [_, threshold]) = (view.lang, view.history, view.history.thresholds);
     let mut series = Vec::new();
-    if shows_tail(view) {
+    if charts::shows_tail(view.options, history) {
         series.push(real(
             view,
             word!(lang, "real max", "实际最大"),
@@ -147,7 +151,7 @@ fn latency(view: &View) -> Plot {
         (_, Some(range)) if *query == crate::protocol::options::mean_latency(range) => {
             word!(lang, "mean", "平均值")
         }
-        _ => word!(lang, "query", "查询"),
+        _ => word!(lang, "value", "值"),
     };
     Plot {
         title: word!(lang, "Latency", "延迟").into(),

@@ -10,7 +10,7 @@ use lamplight_sim::{Address, Cluster, Intervention};
 use super::{Subject, View};
 use crate::protocol::episodes::Condition;
 use crate::protocol::metrics::REJECTED;
-use crate::protocol::{INDEX, Monitoring, PROMETHEUS, Role, SOURCE};
+use crate::protocol::{Monitoring, Role, SOURCE};
 
 /// More servers than this do not each have a card.
 const CARDS_MAX: usize = 3;
@@ -32,7 +32,7 @@ fn fault(view: &View, node: NodeId) -> Option<Label> {
     let Some(Role::Server(server)) = role(view.cluster, node) else {
         return Some(word!(lang, "crashed", "已崩溃").into());
     };
-    let watcher = Address::Node(if view.subject == Subject::Logs { INDEX } else { PROMETHEUS });
+    let watcher = view.watcher();
     let (network, own) = (view.cluster.network(), Address::Node(node));
     let slow = server.station.slowdown_percent();
     Some(match (network.is_open(own, watcher), network.is_open(watcher, own)) {
@@ -89,15 +89,14 @@ fn card(view: &View, node: NodeId) -> Block {
         let buffer = Queue { waiting, more, capacity: options.log_buffer as u16, ..Queue::default() };
         return card.with(buffer).with(Text::new(place)).block();
     }
+    if view.subject == Subject::Latency {
+        return card.block();
+    }
     let figure = server.map(|server| match (server.metrics.requests(), server.metrics.get(REJECTED)) {
         (_, rejected @ 1..) if view.subject == Subject::Rule => {
             Text::new(Label::or(say!(lang, "{rejected} rejected", "已拒绝 {rejected}"), rejected.to_string()))
                 .tone(Tone::Bad)
         }
-        (count, _) if view.subject == Subject::Latency && count < 10_000 => Text::new(Label::or(
-            say!(lang, "{count} replies sent", "已发出 {count} 个响应"),
-            say!(lang, "{count} replies", "{count} 个响应"),
-        )),
         (count, _) => Text::new(Label::or(
             say!(lang, "request count {count}", "请求计数 {count}"),
             if count < 10_000 { say!(lang, "count {count}", "计数 {count}") } else { count.to_string() },
@@ -157,5 +156,5 @@ pub(super) fn wide(view: &View) -> Block {
 }
 
 pub(super) fn narrow(view: &View) -> Block {
-    Block::column(vec![Block::row(clients(view, false)), Block::row(cards(view)).gaps(6, 0)]).gaps(0, 12)
+    Block::row(cards(view)).gaps(6, 0)
 }

@@ -64,9 +64,9 @@ pub(super) fn timeline(view: &View) -> Block {
     let mut timeline = Timeline::default();
     (timeline.from_us, timeline.to_us) = (view.from_us, view.to_us);
     timeline.kinds = vec![
-        kind(word!(lang, "all scraped", "全部抓取成功"), BarStyle::Solid, Tone::Contender),
+        kind(word!(lang, "metrics scraped (read)", "已抓取（读取）指标"), BarStyle::Solid, Tone::Contender),
         kind(word!(lang, "scrape failed", "抓取失败"), BarStyle::Hatched, Tone::Bad),
-        kind(word!(lang, "pending", "待定"), BarStyle::Outlined, Tone::Leader),
+        kind(word!(lang, "pending: waits to fire", "待定：等待触发"), BarStyle::Outlined, Tone::Leader),
         kind(word!(lang, "firing", "触发中"), BarStyle::Solid, Tone::Bad),
     ];
     let mut scrapes = row(view, word!(lang, "scrapes", "抓取"), |seen| {
@@ -78,7 +78,7 @@ pub(super) fn timeline(view: &View) -> Block {
             "The servers ran, but their replies did not arrive in time.",
             "服务器在运行，但回复未能按时到达。"
         );
-        TimelineMark::new(from_us.midpoint(to_us), say!(lang, "network fault", "网络故障"), hint, Tone::Bad)
+        TimelineMark::new(from_us.midpoint(to_us), say!(lang, "unreachable", "联系不上"), hint, Tone::Bad)
     };
     scrapes.marks =
         failed(view).filter(|(from_us, to_us)| is_network_fault(view, *from_us, *to_us)).map(cause).collect();

@@ -32,7 +32,17 @@ fn sample(view: &View, server: NodeId, round: &Round, earlier: &[&Round]) -> Til
             Some(added(SUM)?.checked_div(added(COUNT)?)? / 1_000)
         };
         let text = |ms: u64| Label::or(ms.to_string(), format!("{} s", ms / 1_000));
-        return Tile::new(mean_ms().map_or_else(|| "–".into(), text), Fill::Filled, Tone::Contender);
+        let Some(ms) = mean_ms() else {
+            let hint = word!(
+                lang,
+                "A mean needs two samples in a row, and a request between them.",
+                "计算平均值需要连续两个样本，且其间有请求。"
+            );
+            return Tile::new(Label::or(word!(lang, "n/a", "无"), "–"), Fill::Bare, Tone::Plain).hint(hint);
+        };
+        let [_, threshold_us] = view.history.thresholds;
+        let is_high = threshold_us.is_some_and(|us| ms as i64 * 1_000 > us);
+        return Tile::new(text(ms), Fill::Filled, if is_high { Tone::Bad } else { Tone::Plain });
     }
     let text = Label::or(count.to_string(), format!("{}k", count / 1_000));
     if earlier.iter().rev().find_map(|it| it.metrics(server)).is_some_and(|it| it.requests() > count) {
@@ -42,7 +52,7 @@ fn sample(view: &View, server: NodeId, round: &Round, earlier: &[&Round]) -> Til
             "计数器已重置。"
         ));
     }
-    Tile::new(text, Fill::Filled, Tone::Contender)
+    Tile::new(text, Fill::Filled, Tone::Plain)
 }
 
 fn scrapes(view: &View) -> Lanes {
@@ -60,24 +70,20 @@ fn scrapes(view: &View) -> Lanes {
     let mut columns: Vec<String> = rounds.iter().skip(hidden).map(time).collect();
     columns.resize(ROUNDS_SHOWN, " ".to_owned());
     let row = |server| {
-        if view.cluster.node(PROMETHEUS).is_none() {
-            let tile = Tile::new(Label::or(word!(lang, "none", "无"), "–"), Fill::Outlined, Tone::Absent);
-            return Lane::new(None, view.name(server), vec![Some(tile); ROUNDS_SHOWN]);
-        }
         let tile = |(at, round): (usize, &&Round)| Some(sample(view, server, round, rounds.get(..at)?));
         Lane::new(None, view.name(server), rounds.iter().enumerate().skip(hidden).map(tile).collect())
     };
     let rows: Vec<Lane> = servers::shown(view).map(row).collect();
-    let has = |tone| rows.iter().flat_map(|row| &row.tiles).flatten().any(|tile| tile.tone == tone);
+    let has = |fill| rows.iter().flat_map(|row| &row.tiles).flatten().any(|tile| tile.fill == fill);
     let title = if view.cluster.node(PROMETHEUS).is_none() {
         say!(lang, "scrapes nothing while it is down", "宕机期间不抓取")
-    } else if view.subject == Subject::Latency && has(Tone::Bad) {
+    } else if view.subject == Subject::Latency && has(Fill::Outlined) {
         say!(lang, "latency in ms (up=0: no reply)", "延迟，单位 ms（up=0 为失败）")
     } else if view.subject == Subject::Latency {
-        say!(lang, "mean request latency, in ms", "请求的平均延迟（ms）")
-    } else if has(Tone::Leader) {
+        say!(lang, "latency at each scrape, in ms", "每次抓取到的延迟（ms）")
+    } else if has(Fill::Solid) {
         say!(lang, "scraped counters (↓ reset)", "抓取到的计数（↓ 为重置）")
-    } else if has(Tone::Bad) {
+    } else if has(Fill::Outlined) {
         say!(lang, "scraped counters (up=0: failed)", "抓取到的计数（up=0 为失败）")
     } else {
         say!(
@@ -100,8 +106,9 @@ fn scrapes(view: &View) -> Lanes {
 fn rule(view: &View, rule: &AlertRule, state: Option<State>) -> Text {
     let (lang, name) = (view.lang, &rule.alert);
     let (_, text, tone) = facts::state(state.unwrap_or_default(), lang);
-    let text = if state.is_some() { text } else { word!(lang, "not evaluated", "未求值") };
+    let text = if state.is_some() { text } else { word!(lang, "unknown", "未知") };
     let setting = match (rule.keep_firing_for_us, rule.for_us) {
+        _ if rule.expr == "up == 0" => say!(lang, " (for failed scrapes)", "（抓取失败时触发）"),
         (0, 0) => String::new(),
         (0, for_us) => say!(lang, " (must hold {})", "（持续 {} 后触发）", duration(for_us)),
         (keep_us, _) => say!(lang, " (keeps firing {})", "（多保持 {}）", duration(keep_us)),
@@ -168,20 +175,20 @@ fn pager(view: &View) -> Card {
         ),
         _ => (word!(lang, "quiet", "无告警").into(), Tone::Plain),
     };
-    let title = Label::or(word!(lang, "Alertmanager, pager", "Alertmanager 与寻呼器"), view.name(PAGER));
-    let pages = say!(lang, "pages sent: {}", "呼叫次数：{}", view.history.pages);
+    let pages =
+        say!(lang, "pages to the on-call engineer: {}", "呼叫值班工程师的次数：{}", view.history.pages);
     let figure = match (view.is_running(PROMETHEUS), view.options.watchdog) {
         (true, _) => Label::or(pages, say!(lang, "pages: {}", "呼叫：{}", view.history.pages)),
         (false, true) => Label::or(
             word!(lang, "watchdog: pages if Prometheus is silent", "看门狗：Prometheus 无消息时呼叫"),
-            word!(lang, "watchdog on", "看门狗已启用"),
+            word!(lang, "is a watchdog", "兼任看门狗"),
         ),
         (false, false) => Label::or(
             word!(lang, "no watchdog checks on Prometheus", "没有看门狗监视 Prometheus"),
             word!(lang, "no watchdog", "没有看门狗"),
         ),
     };
-    Card::new([Address::Node(PAGER)], title).status(status, tone).with(Text::new(figure))
+    Card::new([Address::Node(PAGER)], view.name(PAGER)).status(status, tone).with(Text::new(figure))
 }
 
 fn index(view: &View, is_wide: bool) -> Card {
@@ -208,7 +215,7 @@ fn index(view: &View, is_wide: bool) -> Card {
         Some(stored) => Figure::new(stored, word!(lang, "lines stored", "行已存储"), Tone::Good),
         None => Figure::new("–", word!(lang, "accepts nothing", "无法接收日志"), Tone::Absent),
     };
-    if is_wide { card.with(figure) } else { card }.with(Text::new(policy))
+    if is_wide { card.with(figure) } else { card }.with(Text::new(policy).block().aside())
 }
 
 /// The machine that the chart is about, and the others that are in use.
@@ -231,6 +238,7 @@ pub(super) fn narrow(view: &View) -> Block {
     let (main, mut others) = cards(view, false);
     let second = others.split_off(others.len().min(1));
     let first =
-        Block::row([main.weight(3)].into_iter().chain(others.into_iter().map(|it| it.weight(2))).collect());
+        Block::row([main.weight(3)].into_iter().chain(others.into_iter().map(|it| it.weight(2))).collect())
+            .gaps(20, 0);
     if second.is_empty() { first } else { Block::column(vec![first, Block::row(second)]) }
 }
