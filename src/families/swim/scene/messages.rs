@@ -5,7 +5,7 @@ use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
 use super::words;
-use crate::protocol::{Kind, Message, Timer};
+use crate::protocol::{Kind, Message, State, Timer};
 
 pub(super) fn face(kind: u8) -> Face {
     let (letter, tone, answer) = match kind {
@@ -18,6 +18,18 @@ pub(super) fn face(kind: u8) -> Face {
         other => ('S', Tone::Plain, other != 6),
     };
     Face { letter, tone, answer }
+}
+
+/// A PingReq's target, or else the gravest news that a message carries.
+pub(super) fn gist(message: &Message, lang: Lang) -> String {
+    if let Kind::PingReq(_, target) = message.kind {
+        return say!(lang, "ping {target} for me", "代我探测 {target}");
+    }
+    let gravest = [State::Dead, State::Suspect, State::Left, State::Alive]
+        .into_iter()
+        .find_map(|state| message.updates.iter().find(|update| update.belief.state == state));
+    let more = if message.updates.len() > 1 { ", …" } else { "" };
+    gravest.map(|it| format!("{} {}{more}", it.node, words::state(it.belief.state, lang))).unwrap_or_default()
 }
 
 pub(super) fn text(message: &Message, lang: Lang) -> String {

@@ -120,7 +120,7 @@ impl Portray for Swim {
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {
-        picture::gist(message, lang)
+        messages::gist(message, lang)
     }
 
     fn face(kind: u8) -> Face {

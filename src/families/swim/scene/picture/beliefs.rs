@@ -41,7 +41,7 @@ fn row(group: &Group, id: NodeId) -> Lane {
 /// How a belief compares with the truth.
 fn style(state: State, truth: Truth) -> (Fill, Tone) {
     match (state, truth.is_gone()) {
-        (State::Suspect, _) => (Fill::Filled, Tone::Leader),
+        (State::Suspect, _) => (Fill::Outlined, Tone::Leader),
         (State::Alive, false) => (Fill::Filled, Tone::Good),
         (State::Dead | State::Left, true) => (Fill::Filled, Tone::Absent),
         (State::Dead, false) if truth == Truth::Up => (Fill::Solid, Tone::Bad),

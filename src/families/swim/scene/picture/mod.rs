@@ -8,11 +8,10 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Lanes, Part, Picture, Symbol, Text};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, word};
 use lamplight_sim::Cluster;
 
-use super::words;
-use crate::protocol::{Detector, Kind, Message, Options, State, Swim};
+use crate::protocol::{Detector, Options, State, Swim};
 
 /// The most rows of beliefs, including the row that summarizes the others.
 const WIDE_ROWS: u16 = 8;
@@ -126,51 +125,52 @@ pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
     let (group, lang) = (Group::of(moment), moment.lang);
     let peers = Block::from(Part::Peers(peers::all(&group)));
     let (verdict, cause) = (notes::verdict(&group).block(), notes::cause(&group).block());
-    let detector = notes::bug(&group).unwrap_or_else(|| Text::new(notes::detector(&group))).block();
-    let notes = Block::column(vec![verdict, cause, detector.secondary()]);
+    let detector = notes::bug(&group)
+        .map_or_else(|| Text::new(notes::detector(&group)).block().aside(), |bug| bug.block().secondary());
+    let notes = Block::column(vec![verdict, cause.secondary(), detector]);
     let matrix = |rows: u16| beliefs::matrix(&group, rows);
     let beliefs =
         Block::column(vec![Lanes { tile_width: 64, ..matrix(WIDE_ROWS) }.block(), notes.clone().gaps(0, 2)])
             .gaps(0, 12);
     let wide = Block::row(vec![peers.clone().weight(5), beliefs.weight(6)]).gaps(24, 0);
-    let narrow = Block::column(vec![peers, matrix(NARROW_ROWS).block(), notes.gaps(0, 0)]).gaps(0, 2);
+    let beliefs = Block::column(vec![matrix(NARROW_ROWS).block(), notes.gaps(0, 0)]).gaps(0, 2);
+    let narrow = Block::wrap(320, vec![peers, beliefs]).gaps(12, 2);
     let picture = Picture::new(Block::either(wide, narrow))
-        .explain(Symbol::Tile(Fill::Solid, Tone::Bad), word!(lang, "false alarm", "误报"))
+        .explain(
+            Symbol::Tile(Fill::Solid, Tone::Bad),
+            Label::or(
+                word!(lang, "false alarm: it is healthy", "误报：它其实健康"),
+                word!(lang, "false alarm", "误报"),
+            ),
+        )
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Contender),
             Label::or(
-                word!(lang, "only slow or paused", "只是缓慢或暂停"),
-                word!(lang, "only slow", "只是慢"),
+                word!(lang, "not counted: it is slow or paused", "不计为误报：它缓慢或暂停"),
+                word!(lang, "really slow", "确实慢"),
             ),
         )
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Bad), word!(lang, "out of date", "已过时"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Bad), word!(lang, "outdated", "已过时"))
         .explain(
             Symbol::Timer,
-            Label::or(
-                word!(lang, "time to its next send or timeout", "距下次发送或超时的时间"),
-                word!(lang, "timer", "计时器"),
-            ),
+            Label::or(word!(lang, "next send or timeout", "下次发送或超时"), word!(lang, "timer", "计时器")),
         );
     match group.options.detector {
         Detector::Heartbeat => picture,
         Detector::Phi => {
             picture.explain(Symbol::Sample("φ".to_owned()), word!(lang, "suspicion level", "怀疑程度"))
         }
-        Detector::Swim | Detector::Lifeguard => picture.explain(
-            Symbol::Sample("#1".to_owned()),
-            Label::or(
-                word!(lang, "incarnation: raised to refute or rejoin", "化身编号：反驳或重新加入时提高"),
-                word!(lang, "incarnation", "化身编号"),
+        Detector::Swim | Detector::Lifeguard => picture
+            .explain(
+                Symbol::Tile(Fill::Outlined, Tone::Leader),
+                Label::or("", word!(lang, "suspect", "可疑")),
+            )
+            .explain(
+                Symbol::Sample("#1".to_owned()),
+                Label::or(
+                    word!(lang, "incarnation: version of “I am alive”", "化身编号：“我还活着”的版本"),
+                    word!(lang, "version", "版本"),
+                ),
             ),
-        ),
-    }
-}
-
-pub(super) fn gist(message: &Message, lang: Lang) -> String {
-    match (message.kind, message.updates.as_slice()) {
-        (Kind::PingReq(_, target), _) => say!(lang, "for {target}", "目标 {target}"),
-        (_, []) => String::new(),
-        (_, [update]) => format!("{} {}", update.node, words::state(update.belief.state, lang)),
-        (_, updates) => say!(lang, "{} updates", "{} 条更新", updates.len()),
     }
 }

@@ -21,6 +21,12 @@ fn note(text: String, short: String, tone: Tone) -> Text {
 }
 
 pub(super) fn verdict(group: &Group) -> Text {
+    let verdict = comparison(group);
+    // A broken rule may be violated in a way that this line does not cover.
+    if verdict.tone == Tone::Good && bug(group).is_some() { verdict.tone(Tone::Plain) } else { verdict }
+}
+
+fn comparison(group: &Group) -> Text {
     let lang = group.lang;
     let Some(subject) = group.focus() else {
         let text = say!(lang, "No node is suspected or listed as dead.", "没有节点被怀疑或被记为死亡。");
@@ -105,7 +111,17 @@ fn slow_node(group: &Group) -> Option<Text> {
     let id = group.subjects.iter().find(|subject| subject.truth == Truth::Slow)?.id;
     let node = group.cluster.node(id)?;
     let stall = duration(u64::from(node.slow_ms()) * 1_000);
+    let accuses = group.subjects.iter().any(|it| it.truth == Truth::Up && it.dead_for.contains(id));
     Some(match node.health() + 1 {
+        1 if accuses && group.options.detector.probes() => note(
+            say!(
+                lang,
+                "{id} is slow, so it misses Acks. Its peers believe its accusations when they hear them.",
+                "{id} 很慢，因此错过 Ack。其他节点听到它的指控就会相信。"
+            ),
+            say!(lang, "Slow {id} misses Acks, and spreads the blame.", "{id} 太慢而错过 Ack，并散布指控。"),
+            Tone::Bad,
+        ),
         1 => note(
             say!(
                 lang,
@@ -197,12 +213,12 @@ pub(super) fn bug(group: &Group) -> Option<Text> {
                 "Nodes never contact those that they list as dead.",
                 "节点从不联系已记为死亡的节点。"
             ),
-            word!(lang, "no retry of the dead", "不联系已判死者"),
+            word!(lang, "“dead” nodes get no pings", "不再联系被判死的节点"),
         ),
         other => (Swim::rule_text(other, lang)?, word!(lang, "a rule is broken", "违反一条规则")),
     };
-    let text = |what: &str| say!(lang, "{name}. Deliberate bug: {what}", "{name}。故意引入的缺陷：{what}");
-    Some(note(text(sentence), text(short), Tone::Bad))
+    let text = say!(lang, "{name}. Deliberate bug: {sentence}", "{name}。故意引入的缺陷：{sentence}");
+    Some(note(text, say!(lang, "Deliberate bug: {short}", "故意引入的缺陷：{short}"), Tone::Bad))
 }
 
 fn jitter(group: &Group) -> Option<Text> {
@@ -280,26 +296,23 @@ pub(super) fn detector(group: &Group) -> Label {
         Detector::Swim => "SWIM",
         Detector::Lifeguard => "Lifeguard",
     };
+    let probe = if helpers == 0 {
+        word!(lang, "nodes ping each other", "节点互相探测")
+    } else {
+        word!(lang, "nodes ping each other, directly and then via peers", "节点先直接、再经其他节点互相探测")
+    };
     match options.suspicion_periods {
         0 => Label::or(
-            say!(
-                lang,
-                "{name} without suspicion: one failed probe means dead. Helpers per probe: up to {helpers}.",
-                "{name}，没有怀疑机制：一次探测失败即判为死亡。每次探测最多请 {helpers} 个节点协助。"
-            ),
-            say!(lang, "{name}: one failed probe means dead.", "{name}：一次探测失败即判死。"),
+            say!(lang, "{name}: {probe}. No Ack means dead.", "{name}：{probe}。没有 Ack 即判为死亡。"),
+            say!(lang, "{name}: no Ack to a ping means dead.", "{name}：探测不到即判为死亡。"),
         ),
         _ => Label::or(
             say!(
                 lang,
-                "{name}: a failed probe makes a suspect, which can refute. Helpers per probe: up to {helpers}.",
-                "{name}：探测失败先记为可疑，对方有时间反驳。每次探测最多请 {helpers} 个节点协助。"
+                "{name}: {probe}. No Ack: suspect, then dead.",
+                "{name}：{probe}。没有 Ack 则先怀疑，后判死。"
             ),
-            say!(
-                lang,
-                "{name}. Helpers per probe: up to {helpers}.",
-                "{name}：每次探测最多请 {helpers} 个节点协助。"
-            ),
+            say!(lang, "{name}: no Ack means suspect, then dead.", "{name}：没有 Ack 则先怀疑，后判死。"),
         ),
     }
 }
