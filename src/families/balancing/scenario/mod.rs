@@ -59,8 +59,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The balancer n2 sends requests to three equal servers in turn. Raise the load above 30/s and watch the queues grow.",
-                        "负载均衡器 n2 把请求轮流发给三个相同的服务器。把负载调到每秒 30 个以上，看队列如何增长。"
+                        "The balancer sends requests to three equal servers in turn. Raise the load above 30/s and watch the queues grow.",
+                        "负载均衡器把请求轮流发给三个相同的服务器。把负载调到每秒 30 个以上，看队列如何增长。"
                     )
                 },
                 seed: 1,
@@ -74,8 +74,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "With weights 5, 1 and 1, n3 gets five requests in a row. For the fix, see “Smooth weighted round robin”.",
-                        "权重为 5、1、1 时，n3 连续收到五个请求。修正见“平滑加权轮询”。"
+                        "With weights 5, 1 and 1, server 1 gets five requests in a row. For the fix, see “Smooth weighted round robin”.",
+                        "权重为 5、1、1 时，服务器 1 连续收到五个请求。修正见“平滑加权轮询”。"
                     )
                 },
                 seed: 1,
@@ -87,8 +87,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "As in nginx, weights 5, 1 and 1 give n3, n3, n4, n3, n5, n3, n3.",
-                        "与 nginx 一样，权重 5、1、1 得到的顺序是 n3、n3、n4、n3、n5、n3、n3。"
+                        "As in nginx, weights 5, 1 and 1 pick the servers in the order 1, 1, 2, 1, 3, 1, 1.",
+                        "与 nginx 一样，权重 5、1、1 选出的服务器依次是 1、1、2、1、3、1、1。"
                     )
                 },
                 seed: 1,
@@ -102,8 +102,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 becomes four times slower but still gets every third request, so its queue fills. For fixes, see “Least connections” and “Peak EWMA”.",
-                        "n3 的处理时间变为四倍，却仍收到三分之一的请求，队列逐渐排满。修正见“最少连接”和“峰值 EWMA”。"
+                        "Server 1 becomes four times slower but still gets every third request, so its queue fills. For fixes, see “Least connections” and “Peak EWMA”.",
+                        "服务器 1 的处理时间变为四倍，却仍收到三分之一的请求，队列逐渐排满。修正见“最少连接”和“峰值 EWMA”。"
                     )
                 },
                 seed: 1,
@@ -115,8 +115,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "Requests stay in flight longer at the slow n3, so it gets fewer of them and its queue stays short.",
-                        "请求在变慢的 n3 上停留得更久，于是它分到的请求更少，队列一直很短。"
+                        "Requests stay in flight longer at the slow server, so it gets fewer of them and its queue stays short.",
+                        "请求在变慢的服务器上停留得更久，于是它分到的请求更少，队列一直很短。"
                     )
                 },
                 seed: 1,
@@ -128,8 +128,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The balancer remembers that n3 was slow, and sends it fewer requests than least connections does.",
-                        "负载均衡器记得 n3 很慢，发给它的请求比最少连接策略更少。"
+                        "The balancer remembers that server 1 was slow, and sends it fewer requests than least connections does.",
+                        "负载均衡器记得服务器 1 很慢，发给它的请求比最少连接策略更少。"
                     )
                 },
                 seed: 1,
@@ -171,8 +171,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 crashes, and every third request times out. For fixes, see “Health checks” and “nginx's max_fails”.",
-                        "n3 崩溃后，每三个请求就有一个超时。修正见“健康检查”和“nginx 的 max_fails”。"
+                        "Server 1 crashes, and every third request times out. For fixes, see “Health checks” and “nginx's max_fails”.",
+                        "服务器 1 崩溃后，每三个请求就有一个超时。修正见“健康检查”和“nginx 的 max_fails”。"
                     )
                 },
                 seed: 1,
@@ -184,8 +184,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "After two missed checks, the balancer stops sending requests to the crashed n3.",
-                        "连续两次检查没有响应后，负载均衡器不再向崩溃的 n3 发送请求。"
+                        "After two missed checks, the balancer stops sending requests to the crashed server.",
+                        "连续两次检查没有响应后，负载均衡器不再向崩溃的服务器发送请求。"
                     )
                 },
                 seed: 1,
@@ -197,8 +197,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "A timeout takes the crashed n3 out of rotation for 10 s, and failed attempts are retried elsewhere. No request fails.",
-                        "一次超时就让崩溃的 n3 停用 10 秒，失败的尝试改到别处重试。没有请求失败。"
+                        "A timeout takes the crashed server out of rotation for 10 s, and failed attempts are retried elsewhere. No request fails.",
+                        "一次超时就让崩溃的服务器停用 10 秒，失败的尝试改到别处重试。没有请求失败。"
                     )
                 },
                 seed: 1,
@@ -214,8 +214,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "Requests for the same key go to the same server. When the crashed n3 is marked unhealthy, only its keys move.",
-                        "同一个键的请求发往同一个服务器。崩溃的 n3 被判为不健康后，只有它的键改变去向。"
+                        "Requests for the same key go to the same server. When the crashed server is marked unhealthy, only its keys move.",
+                        "同一个键的请求发往同一个服务器。崩溃的服务器被判为不健康后，只有它的键改变去向。"
                     )
                 },
                 seed: 1,
@@ -231,8 +231,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 fails requests instantly but passes health checks. It looks idle, so least connections sends it about half of them. For the fix, see “Outlier ejection”.",
-                        "n3 立即返回错误，却能通过健康检查。它看起来总是空闲，于是最少连接把大约一半的请求发给它。修正见“异常实例摘除”。"
+                        "Server 1 fails requests instantly but passes health checks. It looks idle, so least connections sends it about half of them. For the fix, see “Outlier ejection”.",
+                        "服务器 1 立即返回错误，却能通过健康检查。它看起来总是空闲，于是最少连接把大约一半的请求发给它。修正见“异常实例摘除”。"
                     )
                 },
                 seed: 1,
@@ -244,8 +244,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "After three consecutive errors, the balancer ejects n3. Each further ejection lasts longer.",
-                        "连续三次错误后，负载均衡器摘除 n3。之后每次摘除的时间都更长。"
+                        "After three consecutive errors, the balancer ejects server 1. Each further ejection lasts longer.",
+                        "连续三次错误后，负载均衡器摘除服务器 1。之后每次摘除的时间都更长。"
                     )
                 },
                 seed: 1,
@@ -257,8 +257,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "As in Envoy by default, a passed health check ends an ejection. n3 still fails requests, so errors return every second.",
-                        "与 Envoy 的默认行为一样，通过健康检查即结束摘除。n3 仍对请求返回错误，于是错误每秒都会重现。"
+                        "As in Envoy by default, a passed health check ends an ejection. Server 1 still fails requests, so errors return every second.",
+                        "与 Envoy 的默认行为一样，通过健康检查即结束摘除。服务器 1 仍对请求返回错误，于是错误每秒都会重现。"
                     )
                 },
                 seed: 1,
@@ -277,8 +277,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 and n4 fail their checks, although they could serve. n5 gets all traffic, and requests time out. For the fix, see “The panic threshold”.",
-                        "n3 和 n4 仍能处理请求，却通不过检查。n5 承担全部流量，请求纷纷超时。修正见“恐慌阈值”。"
+                        "Servers 1 and 2 fail their checks, although they could serve. Server 3 gets all traffic, and requests time out. For the fix, see “The panic threshold”.",
+                        "服务器 1 和 2 仍能处理请求，却通不过检查。服务器 3 承担全部流量，请求纷纷超时。修正见“恐慌阈值”。"
                     )
                 },
                 seed: 1,
@@ -305,8 +305,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 restarts and is slow for 6 s. It gets a third of the traffic as soon as it passes its checks, and a queue builds. For the fix, see “Slow start”.",
-                        "n3 重启后的 6 秒内处理较慢。它一通过检查就分到三分之一的流量，队列随之堆积。修正见“慢启动”。"
+                        "Server 1 restarts and is slow for 6 s. It gets a third of the traffic as soon as it passes its checks, and a queue builds. For the fix, see “Slow start”.",
+                        "服务器 1 重启后的 6 秒内处理较慢。它一通过检查就分到三分之一的流量，队列随之堆积。修正见“慢启动”。"
                     )
                 },
                 seed: 1,
@@ -318,8 +318,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The balancer ramps up n3's traffic over 10 s, so it warms up without a long queue.",
-                        "负载均衡器在 10 秒内逐步增加 n3 的流量，它得以预热而不积压。"
+                        "The balancer ramps up server 1's traffic over 10 s, so it warms up without a long queue.",
+                        "负载均衡器在 10 秒内逐步增加服务器 1 的流量，它得以预热而不积压。"
                     )
                 },
                 seed: 1,
@@ -333,8 +333,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The servers have spare capacity, but every request that goes to n3 takes 800 ms. For the fix, see “Hedged requests”.",
-                        "服务器的容量很充裕，但发往 n3 的请求每个都要 800 ms。修正见“对冲请求”。"
+                        "The servers have spare capacity, but every request that goes to server 1 takes 800 ms. For the fix, see “Hedged requests”.",
+                        "服务器的容量很充裕，但发往服务器 1 的请求每个都要 800 ms。修正见“对冲请求”。"
                     )
                 },
                 seed: 1,
@@ -415,8 +415,8 @@ impl Presets for Balancing {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3's process stops, but its host stays up. An attempt there fails after one round trip instead of a 1 s timeout, so a retry hides the failure.",
-                        "n3 的进程停止，但主机仍在运行。发往它的尝试一个往返后就失败，不必等 1 秒超时，因此一次重试就能掩盖故障。"
+                        "Server 1's process stops, but its host stays up. An attempt there fails after one round trip instead of a 1 s timeout, so a retry hides the failure.",
+                        "服务器 1 的进程停止，但主机仍在运行。发往它的尝试一个往返后就失败，不必等 1 秒超时，因此一次重试就能掩盖故障。"
                     )
                 },
                 seed: 1,

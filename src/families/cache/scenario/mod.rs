@@ -152,8 +152,8 @@ impl Presets for Cache {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The database commits v2, but n2 crashes before it can delete v1. Leases do not help.",
-                        "数据库提交了 v2，但 n2 还没来得及删除 v1 就崩溃了。租约对此无能为力。"
+                        "The database commits v2, but app 2 crashes before it can delete v1. Leases do not help.",
+                        "数据库提交了 v2，但应用 2 还没来得及删除 v1 就崩溃了。租约对此无能为力。"
                     )
                 },
                 seed: 1,
@@ -167,8 +167,8 @@ impl Presets for Cache {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n2 crashes at the same point, but the database sends the invalidation itself, so the next read gets v2.",
-                        "n2 在同一时刻崩溃，但数据库自己发送失效通知，所以下一次读取得到 v2。"
+                        "App 2 crashes at the same point, but the database sends the invalidation itself, so the next read gets v2.",
+                        "应用 2 在同一时刻崩溃，但数据库自己发送失效通知，所以下一次读取得到 v2。"
                     )
                 },
                 seed: 1,
@@ -303,8 +303,8 @@ impl Presets for Cache {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 acknowledges v2 from memory and crashes before its flush. The next read gets v1.",
-                        "n3 只写入内存就确认了 v2，却在回写之前崩溃。下一次读取得到 v1。"
+                        "The cache acknowledges v2 from memory and crashes before its flush. The next read gets v1.",
+                        "缓存只写入内存就确认了 v2，却在回写之前崩溃。下一次读取得到 v1。"
                     )
                 },
                 seed: 1,
@@ -318,8 +318,8 @@ impl Presets for Cache {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 acknowledges v2 only after the commit. The write takes longer, and the crash loses nothing.",
-                        "n3 在提交之后才确认 v2。写入更慢，但崩溃不会丢失任何数据。"
+                        "The cache acknowledges v2 only after the commit. The write takes longer, and the crash loses nothing.",
+                        "缓存在提交之后才确认 v2。写入更慢，但崩溃不会丢失任何数据。"
                     )
                 },
                 seed: 1,
@@ -361,8 +361,8 @@ impl Presets for Cache {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3's process stops, but its host stays up. Each get fails after one round trip instead of a 500 ms timeout, and the read goes to the database.",
-                        "n3 的进程停止，但主机仍在运行。每次 get 一个往返后就失败，不必等 500 ms 超时，读取随即转向数据库。"
+                        "The cache's process stops, but its host stays up. Each get fails after one round trip instead of a 500 ms timeout, and the read goes to the database.",
+                        "缓存的进程停止，但主机仍在运行。每次 get 一个往返后就失败，不必等 500 ms 超时，读取随即转向数据库。"
                     )
                 },
                 seed: 1,

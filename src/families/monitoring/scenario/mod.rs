@@ -55,8 +55,8 @@ impl Presets for Monitoring {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n5 restarts, and its counter starts again at 0. Subtracting the old value gives a negative rate. For the fix, see “rate() survives a counter reset”.",
-                        "n5 重启，计数器从 0 重新开始。用新值减去旧值得到负的速率。修正见“rate() 能应对计数器重置”。"
+                        "Server 1 restarts, and its counter starts again at 0. Subtracting the old value gives a negative rate. For the fix, see “rate() survives a counter reset”.",
+                        "服务器 1 重启，计数器从 0 重新开始。用新值减去旧值得到负的速率。修正见“rate() 能应对计数器重置”。"
                     )
                 },
                 seed: 1,
@@ -70,8 +70,8 @@ impl Presets for Monitoring {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n5's counter falls after its restart. rate() treats the fall as a reset, so the graph stays close to the real traffic.",
-                        "n5 重启后计数器变小。rate() 把它视为重置，因此曲线仍接近实际流量。"
+                        "Server 1's counter falls after its restart. rate() treats the fall as a reset, so the graph stays close to the real traffic.",
+                        "服务器 1 重启后计数器变小。rate() 把它视为重置，因此曲线仍接近实际流量。"
                     )
                 },
                 seed: 1,
@@ -229,8 +229,8 @@ impl Presets for Monitoring {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The index is down, so lines pile up in each shipper's memory. Then n5 crashes, and its lines are gone. For the fix, see “A buffer on disk survives the crash”.",
-                        "索引宕机，日志堆积在各采集器的内存中。随后 n5 崩溃，它的日志全部丢失。修正见“磁盘缓冲区不怕崩溃”。"
+                        "The index is down, so lines pile up in each shipper's memory. Then server 1 crashes, and its lines are gone. For the fix, see “A buffer on disk survives the crash”.",
+                        "索引宕机，日志堆积在各采集器的内存中。随后服务器 1 崩溃，它的日志全部丢失。修正见“磁盘缓冲区不怕崩溃”。"
                     )
                 },
                 seed: 1,
@@ -244,8 +244,8 @@ impl Presets for Monitoring {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n5 recovers its buffered lines from disk. Once the index is back, it receives all of them.",
-                        "n5 从磁盘恢复缓冲的日志。索引恢复后，这些日志全部送达。"
+                        "Server 1 recovers its buffered lines from disk. Once the index is back, it receives all of them.",
+                        "服务器 1 从磁盘恢复缓冲的日志。索引恢复后，这些日志全部送达。"
                     )
                 },
                 seed: 1,
@@ -257,8 +257,8 @@ impl Presets for Monitoring {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The index's acknowledgments to n5 are lost, so n5 resends. A search then finds one request several times. For the fix, see “Document IDs make retries harmless”.",
-                        "索引发给 n5 的确认丢失，n5 于是重发。之后搜索一个请求会得到多条结果。修正见“文档 ID 让重试无害”。"
+                        "The index's acknowledgments to server 1 are lost, so server 1 resends. A search then finds one request several times. For the fix, see “Document IDs make retries harmless”.",
+                        "索引发给服务器 1 的确认丢失，服务器 1 于是重发。之后搜索一个请求会得到多条结果。修正见“文档 ID 让重试无害”。"
                     )
                 },
                 seed: 1,
@@ -287,8 +287,8 @@ impl Presets for Monitoring {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n5 slows down at 3 s, its queue fills, and it rejects requests with status 503. Every scrape still succeeds. The rule divides the rate of 5xx responses by the rate of all responses, and fires above 5%.",
-                        "n5 在 3 s 时变慢，队列排满后以状态码 503 拒绝请求，但每次抓取仍然成功。规则用 5xx 响应的速率除以全部响应的速率，超过 5% 时触发。"
+                        "Server 1 slows down at 3 s, its queue fills, and it rejects requests with status 503. Every scrape still succeeds. The rule divides the rate of 5xx responses by the rate of all responses, and fires above 5%.",
+                        "服务器 1 在 3 s 时变慢，队列排满后以状态码 503 拒绝请求，但每次抓取仍然成功。规则用 5xx 响应的速率除以全部响应的速率，超过 5% 时触发。"
                     )
                 },
                 seed: 1,
