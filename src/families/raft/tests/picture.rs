@@ -37,5 +37,13 @@ fn joint_consensus_shows_both_majorities() {
 
 #[test]
 fn a_stale_read_is_shown_with_its_cause() {
-    assert_states("raft/stale-read-broken", &["a = “old”", "Deliberate bug: reads skip the leader check"]);
+    assert_states(
+        "raft/stale-read-broken",
+        &["a = “old”", "“new” in entry 4", "Deliberate bug: reads skip the leader check"],
+    );
+}
+
+#[test]
+fn a_blocked_change_of_voters_names_the_majority_that_it_lacks() {
+    assert_states("raft/figure-10", &["It needs 2 old voters (n1 n2 n3), and reaches 1"]);
 }

@@ -27,7 +27,8 @@ pub(super) fn column(now: &Situation<'_>, is_wide: bool) -> Block {
     let mut cards: Vec<Card> = clients.iter().take(shown).map(|client| card(now, client, is_wide)).collect();
     if let more @ 1.. = clients.len() - shown {
         let title = Label::or(say!(lang, "{more} more clients", "另 {more} 个客户端"), format!("+{more}"));
-        cards.push(Card::new(clients.iter().skip(shown).map(|client| Address::Client(client.id)), title));
+        let card = Card::new(clients.iter().skip(shown).map(|client| Address::Client(client.id)), title);
+        cards.push(if is_wide { card } else { card.status(say!(lang, "more", "客户端"), Tone::Plain) });
     }
     Block::column(cards.into_iter().map(|card| card.style(CardStyle::Supporting).block()).collect())
 }
@@ -64,10 +65,19 @@ fn card(now: &Situation<'_>, client: &Client<Server>, is_wide: bool) -> Card {
     Card { title: say!(lang, "client {id}", "客户端 {id}").into(), ..card }.with(Text::new(text).lines(3))
 }
 
-/// Quotes a written value, which could otherwise read as English.
+/// Quotes a written value, which could otherwise read as English. A generated value means nothing, so it is left out.
 pub(super) fn command_text(command: &Command) -> String {
     match command {
+        Command::Put { key, value } if is_generated(value) => format!("put {key}"),
         Command::Put { key, value } => format!("put {key} = “{value}”"),
+        Command::CompareAndSet { key, value, .. } if is_generated(value) => format!("update {key}"),
+        Command::CompareAndSet { key, value, .. } => format!("update {key} to “{value}”"),
         _ => key_value::command_text(command),
     }
+}
+
+/// Whether a value has the form that [`Command::random`] gives it, such as `c1.8500`.
+fn is_generated(value: &str) -> bool {
+    let numbers = value.strip_prefix('c').and_then(|rest| rest.split_once('.'));
+    numbers.is_some_and(|(client, random)| client.parse::<u16>().is_ok() && random.parse::<u16>().is_ok())
 }

@@ -8,6 +8,12 @@ use crate::group::{Message, MessageOf};
 
 pub(crate) fn gist(message: &Message<Store>, lang: Lang) -> String {
     match message {
+        MessageOf::PreVote { term, last_log_index, .. }
+        | MessageOf::RequestVote { term, last_log_index, .. }
+            if *last_log_index > 0 =>
+        {
+            say!(lang, "term {term}, last entry {last_log_index}", "任期 {term}，末条目 {last_log_index}")
+        }
         MessageOf::PreVoteResponse { vote_granted, .. }
         | MessageOf::RequestVoteResponse { vote_granted, .. } => {
             if *vote_granted {
@@ -25,11 +31,15 @@ pub(crate) fn gist(message: &Message<Store>, lang: Lang) -> String {
         }
         MessageOf::AppendEntriesResponse { result, .. } => match result {
             AppendResult::Matched { match_index: 0 } => say!(lang, "term {}", "任期 {}", message.term()),
-            AppendResult::Matched { match_index } => say!(lang, "has {match_index}", "已有 {match_index}"),
+            AppendResult::Matched { match_index } => {
+                say!(lang, "has entry {match_index}", "已有条目 {match_index}")
+            }
             AppendResult::OldTerm => say!(lang, "stale term", "任期过时"),
             AppendResult::Rejected { .. } => say!(lang, "mismatch", "不匹配"),
         },
-        MessageOf::InstallSnapshot(install) => say!(lang, "up to {}", "至 {}", install.last_included_index),
+        MessageOf::InstallSnapshot(install) => {
+            say!(lang, "up to entry {}", "至条目 {}", install.last_included_index)
+        }
         MessageOf::InstallSnapshotResponse { installed: true, .. } => say!(lang, "installed", "已安装"),
         MessageOf::InstallSnapshotResponse { bytes_received, .. } => {
             say!(lang, "{bytes_received} bytes", "{bytes_received} 字节")

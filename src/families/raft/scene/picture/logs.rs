@@ -9,13 +9,16 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::situation::{Situation, needs_snapshot};
-use super::window::{COLUMNS, Window};
+use super::window::Window;
 use crate::Server;
 use crate::group::{Index, Term};
 use crate::scene::entry_hint;
 
 const WIDE_ROWS_MAX: usize = 7;
 const NARROW_ROWS_MAX: usize = 5;
+const COLUMNS: u64 = 8;
+/// Larger clusters have room for the logs of the paper's Figure 7.
+const LARGE_CLUSTER_COLUMNS: u64 = 12;
 
 pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Lanes {
     let lang = now.lang;
@@ -24,20 +27,22 @@ pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Lanes {
     let longest = ends.clone().max().unwrap_or(0);
     // The subject's last entry stays in view even if another log is much longer.
     let focus = now.subject.map_or(longest, |node| node.log().last_index());
-    let last = longest.min(focus + COLUMNS / 2).max(COLUMNS);
-    let window = Window::ending_at(last, ends.filter(|end| *end > 0).min());
+    let columns =
+        if now.moment.node_ids().count() > NARROW_ROWS_MAX { LARGE_CLUSTER_COLUMNS } else { COLUMNS };
+    let last = longest.min(focus + columns / 2).max(columns);
+    let window = Window::ending_at(last, columns, ends.filter(|end| *end > 0).min());
     let mut rows: Vec<Lane> = shown.iter().map(|id| lane(now, *id, &window)).collect();
     if !others.is_empty() {
         rows.push(summary(now, &others));
     }
     Lanes {
         title: Label::default(),
-        axis: word!(lang, "Raft log", "Raft 日志").into(),
+        axis: word!(lang, "log index", "日志索引").into(),
         columns: window.headers(),
         focus: Some(window.columns_through(longest.min(focus + 2)).saturating_sub(1)),
         rows,
         machines: false,
-        name_width: 64,
+        name_width: 60,
         tile_width: (7 * last.to_string().len() as u16 + 6).max(24),
         note_width: 150,
         lines: Some(lines(now, &window)),
@@ -172,7 +177,7 @@ fn against_leader(now: &Situation<'_>, node: &Server, leader: &Server) -> (Strin
     let behind = leader.log().last_index().saturating_sub(last);
     if node.is_leader() && node.configuration().is_joint() {
         let index = node.configuration_index();
-        return (say!(lang, "entry {index}: new voters", "条目 {index}：成员变更"), Tone::Contender);
+        return (say!(lang, "entry {index} changes voters", "条目 {index}：成员变更"), Tone::Contender);
     }
     if conflicts(now, last, term) && last > 0 {
         return (say!(lang, "conflicts with {}", "与 {} 冲突", leader.id()), Tone::Bad);
@@ -205,11 +210,12 @@ fn against_candidate(now: &Situation<'_>, node: &Server, candidate: &Server) -> 
         (_, Ordering::Equal) => word!(lang, "equal", "相同"),
     };
     let votes = candidate.votes().unwrap_or_default();
+    let refused = votes.refused.union(now.refusing(candidate));
     if votes.granted.contains(node.id()) {
-        (say!(lang, "{log}: granted", "{log}：同意"), Tone::Plain)
-    } else if votes.refused.contains(node.id()) && end(node) > end(candidate) {
-        (say!(lang, "{log}: refused", "{log}：拒绝"), Tone::Bad)
+        (say!(lang, "{log} log: granted", "日志{log}：同意"), Tone::Plain)
+    } else if refused.contains(node.id()) && end(node) > end(candidate) {
+        (say!(lang, "{log} log: refused", "日志{log}：拒绝"), Tone::Bad)
     } else {
-        (log.to_owned(), Tone::Plain)
+        (say!(lang, "{log} log", "日志{log}"), Tone::Plain)
     }
 }

@@ -21,6 +21,8 @@ use crate::Server;
 
 /// With snapshots at least this frequent, the key explains their tiles. Otherwise only the line in the logs does.
 const FREQUENT_SNAPSHOT_ENTRIES: u32 = 100;
+/// On a widget with room for two such columns, the logs are beside the ring instead of below it.
+const NARROW_COLUMN_WIDTH: u16 = 310;
 
 pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     let (now, lang) = (&Situation::of(moment), moment.lang);
@@ -35,11 +37,13 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     let machines = Block::row(vec![clients::column(now, true).width(120), ring.clone().weight(5)]);
     let state = Block::column(vec![notes.clone(), tallies.clone(), logs::lanes(now, true).block()]);
     let wide = Block::row(vec![machines, state]).gaps(24, 8);
-    let mut narrow = vec![Block::row(vec![clients::column(now, false).width(64), ring]).gaps(4, 8), notes];
+    let machines = Block::row(vec![clients::column(now, false).width(56), ring]).gaps(4, 8);
+    let mut state = vec![notes.secondary()];
     // With both the bug and the tallies, a phone's log tiles are too low to show their terms.
-    narrow.extend((!has_bug).then(|| tallies.aside()));
-    narrow.push(logs::lanes(now, false).block());
-    let narrow = Block::column(narrow).gaps(8, 4);
+    state.extend((!has_bug).then(|| tallies.aside()));
+    state.push(logs::lanes(now, false).block());
+    let narrow =
+        Block::wrap(NARROW_COLUMN_WIDTH, vec![machines, Block::column(state).gaps(8, 4)]).gaps(16, 4);
 
     let unknown = Label::or(
         say!(lang, "not known to be committed", "尚不知是否已提交"),
@@ -51,15 +55,8 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
             Label::or(word!(lang, "time to timeout", "距超时的时间"), word!(lang, "timer", "计时器")),
         )
         .explain(
-            Symbol::Sample("2".to_owned()),
-            Label::or(word!(lang, "the entry's term", "条目的任期"), word!(lang, "term", "任期")),
-        )
-        .explain(
             Symbol::Tile(Fill::Filled, Tone::Era(1)),
-            Label::or(
-                word!(lang, "committed; color: term", "已提交；颜色：任期"),
-                word!(lang, "committed", "已提交"),
-            ),
+            word!(lang, "committed; number: term", "已提交；数字：任期"),
         )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), unknown)
         .explain(

@@ -78,13 +78,12 @@ fn tag(now: &Situation<'_>, node: &Server) -> Option<(String, Tone)> {
             Tone::Member,
         ));
     }
-    let subject = now.subject?;
-    if subject.votes().is_some_and(|votes| votes.refused.contains(id)) {
-        return Some((say!(lang, "refused {}", "拒绝了 {}", subject.id()), Tone::Bad));
+    let candidate = now.subject?;
+    if candidate.votes()?.refused.union(now.refusing(candidate)).contains(id) {
+        return Some((say!(lang, "refused {}", "拒绝了 {}", candidate.id()), Tone::Plain));
     }
-    // Votes matter until the winner has committed an entry.
-    let is_election = !subject.is_ready() && subject.role() != Role::PreCandidate;
-    let choice = node.voted_for().filter(|_| is_election && node.term() == subject.term())?;
+    let is_in_election = candidate.role() == Role::Candidate && node.term() == candidate.term();
+    let choice = node.voted_for().filter(|_| is_in_election)?;
     let text = if choice == id {
         say!(lang, "voted for itself", "投给了自己")
     } else {

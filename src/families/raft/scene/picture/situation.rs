@@ -1,12 +1,13 @@
 //! The nodes that the picture is about, and what its parts ask about the others.
 
+use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::{Lang, word};
 use lamplight_sim::Address;
 
 use crate::Server;
-use crate::group::{Index, Role, Term};
+use crate::group::{Index, Message, MessageOf, Role, Term};
 
 /// How many of the latest committed entries a leader's log is checked for.
 const COMMITS_CHECKED: u64 = 32;
@@ -65,6 +66,22 @@ impl<'a> Situation<'a> {
         } else {
             None
         }
+    }
+
+    /// The senders of the matching messages in flight to this node.
+    pub(super) fn senders(&self, receiver: NodeId, matches: impl Fn(&Message<Store>) -> bool) -> NodeSet {
+        let messages = self.moment.in_flight().filter(|(_, to, message)| *to == receiver && matches(message));
+        messages.map(|(from, ..)| from).collect()
+    }
+
+    /// The nodes whose refusal is in flight to a candidate.
+    pub(super) fn refusing(&self, candidate: &Server) -> NodeSet {
+        self.senders(candidate.id(), |message| match message {
+            MessageOf::RequestVoteResponse { term, vote_granted: false } => {
+                candidate.role() == Role::Candidate && *term >= candidate.term()
+            }
+            _ => false,
+        })
     }
 
     /// An entry that was committed in an earlier term and is not in the leader's log, against Leader Completeness.

@@ -1,6 +1,5 @@
 //! What a candidate or leader counts toward a majority.
 
-use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Label, Tally, Vote, VoteState};
@@ -11,7 +10,7 @@ use super::situation::{Situation, holders};
 use crate::Server;
 use crate::group::message::AppendResult;
 use crate::group::quorum::majority;
-use crate::group::{LogPayload, Message, MessageOf, PayloadRef, Role};
+use crate::group::{LogPayload, MessageOf, PayloadRef, Role};
 use crate::scene::payload_text;
 
 /// One question to the voters, with their responses so far.
@@ -25,6 +24,8 @@ struct Count {
     yes_note: &'static str,
     /// The nodes whose response is in flight.
     responding: NodeSet,
+    /// Those of them that refuse.
+    refusing: NodeSet,
     /// Whether the asker no longer waits for responses.
     is_over: bool,
 }
@@ -43,8 +44,10 @@ pub(super) fn all(now: &Situation<'_>) -> Vec<Block> {
 fn joint(now: &Situation<'_>, node: &Server) -> Vec<Tally> {
     let (lang, configuration, count) = (now.lang, node.configuration(), count(now, node));
     let what = count.title.short.as_deref().unwrap_or(&count.title.text);
-    let old = Label::or(say!(lang, "{what}: old voters", "{what}：旧配置"), word!(lang, "Old", "旧配置"));
-    let new = Label::or(say!(lang, "{what}: new voters", "{what}：新配置"), word!(lang, "New", "新配置"));
+    let old =
+        Label::or(say!(lang, "{what}: old voters", "{what}：旧配置"), word!(lang, "Old voters", "旧配置"));
+    let new =
+        Label::or(say!(lang, "{what}: new voters", "{what}：新配置"), word!(lang, "New voters", "新配置"));
     vec![
         Tally { title: old, ..tally(now, &count, configuration.old_voters) },
         Tally { title: new, ..tally(now, &count, configuration.voters) },
@@ -77,6 +80,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
         no: NodeSet::EMPTY,
         yes_note: word!(lang, "stored", "已保存"),
         responding: NodeSet::EMPTY,
+        refusing: now.refusing(node),
         is_over: false,
     };
     let last = node.log().last_index();
@@ -96,7 +100,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
         };
         (count.tone, count.yes, count.no) = (Tone::Contender, votes.granted, votes.refused);
         count.yes_note = word!(lang, "granted", "同意");
-        count.responding = senders(now, asker, |message| match message {
+        count.responding = now.senders(asker, |message| match message {
             MessageOf::PreVoteResponse { .. } => is_pre_vote,
             MessageOf::RequestVoteResponse { term: theirs, .. } => !is_pre_vote && *theirs >= term,
             _ => false,
@@ -109,8 +113,14 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
                 .is_some_and(|voter| voter.term() == term && voter.voted_for() == Some(asker))
         };
         (count.title, count.tone, count.is_over) = (votes_title, Tone::Contender, true);
-        (count.yes, count.yes_note) =
-            (now.moment.node_ids().filter(voted).collect(), word!(lang, "granted", "同意"));
+        count.responding = now.senders(asker, |message| {
+            matches!(message, MessageOf::RequestVoteResponse { term: theirs, .. } if *theirs == term)
+        });
+        let voters: NodeSet = now.moment.node_ids().filter(voted).collect();
+        // A reply in flight can also be the duplicate of one that was counted.
+        let counted =
+            Some(voters.without(count.responding)).filter(|yes| node.configuration().is_quorum(*yes));
+        (count.yes, count.yes_note) = (counted.unwrap_or(voters), word!(lang, "granted", "同意"));
     } else if let Some(acknowledged) = node.read_acknowledgements().filter(|_| node.commit_index() == last) {
         count.title = Label::or(
             say!(lang, "Read: is {asker} still leader?", "读请求：{asker} 仍是领导者吗？"),
@@ -118,20 +128,26 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
         );
         (count.yes, count.yes_note) = (acknowledged, word!(lang, "confirmed", "已确认"));
         count.responding =
-            senders(now, asker, |message| matches!(message, MessageOf::AppendEntriesResponse { .. }));
+            now.senders(asker, |message| matches!(message, MessageOf::AppendEntriesResponse { .. }));
     } else {
+        // Nothing after a joint configuration can commit before it does.
+        let is_changing = node.configuration().is_joint() && node.configuration_index() > node.commit_index();
+        let last = if is_changing { node.configuration_index() } else { last };
         let short = say!(lang, "{asker}'s entry {last}", "{asker} 的条目 {last}");
         count.title = match node.log().get(last).map(|entry| match entry.payload.view() {
             PayloadRef::Command(_, command) => command_text(command),
             _ => payload_text(&entry.payload, lang),
         }) {
+            _ if now.is_deposed(node) => {
+                Label::or(say!(lang, "Old leader {short}", "旧领导者 {short}"), short)
+            }
             Some(payload) => {
                 Label::or(say!(lang, "Copies of {short} ({payload})", "{short}（{payload}）的副本"), short)
             }
             None => short.into(),
         };
         count.yes = holders(node, last);
-        count.responding = senders(now, asker, |message| match message {
+        count.responding = now.senders(asker, |message| match message {
             MessageOf::AppendEntriesResponse { result: AppendResult::Matched { match_index }, .. } => {
                 *match_index >= last
             }
@@ -141,24 +157,20 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     count
 }
 
-/// The senders of the matching messages in flight to this node.
-fn senders(now: &Situation<'_>, receiver: NodeId, matches: impl Fn(&Message<Store>) -> bool) -> NodeSet {
-    let messages = now.moment.in_flight().filter(|(_, to, message)| *to == receiver && matches(message));
-    messages.map(|(from, ..)| from).collect()
-}
-
 fn tally(now: &Situation<'_>, count: &Count, voters: NodeSet) -> Tally {
     let lang = now.lang;
-    let no_link = say!(lang, "no link to {}", "与 {} 不通", count.asker);
     let vote = |id: NodeId| {
         let (state, note) = match now.obstacle(count.asker, id) {
+            _ if count.yes.contains(id) && id == count.asker => {
+                (VoteState::Yes, word!(lang, "itself", "自己"))
+            }
             _ if count.yes.contains(id) => (VoteState::Yes, count.yes_note),
             _ if count.no.contains(id) => (VoteState::No, word!(lang, "refused", "拒绝")),
-            Some(_) if now.is_cut(count.asker, id) && !now.is_down(id) => {
-                (VoteState::Silent, no_link.as_str())
-            }
             Some(obstacle) => (VoteState::Silent, obstacle),
-            None if count.is_over => (VoteState::Silent, ""),
+            None if count.refusing.contains(id) => {
+                (VoteState::Silent, word!(lang, "refusal in flight", "拒绝在途"))
+            }
+            None if count.is_over && !count.responding.contains(id) => (VoteState::Silent, ""),
             None if id == count.asker => (VoteState::Pending, word!(lang, "writing to disk", "正在写盘")),
             None if count.responding.contains(id) => {
                 (VoteState::Pending, word!(lang, "reply in flight", "响应在途"))

@@ -4,7 +4,7 @@ use lamplight_protocol::key_value::{Command, Outcome};
 use lamplight_protocol::{ClientId, NodeSet, RequestId};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::Label;
-use lamplight_scene::say;
+use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 use lamplight_sim::step::{Body, Event};
 
@@ -17,8 +17,8 @@ use crate::scene::membership::names;
 
 type Verdict = (String, Tone);
 
-/// How many of the latest entries are searched for an earlier attempt of the last one.
-const RETRIES_SEARCHED: u64 = 12;
+/// How many of the latest entries are searched for a command.
+const ENTRIES_SEARCHED: u64 = 12;
 /// A follower that lacks more committed entries than this is worth a note.
 const FAR_BEHIND_ENTRIES: u64 = 8;
 
@@ -36,9 +36,12 @@ pub(super) fn of(now: &Situation<'_>) -> (Label, Tone) {
     let labeled = |(text, tone): Verdict| (Label::from(text), tone);
     let Some(leader) = now.leader() else { return labeled(election(now)) };
     let harm = lost_entry(now, leader).or_else(|| stale_read(now, leader)).or_else(|| no_quorum(now, leader));
-    harm.map(labeled)
+    let (label, tone) = harm
+        .map(labeled)
         .or_else(|| blocked_change(now, leader))
-        .unwrap_or_else(|| labeled(progress(now, leader)))
+        .unwrap_or_else(|| labeled(progress(now, leader)));
+    // With a rule broken, a healthy moment can follow a violation.
+    (label, if tone == Tone::Good && now.moment.options().break_rules.any() { Tone::Plain } else { tone })
 }
 
 fn progress(now: &Situation<'_>, leader: &Server) -> Verdict {
@@ -57,17 +60,24 @@ fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)>
     {
         return None;
     }
-    let (lang, id, old, voters) = (now.lang, leader.id(), old.id(), leader.configuration().voters);
-    let (needed, count, names) = (majority(voters.len()), voters.len(), few(now, voters));
+    let (lang, joint, reached) = (now.lang, old.configuration(), reachable(now, old));
+    let count = |voters: NodeSet| voters.len() - voters.without(reached).len();
+    let (which, voters) = if usize::from(count(joint.old_voters)) < majority(joint.old_voters.len()) {
+        (word!(lang, "old", "旧"), joint.old_voters)
+    } else {
+        (word!(lang, "new", "新"), joint.voters)
+    };
+    let (id, old, reached, needed) = (leader.id(), old.id(), count(voters), majority(voters.len()));
+    let (voters, own) = (few(now, voters), few(now, leader.configuration().voters));
     let text = say!(
         lang,
-        "Safe: {old} is changing the voters, and cannot commit without both majorities. {id}'s log has {count} voters ({names}), so it needs {needed}.",
-        "安全：{old} 正在变更成员，缺少任一多数派就无法提交。{id} 的日志中有 {count} 个投票成员（{names}），因此它需要 {needed} 个。"
+        "Safe: to commit its change of voters, {old} needs {needed} of the {which} voters ({voters}), but reaches {reached}. {id} leads with the voters in its own log ({own}).",
+        "安全：{old} 提交成员变更需要{which}配置（{voters}）中的 {needed} 个，但只连通 {reached} 个。{id} 按自己日志中的配置（{own}）领导。"
     );
     let short = say!(
         lang,
-        "Safe: {old}'s change of voters cannot commit. {id} needs {needed} of its {count} voters.",
-        "安全：{old} 的成员变更无法提交。{id} 需要其 {count} 个投票成员中的 {needed} 个。"
+        "Safe: {old} cannot commit. It needs {needed} {which} voters ({voters}), and reaches {reached}.",
+        "安全：{old} 无法提交。它需要{which}配置（{voters}）中的 {needed} 个，只连通 {reached} 个。"
     );
     Some((Label::or(text, short), Tone::Good))
 }
@@ -176,6 +186,9 @@ fn stale_read(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
         {
             return None;
         }
+        let written = last_write(leader, key)
+            .map(|index| say!(now.lang, " in entry {index}", "（条目 {index}）"))
+            .unwrap_or_default();
         let show = |value: Option<&str>| {
             value.map_or_else(|| "–".to_owned(), |value| format!("“{}”", shorten(value, 5)))
         };
@@ -183,16 +196,29 @@ fn stale_read(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
         let (old, leader, client) = (old.id(), leader.id(), client.id);
         let text = say!(
             now.lang,
-            "Stale read: {old} sends {key} = {value} to {client}, but {leader} committed {key} = {current}.",
-            "陈旧读：{old} 告诉 {client} {key} = {value}，但 {leader} 已提交 {key} = {current}。"
+            "Stale read: {old} sends {key} = {value} to {client}, but {leader} committed {current}{written}.",
+            "陈旧读：{old} 告诉 {client} {key} = {value}，但 {leader} 已提交 {current}{written}。"
         );
         Some((text, Tone::Bad))
     })
 }
 
+/// The entry that gave a key its value, if it is a recent put.
+fn last_write(node: &Server, key: &str) -> Option<Index> {
+    let applied = node.applied_index();
+    (applied.saturating_sub(ENTRIES_SEARCHED)..=applied).rev().find(|index| {
+        let Some(entry) = node.log().get(*index) else { return false };
+        matches!(entry.payload.view(), PayloadRef::Command(_, Command::Put { key: written, value })
+            if **written == *key && node.store().get(key).as_ref() == Some(value))
+    })
+}
+
+fn reachable(now: &Situation<'_>, node: &Server) -> NodeSet {
+    now.moment.node_ids().filter(|id| *id == node.id() || now.obstacle(node.id(), *id).is_none()).collect()
+}
+
 fn reaches_quorum(now: &Situation<'_>, node: &Server) -> bool {
-    let is_reachable = |id: &_| *id == node.id() || now.obstacle(node.id(), *id).is_none();
-    node.configuration().is_quorum(now.moment.node_ids().filter(is_reachable).collect())
+    node.configuration().is_quorum(reachable(now, node))
 }
 
 fn no_quorum(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
@@ -349,7 +375,7 @@ fn origin(node: &Server, index: Index) -> Option<(ClientId, RequestId)> {
 fn retry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let (lang, last) = (now.lang, leader.applied_index());
     let request @ (client, _) = origin(leader, last)?;
-    let first = (last.saturating_sub(RETRIES_SEARCHED)..last)
+    let first = (last.saturating_sub(ENTRIES_SEARCHED)..last)
         .find(|index| origin(leader, *index) == Some(request))?;
     Some(if now.moment.options().break_rules.ignore_sessions {
         let text = say!(

@@ -4,8 +4,6 @@ use lamplight_scene::picture::{Fill, Tile};
 
 use crate::group::Index;
 
-pub(super) const COLUMNS: u64 = 12;
-
 /// The latest indexes. If a log ends before them, the first column is its end, and the second stands for those between.
 pub(super) struct Window {
     indexes: Vec<Index>,
@@ -14,8 +12,8 @@ pub(super) struct Window {
 }
 
 impl Window {
-    pub(super) fn ending_at(last: Index, shortest_end: Option<Index>) -> Window {
-        let first = (last + 1).saturating_sub(COLUMNS);
+    pub(super) fn ending_at(last: Index, columns: u64, shortest_end: Option<Index>) -> Window {
+        let first = (last + 1).saturating_sub(columns);
         let straggler = shortest_end.filter(|end| *end < first);
         let indexes = std::iter::once(straggler.unwrap_or(first)).chain(first + 1..=last).collect();
         Window { indexes, fold: straggler.map(|_| first + 1) }
