@@ -19,7 +19,7 @@ fn assert_shows<P: Portray>(id: &str, facts: &[&str]) {
 fn a_proposer_is_shown_to_adopt_a_reported_value() {
     assert_shows::<Synod>(
         "paxos/survivor",
-        &["Paxos chose “tea”", "had “tea”", "n2 proposed “tea” again, as in 1.n1"],
+        &["Paxos chose “tea”", "had: tea", "n2 proposed “tea” again, as in 1.n1"],
     );
 }
 
@@ -38,6 +38,11 @@ fn a_violation_is_shown_with_its_cause() {
 
 #[test]
 fn a_new_leader_is_shown_to_fill_a_gap_and_keep_a_reported_value() {
-    let facts = ["Slot 3: no promise reported a value", "Slot 4: a promise reported d=4", "saving to disk"];
+    let facts = [
+        "Slot 3: no promise reported a value",
+        "Slot 4: a promise reported d=4",
+        "in place of c=3",
+        "saving to disk",
+    ];
     assert_shows::<MultiPaxos>("multi-paxos/gap", &facts);
 }

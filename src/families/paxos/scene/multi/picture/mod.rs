@@ -8,14 +8,13 @@ use std::ops::RangeInclusive;
 
 use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Lanes, Picture, Symbol};
+use lamplight_scene::picture::{Block, Label, Picture};
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::multi::{Leading, Message, MultiPaxos, Role, Rule, Slot, Value};
+use crate::protocol::multi::{BreakRules, Leading, Message, MultiPaxos, Role, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::{ballot_key, beside_clients, bug_note, clients, clipped};
+use crate::scene::picture::{beside_clients, bug_note, clients, clipped, in_one_color, with_key};
 
 const WIDE_SLOTS: u64 = 6;
 const NARROW_SLOTS: u64 = 4;
@@ -114,38 +113,41 @@ fn short_text(value: &Value, lang: Lang) -> String {
     }
 }
 
+/// The shorter form leaves room for the ballot in a narrow tile.
+fn tile_text(value: &Value, lang: Lang) -> Label {
+    let text = short_text(value, lang);
+    match value {
+        Value::Command(command) => match &command.command {
+            Command::Delete { key } => Label::or(text, clipped(&format!("del {key}"))),
+            Command::CompareAndSet { key, .. } => Label::or(text, clipped(&format!("set {key}"))),
+            _ => text.into(),
+        },
+        Value::NoOp => text.into(),
+    }
+}
+
 pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
     let (log, lang) = (Log::of(moment), moment.lang);
-    let rules = moment.options().break_rules;
-    let is_broken = |index| {
-        let mut with_it = rules;
-        with_it.break_rule(index);
-        with_it == rules
-    };
-    let bug = bug_note::<MultiPaxos>(Rule::NAMES, is_broken, lang);
+    let bug = bug_note::<MultiPaxos, _>(moment.options().break_rules, BreakRules::break_rule, lang);
     let part = |slots: u64| {
-        let lanes = Lanes { note_width: 150, ..nodes::lanes(&log, log.window(slots)) };
-        let [first, second] = notes::of(&log, log.window(slots));
-        (lanes.block(), [first, bug.clone().unwrap_or(second)])
+        let window = log.window(slots);
+        let [first, second] = notes::of(&log, window.clone());
+        let rows = nodes::lanes(&log, window.clone());
+        (rows, nodes::chosen(&log, window).block(), [first, bug.clone().unwrap_or(second)])
     };
-    let (lanes, notes) = part(WIDE_SLOTS);
+    let (lanes, chosen, notes) = part(WIDE_SLOTS);
     let mut panel = vec![tallies::phase_1(&log).block(), tallies::phase_2(&log).block()];
     panel.extend(notes.map(|note| note.text().lines(3).block()));
-    let nodes = beside_clients(clients(moment.cluster, command_text, lang), lanes);
+    let slots = Block::column(vec![lanes.block(), chosen]).gaps(0, 0);
+    let sent = |command: &Command| say!(lang, "sent {}", "已发送 {}", command_text(command));
+    let nodes = beside_clients(clients(moment.cluster, sent, lang), slots);
     let wide = Block::row(vec![nodes.weight(10), Block::column(panel).gaps(0, 12).weight(3)]).gaps(28, 0);
-    let (lanes, notes) = part(NARROW_SLOTS);
+    let (lanes, chosen, notes) = part(NARROW_SLOTS);
     let notes = Block::column(notes.map(|note| note.text().block()).into()).gaps(0, 0);
-    let (ballot, meaning) = ballot_key(lang);
-    Picture::new(Block::either(wide, Block::column(vec![lanes, notes]).gaps(0, 0)))
-        .explain(
-            Symbol::Tile(Fill::Filled, Tone::Era(0)),
-            Label::or(
-                word!(lang, "known to be chosen; color: proposer", "已知选定；颜色表示提议者"),
-                word!(lang, "chosen", "已选定"),
-            ),
-        )
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "accepted", "已接受"))
-        .explain(ballot, meaning)
+    let narrow =
+        Block::column(vec![in_one_color(lanes).block(), chosen.aside(), notes.secondary()]).gaps(0, 2);
+    let known = Label::or(word!(lang, "known to be chosen", "已知选定"), word!(lang, "chosen", "已选定"));
+    with_key(Block::either(wide, narrow), known, word!(lang, "accepted", "已接受"), lang)
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
@@ -154,7 +156,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         | Message::Heartbeat { ballot, .. }
         | Message::StillFollowing { ballot, .. }
         | Message::Canvass { ballot }
-        | Message::WouldPromise { ballot } => ballot.to_string(),
+        | Message::WouldPromise { ballot } => say!(lang, "ballot {ballot}", "编号 {ballot}"),
         Message::Promise { reports, .. } => match &**reports {
             [] => say!(lang, "no values", "没有值"),
             [report] => say!(lang, "reports slot {}", "报告槽位 {}", report.slot),

@@ -5,16 +5,18 @@ use std::ops::RangeInclusive;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
-use lamplight_scene::{say, word};
+use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
-use super::{Log, short_text};
+use super::{Log, short_text, tile_text};
 use crate::protocol::multi::{MultiPaxos, Role, Slot};
 use crate::scene::multi::slots;
-use crate::scene::picture::{Note, ballot_tone, quarantined, reachable, with_rows};
+use crate::scene::picture::{Note, ballot_tone, others_name, quarantined, reachable, stuck, with_rows};
 
 /// A smaller lag is only the messages in flight.
 const LAG_MIN: u64 = 4;
+/// The layout indents more than two machines by this much, for their messages.
+const INDENT: u16 = 17;
 
 pub(super) fn lanes(log: &Log, window: RangeInclusive<Slot>) -> Lanes {
     let (lang, nodes) = (log.lang, log.moment.cluster.setup().nodes);
@@ -22,17 +24,32 @@ pub(super) fn lanes(log: &Log, window: RangeInclusive<Slot>) -> Lanes {
     let mut rows: Vec<Lane> = shown.iter().map(|id| row(log, id, window.clone())).collect();
     let rest = NodeSet::all(nodes).without(shown);
     rows.extend((!rest.is_empty()).then(|| summary(log, rest, window.clone())));
-    let chosen = window.clone().map(|slot| Some(chosen_tile(log, slot))).collect();
-    let chosen = Lane::new(None, word!(lang, "chosen", "已选定"), chosen)
-        .note(word!(lang, "the Multi-Paxos log", "Multi-Paxos 日志"), Tone::Plain);
-    rows.push(Lane { rule_above: true, ..chosen });
+    aligned(window.map(|slot| slot.to_string()).collect(), rows, lang)
+}
+
+/// The row of chosen values. It is a part of its own, so that a low stage can leave it out.
+pub(super) fn chosen(log: &Log, window: RangeInclusive<Slot>) -> Lanes {
+    let lang = log.lang;
+    let note = match log.applied {
+        last if last > *window.end() => say!(lang, "continues to slot {last}", "延续至槽位 {last}"),
+        _ => say!(lang, "the Multi-Paxos log", "Multi-Paxos 日志"),
+    };
+    let tiles = window.map(|slot| Some(chosen_tile(log, slot))).collect();
+    let row = Lane::new(None, word!(lang, "chosen", "已选定"), tiles).note(note, Tone::Plain);
+    let lanes = aligned(Vec::new(), vec![Lane { rule_above: true, ..row }], lang);
+    let indent = if log.moment.cluster.setup().nodes > 2 { INDENT } else { 0 };
+    Lanes { name_width: lanes.name_width + indent, ..lanes }
+}
+
+fn aligned(columns: Vec<String>, rows: Vec<Lane>, lang: Lang) -> Lanes {
     Lanes {
         axis: word!(lang, "slot", "槽位").into(),
-        columns: window.map(|slot| slot.to_string()).collect(),
+        columns,
         rows,
         machines: true,
         name_width: 84,
         tile_width: 60,
+        note_width: 150,
         ..Lanes::default()
     }
 }
@@ -71,9 +88,7 @@ fn tile(log: &Log, node: &MultiPaxos, slot: Slot) -> Option<Tile> {
     let fill = if state.chosen.is_some() { Fill::Filled } else { Fill::Outlined };
     let corner = ballot.map(|ballot| ballot.to_string()).unwrap_or_default();
     Some(
-        Tile::new(short_text(value, lang), fill, tone)
-            .corner(corner)
-            .hint(slots::cell(node, slot, lang).hint),
+        Tile::new(tile_text(value, lang), fill, tone).corner(corner).hint(slots::cell(node, slot, lang).hint),
     )
 }
 
@@ -99,16 +114,8 @@ fn note(log: &Log, id: NodeId, node: &MultiPaxos) -> Option<Note> {
     let is_leader = matches!(node.role(), Role::Leading(_));
     let needed = if is_leader { log.quorums.phase_2 } else { log.quorums.phase_1 };
     let reached = reachable(cluster, id, log.acceptors).len();
-    Some(if reached < needed {
-        Note::or(
-            say!(
-                lang,
-                "stuck: reaches {reached} acceptors, needs {needed}",
-                "受阻：连通 {reached} 个接受者，需要 {needed} 个"
-            ),
-            say!(lang, "reaches no quorum", "连不上法定人数"),
-            Tone::Bad,
-        )
+    Some(if let Some(note) = stuck(reached, needed, lang) {
+        note
     } else if let Some(higher) = log.ballot.filter(|highest| *highest > ballot) {
         Note::or(
             say!(lang, "ballot {ballot}, unaware of {higher}", "编号 {ballot}，尚不知道 {higher}"),
@@ -132,10 +139,12 @@ fn follower_note(log: &Log, id: NodeId, node: &MultiPaxos) -> Option<Note> {
     }
     let lag = log.applied.saturating_sub(node.applied());
     if lag >= LAG_MIN {
-        return Some(Note::new(say!(lang, "{lag} slots behind", "落后 {lag} 个槽位"), Tone::Contender));
+        let (own, all) = (node.applied(), log.applied);
+        let text = say!(lang, "applied {own} of {all} slots", "已应用 {own}/{all} 个槽位");
+        return Some(Note::new(text, Tone::Contender));
     }
     if node.canvass().is_some() {
-        return Some(Note::new(say!(lang, "in pre-election", "正在预选"), Tone::Contender));
+        return Some(Note::new(say!(lang, "asks if it could win", "询问能否当选"), Tone::Contender));
     }
     let promised = node.promised()?;
     Some(Note::new(say!(lang, "promised {promised}", "已承诺 {promised}"), Tone::Plain))
@@ -152,6 +161,6 @@ fn summary(log: &Log, rest: NodeSet, window: RangeInclusive<Slot>) -> Lane {
         let count = rest.iter().filter_map(|id| log.moment.state(id)).filter(holds).count();
         (slot <= log.last).then(|| Tile::new(format!("{count}/{}", rest.len()), Fill::Bare, Tone::Plain))
     };
-    let name = Label::or(say!(lang, "{} more", "另外 {} 个", rest.len()), format!("+{}", rest.len()));
+    let name = others_name(rest.len().into(), lang);
     Lane::new(None, name, window.map(tile).collect()).note(word!(lang, "hold a value", "持有值"), Tone::Plain)
 }

@@ -72,17 +72,17 @@ fn conflict(log: &Log, slot: Slot) -> Option<Note> {
 
 fn missed(log: &Log) -> Option<Note> {
     let (lang, slot, node) = (log.lang, log.missed()?, log.leader?.ballot.node);
+    let slots = match log.applied {
+        last if last > slot => say!(lang, "slots {slot}–{last} are", "槽位 {slot}–{last}"),
+        _ => say!(lang, "slot {slot} is", "槽位 {slot}"),
+    };
     Some(Note::or(
         say!(
             lang,
-            "{node} leads without knowing that slot {slot} is chosen. It can serve stale reads and overwrite the slot.",
-            "领导者 {node} 不知道槽位 {slot} 已选定，可能返回过期数据并覆盖该槽位。"
+            "{node} leads without knowing that {slots} chosen. It can serve stale reads and overwrite chosen values.",
+            "领导者 {node} 不知道{slots} 已选定，可能返回过期数据并覆盖已选定的值。"
         ),
-        say!(
-            lang,
-            "{node} leads, unaware that slot {slot} is chosen.",
-            "领导者 {node} 不知道槽位 {slot} 已选定。"
-        ),
+        say!(lang, "{node} does not know that {slots} chosen.", "领导者 {node} 不知道{slots} 已选定。"),
         Tone::Bad,
     ))
 }
@@ -104,7 +104,7 @@ fn inherited(log: &Log, slot: Slot, is_no_op: bool) -> Option<Note> {
             ),
             say!(
                 lang,
-                "Slot {slot}: a promise reported it, so {node} keeps it.",
+                "Slot {slot}: {node} must keep the reported value.",
                 "槽位 {slot}：有承诺报告该值，{node} 保留它。"
             ),
             Tone::Contender,
@@ -117,15 +117,18 @@ fn inherited(log: &Log, slot: Slot, is_no_op: bool) -> Option<Note> {
         let text = say!(lang, "Slot {slot}: {node} proposed a no-op.", "槽位 {slot}：{node} 提议了空操作。");
         return Some(Note::new(text, Tone::Contender));
     }
+    let unreported = votes().filter(|(it, _)| it.ballot < leader.ballot && it.value != Value::NoOp).last();
+    let lost = unreported.map(|(it, _)| short_text(&it.value, lang));
+    let lost = lost.map(|lost| say!(lang, " in place of {lost}", "，取代 {lost}")).unwrap_or_default();
     Some(Note::or(
         say!(
             lang,
-            "Slot {slot}: no promise reported a value, so {node} fills the gap with a no-op.",
-            "槽位 {slot}：没有承诺报告值，因此 {node} 用空操作填补空缺。"
+            "Slot {slot}: no promise reported a value, so {node} proposes a no-op (an empty command){lost}.",
+            "槽位 {slot}：没有承诺报告值，因此 {node} 提议空操作（不做任何事的命令）{lost}。"
         ),
         say!(
             lang,
-            "Slot {slot}: no promise had a value, so no-op.",
+            "Slot {slot}: a gap, so a no-op (empty command).",
             "槽位 {slot}：没有承诺报告值，填入空操作。"
         ),
         Tone::Contender,
@@ -247,15 +250,15 @@ fn disruption(log: &Log) -> Option<Note> {
         false => Note::or(
             say!(
                 lang,
-                "The {other}–{first} link is cut. With no trial vote (pre-election), either can depose the other.",
-                "{other} 与 {first} 不连通。没有预选（试探性投票），双方都可能罢免对方。"
+                "The {other}–{first} link is cut. Pre-election (asking acceptors first) is switched off, so each can depose the other.",
+                "{other} 与 {first} 不连通。预选（先询问接受者）已关闭，双方都可能罢免对方。"
             ),
             say!(
                 lang,
-                "No trial vote: {other}, {first} can depose each other.",
-                "没有预选：{other} 与 {first} 可能互相罢免。"
+                "{other}–{first} link cut: each can depose the other.",
+                "{other} 与 {first} 不连通，可能互相罢免。"
             ),
-            Tone::Bad,
+            Tone::Contender,
         ),
     })
 }

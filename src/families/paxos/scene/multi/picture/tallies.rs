@@ -7,8 +7,8 @@ use lamplight_scene::{say, word};
 
 use super::Log;
 use crate::protocol::Ballot;
-use crate::protocol::multi::{MultiPaxos, Role, Slot};
-use crate::scene::picture::{missing_vote, tally, vote};
+use crate::protocol::multi::{Message, MultiPaxos, Role, Slot};
+use crate::scene::picture::{missing_vote, reply_in_flight, tally, uncounted, vote};
 
 fn promised(log: &Log, id: NodeId) -> Option<Ballot> {
     log.moment.state(id)?.promised()
@@ -20,6 +20,18 @@ fn votes(log: &Log, ballot: Option<Ballot>, agreed: NodeSet) -> Vec<Vote> {
         false => missing_vote(log.moment.cluster, id, ballot, promised(log, id), log.lang),
     };
     log.acceptors.iter().map(vote).collect()
+}
+
+/// A proposer keeps its count only during phase 1. After that, the acceptors' own promises are shown.
+fn given_promises(log: &Log, ballot: Ballot) -> Vec<Vote> {
+    let agreed = log.acceptors.iter().filter(|id| promised(log, *id) == Some(ballot)).collect();
+    let is_promise = |it: &Message| matches!(it, Message::Promise { ballot: own, .. } if *own == ballot);
+    let replying = log.moment.in_flight().filter(|(.., it)| is_promise(it)).map(|(from, ..)| from).collect();
+    let late = uncounted(agreed, replying, log.quorums.phase_1);
+    let shown = |(id, given)| {
+        if late.contains(id) { vote(id, VoteState::Pending, reply_in_flight(log.lang)) } else { given }
+    };
+    log.acceptors.iter().zip(votes(log, Some(ballot), agreed)).map(shown).collect()
 }
 
 pub(super) fn phase_1(log: &Log) -> Tally {
@@ -38,13 +50,12 @@ pub(super) fn phase_1(log: &Log) -> Tally {
             (title, votes(log, Some(canvass.ballot), canvass.would_promise))
         }
         (None, Some(ballot)) => {
-            // A proposer keeps its count only during phase 1. After that, the acceptors' own promises are shown.
-            let agreed = match role {
-                Some(Role::Preparing(preparing)) => preparing.promised_by,
-                _ => log.acceptors.iter().filter(|id| promised(log, *id) == Some(ballot)).collect(),
+            let votes = match role {
+                Some(Role::Preparing(preparing)) => votes(log, Some(ballot), preparing.promised_by),
+                _ => given_promises(log, ballot),
             };
             let title = say!(lang, "Phase 1: promises for {ballot}", "阶段一：对 {ballot} 的承诺");
-            (Label::or(title, short), votes(log, Some(ballot), agreed))
+            (Label::or(title, short), votes)
         }
         (None, None) => (short.into(), votes(log, None, NodeSet::EMPTY)),
     };
@@ -68,7 +79,7 @@ pub(super) fn phase_2(log: &Log) -> Tally {
     let (title, votes) = match current {
         Some((ballot, slot, by)) => {
             let title = Label::or(
-                say!(lang, "Phase 2: accepted for slot {slot}", "阶段二：接受槽位 {slot}"),
+                say!(lang, "Phase 2: slot {slot} under {ballot}", "阶段二：编号 {ballot} 的槽位 {slot}"),
                 say!(lang, "Slot {slot}", "槽位 {slot}"),
             );
             let mut votes = votes(log, Some(ballot), by);

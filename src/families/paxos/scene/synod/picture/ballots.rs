@@ -7,8 +7,10 @@ use lamplight_scene::{say, word};
 
 use super::Decree;
 use crate::protocol::Ballot;
-use crate::protocol::synod::Phase;
-use crate::scene::picture::{Note, ballot_tone, missing_vote, quoted, tally, vote};
+use crate::protocol::synod::{Message, Phase};
+use crate::scene::picture::{
+    Note, ballot_tone, clipped, missing_vote, quoted, reply_in_flight, tally, uncounted, vote,
+};
 
 const HISTORY_ROWS: usize = 3;
 /// With more acceptors than this, the history counts them in one column.
@@ -26,10 +28,17 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
         Some(Phase::Preparing { ballot: own, promised_by, .. }) if Some(*own) == ballot => Some(*promised_by),
         _ => None,
     };
+    let late = ballot.map_or(NodeSet::EMPTY, |ballot| {
+        let promised = decree.acceptors.iter().filter(|id| decree.promised(*id) == Some(ballot)).collect();
+        let is_promise = |it: &Message| matches!(it, Message::Promise { ballot: own, .. } if *own == ballot);
+        uncounted(promised, decree.replying(ballot, is_promise), decree.quorums.phase_1)
+    });
     let vote = |id: NodeId| {
-        // The promise counted when it was given.
         if ballot.is_some() && decree.forgotten(id) == ballot {
-            return vote(id, VoteState::Yes, Label::or(word!(lang, "then forgot", "后来遗忘"), ""));
+            return vote(id, VoteState::No, Label::or(word!(lang, "forgot it later", "承诺后遗忘"), ""));
+        }
+        if received.is_none() && late.contains(id) {
+            return vote(id, VoteState::Pending, reply_in_flight(lang));
         }
         let is_received = received.is_some_and(|received| received.contains(id));
         let Some(ballot) = ballot.filter(|_| is_received || decree.promised(id) == ballot) else {
@@ -38,9 +47,9 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
         if received.is_some() && !is_received {
             return vote(id, VoteState::Pending, Label::or(word!(lang, "not yet heard", "尚未收到"), ""));
         }
-        let report = match decree.accepted_before(id, ballot).map(|earlier| quoted(&earlier.value)) {
-            Some(value) => say!(lang, "had {value}", "曾接受 {value}"),
-            None => say!(lang, "had none", "没有值"),
+        let report = match decree.accepted_before(id, ballot).map(|earlier| clipped(&earlier.value)) {
+            Some(value) => say!(lang, "had: {value}", "曾接受 {value}"),
+            None => say!(lang, "no value", "没有值"),
         };
         vote(id, VoteState::Yes, Label::or(report, ""))
     };
@@ -57,8 +66,13 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
 pub(super) fn phase_2(decree: &Decree) -> Tally {
     let lang = decree.lang;
     let proposal = decree.highest().and_then(|ballot| decree.proposal(ballot));
+    let replying = proposal.map_or(NodeSet::EMPTY, |(proposal, _)| {
+        decree.replying(proposal.ballot, |it| matches!(it, Message::Accepted(own) if own == proposal))
+    });
+    // A value is chosen when the acceptors accept it, whether or not the proposer has heard.
     let vote = |id: NodeId| match proposal {
         None => vote(id, VoteState::Silent, ""),
+        Some(_) if replying.contains(id) => vote(id, VoteState::Yes, reply_in_flight(lang)),
         Some((_, by)) if by.contains(id) => vote(id, VoteState::Yes, ""),
         Some(_) => missing(decree, id),
     };
@@ -124,7 +138,11 @@ fn history_row(decree: &Decree, ballot: Ballot) -> Lane {
         let tone = if decree.also_chosen.is_some() { Tone::Bad } else { Tone::Good };
         Note::new(say!(lang, "quorum: chosen", "达到法定人数：选定"), tone)
     } else if decree.acceptors.iter().filter(is_open).count() < usize::from(needed) {
-        Note::new(say!(lang, "preempted", "已被抢占"), Tone::Bad)
+        Note::or(
+            say!(lang, "lost to a higher ballot", "被更高的编号抢占"),
+            say!(lang, "preempted", "已被抢占"),
+            Tone::Plain,
+        )
     } else if decree.moment.cluster.node(ballot.node).is_none_or(|it| it.proposer().ballot() != Some(ballot))
     {
         Note::new(say!(lang, "abandoned", "已放弃"), Tone::Contender)

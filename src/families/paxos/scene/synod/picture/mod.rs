@@ -5,15 +5,17 @@ mod nodes;
 mod notes;
 
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol};
+use lamplight_scene::picture::{Block, Picture};
 use lamplight_scene::{Lang, say, word};
 
 use super::held_by_quorum;
-use crate::protocol::synod::{Command, Message, Proposal, Rule, Synod};
+use crate::protocol::synod::{BreakRules, Command, Message, Proposal, Synod};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::{ballot_key, beside_clients, bug_note, clients, clipped, quoted};
+use crate::scene::picture::{beside_clients, bug_note, clients, in_one_color, quoted, with_key};
+
+/// On a widget with room for two such columns, the notes and tallies are beside the nodes instead of below them.
+const NARROW_COLUMN_WIDTH: u16 = 300;
 
 /// The facts that several parts of the picture need.
 struct Decree<'a> {
@@ -70,6 +72,13 @@ impl<'a> Decree<'a> {
         Some((proposal, announced.union(self.acceptors.iter().filter(holds).collect())))
     }
 
+    /// The senders of the matching messages in flight to a ballot's proposer.
+    fn replying(&self, ballot: Ballot, matches: impl Fn(&Message) -> bool) -> NodeSet {
+        let replies =
+            self.moment.in_flight().filter(|(_, to, message)| *to == ballot.node && matches(message));
+        replies.map(|(from, ..)| from).collect()
+    }
+
     fn promised(&self, id: NodeId) -> Option<Ballot> {
         self.moment.state(id)?.acceptor().promised
     }
@@ -96,48 +105,36 @@ impl<'a> Decree<'a> {
 
 pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let (decree, lang) = (Decree::of(moment), moment.lang);
-    let wants = |Command::Propose { value }: &Command| say!(lang, "wants {}", "想要 {}", clipped(value));
+    let wants = |Command::Propose { value }: &Command| say!(lang, "wants {}", "想要 {}", quoted(value));
     let clients = clients(moment.cluster, wants, lang);
-    let (nodes, history) = (nodes::lanes(&decree).block(), ballots::history(&decree).block());
+    let nodes = nodes::lanes(&decree);
     let (verdict, cause) = (notes::verdict(&decree).text().bold(), notes::cause(&decree).text());
     let adoption = notes::adoption(&decree).text().lines(2);
     let phases = vec![ballots::phase_1(&decree).block(), ballots::phase_2(&decree).block()];
-    let rules = moment.options().break_rules;
-    let is_broken = |index| {
-        let mut with_it = rules;
-        with_it.break_rule(index);
-        with_it == rules
-    };
-    let bug = bug_note::<Synod>(Rule::NAMES, is_broken, lang);
+    let bug = bug_note::<Synod, _>(moment.options().break_rules, BreakRules::break_rule, lang);
     let mut summary = vec![verdict.clone().block(), cause.clone().block()];
     summary.extend(bug.clone().map(|bug| bug.text().lines(2).block()));
     let panel = Block::column(vec![
         Block::column(summary).gaps(0, 2),
-        Block::row(phases).gaps(24, 0),
+        Block::row(phases.clone()).gaps(24, 0),
         adoption.clone().block(),
-        history.clone().secondary(),
+        ballots::history(&decree).block().secondary(),
     ]);
-    let wide =
-        Block::row(vec![beside_clients(clients, nodes.clone()).weight(4), panel.gaps(0, 14).weight(3)]);
+    let wide = Block::row(vec![
+        beside_clients(clients, nodes.clone().block()).weight(4),
+        panel.gaps(0, 14).weight(3),
+    ]);
     let reason = bug.map_or(adoption, |bug| bug.text().lines(2));
     let notes = Block::column(vec![verdict.block(), cause.block(), reason.block()]).gaps(0, 0);
-    let narrow = Block::column(vec![nodes, notes, history.aside()]).gaps(0, 4);
-    let (ballot, meaning) = ballot_key(lang);
-    Picture::new(Block::either(wide.gaps(32, 0), narrow))
-        .explain(ballot, meaning)
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "not chosen", "未选定"))
-        .explain(
-            Symbol::Tile(Fill::Filled, Tone::Era(0)),
-            Label::or(
-                word!(lang, "chosen; color: proposer", "已选定；颜色表示提议者"),
-                word!(lang, "chosen", "已选定"),
-            ),
-        )
+    let panel = Block::column(vec![notes.secondary(), Block::column(phases).aside()]);
+    let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![in_one_color(nodes).block(), panel]).gaps(36, 0);
+    let (chosen, not_chosen) = (word!(lang, "chosen", "已选定"), word!(lang, "not chosen", "未选定"));
+    with_key(Block::either(wide.gaps(32, 0), narrow), chosen.into(), not_chosen, lang)
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match message {
-        Message::Prepare { ballot } => ballot.to_string(),
+        Message::Prepare { ballot } => say!(lang, "ballot {ballot}", "编号 {ballot}"),
         Message::Promise { accepted: None, .. } => say!(lang, "no value", "没有值"),
         Message::Promise { accepted: Some(accepted), .. } => {
             say!(lang, "reports {}", "报告 {}", quoted(&accepted.value))
@@ -146,6 +143,6 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             quoted(&proposal.value)
         }
         Message::Refused { promised, .. } => say!(lang, "promised {promised}", "已承诺 {promised}"),
-        Message::Ask { .. } => String::new(),
+        Message::Ask { .. } => say!(lang, "for the result", "询问结果"),
     }
 }

@@ -2,13 +2,15 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
+use lamplight_scene::picture::{Fill, Lane, Lanes, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::Decree;
 use crate::protocol::synod::{Command, Phase, Proposal, Synod};
-use crate::scene::picture::{Note, ballot_tone, quarantined, quoted, reachable, with_rows};
+use crate::scene::picture::{
+    Note, ballot_tone, others_name, quarantined, quoted, reachable, stuck, with_rows,
+};
 
 pub(super) fn lanes(decree: &Decree) -> Lanes {
     let (lang, nodes) = (decree.lang, decree.moment.cluster.setup().nodes);
@@ -111,34 +113,31 @@ fn proposer_note(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
         None => Note::new(doing, tone),
     };
     let reached = reachable(decree.moment.cluster, id, decree.acceptors).len();
-    let stuck = |needed: u16| {
-        (reached < needed).then(|| {
-            Note::or(
-                say!(
-                    lang,
-                    "stuck: reaches {reached} acceptors, needs {needed}",
-                    "受阻：连通 {reached} 个接受者，需要 {needed} 个"
-                ),
-                say!(lang, "reaches no quorum", "连不上法定人数"),
-                Tone::Bad,
-            )
-        })
-    };
+    let stuck = |needed: u16| stuck(reached, needed, lang);
     Some(match &node.proposer().phase {
-        Phase::Idle => return overruled(decree, id, node),
-        Phase::BackingOff => {
-            with_wish(say!(lang, "preempted, backs off", "被抢占，正在退避"), Tone::Contender)
+        Phase::Idle if wish.is_none() && node.chosen().is_none() => {
+            let proposers = decree.moment.options().proposers(decree.moment.cluster.setup().nodes);
+            let text = say!(lang, "nothing to propose", "没有要提议的值");
+            return proposers.contains(id).then(|| Note::new(text, Tone::Plain));
         }
+        Phase::Idle => return overruled(decree, id, node),
+        Phase::BackingOff => with_wish(say!(lang, "waits to retry", "等待重试"), Tone::Contender),
         Phase::Recording { ballot } => {
             with_wish(say!(lang, "starts {ballot}", "发起 {ballot}"), Tone::Contender)
         }
         Phase::Preparing { ballot, .. } => stuck(decree.quorums.phase_1)
             .unwrap_or_else(|| with_wish(say!(lang, "prepares {ballot}", "准备 {ballot}"), Tone::Contender)),
-        Phase::Proposing { proposal, .. } => stuck(decree.quorums.phase_2).unwrap_or_else(|| {
+        Phase::Proposing { proposal, accepted_by } => stuck(decree.quorums.phase_2).unwrap_or_else(|| {
             let value = quoted(&proposal.value);
             let doing = say!(lang, "proposes {value}", "提议 {value}");
             if wish.as_ref() == Some(&value) {
-                Note::new(doing, Tone::Leader)
+                let (heard, needed) = (accepted_by.len(), decree.quorums.phase_2);
+                let text = say!(
+                    lang,
+                    "{doing}; has {heard} of {needed} replies",
+                    "{doing}；收到 {heard}/{needed} 个响应"
+                );
+                Note::or(text, doing, Tone::Leader)
             } else {
                 with_wish(doing, Tone::Leader)
             }
@@ -172,6 +171,6 @@ fn summary(decree: &Decree, rest: NodeSet) -> Lane {
         count(|node| node.acceptor().accepted.is_some()),
         count(|node| node.chosen().is_some()),
     ];
-    let name = Label::or(say!(lang, "{} more", "另外 {} 个", rest.len()), format!("+{}", rest.len()));
+    let name = others_name(rest.len().into(), lang);
     Lane::new(None, name, tiles)
 }

@@ -2,7 +2,7 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::say;
+use lamplight_scene::{say, word};
 
 use super::Decree;
 use crate::protocol::synod::{Phase, Proposal};
@@ -29,14 +29,24 @@ pub(super) fn verdict(decree: &Decree) -> Note {
         );
     }
     let by = names(decree.proposal(ballot).map_or(NodeSet::EMPTY, |(_, by)| by), lang);
+    let is_repeated = decree
+        .votes()
+        .any(|(later, by)| later.ballot > ballot && later.value == chosen.value && !by.is_empty());
+    let first = if is_repeated { word!(lang, "first ", "最初") } else { "" };
+    let is_safe =
+        !decree.moment.options().break_rules.any() && decree.quorums.intersect(decree.acceptors.len());
     Note::or(
         say!(
             lang,
-            "Paxos chose {value}: a quorum ({by}) accepted it in ballot {ballot}.",
-            "Paxos 已选定 {value}：法定人数（{by}）在编号 {ballot} 下接受了它。"
+            "Paxos chose {value}: a quorum ({by}) {first}accepted it in ballot {ballot}.",
+            "Paxos 已选定 {value}：法定人数（{by}）{first}在编号 {ballot} 下接受了它。"
         ),
-        say!(lang, "Paxos chose {value} in ballot {ballot}", "Paxos 已选定 {value}（编号 {ballot}）"),
-        Tone::Good,
+        say!(
+            lang,
+            "{value} was {first}chosen in ballot {ballot}.",
+            "{value} {first}在编号 {ballot} 下被选定。"
+        ),
+        if is_safe { Tone::Good } else { Tone::Plain },
     )
 }
 

@@ -1,12 +1,17 @@
 //! What the pictures of Paxos and Multi-Paxos have in common.
 
-use lamplight_protocol::{NodeId, NodeSet, RuleName};
+mod bug;
+
+use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Card, CardStyle, Label, Symbol, Tally, Text, Vote, VoteState};
+use lamplight_scene::picture::{
+    Block, Card, CardStyle, Fill, Label, Lanes, Picture, Symbol, Tally, Text, Vote, VoteState,
+};
 use lamplight_scene::{Lang, Portray, say, telling, word};
 use lamplight_sim::client::Client;
 use lamplight_sim::{Address, Cluster, Intervention, InterventionOf};
 
+pub(super) use self::bug::bug_note;
 use crate::protocol::{Ballot, Quorums};
 
 /// The most rows of nodes, including the row that summarizes the others.
@@ -44,9 +49,27 @@ pub(super) fn ballot_tone(ballot: Ballot) -> Tone {
     Tone::Era(u64::from(ballot.node.0))
 }
 
-pub(super) fn ballot_key(lang: Lang) -> (Symbol, Label) {
-    let meaning = word!(lang, "ballot: round 2, by n1", "提案编号：n1 的第 2 轮");
-    (Symbol::Corner("2.n1".to_owned()), Label::or(meaning, word!(lang, "n1's ballot 2", "n1 的编号 2")))
+/// A narrow stage has no room to explain the colors of the ballots, so its tiles all have the same one.
+pub(super) fn in_one_color(mut lanes: Lanes) -> Lanes {
+    let tiles = lanes.rows.iter_mut().flat_map(|row| row.tiles.iter_mut().flatten());
+    tiles.filter(|tile| matches!(tile.tone, Tone::Era(_))).for_each(|tile| tile.tone = Tone::Member);
+    lanes
+}
+
+/// A picture with its key. `filled` and `outlined` say what such tiles mean. Each has one entry for wide
+/// stages and another for narrow ones; see [`in_one_color`].
+pub(super) fn with_key(root: Block, filled: Label, outlined: &str, lang: Lang) -> Picture {
+    let ballot = Label::or(
+        word!(lang, "ballot: round 2, by n1", "提案编号：n1 的第 2 轮"),
+        word!(lang, "n1's ballot 2", "n1 的编号 2"),
+    );
+    let colored = say!(lang, "{}; color: proposer", "{}；颜色表示提议者", filled.text);
+    Picture::new(root)
+        .explain(Symbol::Corner("2.n1".to_owned()), ballot)
+        .explain(Symbol::Tile(Fill::Filled, Tone::Era(0)), Label::or(colored, ""))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Member), Label::or("", filled.short.unwrap_or(filled.text)))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), Label::or(outlined, ""))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Member), Label::or("", outlined))
 }
 
 /// Leaves out the middle of a client's long text, so that a note that cites it still fits.
@@ -69,23 +92,6 @@ pub(super) fn quoted(value: &str) -> String {
     format!("“{}”", clipped(value))
 }
 
-/// What the first broken rule does. `is_broken` takes a rule's index. Disjoint quorums have [`quorum_note`] instead.
-pub(super) fn bug_note<P: Portray>(
-    rules: &[RuleName],
-    is_broken: impl Fn(u8) -> bool,
-    lang: Lang,
-) -> Option<Note> {
-    let rule = rules.iter().find(|rule| rule.name != "allow_disjoint_quorums" && is_broken(rule.index))?;
-    let text = P::rule_text(rule.name, lang).unwrap_or(rule.meaning);
-    let uncited = [" (violates", "（违反"].iter().find_map(|citation| text.split_once(citation));
-    let text = uncited.map_or(text, |(text, _)| text).trim();
-    Some(Note::or(
-        say!(lang, "Deliberate bug: {text}", "故意引入的缺陷：{text}"),
-        say!(lang, "Deliberate bug: a rule is switched off.", "故意引入的缺陷：关闭了一条规则。"),
-        Tone::Bad,
-    ))
-}
-
 /// Up to three names, or else their number.
 pub(super) fn names(nodes: NodeSet, lang: Lang) -> String {
     match nodes.len() {
@@ -104,12 +110,35 @@ pub(super) fn with_rows(nodes: u16, in_charge: Option<NodeId>) -> NodeSet {
     shown
 }
 
+/// Whether messages pass between two nodes in both directions.
+fn is_linked<P: Portray>(cluster: &Cluster<P>, one: NodeId, other: NodeId) -> bool {
+    let (network, here, there) = (cluster.network(), Address::Node(one), Address::Node(other));
+    one == other || (network.is_open(here, there) && network.is_open(there, here))
+}
+
 /// The nodes among `others` that are up and can exchange messages with `node`.
 pub(super) fn reachable<P: Portray>(cluster: &Cluster<P>, node: NodeId, others: NodeSet) -> NodeSet {
-    let is_open = |from, to| from == to || cluster.network().is_open(Address::Node(from), Address::Node(to));
-    let is_reachable =
-        |other: &NodeId| cluster.node(*other).is_some() && is_open(node, *other) && is_open(*other, node);
-    others.iter().filter(is_reachable).collect()
+    others.iter().filter(|other| cluster.node(*other).is_some() && is_linked(cluster, node, *other)).collect()
+}
+
+/// The note of a proposer that reaches too few acceptors.
+pub(super) fn stuck(reached: u16, needed: u16, lang: Lang) -> Option<Note> {
+    (reached < needed).then(|| {
+        Note::or(
+            say!(
+                lang,
+                "reaches {reached} of the {needed} acceptors it needs",
+                "连通 {reached} 个接受者，需要 {needed} 个"
+            ),
+            say!(lang, "reaches {reached}, needs {needed}", "连通 {reached} 个，需 {needed} 个"),
+            Tone::Bad,
+        )
+    })
+}
+
+/// The name of the row or card that stands for this many others.
+pub(super) fn others_name(count: usize, lang: Lang) -> Label {
+    Label::or(say!(lang, "{count} more", "另外 {count} 个"), format!("+{count}"))
 }
 
 pub(super) fn quarantined(lang: Lang) -> Note {
@@ -130,7 +159,11 @@ pub(super) fn quorum_note(quorums: Quorums, acceptors: u16, lang: Lang) -> Optio
                 "Deliberate bug: phase 1 needs {phase_1} of {acceptors} acceptors and phase 2 needs {phase_2}, so the quorums need not overlap.",
                 "故意引入的缺陷：{acceptors} 个接受者中，阶段一的 {phase_1} 个与阶段二的 {phase_2} 个可能不相交。"
             ),
-            say!(lang, "Deliberate bug: quorums need not overlap.", "故意引入的缺陷：法定人数可能不相交。"),
+            say!(
+                lang,
+                "Bug: quorums of {phase_1} and {phase_2} of {acceptors} need not overlap.",
+                "缺陷：{acceptors} 个中的 {phase_1} 个与 {phase_2} 个可能不相交。"
+            ),
             Tone::Bad,
         ));
     }
@@ -181,16 +214,23 @@ pub(super) fn missing_vote<P: Portray>(
     lang: Lang,
 ) -> Vote {
     let Some(ballot) = ballot else { return vote(node, VoteState::Silent, "") };
-    let is_open = |from, to| from == to || cluster.network().is_open(Address::Node(from), Address::Node(to));
     let (state, note) = match promised.filter(|promised| *promised > ballot) {
         _ if cluster.node(node).is_none() => (VoteState::Silent, say!(lang, "down", "已停机")),
+        _ if !is_linked(cluster, node, ballot.node) => (VoteState::Silent, say!(lang, "cut off", "不连通")),
         Some(higher) => (VoteState::No, say!(lang, "promised {higher}", "已承诺 {higher}")),
-        None if is_open(node, ballot.node) && is_open(ballot.node, node) => {
-            (VoteState::Silent, String::new())
-        }
-        None => (VoteState::Silent, say!(lang, "cut off", "不连通")),
+        None => (VoteState::Silent, String::new()),
     };
     vote(node, state, Label::or(note, ""))
+}
+
+pub(super) fn reply_in_flight(lang: Lang) -> Label {
+    Label::or(word!(lang, "reply in flight", "响应在途"), "")
+}
+
+/// The promises that are still in flight, if the proposer has its quorum without them. Otherwise they are duplicates.
+pub(super) fn uncounted(promised: NodeSet, in_flight: NodeSet, needed: u16) -> NodeSet {
+    let counted = promised.without(in_flight);
+    if counted.len() >= needed { promised.without(counted) } else { NodeSet::EMPTY }
 }
 
 pub(super) fn tally(title: Label, votes: Vec<Vote>, needed: u16, tone: Tone, lang: Lang) -> Tally {
@@ -218,17 +258,18 @@ pub(super) fn clients<P: Portray>(
     let single = if used.len() > CLIENTS_MAX { CLIENTS_MAX - 1 } else { CLIENTS_MAX };
     let card = |client: &&Client<P>| {
         let status = match &client.outstanding {
-            Some(outstanding) => request_text(&outstanding.command),
-            None if client.done > 0 => say!(lang, "answered", "已获响应"),
-            None => say!(lang, "idle", "空闲"),
+            Some(outstanding) => {
+                Label::or(request_text(&outstanding.command), word!(lang, "waiting", "等待中"))
+            }
+            None if client.done > 0 => word!(lang, "answered", "已获响应").into(),
+            None => word!(lang, "idle", "空闲").into(),
         };
-        let title =
-            Label::or(say!(lang, "client {}", "客户端 {}", client.id.index() + 1), client.id.to_string());
-        Card::new([Address::Client(client.id)], title).status(Label::or(status, ""), Tone::Plain)
+        let title = Label::or(say!(lang, "client {}", "客户端 {}", client.id), client.id.to_string());
+        Card::new([Address::Client(client.id)], title).status(status, Tone::Plain)
     };
     let mut cards: Vec<Card> = used.iter().take(single).map(card).collect();
     if let Some(rest) = used.get(single..).filter(|rest| !rest.is_empty()) {
-        let title = Label::or(say!(lang, "{} more", "另外 {} 个", rest.len()), format!("+{}", rest.len()));
+        let title = others_name(rest.len(), lang);
         let addresses = rest.iter().map(|client| Address::Client(client.id));
         cards.push(Card::new(addresses, title).status(word!(lang, "clients", "客户端"), Tone::Plain));
     }
@@ -237,5 +278,5 @@ pub(super) fn clients<P: Portray>(
 
 /// The clients to the left of the nodes, with room for messages. The place is kept even if no client sends yet.
 pub(super) fn beside_clients(clients: Vec<Block>, nodes: Block) -> Block {
-    Block::row(vec![Block::column(clients).gaps(0, 16).width(116), nodes]).gaps(120, 0)
+    Block::row(vec![Block::column(clients).gaps(0, 16).width(124), nodes]).gaps(112, 0)
 }
