@@ -111,8 +111,8 @@ pub(super) fn presets() -> [Preset<Zab>; 14] {
             |l| {
                 word!(
                     l,
-                    "n1 wakes from a pause and still believes that it leads. It cannot commit n4's sync, so n4 moves to another server and reads the new value.",
-                    "n1 从暂停中恢复，仍以为自己是领导者。它无法提交 n4 的 sync，n4 于是改连另一台服务器，读到新值。"
+                    "n1 wakes from a pause and still believes that it leads. It cannot commit app 1's sync, so app 1 moves to another server and reads the new value.",
+                    "n1 从暂停中恢复，仍以为自己是领导者。它无法提交应用 1 的 sync，应用 1 于是改连另一台服务器，读到新值。"
                 )
             },
             stale_sync,
@@ -123,8 +123,8 @@ pub(super) fn presets() -> [Preset<Zab>; 14] {
             |l| {
                 word!(
                     l,
-                    "n1 wakes from a pause and answers n4's sync without asking a quorum. n4 then misses a write that has already completed.",
-                    "n1 从暂停中恢复，不询问法定人数就响应 n4 的 sync。n4 随后读不到一次早已完成的写入。"
+                    "n1 wakes from a pause and answers app 1's sync without asking a quorum. App 1 then misses a write that has already completed.",
+                    "n1 从暂停中恢复，不询问法定人数就响应应用 1 的 sync。应用 1 随后读不到一次早已完成的写入。"
                 )
             },
             || broken(stale_sync(), Rule::SyncWithoutQuorum),

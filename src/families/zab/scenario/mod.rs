@@ -58,8 +58,8 @@ impl Presets for Zab {
                 |l| {
                     word!(
                         l,
-                        "n4 watches /a, and n5 changes it twice. n4 gets one event, and must read again to see the data.",
-                        "n4 监视 /a，n5 修改它两次。n4 只收到一个事件，要再次读取才能看到数据。"
+                        "App 1 watches /a, and app 2 changes it twice. App 1 gets one event, and must read again to see the data.",
+                        "应用 1 监视 /a，应用 2 修改它两次。应用 1 只收到一个事件，要再次读取才能看到数据。"
                     )
                 },
                 watch,
@@ -70,8 +70,8 @@ impl Presets for Zab {
                 |l| {
                     word!(
                         l,
-                        "n4 creates an ephemeral znode and crashes. The leader expires its session, the znode disappears, and n5's watch fires.",
-                        "n4 创建临时 znode 后崩溃。领导者使其会话过期，该 znode 消失，n5 的监视被触发。"
+                        "App 1 creates an ephemeral znode and crashes. The leader expires its session, the znode disappears, and app 2's watch fires.",
+                        "应用 1 创建临时 znode 后崩溃。领导者使其会话过期，该 znode 消失，应用 2 的监视被触发。"
                     )
                 },
                 session_expiry,

@@ -47,6 +47,15 @@ fn joined(items: impl ExactSizeIterator<Item = String>) -> String {
     format!("[{}{more}]", items.join(" "))
 }
 
+pub(super) fn resolution_text(resolution: &Resolution, lang: Lang) -> &'static str {
+    match resolution {
+        Resolution::Resumed(_) => word!(lang, "session resumed", "会话已恢复"),
+        Resolution::Expired => word!(lang, "session expired", "会话已过期"),
+        Resolution::Synced => word!(lang, "synced", "已同步"),
+        Resolution::Refused => word!(lang, "refused", "已拒绝"),
+    }
+}
+
 fn quorum_pairs(packet: &Packet, lang: Lang) -> Pairs {
     let (epoch_name, session_name) = (word!(lang, "epoch", "纪元"), word!(lang, "session", "会话"));
     match packet {
@@ -80,13 +89,7 @@ fn quorum_pairs(packet: &Packet, lang: Lang) -> Pairs {
             Call::Write(_, request) => (word!(lang, "request", "请求"), Label::from(request).to_string()),
         }],
         Packet::Resolved { resolution, .. } => {
-            let result = match resolution {
-                Resolution::Resumed(_) => word!(lang, "session resumed", "会话已恢复"),
-                Resolution::Expired => word!(lang, "session expired", "会话已过期"),
-                Resolution::Synced => word!(lang, "synced", "已同步"),
-                Resolution::Refused => word!(lang, "refused", "已拒绝"),
-            };
-            vec![(word!(lang, "result", "结果"), result.to_owned())]
+            vec![(word!(lang, "result", "结果"), resolution_text(resolution, lang).to_owned())]
         }
         Packet::PingReply(sessions) if !sessions.is_empty() => {
             vec![(word!(lang, "live sessions", "活跃会话"), joined(sessions.iter().map(ToString::to_string)))]

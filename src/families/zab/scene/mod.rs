@@ -15,6 +15,7 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
@@ -143,7 +144,14 @@ impl Portray for Zab {
     }
 
     fn tree(cluster: &Cluster<Self>, lang: Lang) -> Option<TreeView> {
-        Some(tree_view(&headline::servers(cluster.nodes()).collect::<Vec<_>>(), lang))
+        let names = Roles::<Zab>::new(&cluster.setup().options, lang);
+        Some(tree::named_view(&headline::servers(cluster.nodes()).collect::<Vec<_>>(), &names))
+    }
+
+    /// The servers are equal peers.
+    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+        let number = u32::from(node.0.checked_sub(options.servers)?) + 1;
+        Some(say!(lang, "app {number}", "应用 {number}"))
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
@@ -204,6 +212,10 @@ impl Portray for Zab {
         reason_text(why, node, lang)
     }
 
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::named_reason(why, node, names)
+    }
+
     fn reason_source(why: &Reason) -> &'static str {
         reason_source(why)
     }
@@ -241,9 +253,14 @@ impl Portray for Zab {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
+        Self::named_answer(answer, &lang)
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        let lang = names.lang();
         match answer {
             Answer::Done(done) => commands::result_text(&done.result, lang),
-            Answer::Redirect(node) => say!(lang, "ask {node}", "请改问 {node}"),
+            Answer::Redirect(node) => say!(lang, "ask {}", "请改问 {}", names.of(*node)),
         }
     }
 
@@ -272,7 +289,11 @@ impl Portray for Zab {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        violations::text(violation, lang)
+        violations::text(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        violations::text(violation, names)
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

@@ -2,12 +2,19 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::plural;
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say};
 
 use crate::protocol::{Error, Reason, Reason as R, SyncKind, Vote, Zxid};
 
 /// A reason as a sentence about the node whose effect it explains.
 pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
+    named_reason(why, node, &lang)
+}
+
+/// [`reason_text`] with these names. Only applications have one, so a node that must be a server is written as it is.
+pub(super) fn named_reason(why: &Reason, id: NodeId, names: &dyn Names) -> String {
+    let (lang, node) = (names.lang(), names.of(id));
     match *why {
         R::Quarantined => say!(
             lang,
@@ -20,26 +27,38 @@ pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} replaces its log up to {zxid} with a snapshot.",
             "{node} 用快照取代 {zxid} 及之前的日志。"
         ),
-        R::Retransmits(to) => say!(
-            lang,
-            "{node} retransmits what {to} has not acknowledged.",
-            "{node} 重传 {to} 尚未确认的消息。"
-        ),
-        R::NoConnection(from) => say!(
-            lang,
-            "{node} has no such connection with {from}, and resets it.",
-            "{node} 与 {from} 之间没有这条连接，于是将其重置。"
-        ),
-        R::NothingInOrder(from) => say!(
-            lang,
-            "{from}'s message is a duplicate or follows a gap, so {node} cannot process it now.",
-            "{from} 的消息是重复的，或之前还有消息未到，{node} 暂不处理。"
-        ),
-        R::StaleSegment(from) => say!(
-            lang,
-            "{node} ignores a message of another connection with {from}.",
-            "{node} 忽略来自 {from} 的另一条连接的消息。"
-        ),
+        R::Retransmits(to) => {
+            let to = names.of(to);
+            say!(
+                lang,
+                "{node} retransmits what {to} has not acknowledged.",
+                "{node} 重传 {to} 尚未确认的消息。"
+            )
+        }
+        R::NoConnection(from) => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{node} has no such connection with {from}, and resets it.",
+                "{node} 与 {from} 之间没有这条连接，于是将其重置。"
+            )
+        }
+        R::NothingInOrder(from) => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{from}'s message is a duplicate or follows a gap, so {node} cannot process it now.",
+                "{from} 的消息是重复的，或之前还有消息未到，{node} 暂不处理。"
+            )
+        }
+        R::StaleSegment(from) => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{node} ignores a message of another connection with {from}.",
+                "{node} 忽略来自 {from} 的另一条连接的消息。"
+            )
+        }
         R::StartsElection { round, vote: Vote { epoch, zxid, .. } } => say!(
             lang,
             "{node} starts election round {round} and votes for itself (epoch {epoch}, zxid {zxid}).",
@@ -116,17 +135,17 @@ pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node}'s promise is durable. It reports currentEpoch {current_epoch} and last zxid {last_zxid}.",
             "{node} 的承诺已持久化，它报告 currentEpoch {current_epoch} 和最后的 zxid {last_zxid}。"
         ),
-        R::CountsAckEpoch(from) if from == node => {
+        R::CountsAckEpoch(from) if from == id => {
             say!(lang, "{node}'s own acceptedEpoch is durable.", "{node} 自己的 acceptedEpoch 已持久化。")
         }
-        R::CountsAckNewLeader(from) if from == node => {
+        R::CountsAckNewLeader(from) if from == id => {
             say!(
                 lang,
                 "{node}'s own history and currentEpoch are durable.",
                 "{node} 自己的历史和 currentEpoch 已持久化。"
             )
         }
-        R::CountsAck { from, zxid } if from == node => {
+        R::CountsAck { from, zxid } if from == id => {
             say!(lang, "{node}'s own log is durable up to {zxid}.", "{node} 自己的日志已持久化至 {zxid}。")
         }
         R::CountsAckEpoch(from) => say!(
@@ -320,52 +339,82 @@ pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{leader} has closed the connection, so {node} starts an election.",
             "{leader} 关闭了连接，{node} 于是发起选举。"
         ),
-        R::NotServing(client) => say!(
-            lang,
-            "{node} is not in the broadcast phase, so it refuses {client}'s connection.",
-            "{node} 不在广播阶段，拒绝 {client} 的连接。"
-        ),
-        R::ClientIsAhead { client, seen, own } => say!(
-            lang,
-            "{client} has seen {seen}, but {node} has only {own}, so it refuses the connection.",
-            "{client} 已见过 {seen}，而 {node} 只到 {own}，因此拒绝连接。"
-        ),
-        R::ClientHasLaterEpoch(client, epoch) => say!(
-            lang,
-            "{client} has been served in the later epoch {epoch}, so {node} refuses the connection.",
-            "{client} 已在更晚的纪元 {epoch} 中得到过服务，{node} 因此拒绝连接。"
-        ),
-        R::ForwardsConnect(client) => say!(
-            lang,
-            "{node} asks the leader to open or resume {client}'s session.",
-            "{node} 请领导者创建或恢复 {client} 的会话。"
-        ),
-        R::Forwards(client, request) => say!(
-            lang,
-            "{node} forwards {client}'s “{request}” to the leader.",
-            "{node} 把 {client} 的“{request}”转发给领导者。"
-        ),
-        R::ServesRead { client, request, zxid } => say!(
-            lang,
-            "{node} answers {client}'s “{request}” from its own tree, as of {zxid}.",
-            "{node} 用自己截至 {zxid} 的 znode 树响应 {client} 的“{request}”。"
-        ),
-        R::Responds(to) => say!(lang, "{node} sends the result to {to}.", "{node} 把结果发给 {to}。"),
-        R::AcceptsSession(client, session) => say!(
-            lang,
-            "{node} now serves {client} in session {session}.",
-            "{node} 开始在会话 {session} 中服务 {client}。"
-        ),
-        R::ReportsExpiry(client) => say!(
-            lang,
-            "{node} tells {client} that its session has ended.",
-            "{node} 告知 {client} 其会话已结束。"
-        ),
-        R::ClosesClient(client) => say!(
-            lang,
-            "{node} drops {client}'s connection and its watches.",
-            "{node} 丢弃 {client} 的连接及其监视。"
-        ),
+        R::NotServing(client) => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} is not in the broadcast phase, so it refuses {client}'s connection.",
+                "{node} 不在广播阶段，拒绝 {client} 的连接。"
+            )
+        }
+        R::ClientIsAhead { client, seen, own } => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{client} has seen {seen}, but {node} has only {own}, so it refuses the connection.",
+                "{client} 已见过 {seen}，而 {node} 只到 {own}，因此拒绝连接。"
+            )
+        }
+        R::ClientHasLaterEpoch(client, epoch) => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{client} has been served in the later epoch {epoch}, so {node} refuses the connection.",
+                "{client} 已在更晚的纪元 {epoch} 中得到过服务，{node} 因此拒绝连接。"
+            )
+        }
+        R::ForwardsConnect(client) => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} asks the leader to open or resume {client}'s session.",
+                "{node} 请领导者创建或恢复 {client} 的会话。"
+            )
+        }
+        R::Forwards(client, request) => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} forwards {client}'s “{request}” to the leader.",
+                "{node} 把 {client} 的“{request}”转发给领导者。"
+            )
+        }
+        R::ServesRead { client, request, zxid } => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} answers {client}'s “{request}” from its own tree, as of {zxid}.",
+                "{node} 用自己截至 {zxid} 的 znode 树响应 {client} 的“{request}”。"
+            )
+        }
+        R::Responds(to) => {
+            let to = names.of(to);
+            say!(lang, "{node} sends the result to {to}.", "{node} 把结果发给 {to}。")
+        }
+        R::AcceptsSession(client, session) => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} now serves {client} in session {session}.",
+                "{node} 开始在会话 {session} 中服务 {client}。"
+            )
+        }
+        R::ReportsExpiry(client) => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} tells {client} that its session has ended.",
+                "{node} 告知 {client} 其会话已结束。"
+            )
+        }
+        R::ClosesClient(client) => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} drops {client}'s connection and its watches.",
+                "{node} 丢弃 {client} 的连接及其监视。"
+            )
+        }
         R::Revalidates(session) => say!(
             lang,
             "{node} checks whether session {session} is still open.",
@@ -376,11 +425,14 @@ pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} answers sync after its own pending proposals, without checking that it still leads.",
             "{node} 只等自己未决的提议就响应 sync，不确认自己是否仍是领导者。"
         ),
-        R::ProbesClient(client) => say!(
-            lang,
-            "{node} already has a connection with {client}, so this Connect may be stale. It pings that connection to find out.",
-            "{node} 与 {client} 之间已有连接，这条 Connect 可能已过时。它在原连接上发送 PING 来确认。"
-        ),
+        R::ProbesClient(client) => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} already has a connection with {client}, so this Connect may be stale. It pings that connection to find out.",
+                "{node} 与 {client} 之间已有连接，这条 Connect 可能已过时。它在原连接上发送 PING 来确认。"
+            )
+        }
         R::RefusesCall => say!(
             lang,
             "{node} refuses the request: it is overloaded, or the session has moved to another connection.",
@@ -391,11 +443,14 @@ pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} has not heard from session {session} within its timeout, and proposes to close it.",
             "{node} 在超时时间内未收到会话 {session} 的消息，提议将其关闭。"
         ),
-        R::FiresWatch { client, kind, path } => say!(
-            lang,
-            "{node} sends {kind:?} for {path} to {client}, and removes the watch.",
-            "{node} 向 {client} 发送 {path} 的 {kind:?} 事件，并移除该监视。"
-        ),
+        R::FiresWatch { client, kind, path } => {
+            let client = names.of(client);
+            say!(
+                lang,
+                "{node} sends {kind:?} for {path} to {client}, and removes the watch.",
+                "{node} 向 {client} 发送 {path} 的 {kind:?} 事件，并移除该监视。"
+            )
+        }
         R::Queues(request) => say!(lang, "{node} queues “{request}”.", "{node} 把“{request}”加入队列。"),
         R::Connects(server) => say!(lang, "{node} connects to {server}.", "{node} 连接 {server}。"),
         R::Connected(server, session) => say!(
@@ -446,11 +501,14 @@ pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} learns that its session has expired, along with its ephemeral znodes and watches.",
             "{node} 得知会话已过期，其临时 znode 和监视也随之消失。"
         ),
-        R::Redirects(home) => say!(
-            lang,
-            "{node} redirects the client to {home}, which holds its session.",
-            "{node} 让客户端改问持有其会话的 {home}。"
-        ),
+        R::Redirects(home) => {
+            let home = names.of(home);
+            say!(
+                lang,
+                "{node} redirects the client to {home}, which holds its session.",
+                "{node} 让客户端改问持有其会话的 {home}。"
+            )
+        }
         R::Replies => say!(lang, "{node} passes the result on.", "{node} 转交结果。"),
         R::IgnoresRetry => say!(
             lang,

@@ -2,6 +2,7 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
+use lamplight_scene::names::Names;
 use lamplight_scene::tree::{Marker, TreeRow, TreeView};
 use lamplight_scene::{Lang, say};
 
@@ -41,7 +42,7 @@ pub(super) fn znode_hint(path: &str, znode: &Znode, lang: Lang) -> String {
     )
 }
 
-fn watch_hint(client: NodeId, server: NodeId, watch: &Watch, lang: Lang) -> String {
+fn watch_hint(client: &str, server: NodeId, watch: &Watch, lang: Lang) -> String {
     match watch.kind {
         WatchKind::Creation => say!(
             lang,
@@ -59,6 +60,12 @@ fn watch_hint(client: NodeId, server: NodeId, watch: &Watch, lang: Lang) -> Stri
 
 /// The tree of the server that has delivered the latest transaction, with the watches at all these servers.
 pub fn tree_view(servers: &[(NodeId, &Server)], lang: Lang) -> TreeView {
+    named_view(servers, &lang)
+}
+
+/// [`tree_view`] with these names for the watchers.
+pub(super) fn named_view(servers: &[(NodeId, &Server)], names: &dyn Names) -> TreeView {
+    let lang = names.lang();
     let mut view = TreeView::default();
     let trees =
         servers.iter().filter_map(|(id, server)| Some((*id, server.is_established_leader(), server.tree()?)));
@@ -97,9 +104,10 @@ pub fn tree_view(servers: &[(NodeId, &Server)], lang: Lang) -> TreeView {
             (row.marker, row.hint) = (Marker::Absent, say!(lang, "{path} does not exist", "{path} 不存在"));
         }
         for (client, server, watch) in watches.iter().filter(|(.., watch)| *watch.path == *path) {
-            row.hint.push_str(&watch_hint(*client, *server, watch, lang));
-            if !row.observers.contains(&client.to_string()) {
-                row.observers.push(client.to_string());
+            let client = names.of(*client);
+            row.hint.push_str(&watch_hint(&client, *server, watch, lang));
+            if !row.observers.contains(&client) {
+                row.observers.push(client);
             }
         }
         view.rows.push(row);

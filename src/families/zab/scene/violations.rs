@@ -1,10 +1,12 @@
 //! Violations in words. The invariants of `Zab.tla` keep their names in both languages.
 
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::names::Names;
+use lamplight_scene::{say, word};
 
 use crate::protocol::Violation;
 
-pub(super) fn text(violation: &Violation, lang: Lang) -> (String, String) {
+pub(super) fn text(violation: &Violation, names: &dyn Names) -> (String, String) {
+    let lang = names.lang();
     let (name, facts) = match *violation {
         Violation::Leadership1 { epoch, first, second } => (
             "Leadership1",
@@ -90,16 +92,18 @@ pub(super) fn text(violation: &Violation, lang: Lang) -> (String, String) {
             word!(lang, "Session order", "会话顺序"),
             say!(
                 lang,
-                "{node} got a result as of {zxid} after it had seen {seen}.",
-                "{node} 已见过 {seen}，却得到截至 {zxid} 的结果。"
+                "{} got a result as of {zxid} after it had seen {seen}.",
+                "{} 已见过 {seen}，却得到截至 {zxid} 的结果。",
+                names.of(node)
             ),
         ),
         Violation::Linearizability { node, request, zxid, completed } => (
             word!(lang, "Linearizability", "线性一致性"),
             say!(
                 lang,
-                "{node}'s “{request}” completed as of {zxid}, but {completed} had completed before it was sent.",
-                "{node} 的“{request}”完成于 {zxid}，但 {completed} 在它发出之前就已完成。"
+                "{}'s “{request}” completed as of {zxid}, but {completed} had completed before it was sent.",
+                "{} 的“{request}”完成于 {zxid}，但 {completed} 在它发出之前就已完成。",
+                names.of(node)
             ),
         ),
     };

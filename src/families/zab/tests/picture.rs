@@ -1,7 +1,10 @@
 //! The picture at a scenario's point states what the scenario is about.
 
+use lamplight_protocol::NodeId;
+use lamplight_scene::names::Roles;
 use lamplight_scene::scenario::Presets;
-use lamplight_scene::{Lang, registry};
+use lamplight_scene::{Lang, Portray, registry};
+use lamplight_zab::protocol::{Options, Reason};
 use lamplight_zab::{PROTOCOLS, Zab};
 
 fn picture_at_point(id: &str) -> String {
@@ -25,13 +28,21 @@ fn assert_states(id: &str, facts: &[&str]) {
 fn a_skipped_truncation_is_shown_only_where_it_happened() {
     assert_states(
         "zab/late-joiner-broken",
-        &["1:2 was not truncated", "Deliberate bug: the leader does not truncate"],
+        &["kept uncommitted 1:2", "Deliberate bug: the leader does not truncate"],
     );
-    assert!(!picture_at_point("zab/late-joiner").contains("was not truncated"));
+    assert!(!picture_at_point("zab/late-joiner").contains("kept uncommitted"));
 }
 
 #[test]
 fn a_lost_commit_is_shown_only_where_it_happened() {
     assert_states("zab/early-ack-broken", &["lacks committed 1:2"]);
     assert!(!picture_at_point("zab/early-ack").contains("lacks committed"));
+}
+
+#[test]
+fn an_application_is_named_by_its_role_and_a_server_by_its_address() {
+    let (options, why) = (Options::default(), Reason::Responds(NodeId(3)));
+    let names = Roles::<Zab>::new(&options, Lang::En);
+    assert_eq!(Zab::named_reason(&why, NodeId(0), &names), "n1 sends the result to app 1.");
+    assert_eq!(Zab::reason_text(&why, NodeId(0), Lang::En), "n1 sends the result to n4.");
 }

@@ -10,6 +10,9 @@ use super::ensemble::Ensemble;
 use crate::protocol::{self, Application, EventKind, Reply, WatchEvent, Zab};
 use crate::scene::commands;
 
+/// The longest event that fits a narrow card.
+const SHORT_EVENT_BYTES: usize = 18;
+
 pub(super) fn cards(ensemble: &Ensemble<'_>, is_wide: bool) -> Vec<Block> {
     let ids: Vec<NodeId> = ensemble.moment.node_ids().skip(ensemble.size().into()).collect();
     let shown = match (ids.len(), is_wide) {
@@ -30,7 +33,7 @@ fn card(ensemble: &Ensemble<'_>, id: NodeId, is_wide: bool) -> Card {
     let application = ensemble.moment.cluster.node(id).and_then(Zab::application);
     let (status, tone) =
         application.map_or((Label::default(), Tone::Plain), |application| connection(ensemble, application));
-    let card = Card::new([Address::Node(id)], say!(lang, "app {id}", "应用 {id}")).status(status, tone);
+    let card = Card::new([Address::Node(id)], ensemble.name(id)).status(status, tone);
     let request = application.and_then(|application| request(ensemble, id, application));
     let watch = application.and_then(|application| watch(application, lang));
     let blank = || Text::new("");
@@ -53,7 +56,7 @@ fn connection(ensemble: &Ensemble<'_>, application: &Application) -> (Label, Ton
                 say!(lang, "session at {server}", "会话在 {server}"),
                 say!(lang, "at {server}", "连到 {server}"),
             ),
-            Tone::Good,
+            Tone::Plain,
         ),
         (None, Some(_)) => (word!(lang, "reconnecting", "正在重连").into(), Tone::Contender),
         (None, None) if session.pending() > 0 => {
@@ -83,7 +86,7 @@ fn request(ensemble: &Ensemble<'_>, id: NodeId, application: &Application) -> Op
     let done = last?;
     let command = protocol::Label::from(&done.request);
     let result = match &done.result {
-        Ok(Reply::Data { data, .. }) if data.is_empty() => say!(lang, "empty value", "空值"),
+        Ok(Reply::Data { data, .. }) if data.is_empty() => say!(lang, "found", "已找到"),
         Ok(Reply::Data { data, .. }) => format!("“{data}”"),
         result => commands::result_text(result, lang),
     };
@@ -102,7 +105,9 @@ fn watch(application: &Application, lang: Lang) -> Option<Text> {
     }
     let event = event_text(application.notifications().1?, lang);
     let text = say!(lang, "was notified: {event}", "收到通知：{event}");
-    Some(Text::new(Label::or(text, word!(lang, "was notified", "收到通知"))).tone(Tone::Contender))
+    let short =
+        if event.len() <= SHORT_EVENT_BYTES { event } else { say!(lang, "was notified", "收到通知") };
+    Some(Text::new(Label::or(text, short)).tone(Tone::Contender))
 }
 
 pub(super) fn event_text(event: &WatchEvent, lang: Lang) -> String {

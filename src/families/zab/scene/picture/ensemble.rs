@@ -4,6 +4,7 @@ use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::Lang;
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::{Names, Roles};
 
 use crate::protocol::{Label, Phase, Server, SessionId, State, Zab, Zxid};
 use crate::scene::headline;
@@ -58,6 +59,10 @@ impl<'a> Ensemble<'a> {
 
     pub(super) fn size(&self) -> u16 {
         self.moment.options().servers
+    }
+
+    pub(super) fn name(&self, id: NodeId) -> String {
+        Roles::<Zab>::new(self.moment.options(), self.lang).of(id)
     }
 
     /// A server, or what is on its disk while it is down.

@@ -5,54 +5,62 @@ use lamplight_scene::{Lang, say};
 use super::applications::event_text;
 use crate::protocol::{Call, ClientPacket, Label, Message, Packet, SyncMode};
 use crate::scene::commands::result_text;
+use crate::scene::messages::resolution_text;
 use crate::scene::tree::shorten;
 
 pub(crate) fn gist(message: &Message, lang: Lang) -> String {
     match message {
         Message::Notification(notification) => {
-            Some(say!(lang, "vote {}", "投给 {}", notification.vote.leader))
+            Some(say!(lang, "vote for {}", "投给 {}", notification.vote.leader))
         }
-        Message::Quorum(segment) => segment.message().and_then(|packet| of_packet(packet, lang)),
-        Message::Client(segment) => segment.message().and_then(|packet| of_client_packet(packet, lang)),
+        Message::Quorum(segment) => segment.message().map(|packet| of_packet(packet, lang)),
+        Message::Client(segment) => segment.message().map(|packet| of_client_packet(packet, lang)),
     }
-    .unwrap_or_default()
+    .unwrap_or_else(|| say!(lang, "connection closed", "连接已关闭"))
 }
 
-fn of_packet(packet: &Packet, lang: Lang) -> Option<String> {
-    Some(match packet {
-        Packet::FollowerInfo { accepted_epoch: epoch }
-        | Packet::LeaderInfo { epoch }
-        | Packet::NewLeader { epoch } => {
-            say!(lang, "epoch {epoch}", "纪元 {epoch}")
+/// ZooKeeper's packet names explain little, so each gist says what its packet means.
+fn of_packet(packet: &Packet, lang: Lang) -> String {
+    match packet {
+        Packet::FollowerInfo { accepted_epoch } => {
+            say!(lang, "knows epoch {accepted_epoch}", "已知纪元 {accepted_epoch}")
         }
-        Packet::AckEpoch { last_zxid, .. } => say!(lang, "has {last_zxid}", "已有 {last_zxid}"),
+        Packet::LeaderInfo { epoch } => say!(lang, "new epoch {epoch}", "新纪元 {epoch}"),
+        Packet::NewLeader { epoch } => say!(lang, "of epoch {epoch}", "纪元 {epoch}"),
+        Packet::AckEpoch { last_zxid: zxid, .. } | Packet::AckNewLeader(zxid) | Packet::Ack(zxid) => {
+            say!(lang, "has {zxid}", "已有 {zxid}")
+        }
         Packet::History { mode: SyncMode::Diff, txns } => match txns.last() {
-            Some(txn) => say!(lang, "up to {}", "至 {}", txn.zxid),
-            None => say!(lang, "empty", "空"),
+            Some(txn) => say!(lang, "add up to {}", "补至 {}", txn.zxid),
+            None => say!(lang, "nothing to add", "无需补充"),
         },
-        Packet::History { mode: SyncMode::Trunc(zxid), .. } => say!(lang, "to {zxid}", "至 {zxid}"),
+        Packet::History { mode: SyncMode::Trunc(zxid), .. } => {
+            say!(lang, "cut back to {zxid}", "截断至 {zxid}")
+        }
         Packet::History { mode: SyncMode::Snap(tree), .. } => {
-            say!(lang, "up to {}", "至 {}", tree.last_zxid())
+            say!(lang, "whole tree at {}", "至 {} 的整棵树", tree.last_zxid())
         }
-        Packet::AckNewLeader(zxid) | Packet::UpToDate(zxid) | Packet::Ack(zxid) | Packet::Commit(zxid) => {
-            zxid.to_string()
-        }
+        Packet::UpToDate(_) => say!(lang, "start serving", "开始服务"),
+        Packet::Commit(zxid) => zxid.to_string(),
         Packet::Proposal(txn) => txn.zxid.to_string(),
         Packet::Request { call: Call::Write(_, request), .. } => Label::from(request).to_string(),
         Packet::Request { .. } => say!(lang, "session", "会话"),
-        Packet::Resolved { .. } | Packet::Ping | Packet::PingReply(_) => return None,
-    })
+        Packet::Resolved { resolution, .. } => resolution_text(resolution, lang).to_owned(),
+        Packet::Ping => say!(lang, "alive?", "存活？"),
+        Packet::PingReply(_) => say!(lang, "alive", "存活"),
+    }
 }
 
-fn of_client_packet(packet: &ClientPacket, lang: Lang) -> Option<String> {
-    Some(match packet {
+fn of_client_packet(packet: &ClientPacket, lang: Lang) -> String {
+    match packet {
         ClientPacket::Connect { session: None, .. } => say!(lang, "new session", "新会话"),
-        ClientPacket::Connect { session: Some(session), .. } | ClientPacket::Connected { session, .. } => {
-            say!(lang, "session {session}", "会话 {session}")
-        }
+        ClientPacket::Connect { session: Some(_), .. } => say!(lang, "resume session", "恢复会话"),
+        ClientPacket::Connected { .. } => say!(lang, "session open", "会话有效"),
         ClientPacket::Request(request) => Label::from(request).to_string(),
         ClientPacket::Response { result, .. } => shorten(&result_text(result, lang)),
         ClientPacket::Event(event) => event_text(event, lang),
-        ClientPacket::Expired | ClientPacket::Ping | ClientPacket::PingReply => return None,
-    })
+        ClientPacket::Expired => say!(lang, "session", "会话"),
+        ClientPacket::Ping => say!(lang, "alive?", "存活？"),
+        ClientPacket::PingReply => say!(lang, "alive", "存活"),
+    }
 }

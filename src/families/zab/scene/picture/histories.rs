@@ -15,43 +15,42 @@ use crate::scene::inspector::txn_cell;
 /// Empty columns keep the first tiles from changing their width as the history grows.
 const COLUMNS_MIN: usize = 6;
 
-/// The servers' cards, whose tiles say what each transaction does and have its zxid in the corner.
+/// The servers' cards, whose tiles say what each transaction does. The zxids head the columns.
 pub(super) fn detailed(ensemble: &Ensemble<'_>) -> Lanes {
     let mut lanes = lanes(ensemble, true);
     for (row, id) in lanes.rows.iter_mut().zip(&ensemble.shown) {
         let log = ensemble.server(*id).and_then(Server::log);
         for (tile, zxid) in row.tiles.iter_mut().zip(&ensemble.zxids) {
             let Some(tile) = tile.as_mut().filter(|tile| tile.fill != Fill::Bare) else { continue };
-            tile.corner = zxid.to_string();
-            tile.text = summary(ensemble, *zxid, log.and_then(|log| log.get(*zxid)).map(|txn| &txn.change));
+            let (kind, object) =
+                summary(ensemble, *zxid, log.and_then(|log| log.get(*zxid)).map(|txn| &txn.change));
+            (tile.corner, tile.text) = (kind.to_owned(), object);
         }
     }
-    Lanes { tile_width: 70, ..lanes }
+    // The blank keeps the headers' line while the history is empty.
+    let header = |column| ensemble.zxids.get(column).map_or_else(|| " ".to_owned(), Zxid::to_string);
+    let columns = (0..lanes.columns.len()).map(header).collect();
+    Lanes { axis: "zxid".into(), columns, tile_width: 64, ..lanes }
 }
 
-/// `None` stands for a transaction that is only in a snapshot.
-fn summary(ensemble: &Ensemble<'_>, zxid: Zxid, change: Option<&Change>) -> Label {
+/// What a transaction does, as its kind and its object. `None` stands for one that is only in a snapshot.
+fn summary(ensemble: &Ensemble<'_>, zxid: Zxid, change: Option<&Change>) -> (&'static str, Label) {
     let lang = ensemble.lang;
-    let on_path =
-        |verb: &str, sign: char, path: &str| Label::or(format!("{verb} {path}"), format!("{sign} {path}"));
+    let session = word!(lang, "session", "会话");
     match change {
-        None => word!(lang, "snapshot", "快照").into(),
-        Some(Change::CreateSession) => match ensemble.owner(SessionId(zxid)) {
-            Some(id) => Label::or(
-                say!(lang, "{id}'s session", "{id} 建立会话"),
-                say!(lang, "{id} session", "{id} 会话"),
-            ),
-            None => Label::or(word!(lang, "new session", "新会话"), word!(lang, "session", "会话")),
-        },
-        Some(Change::CloseSession(SessionId(opened))) => Label::or(
-            say!(lang, "end session {opened}", "结束会话 {opened}"),
-            say!(lang, "end {opened}", "结束 {opened}"),
-        ),
-        Some(Change::Create { path, .. }) => on_path("create", '+', path),
-        Some(Change::Delete { path }) => on_path("delete", '−', path),
-        Some(Change::SetData { path, data, .. }) => Label::or(format!("{path} = “{data}”"), "set"),
-        Some(Change::Sync) => "sync".into(),
-        Some(Change::Error(_)) => word!(lang, "failed", "失败").into(),
+        None => ("", word!(lang, "snapshot", "快照").into()),
+        Some(Change::CreateSession) => {
+            let owner = ensemble.owner(SessionId(zxid)).map(|id| ensemble.name(id));
+            (session, owner.unwrap_or_else(|| say!(lang, "opened", "建立")).into())
+        }
+        Some(Change::CloseSession(SessionId(opened))) => {
+            (session, Label::or(say!(lang, "{opened} ended", "{opened} 结束"), word!(lang, "ended", "结束")))
+        }
+        Some(Change::Create { path, .. }) => ("create", Label::from(&**path)),
+        Some(Change::Delete { path }) => ("delete", Label::from(&**path)),
+        Some(Change::SetData { path, data, .. }) => ("set", Label::or(format!("{path} = “{data}”"), &**path)),
+        Some(Change::Sync) => ("", "sync".into()),
+        Some(Change::Error(_)) => ("", word!(lang, "failed", "失败").into()),
     }
 }
 
@@ -114,14 +113,12 @@ fn tile(ensemble: &Ensemble<'_>, id: NodeId, server: &Server, zxid: Zxid) -> Opt
     }
     if lacks(server, zxid) && zxid < log.last_zxid() && !ensemble.is_committed(zxid) {
         let hint = say!(lang, "{zxid} is not part of this history", "{zxid} 不属于这段历史");
-        return Some(
-            Tile::new(Label::or(word!(lang, "skipped", "已跳过"), "–"), Fill::Bare, Tone::Plain).hint(hint),
-        );
+        return Some(Tile::new("–", Fill::Bare, Tone::Plain).hint(hint));
     }
     let cell = txn_cell(server, log.get(zxid)?, lang);
     // A disk does not record commits, so a crashed server's log shows what the ensemble has committed.
     let is_committed = cell.settled || (!ensemble.is_up(id) && ensemble.is_committed(zxid));
-    let fill = if is_committed { Fill::Filled } else { Fill::Outlined };
+    let fill = if is_committed && flaw.is_none() { Fill::Filled } else { Fill::Outlined };
     Some(Tile::new(cell.text, fill, if flaw.is_some() { Tone::Bad } else { era }).hint(cell.hint))
 }
 
@@ -137,7 +134,7 @@ fn note(ensemble: &Ensemble<'_>, id: NodeId, server: &Server) -> (Label, Tone) {
                 say!(lang, "lacks {zxid}", "缺少 {zxid}"),
             ),
             Flaw::Kept => (
-                say!(lang, "{zxid} was not truncated", "{zxid} 未被截断"),
+                say!(lang, "kept uncommitted {zxid}", "保留了未提交的 {zxid}"),
                 say!(lang, "kept {zxid}", "保留了 {zxid}"),
             ),
             Flaw::Surplus => (
@@ -149,20 +146,25 @@ fn note(ensemble: &Ensemble<'_>, id: NodeId, server: &Server) -> (Label, Tone) {
     }
     let is_held = |zxid: &&Zxid| server.log().is_some_and(|log| log.get(**zxid).is_some());
     if let Some(zxid) = ensemble.zxids.iter().filter(is_held).find(|zxid| ensemble.is_missed(**zxid)) {
-        let text = say!(lang, "has committed {zxid}", "存有已提交的 {zxid}");
-        return (Label::or(text, say!(lang, "has {zxid}", "存有 {zxid}")), Tone::Good);
+        let text = say!(lang, "holds committed {zxid}", "存有已提交的 {zxid}");
+        return (Label::or(text, say!(lang, "has {zxid}", "存有 {zxid}")), Tone::Plain);
     }
     let short = say!(lang, "epoch {epoch}", "纪元 {epoch}");
     let behind = ensemble
         .authority()
         .and_then(|(_, leader)| leader.log())
         .is_some_and(|log| lacks(server, log.last_zxid()));
+    let is_writing = ensemble.moment.cluster.host(id).is_some_and(|host| host.disk.has_unsynced());
     let (remark, tone) = match server.state() {
         _ if !ensemble.is_up(id) => (say!(lang, "on its disk", "磁盘内容"), Tone::Plain),
         _ if ensemble.is_deposed(server) => (say!(lang, "replaced", "已被取代"), Tone::Bad),
         Some(State::Looking) => (say!(lang, "votes for {}", "投给 {}", vote.leader), Tone::Contender),
         _ if server.accepted_epoch() > epoch => {
             (say!(lang, "promised {}", "已承诺 {}", server.accepted_epoch()), Tone::Contender)
+        }
+        _ if is_writing => (say!(lang, "writing to disk", "正在写盘"), Tone::Plain),
+        Some(State::Following) if server.phase() == Some(Phase::Synchronization) => {
+            (say!(lang, "awaits commit", "等待提交"), Tone::Plain)
         }
         Some(State::Following) if behind => (say!(lang, "behind", "落后"), Tone::Plain),
         Some(State::Following) => (say!(lang, "follows {}", "跟随 {}", vote.leader), Tone::Plain),

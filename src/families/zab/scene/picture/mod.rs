@@ -12,16 +12,17 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
 use lamplight_scene::tree::TreeView;
-use lamplight_scene::{say, word};
+use lamplight_scene::{Portray, say, word};
 
 use self::ensemble::Ensemble;
 pub(super) use self::gist::gist;
-use super::{headline, tree_view};
 use crate::protocol::Zab;
 
 /// The most servers that are drawn as rows with messages between them. More sit on a ring, with a table of histories.
 const WIDE_ROWS_MAX: u16 = 5;
 const NARROW_ROWS_MAX: u16 = 3;
+/// On a widget with room for two such columns, the notes, phases and tree are beside the machines instead of below them.
+const NARROW_COLUMN_WIDTH: u16 = 300;
 
 pub(super) fn of(moment: &Moment<'_, Zab>) -> Picture {
     let (ensemble, lang) = (&Ensemble::of(moment), moment.lang);
@@ -46,17 +47,20 @@ pub(super) fn of(moment: &Moment<'_, Zab>) -> Picture {
                 word!(lang, "committed", "已提交"),
             ),
         )
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), not_yet);
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), not_yet)
+        .explain(
+            Symbol::Tile(Fill::Outlined, Tone::Bad),
+            Label::or(word!(lang, "not in the leader's history", "不在领导者的历史中"), ""),
+        );
     if ensemble.size() > NARROW_ROWS_MAX {
         return picture.explain(Symbol::Timer, word!(lang, "timer", "计时器"));
     }
     picture
 }
 
-/// Its markers are labeled directly, since a narrow stage has the key but not the tree.
+/// Its markers are labeled directly, since the key of a narrow stage has no room for them.
 fn tree(ensemble: &Ensemble<'_>) -> TreeView {
-    let servers: Vec<_> = headline::servers(ensemble.moment.cluster.nodes()).collect();
-    let mut view = tree_view(&servers, ensemble.lang);
+    let mut view = Zab::tree(ensemble.moment.cluster, ensemble.lang).unwrap_or_default();
     let legend = std::mem::take(&mut view.legend);
     for row in &mut view.rows {
         if let Some((_, meaning)) = legend.iter().find(|(marker, _)| *marker == row.marker) {
@@ -89,19 +93,17 @@ fn wide(ensemble: &Ensemble<'_>, verdict: Text) -> Block {
 fn narrow(ensemble: &Ensemble<'_>, verdict: Text) -> Block {
     let (system, verdict) = (system::line(ensemble, 2).block(), verdict.lines(2).block());
     let applications = Block::row(applications::cards(ensemble, false)).gaps(8, 8);
-    let blocks = if ensemble.size() <= NARROW_ROWS_MAX {
-        let machines =
-            Block::column(vec![histories::lanes(ensemble, true).block(), applications]).gaps(8, 24);
-        vec![system, verdict, phases::steps(ensemble).block().aside(), machines]
+    let (machines, state) = if ensemble.size() <= NARROW_ROWS_MAX {
+        let details = vec![phases::steps(ensemble).block(), Part::Tree(tree(ensemble)).into()];
+        (
+            Block::column(vec![histories::detailed(ensemble).block(), applications]).gaps(8, 24),
+            vec![verdict.secondary(), system.secondary(), Block::column(details).gaps(8, 12).aside()],
+        )
     } else {
-        let ring = Part::Peers(phases::peers(ensemble)).into();
-        vec![
-            system.aside(),
-            verdict,
-            histories::lanes(ensemble, false).block().secondary(),
-            ring,
-            applications,
-        ]
+        (
+            Block::column(vec![Part::Peers(phases::peers(ensemble)).into(), applications]).gaps(8, 4),
+            vec![verdict, system.aside(), histories::lanes(ensemble, false).block().secondary()],
+        )
     };
-    Block::column(blocks).gaps(8, 4)
+    Block::wrap(NARROW_COLUMN_WIDTH, vec![machines, Block::column(state).gaps(8, 2)]).gaps(32, 4)
 }

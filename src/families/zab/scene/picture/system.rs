@@ -1,7 +1,7 @@
 //! The line that names the system, and the rule that is broken on purpose.
 
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::Text;
+use lamplight_scene::picture::{Label, Text};
 use lamplight_scene::{Lang, say, word};
 
 use super::ensemble::Ensemble;
@@ -10,13 +10,19 @@ use crate::protocol::Options;
 /// A bug takes this many lines.
 pub(super) fn line(ensemble: &Ensemble<'_>, lines: u8) -> Text {
     let lang = ensemble.lang;
-    let Some(bug) = bug(ensemble.moment.options(), lang) else { return Text::new("ZooKeeper (Zab)") };
-    let text =
-        say!(lang, "ZooKeeper (Zab). Deliberate bug: {bug}.", "ZooKeeper（Zab）。故意引入的缺陷：{bug}。");
+    let Some(bug) = bug(ensemble.moment.options(), lang) else {
+        return Text::new(word!(
+            lang,
+            "ZooKeeper, replicated by the Zab protocol",
+            "ZooKeeper，由 Zab 协议复制"
+        ));
+    };
+    let short = say!(lang, "Deliberate bug: {bug}.", "故意引入的缺陷：{bug}。");
+    let text = Label::or(say!(lang, "ZooKeeper. {short}", "ZooKeeper。{short}"), short);
     Text::new(text).tone(Tone::Bad).lines(lines)
 }
 
-fn bug(options: &Options, lang: Lang) -> Option<&'static str> {
+pub(super) fn bug(options: &Options, lang: Lang) -> Option<&'static str> {
     let rules = options.break_rules;
     let bugs = [
         (
@@ -25,7 +31,11 @@ fn bug(options: &Options, lang: Lang) -> Option<&'static str> {
         ),
         (
             rules.ack_newleader_before_fsync,
-            word!(lang, "followers confirm a history before it is on disk", "跟随者在历史落盘之前就确认它"),
+            word!(
+                lang,
+                "followers confirm a history before it is on disk, so a crash can erase it",
+                "跟随者在历史落盘之前就确认它，崩溃会使其丢失"
+            ),
         ),
         (
             rules.epoch_before_history,

@@ -6,17 +6,21 @@ use lamplight_scene::picture::Label;
 use lamplight_scene::say;
 
 use super::ensemble::{Ensemble, Flaw};
+use super::system;
 use crate::protocol::{Change, Phase, Request, Server, SessionId, State, Zab, Zxid};
 use crate::scene::headline::{self, Headline};
 
 type Verdict = (Label, Tone);
 
 pub(super) fn of(ensemble: &Ensemble<'_>) -> Verdict {
-    reused_epoch(ensemble)
+    let (label, tone) = reused_epoch(ensemble)
         .or_else(|| flaw(ensemble))
         .or_else(|| no_quorum(ensemble))
         .or_else(|| deposed(ensemble))
-        .unwrap_or_else(|| progress(ensemble))
+        .unwrap_or_else(|| progress(ensemble));
+    // With a rule broken, a healthy moment can follow a violation.
+    let has_bug = system::bug(ensemble.moment.options(), ensemble.lang).is_some();
+    (label, if tone == Tone::Good && has_bug { Tone::Plain } else { tone })
 }
 
 fn reused_epoch(ensemble: &Ensemble<'_>) -> Option<Verdict> {
@@ -56,7 +60,19 @@ fn flaw(ensemble: &Ensemble<'_>) -> Option<Verdict> {
         ),
     };
     let tone = if flaw == Flaw::Surplus { Tone::Contender } else { Tone::Bad };
-    Some((Label::or(text(&described(ensemble, zxid)), text(&zxid.to_string())), tone))
+    let (long, short) = (text(&described(ensemble, zxid)), text(&zxid.to_string()));
+    let is_leader =
+        ensemble.server(id).is_some_and(|it| it.is_established_leader() && it.current_epoch() > zxid.epoch);
+    let long = if flaw == Flaw::Missing && is_leader {
+        say!(
+            lang,
+            "{long} A leader must have every earlier commit (primary integrity).",
+            "{long}领导者必须拥有此前所有的提交（PrimaryIntegrity）。"
+        )
+    } else {
+        long
+    };
+    Some((Label::or(long, short), tone))
 }
 
 /// `1:2 (create /b)`.
@@ -158,8 +174,8 @@ fn closed_session(ensemble: &Ensemble<'_>, leader: &Server, session: SessionId) 
     let (lang, opened) = (ensemble.lang, session.0);
     let general = say!(
         lang,
-        "Session {opened} has ended, which deletes its ephemeral (session-bound) znodes.",
-        "会话 {opened} 已结束，随会话存亡的临时 znode 随之删除。"
+        "The session opened at {opened} has ended, and its ephemeral znodes with it.",
+        "{opened} 建立的会话已结束，随会话存亡的临时 znode 随之删除。"
     );
     let gone = ensemble.zxids.iter().find_map(|zxid| match &leader.log()?.get(*zxid)?.change {
         Change::Create { path, owner, .. }
@@ -172,8 +188,8 @@ fn closed_session(ensemble: &Ensemble<'_>, leader: &Server, session: SessionId) 
     let Some(path) = gone else { return general.into() };
     let text = say!(
         lang,
-        "Session {opened} has ended. Its {path} is gone: it was ephemeral (session-bound).",
-        "会话 {opened} 已结束。它的 {path} 已删除：临时 znode 随会话存亡。"
+        "The session opened at {opened} has ended. Its ephemeral (temporary) {path} is gone.",
+        "{opened} 建立的会话已结束。它的 {path} 已删除：临时 znode 随会话存亡。"
     );
     Label::or(text, general)
 }
