@@ -162,3 +162,17 @@ fn banner(sheet: &Sheet<'_>, strips: &mut Strips, kept: f64) -> Option<Item> {
     let text = line(place.center(), text, BOLD, Anchor::Middle).fill(Paint::on(tone));
     Some(Item::group(vec![place.item(5.0).fill(Paint::solid(tone)), text]).class(class))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::{Label, Lang, earlier};
+
+    #[test]
+    fn older_faults_give_way_to_the_latest() {
+        let faults = [Label::from("1 s n1 crashed"), Label::or("2 s broker 2 paused", "n2 paused")];
+        let text = |count, is_short| earlier(&faults, count, is_short, Lang::En);
+        assert_eq!(text(2, false).as_deref(), Some("Earlier: 1 s n1 crashed · 2 s broker 2 paused"));
+        assert_eq!(text(1, true).as_deref(), Some("Earlier: … · n2 paused"));
+        assert_eq!(text(3, true), None);
+    }
+}

@@ -5,9 +5,9 @@ use super::rect::{Extent, Rect};
 use super::sheet::Sheet;
 use crate::kit::picture::{Block, Part};
 
-const GAP: f64 = 24.0;
+const GAP: f64 = 20.0;
 /// The width that a column has on a small phone.
-const HALF_WIDTH_MIN: f64 = 307.0;
+const HALF_WIDTH_MIN: f64 = 312.0;
 
 /// A block of the column, with the gap above it.
 type Stacked<'a> = (&'a Block, f64);
@@ -16,6 +16,8 @@ pub(super) struct Halves<'a> {
     halves: [Vec<Stacked<'a>>; 2],
     width: f64,
     pub extent: Extent,
+    /// Whether neither half is nearly empty.
+    pub is_balanced: bool,
 }
 
 impl<'a> Halves<'a> {
@@ -30,7 +32,12 @@ impl<'a> Halves<'a> {
         let splits = splits.map(|(left, right)| {
             let (a, b) = (extent(sheet, left, width), extent(sheet, right, width));
             let extent = Extent::new(a.min.max(b.min), a.max.max(b.max));
-            Halves { halves: [left.to_vec(), right.to_vec()], width, extent }
+            Halves {
+                halves: [left.to_vec(), right.to_vec()],
+                width,
+                extent,
+                is_balanced: a.max.min(b.max) >= 0.3 * extent.min,
+            }
         });
         splits.min_by(|a, b| a.extent.min.total_cmp(&b.extent.min))
     }

@@ -22,6 +22,8 @@ const PADDING: f64 = 10.0;
 /// The width of the ellipsis that stands for hidden columns.
 const FOLD: f64 = 14.0;
 const TILE_GAP: f64 = 4.0;
+/// Tiles shrink to this share of their least width if that shows all columns.
+const SQUEEZE: f64 = 0.93;
 /// Up to this many machines have room for arrows between their rows.
 const LOOSE_MACHINES_MAX: usize = 3;
 
@@ -40,6 +42,10 @@ fn machines(lanes: &Lanes) -> usize {
 /// The room on the left for the messages between the rows.
 fn gutter(lanes: &Lanes) -> f64 {
     if machines(lanes) > 2 { GUTTER } else { 0.0 }
+}
+
+fn is_loose(lanes: &Lanes, is_tight: bool) -> bool {
+    machines(lanes) <= LOOSE_MACHINES_MAX && !(is_tight && gutter(lanes) > 0.0)
 }
 
 /// The width includes the gutter.
@@ -67,11 +73,11 @@ fn row_extent(lanes: &Lanes, lane: &Lane, width: f64) -> Extent {
 }
 
 /// The gap above each row.
-fn gaps(lanes: &Lanes) -> impl Iterator<Item = Extent> {
-    let machines = machines(lanes);
+fn gaps(lanes: &Lanes, is_tight: bool) -> impl Iterator<Item = Extent> {
+    let is_loose = is_loose(lanes, is_tight);
     let between = lanes.rows.iter().zip(lanes.rows.iter().skip(1)).map(move |(above, lane)| {
         match (is_machine(lanes, above), is_machine(lanes, lane)) {
-            (true, true) if machines <= LOOSE_MACHINES_MAX => Extent::new(27.0, 52.0),
+            (true, true) if is_loose => Extent::new(27.0, 52.0),
             (true, true) => Extent::new(8.0, 44.0),
             (false, false) => Extent::default(),
             _ => Extent::new(6.0, 12.0),
@@ -80,9 +86,10 @@ fn gaps(lanes: &Lanes) -> impl Iterator<Item = Extent> {
     std::iter::once(Extent::default()).chain(between)
 }
 
-pub(super) fn extent(lanes: &Lanes, width: f64) -> Extent {
+pub(super) fn extent(lanes: &Lanes, width: f64, is_tight: bool) -> Extent {
     let lines = u8::from(has_headers(lanes)) + u8::from(lanes.lines.is_some());
-    let rows = lanes.rows.iter().zip(gaps(lanes)).map(|(lane, gap)| gap + row_extent(lanes, lane, width));
+    let rows =
+        lanes.rows.iter().zip(gaps(lanes, is_tight)).map(|(lane, gap)| gap + row_extent(lanes, lane, width));
     Extent::fixed(title_height(&lanes.title) + f64::from(lines) * LINE) + rows.sum()
 }
 
@@ -116,6 +123,7 @@ impl Columns {
         let least = if is_dense(lanes) { 3.0 } else { f64::from(lanes.tile_width.max(8)) + TILE_GAP };
         // The tiles give way to the gutter rather than fold.
         let least = least * room / (room + gutter(lanes));
+        let least = if SQUEEZE * least * count as f64 <= room { SQUEEZE * least } else { least };
         let fold = if least * count as f64 > room { FOLD } else { 0.0 };
         let shown = (((room - 2.0 * fold) / least) as usize).clamp(1, count);
         let last_tile =
@@ -156,13 +164,12 @@ impl Columns {
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, lanes: &Lanes, rect: Rect) {
-    let (columns, share) = (Columns::new(lanes, rect), extent(lanes, rect.width).share(rect.height));
+    let (columns, share) =
+        (Columns::new(lanes, rect), extent(lanes, rect.width, sheet.is_tight).share(rect.height));
     let (width, mut rect) = (rect.width, rect);
     rect.take_left(gutter(lanes));
     if gutter(lanes) > 0.0 {
-        sheet
-            .stacks
-            .push(Stack { rect: rect.inset(-1.0, -1.0), is_loose: machines(lanes) <= LOOSE_MACHINES_MAX });
+        sheet.stacks.push(Stack { rect: rect.inset(-1.0, -1.0), is_loose: is_loose(lanes, sheet.is_tight) });
     }
     let mut rest = rect;
     sheet.title(&mut rest, &lanes.title);
@@ -177,7 +184,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lanes: &Lanes, rect: Rect) {
     if is_dense(lanes) {
         dense_rows(sheet, lanes, &columns, rest);
     } else {
-        for (lane, gap) in lanes.rows.iter().zip(gaps(lanes)) {
+        for (lane, gap) in lanes.rows.iter().zip(gaps(lanes, sheet.is_tight)) {
             rest.take_top(gap.at(share));
             let mut strip = rest.take_top(row_extent(lanes, lane, width).at(share));
             if lane.rule_above {

@@ -48,6 +48,7 @@ use crate::view::View;
 
 /// Stages of at least this width show the wide arrangement.
 const WIDE_MIN: f64 = 900.0;
+const BARELY_WIDE_MAX: f64 = 1_000.0;
 /// Narrower stages show fewer messages and a shorter key.
 const MEDIUM_MIN: f64 = 560.0;
 /// Larger stages magnify the picture, so that it is legible on a projector.
@@ -55,6 +56,8 @@ pub(super) const UNSCALED_MAX: Point = (1_366.0, 470.0);
 /// Room for a tag on the top border of a card, and for the mark of the current step below one.
 const TOP_MARGIN: f64 = 8.0;
 const BOTTOM_MARGIN: f64 = 5.0;
+/// The margins give way so that a small phone has this much for the parts.
+const PHONE_INNER: f64 = 312.0;
 const LINKS_MAX: usize = 24;
 /// The parts need this width.
 pub(super) const WIDTH_MIN: f64 = 300.0;
@@ -87,19 +90,30 @@ struct Fit<'a> {
     key_height: f64,
 }
 
-/// Leaves out less important blocks until the picture fits, in one column or in two halves.
+/// Tries ever more frugal arrangements until one fits. If none does, the stage scrolls.
 fn fit<'a>(sheet: &mut Sheet<'_>, picture: &'a Picture, (width, height): Point) -> Fit<'a> {
     let mut fit = Fit { halves: None, extent: Extent::default(), key_height: 0.0 };
-    for least in [Importance::Aside, Importance::Secondary, Importance::Essential] {
-        sheet.least_importance = least;
-        let key_height = if sheet.view.legend { key::height(sheet, picture, width) } else { 0.0 };
-        let room = height - key_height - TOP_MARGIN - BOTTOM_MARGIN;
-        let whole = containers::extent(sheet, &picture.root, width);
-        let halves = (whole.min > room).then(|| Halves::of(sheet, &picture.root, width)).flatten();
-        let halves = halves.filter(|halves| halves.extent.min < whole.min);
-        fit = Fit { extent: halves.as_ref().map_or(whole, |halves| halves.extent), halves, key_height };
-        if fit.extent.min <= room {
-            break;
+    let levels = [
+        (Importance::Aside, false),
+        (Importance::Secondary, false),
+        (Importance::Essential, false),
+        (Importance::Essential, true),
+    ];
+    // On a stage that is barely wide, the narrow arrangement can be the lower one.
+    let widths = [Some(sheet.is_wide), (sheet.is_wide && width < BARELY_WIDE_MAX).then_some(false)];
+    for is_wide in widths.into_iter().flatten() {
+        for (least, is_tight) in levels {
+            (sheet.is_wide, sheet.least_importance, sheet.is_tight) = (is_wide, least, is_tight);
+            let key_height = if sheet.view.legend { key::height(sheet, picture, width) } else { 0.0 };
+            let room = height - key_height - TOP_MARGIN - BOTTOM_MARGIN;
+            let whole = containers::extent(sheet, &picture.root, width);
+            let halves = (whole.min > room).then(|| Halves::of(sheet, &picture.root, width)).flatten();
+            let halves =
+                halves.filter(|halves| halves.extent.min < whole.min && (halves.is_balanced || is_tight));
+            fit = Fit { extent: halves.as_ref().map_or(whole, |halves| halves.extent), halves, key_height };
+            if fit.extent.min <= room {
+                return fit;
+            }
         }
     }
     fit
@@ -115,7 +129,7 @@ impl Composed {
     ) -> Composed {
         let mut sheet = Sheet::new(frame, view, width >= WIDE_MIN);
         // The margins are also the channels through which messages pass a machine.
-        let margin = if sheet.is_wide { 24.0 } else { 14.0 };
+        let margin = if sheet.is_wide { 24.0 } else { ((width - PHONE_INNER) / 2.0).clamp(11.5, 14.0) };
         let inner = width - 2.0 * margin;
         let Fit { halves, extent, key_height } = fit(&mut sheet, picture, (inner, height));
         let room = (height - key_height - TOP_MARGIN - BOTTOM_MARGIN).max(extent.min);
@@ -182,10 +196,12 @@ impl Composed {
     /// The layers, back to front. Arrows and dots pass behind the parts, so they never hide a label.
     pub(super) fn layers(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> Vec<Layer> {
         let (mut layers, mut labels) = match self.keys.zip(circle) {
-            Some((keys, circle)) => (
-                keys.layers(circle, &view.known_revisions),
-                keys.labels(circle, view, self.routes.obstacles()),
-            ),
+            Some((keys, circle)) => {
+                let boxes = self.pills.iter().flat_map(Item::children).filter(|item| item.class == "box");
+                let occupied: Vec<Area> =
+                    self.routes.obstacles().iter().copied().chain(boxes.filter_map(Area::placed)).collect();
+                (keys.layers(circle, &view.known_revisions), keys.labels(circle, view, &occupied))
+            }
             None => Default::default(),
         };
         labels.extend(view.partition_line.map(super::marks::partition_line));

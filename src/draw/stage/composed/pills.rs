@@ -26,6 +26,8 @@ const PLACES: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const SIDES: [Point; 5] = [(0.0, 0.0), (-1.0, 0.0), (1.0, 0.0), (0.0, -1.0), (0.0, 1.0)];
 /// The distance between a wire and a pill beside it, which clears an arrowhead.
 const TIE: f64 = 7.0;
+/// The labels of a ring of keys are this far outside it.
+const KEYS_RIM: f64 = 34.0;
 /// What it costs to cover an empty part of a card, and another wire. Each shorter text costs [`SHORTER_COST`].
 const CARD_COST: u8 = 2;
 const WIRE_COST: u8 = 2;
@@ -54,6 +56,7 @@ impl Composed {
         let (cards, mut contents): (Vec<Area>, Vec<Area>) =
             self.routes.obstacles().iter().partition(|area| area.corner == CORNER);
         self.parts.iter().chain(&self.timers).for_each(|item| collect_contents(item, &mut contents));
+        contents.extend(self.keys.map(|keys| Area::circle(keys.centre, keys.radius + KEYS_RIM)));
         contents.extend(self.cuts.iter().map(|cut| Area::circle(cut.mark, 6.0)));
         contents.extend(self.wires.iter().flat_map(|wire| &wire.branches).flat_map(ends));
         let mut around = Surroundings { room: self.routes.room(), contents, cards };
@@ -107,7 +110,8 @@ impl Composed {
 
     fn name_of(&self, address: Address) -> String {
         let machine = self.machines.iter().find(|machine| machine.addresses.contains(&address));
-        machine.and_then(|machine| machine.name.clone()).unwrap_or_else(|| address.to_string())
+        let (name, address) = (machine.and_then(|machine| machine.name.clone()), address.to_string());
+        name.filter(|name| !name.contains(&address)).unwrap_or(address)
     }
 
     fn best_spot(

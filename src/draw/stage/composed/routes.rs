@@ -12,10 +12,10 @@ const PITCH: f64 = 8.0;
 /// What a stack of machines adds to the stage's margin, so that all tracks fit beside it.
 pub(super) const GUTTER: f64 = 17.0;
 /// How close a route may come to the edge of the stage, and to a box in a narrow passage.
-const EDGE: f64 = 3.0;
+const EDGE: f64 = 2.5;
 const SQUEEZE: f64 = 5.0;
 /// A shorter last leg has no room for an arrowhead, and a shorter arrow has none for its shaft.
-const LEG_MIN: f64 = 10.0;
+const LEG_MIN: f64 = 8.9;
 const ARROW_MIN: f64 = 20.0;
 /// What a bend, a cramped arrow and a crossed box cost, in units of length.
 const BEND_COST: f64 = 30.0;
@@ -128,7 +128,7 @@ impl Routes {
         if stack.is_loose && are_neighbors {
             return None;
         }
-        let (x, start, end) = (a.x - track.clearance(), track.port(a), track.port(b));
+        let (x, start, end) = ((a.x - track.clearance()).max(EDGE), track.port(a), track.port(b));
         let points = vec![(a.x, start), (x, start), (x, end), (b.x, end)];
         Some(Route { is_clear: self.crossings(&points, from, to) == 0, points })
     }
@@ -356,4 +356,22 @@ fn run_together((start, end): (Point, Point), other: (Point, Point)) -> bool {
     let (from, to) = (a.0.min(b.0).max(0.0), a.0.max(b.0).min(length));
     let across = |along: f64| (a.1 + (b.1 - a.1) * (along - a.0) / (b.0 - a.0)).abs();
     to - from > 6.0 && across(from) < 4.5 && across(to) < 4.5
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Rect, Routes, Stack, Track, overlap};
+
+    #[test]
+    fn each_track_of_a_gutter_is_clear_and_apart_from_the_others() {
+        let rows = [0.0, 64.0, 128.0, 192.0].map(|y| Rect::new(31.0, y, 290.0, 56.0).area(9.0));
+        let stack = Stack { rect: Rect::new(30.0, -1.0, 292.0, 250.0), is_loose: false };
+        let routes = Routes::new((335.0, 250.0), rows.to_vec(), vec![stack], None);
+        let [top, second, _, bottom] = rows;
+        let all = [Track::Inner, Track::Middle, Track::Outer].map(|track| routes.between(top, bottom, track));
+        assert!(all.iter().all(|route| route.is_clear));
+        let [inner, middle, outer] = all.map(|route| route.points);
+        assert!(!overlap(&inner, &middle) && !overlap(&inner, &outer) && !overlap(&middle, &outer));
+        assert!(overlap(&inner, &routes.between(top, second, Track::Inner).points));
+    }
 }

@@ -36,6 +36,8 @@ pub(super) struct Sheet<'a> {
     pub view: &'a View,
     pub is_wide: bool,
     pub least_importance: Importance,
+    /// Whether parts drop details, as a last resort before the stage scrolls.
+    pub is_tight: bool,
     pub sides: Sides,
     pub has_side_tags: bool,
     pub marks: Drawn,
@@ -61,6 +63,7 @@ impl<'a> Sheet<'a> {
             view,
             is_wide,
             least_importance: Importance::Aside,
+            is_tight: false,
             sides: Sides::of(&frame.stage),
             has_side_tags: false,
             marks: Drawn::default(),

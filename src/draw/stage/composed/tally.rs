@@ -16,8 +16,13 @@ const PITCH_MAX: f64 = 130.0;
 /// Narrower votes have no notes.
 const NOTE_WIDTH_MIN: f64 = 44.0;
 
-pub(super) const EXTENT: Extent =
-    Extent::new(TITLE_LINE + LINE + 24.0 + NOTES, TITLE_LINE + LINE + 36.0 + NOTES);
+fn notes_height(sheet: &Sheet<'_>) -> f64 {
+    if sheet.is_tight { 3.0 } else { NOTES }
+}
+
+pub(super) fn extent(sheet: &Sheet<'_>) -> Extent {
+    Extent::fixed(TITLE_LINE + LINE + notes_height(sheet)) + Extent::new(24.0, 36.0)
+}
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, tally: &Tally, rect: Rect) {
     sheet.occupy(rect);
@@ -30,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, tally: &Tally, rect: Rect) {
     let mut rest = rect;
     sheet.write(rest.take_top(TITLE_LINE), &tally.title, TITLE, Anchor::Start, Paint::Ink);
     let label = rest.take_top(LINE);
-    let boxes = rest.take_top(rest.height - NOTES);
+    let boxes = rest.take_top(rest.height - notes_height(sheet));
     if !votes.is_empty() {
         let (before, after) = (x - rect.x - 6.0, rect.right() - x - 6.0);
         let is_after =
@@ -48,7 +53,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, tally: &Tally, rect: Rect) {
         let left = rect.x + pitch * at as f64 + if at < needed { 0.0 } else { DIVIDE };
         let place = Rect::new(left, boxes.y, pitch, boxes.height).inset((pitch / 12.0).min(2.5), 0.0);
         draw_vote(sheet, vote, sheet.tone(tally.tone), place);
-        if pitch >= NOTE_WIDTH_MIN {
+        if pitch >= NOTE_WIDTH_MIN && !sheet.is_tight {
             let tone = if vote.state == VoteState::No { Tone::Bad } else { Tone::Plain };
             let style = Paragraph { from_top: true, font: TEXT, ..Paragraph::note(tone, Anchor::Middle) };
             sheet.write_whole_lines(
