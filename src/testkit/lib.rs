@@ -56,9 +56,9 @@ pub fn digests_are_unchanged<P: Portray>() {
     }
 }
 
-/// The protocol's own picture, if it has one, has no layout defects.
+/// The protocol has its own picture, without layout defects or unexplained marks.
 pub fn picture_is_legible<P: Portray>() {
-    let defects = pictures::defects_in(P::POINTS, open::<P>);
+    let defects = pictures::defects_of::<P>();
     assert!(defects.is_empty(), "{} layout defects:\n{}", defects.len(), defects.join("\n"));
 }
 

@@ -1,49 +1,112 @@
 //! Checks a protocol's own picture at every size, in its scenarios and after random interventions.
 
+mod marks;
+
 use std::collections::BTreeMap;
 
-use lamplight_protocol::{ClientId, NodeId};
-use lamplight_scene::draw::{self, Anchor, DisplayList, Item, Point, Shape, View};
-use lamplight_scene::{Action, Lang, Selection, Workbench};
+use lamplight_protocol::{ClientId, NODES_MAX, NodeId};
+use lamplight_scene::draw::{Anchor, DisplayList, Item, Point, Shape, StageLayout, View};
+use lamplight_scene::registry::{line, open_among};
+use lamplight_scene::settings::{Setting, SettingValue, open_with};
+use lamplight_scene::{Action, Lang, Portray, Selection, Workbench};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Address, Unsynced};
 
-/// The stage of Watch on a phone, two tablets, a laptop and a projector.
-const STAGES: [Point; 5] =
-    [(340.0, 470.0), (700.0, 440.0), (900.0, 440.0), (1_340.0, 440.0), (1_890.0, 860.0)];
+/// The stage of Watch on a phone, a tablet, a laptop and a projector, and that of the widget at three widths.
+const STAGES: [Point; 7] = [
+    (340.0, 470.0),
+    (704.0, 420.0),
+    (900.0, 440.0),
+    (335.0, 400.0),
+    (1_340.0, 440.0),
+    (520.0, 420.0),
+    (1_890.0, 860.0),
+];
+/// A scenario's point is checked on all stages. To save time, other moments take turns with this many.
+const STAGES_PER_MOMENT: usize = 5;
 /// Narrower stages may scroll.
 const SCROLL_FREE_WIDTH: f64 = 1_000.0;
 const INTERVENTIONS: u32 = 8;
 const STEPS_MAX: u32 = 6_000;
+/// The steps at which the largest cluster is checked.
+const LARGEST_STEPS: [u32; 2] = [150, 600];
+/// The template for new families does not ship, so it needs no picture.
+const TEMPLATE: &str = "counter";
 
-/// The defects of these scenarios, each with the first place where it appears. `points` is `Presets::POINTS`.
-pub fn defects_in(points: &[(&str, &str)], open: fn(&str) -> Box<dyn Workbench>) -> Vec<String> {
-    let mut found: BTreeMap<String, String> = BTreeMap::new();
-    for (seed, (id, point)) in (0..).zip(points) {
-        let mut bench = open(id);
-        let mut look = |bench: &mut dyn Workbench, lang: Lang, after: &[Action]| {
-            for defect in defects_at_cursor(bench, lang) {
-                found
-                    .entry(defect)
-                    .or_insert_with(|| format!("{id}, step {}, after {after:?}", bench.cursor()));
-            }
-        };
+/// The defects of a protocol's picture, each with the first place where it appears.
+pub fn defects_of<P: Portray>() -> Vec<String> {
+    let (among, mut inspection) = ([line::<P>()], Inspection::default());
+    let open = |id: &str| open_among(&among, id, None).map_err(|error| error.cause).unwrap();
+    if P::NAME == TEMPLATE {
+        return Vec::new();
+    }
+    for (seed, (id, point)) in (0..).zip(P::POINTS) {
+        inspection.scenario(&mut *open(id), id, point, seed);
+    }
+    // A protocol states its limit only by rejecting a setup.
+    let file = open(P::POINTS[0].0).json();
+    let with_nodes = |nodes: u16| {
+        let change = Setting { path: "nodes".to_owned(), value: SettingValue::Figure(nodes.into()) };
+        open_with(&among, &file, &[change]).ok()
+    };
+    let mut largest = (1..=NODES_MAX).rev().find_map(with_nodes).expect("some number of nodes is valid");
+    for (step, lang) in LARGEST_STEPS.into_iter().zip([Lang::Zh, Lang::En]) {
+        largest.seek(step);
+        let place = format!("{} with {} nodes", P::POINTS[0].0, largest.nodes());
+        inspection.look(&*largest, lang, STAGES.len(), &place);
+    }
+    inspection.found.into_iter().map(|(defect, place)| format!("{defect} ({place})")).collect()
+}
+
+#[derive(Default)]
+struct Inspection {
+    /// Each defect with the first place where it appears.
+    found: BTreeMap<String, String>,
+    /// One for each stage, so that routes are reused.
+    layouts: [StageLayout; STAGES.len()],
+    next_stage: usize,
+}
+
+impl Inspection {
+    fn scenario(&mut self, bench: &mut dyn Workbench, id: &str, point: &str, seed: u64) {
         let condition = bench.condition(point).unwrap();
         let point = bench.until(&condition, 1, STEPS_MAX).unwrap();
-        for step in [0, point / 2, point] {
+        for (step, stages) in [(0, STAGES_PER_MOMENT), (point / 2, STAGES_PER_MOMENT), (point, STAGES.len())]
+        {
             bench.seek(step);
-            [Lang::En, Lang::Zh].into_iter().for_each(|lang| look(&mut *bench, lang, &[]));
+            [Lang::En, Lang::Zh].into_iter().for_each(|lang| self.look(bench, lang, stages, id));
         }
         let (stream, mut applied) = (&mut Stream::new(seed, 48), Vec::new());
         for round in 0..INTERVENTIONS {
-            let action = random_action(&*bench, stream);
+            let action = random_action(bench, stream);
             // An action can be refused, such as the restart of a node that is up.
             applied.extend(bench.act(action.clone(), Lang::En).ok().map(|()| action));
             bench.seek(bench.cursor() + stream.between(1, 80) as u32);
-            look(&mut *bench, if round % 3 == 2 { Lang::Zh } else { Lang::En }, &applied);
+            let lang = if round % 3 == 2 { Lang::Zh } else { Lang::En };
+            self.look(bench, lang, STAGES_PER_MOMENT, &format!("{id} after {applied:?}"));
         }
     }
-    found.into_iter().map(|(defect, place)| format!("{defect} ({place})")).collect()
+
+    /// Checks the moment at the cursor on this many stages.
+    fn look(&mut self, bench: &dyn Workbench, lang: Lang, stages: usize, place: &str) {
+        let (frame, circle) = (bench.frame(lang), bench.circle());
+        let Some(picture) = &frame.annotations.picture else {
+            self.found.entry("there is no picture".to_owned()).or_insert_with(|| place.to_owned());
+            return;
+        };
+        let mut all = marks::of_family(picture);
+        for _ in 0..stages {
+            self.next_stage = (self.next_stage + 1) % STAGES.len();
+            let (width, height) = STAGES[self.next_stage];
+            let mut view = View::new(width, height, lang);
+            view.composed = true;
+            let list = self.layouts[self.next_stage].redraw(&frame, circle.as_deref(), &view);
+            all.extend(stage_defects(&list, &view).into_iter().map(|defect| format!("{width} px: {defect}")));
+        }
+        for defect in all {
+            self.found.entry(defect).or_insert_with(|| format!("step {} of {place}", bench.cursor()));
+        }
+    }
 }
 
 fn random_action(bench: &dyn Workbench, stream: &mut Stream) -> Action {
@@ -71,24 +134,17 @@ fn random_action(bench: &dyn Workbench, stream: &mut Stream) -> Action {
     }
 }
 
-fn defects_at_cursor(bench: &mut dyn Workbench, lang: Lang) -> Vec<String> {
-    let (frame, circle) = (bench.frame(lang), bench.circle());
-    let mut all = Vec::new();
-    for (width, height) in STAGES.into_iter().filter(|_| frame.annotations.picture.is_some()) {
-        let mut view = View::new(width, height, lang);
-        view.composed = true;
-        let list = draw::stage(&frame, circle.as_deref(), &view);
-        let mut found = defects(&list);
-        if width >= SCROLL_FREE_WIDTH && list.height * list.scale > height + 1.0 {
-            found.push("the picture is higher than the stage".to_owned());
-        }
-        let targets: Vec<Selection> =
-            list.items().filter_map(|item| Some(item.target.as_ref()?.selection)).collect();
-        let repeated = targets.iter().enumerate().filter(|(at, target)| targets[..*at].contains(target));
-        found.extend(repeated.map(|(_, target)| format!("{target:?} is drawn twice")));
-        all.extend(found.into_iter().map(|defect| format!("{width} px: {defect}")));
+fn stage_defects(list: &DisplayList, view: &View) -> Vec<String> {
+    let mut found = defects(list);
+    found.extend(marks::of_layout(list));
+    if view.width >= SCROLL_FREE_WIDTH && list.height * list.scale > view.height + 1.0 {
+        found.push("the picture is higher than the stage".to_owned());
     }
-    all
+    let targets: Vec<Selection> =
+        list.items().filter_map(|item| Some(item.target.as_ref()?.selection)).collect();
+    let repeated = targets.iter().enumerate().filter(|(at, target)| targets[..*at].contains(target));
+    found.extend(repeated.map(|(_, target)| format!("{target:?} is drawn twice")));
+    found
 }
 
 /// The text of a picture that is cut, outside the stage, or on top of other text.
