@@ -28,7 +28,7 @@ pub(crate) struct Claim {
     /// The offset of the next record to process.
     pub position: u64,
     /// The fetched records from that offset on.
-    records: Vec<Entry>,
+    pub records: Vec<Entry>,
     /// The broker that it last fetched from, and whether the next tick repeats that fetch.
     source: Option<NodeId>,
     is_overdue: bool,

@@ -32,6 +32,8 @@ pub use message::{
     Produce, Receipt, Record, Timer,
 };
 pub use metadata::{Image, Metadata};
+#[cfg(feature = "scene")]
+pub(crate) use monitor::Append;
 pub use monitor::{Anomalies, QueueMonitor, Violation};
 pub use options::{Acks, BreakRules, Delivery, OffsetReset, Options, Rule};
 pub use placement::{Assignor, murmur2, partition_of};

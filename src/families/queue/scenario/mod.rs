@@ -61,8 +61,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The followers fetch A from n1. Once the whole ISR has it, the high watermark passes it, and the consumer may read it.",
-                        "跟随者从 n1 拉取 A。整个 ISR 都有了它之后，高水位越过它，消费者才能读取。"
+                        "The followers fetch A from broker 1. Once the whole ISR has it, the high watermark passes it, and the consumer may read it.",
+                        "跟随者从 broker 1 拉取 A。整个 ISR 都有了它之后，高水位越过它，消费者才能读取。"
                     )
                 },
                 seed: 1,
@@ -76,8 +76,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 acknowledges A and crashes before a follower has it. The new leader lacks A. For the fix, see “acks=all: the producer retries”.",
-                        "n1 确认 A 后崩溃，此时还没有跟随者拿到它。新的领导者缺少 A。修正见“acks=all：生产者重试”。"
+                        "Broker 1 acknowledges A and crashes before a follower has it. The new leader lacks A. For the fix, see “acks=all: the producer retries”.",
+                        "broker 1 确认 A 后崩溃，此时还没有跟随者拿到它。新的领导者缺少 A。修正见“acks=all：生产者重试”。"
                     )
                 },
                 seed: 1,
@@ -91,8 +91,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 crashes without acknowledging A, so the producer sends it again to the new leader.",
-                        "n1 崩溃前没有确认 A，于是生产者把它重新发给新的领导者。"
+                        "Broker 1 crashes without acknowledging A, so the producer sends it again to the new leader.",
+                        "broker 1 崩溃前没有确认 A，于是生产者把它重新发给新的领导者。"
                     )
                 },
                 seed: 1,
@@ -106,8 +106,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 is the whole ISR, so it commits A alone. It loses power before it flushes. For the fix, see “min.insync.replicas=2 refuses the write”.",
-                        "ISR 只剩 n1，它独自提交了 A，却在刷盘前断电。修正见“min.insync.replicas=2 拒绝写入”。"
+                        "Broker 1 is the whole ISR, so it commits A alone. It loses power before it flushes. For the fix, see “min.insync.replicas=2 refuses the write”.",
+                        "ISR 只剩 broker 1，它独自提交了 A，却在刷盘前断电。修正见“min.insync.replicas=2 拒绝写入”。"
                     )
                 },
                 seed: 1,
@@ -121,8 +121,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 refuses A while it is alone in the ISR. The producer retries until two replicas can hold it.",
-                        "ISR 只剩自己时，n1 拒绝 A。生产者不断重试，直到有两个副本能保存它。"
+                        "Broker 1 refuses A while it is alone in the ISR. The producer retries until two replicas can hold it.",
+                        "ISR 只剩自己时，broker 1 拒绝 A。生产者不断重试，直到有两个副本能保存它。"
                     )
                 },
                 seed: 1,
@@ -136,8 +136,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n2 has dropped out of the ISR when n1 crashes. It is elected anyway, without A. For the fix, see “A clean election waits for the right replica”.",
-                        "n1 崩溃时 n2 已掉出 ISR，却仍然当选，而它没有 A。修正见“同步选举等待正确的副本”。"
+                        "Broker 2 has dropped out of the ISR when broker 1 crashes. It is elected anyway, without A. For the fix, see “A clean election waits for the right replica”.",
+                        "broker 1 崩溃时 broker 2 已掉出 ISR，却仍然当选，而它没有 A。修正见“同步选举等待正确的副本”。"
                     )
                 },
                 seed: 1,
@@ -151,8 +151,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The partition has no leader until n1 returns with A.",
-                        "在 n1 带着 A 回来之前，分区没有领导者。"
+                        "The partition has no leader until broker 1 returns with A.",
+                        "在 broker 1 带着 A 回来之前，分区没有领导者。"
                     )
                 },
                 seed: 1,
@@ -166,8 +166,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 has not heard that A is committed, and truncates it when n2 takes over. Then n3 is elected. For the fix, see “KIP-101: truncate by leader epoch”.",
-                        "n3 还不知道 A 已提交，在 n2 接任时把它截断，随后自己当选。修正见“KIP-101：按领导者纪元截断”。"
+                        "Broker 3 has not heard that A is committed, and truncates it when broker 2 takes over. Then broker 3 is elected. For the fix, see “KIP-101: truncate by leader epoch”.",
+                        "broker 3 还不知道 A 已提交，在 broker 2 接任时把它截断，随后自己当选。修正见“KIP-101：按领导者纪元截断”。"
                     )
                 },
                 seed: 1,
@@ -181,8 +181,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 truncates only where a leader's epochs say that the logs diverge, so it still has A when it is elected.",
-                        "只有领导者的纪元表明日志有分歧时 n3 才截断，所以它当选时仍有 A。"
+                        "Broker 3 truncates only where a leader's epochs say that the logs diverge, so it still has A when it is elected.",
+                        "只有领导者的纪元表明日志有分歧时 broker 3 才截断，所以它当选时仍有 A。"
                     )
                 },
                 seed: 1,
@@ -196,8 +196,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "After two quick failovers, n1 has A and n2 has B at offset 0. Their end offsets match, so n2 keeps B. For the fix, see “KIP-279: compare the epochs too”.",
-                        "两次快速的故障转移后，位移 0 在 n1 上是 A，在 n2 上是 B。两者末端位移相同，于是 n2 保留了 B。修正见“KIP-279：纪元也要比较”。"
+                        "After two quick failovers, broker 1 has A and broker 2 has B at offset 0. Their end offsets match, so broker 2 keeps B. For the fix, see “KIP-279: compare the epochs too”.",
+                        "两次快速的故障转移后，位移 0 在 broker 1 上是 A，在 broker 2 上是 B。两者末端位移相同，于是 broker 2 保留了 B。修正见“KIP-279：纪元也要比较”。"
                     )
                 },
                 seed: 1,
@@ -211,8 +211,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 has no record of n2's epoch 1 and says so. n2 truncates B, which had only acks=1, and copies A.",
-                        "n1 没有 n2 的纪元 1 的记录，并如实告知。n2 截断只按 acks=1 确认过的 B，再复制 A。"
+                        "Broker 1 has no record of broker 2's epoch 1 and says so. Broker 2 truncates B, which had only acks=1, and copies A.",
+                        "broker 1 没有 broker 2 的纪元 1 的记录，并如实告知。broker 2 截断只按 acks=1 确认过的 B，再复制 A。"
                     )
                 },
                 seed: 1,
@@ -239,8 +239,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The retry has the same producer ID and sequence number, so n1 only repeats the acknowledgment.",
-                        "重试带有相同的生产者 ID 和序列号，于是 n1 只是重发确认。"
+                        "The retry has the same producer ID and sequence number, so broker 1 only repeats the acknowledgment.",
+                        "重试带有相同的生产者 ID 和序列号，于是 broker 1 只是重发确认。"
                     )
                 },
                 seed: 1,
@@ -265,8 +265,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 refuses B until it has A, so the log has A and then B.",
-                        "n1 在拿到 A 之前拒绝 B，所以日志里先是 A，再是 B。"
+                        "Broker 1 refuses B until it has A, so the log has A and then B.",
+                        "broker 1 在拿到 A 之前拒绝 B，所以日志里先是 A，再是 B。"
                     )
                 },
                 seed: 1,
@@ -280,8 +280,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 commits A and B, and crashes after it has processed A. n4 starts at C. For the fix, see “Process, then commit: a record is repeated”.",
-                        "n3 提交了 A 和 B，处理完 A 就崩溃。n4 从 C 开始。修正见“先处理后提交：记录被重复处理”。"
+                        "Consumer 1 commits A and B, and crashes after it has processed A. Consumer 2 starts at C. For the fix, see “Process, then commit: a record is repeated”.",
+                        "消费者 1 提交了 A 和 B，处理完 A 就崩溃。消费者 2 从 C 开始。修正见“先处理后提交：记录被重复处理”。"
                     )
                 },
                 seed: 1,
@@ -295,8 +295,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 crashes before it commits. n4 skips nothing, but processes A a second time.",
-                        "n3 在提交前崩溃。n4 不会跳过记录，但会把 A 再处理一次。"
+                        "Consumer 1 crashes before it commits. Consumer 2 skips nothing, but processes A a second time.",
+                        "消费者 1 在提交前崩溃。消费者 2 不会跳过记录，但会把 A 再处理一次。"
                     )
                 },
                 seed: 1,
@@ -310,8 +310,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3 is paused, and n4 takes over. When n3 resumes, its commit moves the offset backward. For the fix, see “The generation fences a zombie consumer”.",
-                        "n3 暂停，n4 接手。n3 恢复后，它的提交让位移倒退。修正见“用代隔离僵尸消费者”。"
+                        "Consumer 1 is paused, and consumer 2 takes over. When consumer 1 resumes, its commit moves the offset backward. For the fix, see “The generation fences a zombie consumer”.",
+                        "消费者 1 暂停，消费者 2 接手。消费者 1 恢复后，它的提交让位移倒退。修正见“用代隔离僵尸消费者”。"
                     )
                 },
                 seed: 1,
@@ -325,8 +325,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3's commit names an old generation and is refused. A has still been processed twice.",
-                        "n3 的提交带着旧的代，被拒绝。但 A 仍然被处理了两次。"
+                        "Consumer 1's commit names an old generation and is refused. A has still been processed twice.",
+                        "消费者 1 的提交带着旧的代，被拒绝。但 A 仍然被处理了两次。"
                     )
                 },
                 seed: 1,
@@ -338,8 +338,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n4 and n5 read one partition each. After n5 crashes, n4 continues both from their committed offsets.",
-                        "n4 和 n5 各读一个分区。n5 崩溃后，n4 从已提交的位移继续读两个分区。"
+                        "Consumer 1 and consumer 2 read one partition each. After consumer 2 crashes, consumer 1 continues both from their committed offsets.",
+                        "消费者 1 和消费者 2 各读一个分区。消费者 2 崩溃后，消费者 1 从已提交的位移继续读两个分区。"
                     )
                 },
                 seed: 1,
@@ -353,8 +353,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n2 loses A, is elected, and puts B at offset 0. n1 returns with A below its high watermark, and keeps it. For the fix, see “KIP-101: epochs reveal the divergence”.",
-                        "n2 丢失了 A 却当选，并把 B 放在位移 0。n1 回来时 A 在它的高水位以下，于是被保留。修正见“KIP-101：纪元揭示分歧”。"
+                        "Broker 2 loses A, is elected, and puts B at offset 0. Broker 1 returns with A below its high watermark, and keeps it. For the fix, see “KIP-101: epochs reveal the divergence”.",
+                        "broker 2 丢失了 A 却当选，并把 B 放在位移 0。broker 1 回来时 A 在它的高水位以下，于是被保留。修正见“KIP-101：纪元揭示分歧”。"
                     )
                 },
                 seed: 1,
@@ -368,8 +368,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n2 has no record of epoch 0, so n1 truncates A and copies B. A is still lost, but the replicas agree.",
-                        "n2 没有纪元 0 的记录，于是 n1 截断 A 并复制 B。A 仍然丢失，但各副本一致。"
+                        "Broker 2 has no record of epoch 0, so broker 1 truncates A and copies B. A is still lost, but the replicas agree.",
+                        "broker 2 没有纪元 0 的记录，于是 broker 1 截断 A 并复制 B。A 仍然丢失，但各副本一致。"
                     )
                 },
                 seed: 1,
@@ -383,8 +383,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 loses A after n3 has processed it, and B takes offset 0. n3 waits at offset 1, and never reads B. For the fix, see “KIP-320: the consumer rewinds”.",
-                        "n3 处理完 A 之后，n1 丢失了它，B 占用了位移 0。n3 在位移 1 等待，永远读不到 B。修正见“KIP-320：消费者回退”。"
+                        "Broker 1 loses A after the consumer has processed it, and B takes offset 0. The consumer waits at offset 1, and never reads B. For the fix, see “KIP-320: the consumer rewinds”.",
+                        "消费者处理完 A 之后，broker 1 丢失了它，B 占用了位移 0。消费者在位移 1 等待，永远读不到 B。修正见“KIP-320：消费者回退”。"
                     )
                 },
                 seed: 1,
@@ -398,8 +398,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n3's fetch carries the epoch of A, which n1 no longer has. n3 returns to offset 0, and processes B.",
-                        "n3 的拉取请求带着 A 的纪元，而 n1 已没有该纪元的记录。n3 回到位移 0，处理 B。"
+                        "The consumer's fetch carries the epoch of A, which broker 1 no longer has. The consumer returns to offset 0, and processes B.",
+                        "消费者的拉取请求带着 A 的纪元，而 broker 1 已没有该纪元的记录。消费者回到位移 0，处理 B。"
                     )
                 },
                 seed: 1,
@@ -417,8 +417,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The group has no committed offset, so n4 starts at the high watermark. It processes B, and never A.",
-                        "消费者组没有已提交的位移，所以 n4 从高水位开始。它处理 B，却永远不会处理 A。"
+                        "The group has no committed offset, so the consumer starts at the high watermark. It processes B, and never A.",
+                        "消费者组没有已提交的位移，所以消费者从高水位开始。它处理 B，却永远不会处理 A。"
                     )
                 },
                 seed: 1,
@@ -432,8 +432,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The group has no committed offset, so n4 reads nothing. After an operator's seek, it processes A and B.",
-                        "消费者组没有已提交的位移，所以 n4 什么也不读。运维人员执行 seek 之后，它处理 A 和 B。"
+                        "The group has no committed offset, so the consumer reads nothing. After an operator's seek, it processes A and B.",
+                        "消费者组没有已提交的位移，所以消费者什么也不读。运维人员执行 seek 之后，它处理 A 和 B。"
                     )
                 },
                 seed: 1,
@@ -447,8 +447,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "Both replicas restart, and only n2 still has A. The controller elects n1 because it led last. For the fix, see “Recovery elects the most advanced log”.",
-                        "两个副本都重启了，只有 n2 还有 A。控制器却因为 n1 是上一任领导者而选了它。修正见“恢复时选出日志最新的副本”。"
+                        "Both replicas restart, and only broker 2 still has A. The controller elects broker 1 because it led last. For the fix, see “Recovery elects the most advanced log”.",
+                        "两个副本都重启了，只有 broker 2 还有 A。控制器却因为 broker 1 是上一任领导者而选了它。修正见“恢复时选出日志最新的副本”。"
                     )
                 },
                 seed: 1,
@@ -462,8 +462,8 @@ impl Presets for Queue {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The controller waits until both replicas have reported their logs, and elects n2, which has A.",
-                        "控制器等两个副本都报告了日志之后，选出拥有 A 的 n2。"
+                        "The controller waits until both replicas have reported their logs, and elects broker 2, which has A.",
+                        "控制器等两个副本都报告了日志之后，选出拥有 A 的 broker 2。"
                     )
                 },
                 seed: 1,

@@ -3,10 +3,12 @@
 use lamplight_protocol::Participant;
 use lamplight_raft::group;
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{Error, Fetched, Image, Message, Queue, Record};
+use super::roles;
+use crate::protocol::{Error, Fetched, Image, Item, Message, Queue, Record};
 
 fn kind_name(kind: u8) -> &'static str {
     Queue::MESSAGE_KINDS.get(usize::from(kind)).copied().unwrap_or_default()
@@ -39,7 +41,8 @@ pub(super) fn error_text(error: Error, lang: Lang) -> &'static str {
 }
 
 /// What a message says besides its kind.
-pub(super) fn content(message: &Message, lang: Lang) -> String {
+pub(super) fn content(message: &Message, names: &dyn Names) -> String {
+    let lang = names.lang();
     match message {
         Message::Produce(produce) => {
             let (item, partition) = (produce.item, produce.partition);
@@ -94,7 +97,7 @@ pub(super) fn content(message: &Message, lang: Lang) -> String {
         Message::BrokerHeartbeat(epoch, _) => say!(lang, "broker epoch {epoch}", "broker 纪元 {epoch}"),
         Message::AlterPartition(request) => {
             let sign = if request.joins_in.is_some() { '+' } else { '−' };
-            format!("p{} ISR {sign} {}", request.partition, request.follower)
+            format!("p{} ISR {sign} {}", request.partition, names.of(request.follower))
         }
         Message::MetadataRequest => say!(lang, "the current leaders", "当前的领导者"),
         Message::Metadata(metadata) => say!(lang, "version {}", "版本 {}", metadata.version),
@@ -119,9 +122,10 @@ pub(super) fn content(message: &Message, lang: Lang) -> String {
 /// The one field that a message's pill shows. Partition 0 is not named, because it is usually the only one.
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
     let of = |partition: u8, text: String| if partition == 0 { text } else { format!("p{partition} {text}") };
+    let record = |item: Item| say!(lang, "record {item}", "记录 {item}");
     match message {
         Message::Produce(produce) | Message::ProduceResponse(produce, Ok(_)) => {
-            of(produce.partition, produce.item.to_string())
+            of(produce.partition, record(produce.item))
         }
         Message::ProduceResponse(_, Err(_)) | Message::FetchResponse(_, Fetched::Refused(_)) => {
             say!(lang, "refused", "拒绝")
@@ -129,13 +133,13 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Fetch(fetch) if fetch.consumer.is_some_and(|epochs| epochs.wants_latest) => {
             of(fetch.partition, say!(lang, "latest offset", "最新位移"))
         }
-        Message::Fetch(fetch) => of(fetch.partition, say!(lang, "from {}", "从 {} 起", fetch.offset)),
+        Message::Fetch(fetch) => of(fetch.partition, say!(lang, "offset {}", "位移 {}", fetch.offset)),
         Message::FetchResponse(fetch, fetched) => {
             let text = match fetched {
                 Fetched::Records(entries, high_watermark) => match entries.as_slice() {
                     [] => say!(lang, "watermark {high_watermark}", "高水位 {high_watermark}"),
-                    [only] => only.item.to_string(),
-                    [first, .., last] => format!("{}…{}", first.item, last.item),
+                    [only] => record(only.item),
+                    [first, .., last] => say!(lang, "records {}…{}", "记录 {}…{}", first.item, last.item),
                 },
                 Fetched::Diverged(Some(epoch), end) => {
                     say!(lang, "epoch {epoch} ends at {end}", "纪元 {epoch} 结束于 {end}")
@@ -146,13 +150,19 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             of(fetch.partition, text)
         }
         Message::AlterPartition(request) => {
-            let sign = if request.joins_in.is_some() { '+' } else { '−' };
-            of(request.partition, format!("{sign} broker {}", request.follower.0 + 1))
+            let verb = if request.joins_in.is_some() {
+                word!(lang, "add", "加入")
+            } else {
+                word!(lang, "remove", "移除")
+            };
+            of(request.partition, format!("{verb} {}", roles::broker(request.follower)))
         }
-        Message::OffsetCommit(commit) => of(commit.partition, commit.offset.to_string()),
+        Message::OffsetCommit(commit) => {
+            of(commit.partition, say!(lang, "offset {}", "位移 {}", commit.offset))
+        }
         Message::Raft(message) => say!(lang, "term {}", "任期 {}", message.term()),
-        Message::Metadata(_)
-        | Message::BrokerRegistration(_)
+        Message::Metadata(metadata) => say!(lang, "version {}", "版本 {}", metadata.version),
+        Message::BrokerRegistration(_)
         | Message::BrokerHeartbeat(..)
         | Message::MetadataRequest
         | Message::JoinGroup(..)
@@ -160,8 +170,8 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
     }
 }
 
-pub(super) fn text(message: &Message, lang: Lang) -> String {
-    say!(lang, "{}: {}", "{}：{}", kind_name(message.kind()), content(message, lang))
+pub(super) fn text(message: &Message, names: &dyn Names) -> String {
+    say!(names.lang(), "{}: {}", "{}：{}", kind_name(message.kind()), content(message, names))
 }
 
 pub(super) fn record_text(record: &Record, lang: Lang) -> String {

@@ -1,6 +1,6 @@
 //! How the queue is drawn and narrated.
 
-mod controller_raft;
+mod embedded_raft;
 mod facts;
 mod messages;
 mod picture;
@@ -14,6 +14,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
@@ -245,16 +246,24 @@ impl Portray for Queue {
     }
 
     fn headline_text(headline: &Headline, lang: Lang) -> String {
-        let mut text = String::new();
+        Self::named_headline(headline, &lang)
+    }
+
+    fn named_headline(headline: &Headline, names: &dyn Names) -> String {
+        let (lang, mut text) = (names.lang(), String::new());
         for (partition, (leader, isr)) in headline.partitions.iter().enumerate() {
-            text += &match leader {
-                Some(leader) => say!(
+            let (leader, in_sync) = (leader.map(|leader| names.of(leader)), isr.len());
+            text += &match (leader, headline.partitions.len()) {
+                (Some(leader), 1) => say!(
                     lang,
-                    "p{partition}: leader {leader}, ISR {}. ",
-                    "p{partition}：领导者 {leader}，ISR {}。",
-                    facts::names(*isr)
+                    "The leader is {leader}. Replicas in sync: {in_sync}. ",
+                    "领导者是 {leader}。同步副本：{in_sync} 个。"
                 ),
-                None => say!(lang, "p{partition} has no leader. ", "p{partition} 没有领导者。"),
+                (None, 1) => say!(lang, "The partition has no leader. ", "分区没有领导者。"),
+                (Some(leader), _) => {
+                    say!(lang, "Leader of p{partition}: {leader}. ", "p{partition} 的领导者：{leader}。")
+                }
+                (None, _) => say!(lang, "Leader of p{partition}: none. ", "p{partition} 没有领导者。"),
             };
         }
         text += &say!(lang, "Committed: {}.", "已提交：{}。", headline.committed);
@@ -280,15 +289,23 @@ impl Portray for Queue {
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
-        vec![Field::shown(word!(lang, "content", "内容"), messages::content(message, lang))]
+        vec![Field::shown(word!(lang, "content", "内容"), messages::content(message, &lang))]
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names)
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -305,17 +322,18 @@ impl Portray for Queue {
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
         let latest = nodes.iter().flatten().map(Queue::metadata).max_by_key(|metadata| metadata.version);
+        let list = |nodes| roles::list(nodes, &Roles::<Self>::new(options, lang));
         let row = |partition: u8| {
             let metadata = latest?;
             let (state, group) = (metadata.partition(partition), &metadata.group);
             let owners =
                 group.members.iter().filter(|it| !it.has_joined && it.partitions.contains(&partition));
             let texts = [
-                facts::names(state.leader.into_iter().collect()),
+                list(state.leader.into_iter().collect()),
                 state.leader_epoch.to_string(),
-                facts::names(state.isr),
-                facts::names(state.elr),
-                facts::names(owners.map(|member| member.node).collect()),
+                list(state.isr),
+                list(state.elr),
+                list(owners.map(|member| member.node).collect()),
                 group.offset(partition).to_string(),
             ];
             let cells = texts.map(|text| Some(cell(text, Tone::Plain, String::new()))).into();
@@ -408,7 +426,11 @@ impl Portray for Queue {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        properties::violation_text(violation, lang)
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        properties::violation_text(violation, names)
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

@@ -1,12 +1,13 @@
 //! The properties, their violations and the breakable rules, in words.
 
+use lamplight_scene::names::Names;
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::{Acks, Delivery, OffsetReset, Options, Rule, Violation as V};
 
 /// In the order of the variants of `Violation`.
-fn names(lang: Lang) -> [&'static str; 10] {
+fn invariant_names(lang: Lang) -> [&'static str; 10] {
     [
         word!(lang, "Leader Completeness", "领导者完整性"),
         word!(lang, "Leader Candidate Completeness", "候选领导者完整性"),
@@ -23,7 +24,7 @@ fn names(lang: Lang) -> [&'static str; 10] {
 
 pub(super) fn properties(options: &Options, lang: Lang) -> Vec<Property> {
     let [leader, candidate, matching, durability, read, duplicates, order, offsets, at_least, at_most] =
-        names(lang);
+        invariant_names(lang);
     let of_log = |name, statement: &'static str| {
         let why = word!(
             lang,
@@ -144,32 +145,36 @@ pub(super) fn properties(options: &Options, lang: Lang) -> Vec<Property> {
     ]
 }
 
-pub(super) fn violation_text(violation: &V, lang: Lang) -> (String, String) {
+pub(super) fn violation_text(violation: &V, names: &dyn Names) -> (String, String) {
+    let lang = names.lang();
     let [leader, candidate, matching, durability, read, duplicates, order, offsets, at_least, at_most] =
-        names(lang);
+        invariant_names(lang);
     let (name, text) = match *violation {
         V::LeaderCompleteness { partition, broker, offset, item } => (
             leader,
             say!(
                 lang,
-                "{item} was committed at offset {offset} of p{partition}, but the leader {broker} lacks it.",
-                "{item} 已在 p{partition} 的位移 {offset} 提交，领导者 {broker} 却没有它。"
+                "{item} was committed at offset {offset} of p{partition}, but the leader, {}, lacks it.",
+                "{item} 已在 p{partition} 的位移 {offset} 提交，领导者 {} 却没有它。",
+                names.of(broker)
             ),
         ),
         V::LeaderCandidateCompleteness { partition, broker, offset, item } => (
             candidate,
             say!(
                 lang,
-                "{item} was committed at offset {offset} of p{partition}, but {broker} lacks it and could be elected.",
-                "{item} 已在 p{partition} 的位移 {offset} 提交，可以当选的 {broker} 却没有它。"
+                "{item} was committed at offset {offset} of p{partition}, but {} lacks it and could be elected.",
+                "{item} 已在 p{partition} 的位移 {offset} 提交，可以当选的 {} 却没有它。",
+                names.of(broker)
             ),
         ),
         V::LogMatching { partition, broker, offset, item } => (
             matching,
             say!(
                 lang,
-                "{item} was committed at offset {offset} of p{partition}, but {broker} considers another entry committed there.",
-                "{item} 已在 p{partition} 的位移 {offset} 提交，{broker} 却认为那里提交的是另一个条目。"
+                "{item} was committed at offset {offset} of p{partition}, but {} considers another entry committed there.",
+                "{item} 已在 p{partition} 的位移 {offset} 提交，{} 却认为那里提交的是另一个条目。",
+                names.of(broker)
             ),
         ),
         V::Durability { partition, offset, item } => (

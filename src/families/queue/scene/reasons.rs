@@ -2,18 +2,21 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::plural;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::names::Names;
+use lamplight_scene::{say, word};
 
-use super::facts::names;
 use super::messages::error_text;
+use super::roles;
 use crate::protocol::{Election, Reason as R};
 
-pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
-    // Each sentence starts with the node's name.
+pub(super) fn text(why: &R, node: NodeId, names: &dyn Names) -> String {
+    let lang = names.lang();
+    // Each sentence starts with the node's name. The variables in brackets are nodes.
     macro_rules! it {
-        ($en:literal, $zh:literal $(, $argument:expr)*) => {
+        ($([$($node:ident),*])? $en:literal, $zh:literal $(, $argument:expr)*) => {{
+            $($(let $node = names.of($node);)*)?
             say!(lang, $en, $zh $(, $argument)*)
-        };
+        }};
     }
     let predicate = match *why {
         R::Starts => it!("starts.", "启动。"),
@@ -44,10 +47,11 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             "becomes leader of p{partition} in epoch {epoch}.",
             "成为 p{partition} 在纪元 {epoch} 的领导者。"
         ),
-        R::Follows { partition, leader, epoch } => it!(
-            "follows {leader} for p{partition} in epoch {epoch}.",
-            "在 p{partition} 的纪元 {epoch} 跟随 {leader}。"
-        ),
+        R::Follows { partition, leader, epoch } => {
+            it!([leader] "follows {leader} for p{partition} in epoch {epoch}.",
+                "在 p{partition} 的纪元 {epoch} 跟随 {leader}。"
+            )
+        }
         R::Appends { partition, offset, item } => it!(
             "appends {item} to p{partition} at offset {offset}.",
             "把 {item} 追加到 p{partition} 的位移 {offset}。"
@@ -57,27 +61,27 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             "认出 {item} 的序列号：它已在位移 {offset}。"
         ),
         R::Refuses { to, error } => {
-            it!("refuses {to}'s request: {}.", "拒绝 {to} 的请求：{}。", error_text(error, lang))
+            it!([to] "refuses {to}'s request: {}.", "拒绝 {to} 的请求：{}。", error_text(error, lang))
         }
         R::Commits { partition, high_watermark } => it!(
             "advances the high watermark of p{partition} to {high_watermark}.",
             "把 p{partition} 的高水位推进到 {high_watermark}。"
         ),
         R::Acknowledges(item) => it!("acknowledges {item}.", "确认 {item}。"),
-        R::Parks(from) => it!(
-            "has no new records for {from}, and holds its fetch.",
+        R::Parks(from) => it!([from] "has no new records for {from}, and holds its fetch.",
             "没有新记录给 {from}，先挂起它的拉取请求。"
         ),
         R::Serves { to, count: 0 } => {
-            it!("answers {to}'s fetch without records.", "响应 {to} 的拉取，不带记录。")
+            it!([to] "answers {to}'s fetch without records.", "响应 {to} 的拉取，不带记录。")
         }
         R::Serves { to, count } => {
-            it!("sends {count} record{} to {to}.", "向 {to} 发送 {count} 条记录{:.0}。", plural(count))
+            it!([to] "sends {count} record{} to {to}.", "向 {to} 发送 {count} 条记录{:.0}。", plural(count))
         }
-        R::Diverges(follower) => it!(
-            "sees from {follower}'s last epoch and offset that their logs diverge.",
-            "从 {follower} 的末条纪元和位移看出两者的日志有分歧。"
-        ),
+        R::Diverges(follower) => {
+            it!([follower] "sees from {follower}'s last epoch and offset that their logs diverge.",
+                "从 {follower} 的末条纪元和位移看出两者的日志有分歧。"
+            )
+        }
         R::Copies { partition, end } => it!(
             "copies the leader's records. Its log of p{partition} now ends at {end}.",
             "复制领导者的记录，p{partition} 的日志末端到达 {end}。"
@@ -90,19 +94,20 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             "truncates p{partition} to offset {end}, because its log diverges from the leader's.",
             "的日志与领导者有分歧，把 p{partition} 截断到位移 {end}。"
         ),
-        R::ProposesIsr { partition, follower, joins: true } => it!(
-            "asks the controller to add {follower} to the ISR of p{partition}.",
-            "请求控制器把 {follower} 加入 p{partition} 的 ISR。"
-        ),
-        R::ProposesIsr { partition, follower, .. } => it!(
-            "asks the controller to remove the lagging {follower} from the ISR of p{partition}.",
-            "请求控制器把落后的 {follower} 移出 p{partition} 的 ISR。"
-        ),
+        R::ProposesIsr { partition, follower, joins: true } => {
+            it!([follower] "asks the controller to add {follower} to the ISR of p{partition}.",
+                "请求控制器把 {follower} 加入 p{partition} 的 ISR。"
+            )
+        }
+        R::ProposesIsr { partition, follower, .. } => {
+            it!([follower] "asks the controller to remove {follower}, which lags, from the ISR of p{partition}.",
+                "请求控制器把落后的 {follower} 移出 p{partition} 的 ISR。"
+            )
+        }
 
         R::Buffers => it!("adds the client's records to its buffer.", "把客户端的记录放入缓冲区。"),
-        R::Sends { item, to, is_retry: false } => it!("sends {item} to {to}.", "把 {item} 发给 {to}。"),
-        R::Sends { item, to, .. } => it!(
-            "has no acknowledgment for {item}, and retries at {to}.",
+        R::Sends { item, to, is_retry: false } => it!([to] "sends {item} to {to}.", "把 {item} 发给 {to}。"),
+        R::Sends { item, to, .. } => it!([to] "has no acknowledgment for {item}, and retries at {to}.",
             "没有收到 {item} 的确认，向 {to} 重试。"
         ),
         R::Acknowledged { partition, offset, item } => it!(
@@ -150,20 +155,21 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
         }
         R::NotActive => it!("is not the active controller, and does nothing.", "不是活跃控制器，不作处理。"),
         R::ChecksSessions => it!("checks for expired sessions.", "检查是否有过期的会话。"),
-        R::Responds(to) => it!("sends the metadata to {to}.", "把元数据发给 {to}。"),
+        R::Responds(to) => it!([to] "sends the metadata to {to}.", "把元数据发给 {to}。"),
         R::Publishes { version } => it!(
             "commits metadata version {version}, and publishes it.",
             "提交并发布版本 {version} 的元数据。"
         ),
         R::RegistersBroker(broker) => {
-            it!("registers {broker} in a new broker epoch.", "以新的 broker 纪元注册 {broker}。")
+            it!([broker] "registers {broker} in a new broker epoch.", "以新的 broker 纪元注册 {broker}。")
         }
-        R::Fences(broker) => it!(
-            "has no heartbeat from {broker}, fences it, and removes it from every ISR.",
-            "收不到 {broker} 的心跳，将它隔离并移出所有 ISR。"
-        ),
+        R::Fences(broker) => {
+            it!([broker] "has no heartbeat from {broker}, fences it, and removes it from every ISR.",
+                "收不到 {broker} 的心跳，将它隔离并移出所有 ISR。"
+            )
+        }
         R::Unfences(broker) => {
-            it!("hears from {broker} again, and unfences it.", "再次收到 {broker} 的心跳，解除隔离。")
+            it!([broker] "hears from {broker} again, and unfences it.", "再次收到 {broker} 的心跳，解除隔离。")
         }
         R::Elects { partition, leader, epoch, election } => {
             let how = match election {
@@ -185,8 +191,7 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
                     "这是非同步选举：它可能缺少已提交的记录"
                 ),
             };
-            it!(
-                "elects {leader} leader of p{partition} for epoch {epoch}. {how}.",
+            it!([leader] "elects {leader} leader of p{partition} for epoch {epoch}. {how}.",
                 "选 {leader} 为 p{partition} 在纪元 {epoch} 的领导者。{how}。"
             )
         }
@@ -195,41 +200,49 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             "隔离了 p{partition} 的领导者，却没有可以当选的副本。"
         ),
         R::ChangesIsr { partition, isr } => {
-            it!("changes the ISR of p{partition} to {}.", "把 p{partition} 的 ISR 改为 {}。", names(isr))
+            it!(
+                "changes the ISR of p{partition} to {}.",
+                "把 p{partition} 的 ISR 改为 {}。",
+                roles::list(isr, names)
+            )
         }
-        R::RefusesIsr(broker) => it!(
-            "keeps {broker} out of the ISR, because it is fenced or has registered again.",
-            "不让 {broker} 加入 ISR：它已被隔离或重新注册。"
-        ),
+        R::RefusesIsr(broker) => {
+            it!([broker] "keeps {broker} out of the ISR, because it is fenced or has registered again.",
+                "不让 {broker} 加入 ISR：它已被隔离或重新注册。"
+            )
+        }
         R::AwaitsMembers(member) => {
-            it!("admits {member} to the group's next generation.", "接纳 {member} 进入消费者组的下一代。")
+            it!([member] "admits {member} to the group's next generation.", "接纳 {member} 进入消费者组的下一代。")
         }
-        R::Expels(member) => it!(
-            "expires a session of {member}, and starts a rebalance.",
+        R::Expels(member) => it!([member] "expires a session of {member}, and starts a rebalance.",
             "让 {member} 的一个会话过期，开始再均衡。"
         ),
         R::Rebalances { generation } => it!(
             "ends the rebalance, and starts generation {generation}.",
             "结束再均衡，开始第 {generation} 代。"
         ),
-        R::StoresOffset { from, partition, offset } => it!(
-            "accepts offset {offset} of p{partition} from {from}.",
-            "接受 {from} 提交的 p{partition} 位移 {offset}。"
-        ),
-        R::RefusesOffset { from, generation } => it!(
-            "refuses {from}'s offset commit: its assignment of generation {generation} has ended.",
-            "拒绝 {from} 的位移提交：它在第 {generation} 代的分配已经失效。"
-        ),
-        R::RefusesRegistration(broker) => it!(
-            "refuses to register {broker}, because another process of that broker still has a session.",
-            "拒绝注册 {broker}：该 broker 的另一个进程仍有会话。"
-        ),
-        R::RefusesPosition(consumer) => it!(
-            "tells {consumer} that the last record it read is not in the log.",
-            "告知 {consumer}：它最后读到的记录不在日志中。"
-        ),
+        R::StoresOffset { from, partition, offset } => {
+            it!([from] "accepts offset {offset} of p{partition} from {from}.",
+                "接受 {from} 提交的 p{partition} 位移 {offset}。"
+            )
+        }
+        R::RefusesOffset { from, generation } => {
+            it!([from] "refuses {from}'s offset commit: its assignment of generation {generation} has ended.",
+                "拒绝 {from} 的位移提交：它在第 {generation} 代的分配已经失效。"
+            )
+        }
+        R::RefusesRegistration(broker) => {
+            it!([broker] "refuses to register {broker}, because another process of that broker still has a session.",
+                "拒绝注册 {broker}：该 broker 的另一个进程仍有会话。"
+            )
+        }
+        R::RefusesPosition(consumer) => {
+            it!([consumer] "tells {consumer} that the last record it read is not in the log.",
+                "告知 {consumer}：它最后读到的记录不在日志中。"
+            )
+        }
         R::ReportsEnd(consumer) => {
-            it!("sends its high watermark to {consumer}.", "把高水位发给 {consumer}。")
+            it!([consumer] "sends its high watermark to {consumer}.", "把高水位发给 {consumer}。")
         }
         R::Rewinds { partition, offset } => it!(
             "detects that p{partition} was truncated, and continues at offset {offset}.",
@@ -251,9 +264,9 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             it!("seeks to offset {offset} of p{partition}.", "定位到 p{partition} 的位移 {offset}。")
         }
         R::HasNothingToSeek => it!("has no partition that waits for a seek.", "没有等待 seek 的分区。"),
-        R::Raft(reason) => super::controller_raft::predicate(&reason, lang),
+        R::Raft(reason) => super::embedded_raft::predicate(&reason, names),
     };
-    format!("{node} {predicate}")
+    format!("{} {predicate}", names.of(node))
 }
 
 /// Of the reasons in one step, the heaviest is narrated.

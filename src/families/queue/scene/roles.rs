@@ -1,6 +1,7 @@
 //! What the machines are called.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, word};
 
 use crate::protocol::Options;
@@ -10,7 +11,7 @@ use crate::protocol::Options;
 pub(super) fn name(node: NodeId, options: &Options, lang: Lang) -> String {
     let (producers, first_controller) = (options.producer_nodes(), options.first_controller());
     let (role, first, is_numbered) = if node.0 < options.brokers {
-        ("broker", 0, true)
+        return broker(node);
     } else if producers.contains(&node.0) {
         (word!(lang, "producer", "生产者"), producers.start, options.producers > 1)
     } else if node.0 < first_controller {
@@ -19,4 +20,17 @@ pub(super) fn name(node: NodeId, options: &Options, lang: Lang) -> String {
         (word!(lang, "controller", "控制器"), first_controller, node.0 > first_controller)
     };
     if is_numbered { format!("{role} {}", u32::from(node.0 - first) + 1) } else { role.to_owned() }
+}
+
+/// Brokers are the first nodes, so their names do not depend on the options.
+pub(super) fn broker(node: NodeId) -> String {
+    format!("broker {}", node.index() + 1)
+}
+
+/// Several nodes by name, or a dash for none.
+pub(super) fn list(nodes: NodeSet, names: &dyn Names) -> String {
+    if nodes.is_empty() {
+        return "–".to_owned();
+    }
+    Vec::from_iter(nodes.iter().map(|node| names.of(node))).join(word!(names.lang(), ", ", "、"))
 }

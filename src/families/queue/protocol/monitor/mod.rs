@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use delivery::Deliveries;
 use lamplight_protocol::{Effect, EffectBody, Fault, Input, Monitor, NodeId, NodeSet, Observation};
+pub(crate) use replication::Append;
 use replication::Ledger;
 use serde::Serialize;
 
@@ -125,6 +126,7 @@ impl QueueMonitor {
 
     fn observe_effect(
         &mut self,
+        id: NodeId,
         node: &Queue,
         effect: &Effect<Queue>,
         options: &Options,
@@ -165,6 +167,13 @@ impl QueueMonitor {
             }
             (EffectBody::Note, Reason::Elects { partition, election, leader, epoch }) => {
                 partitions.get_mut(usize::from(partition))?.0.on_election(election, leader, epoch);
+            }
+            (EffectBody::Append { .. }, Reason::Appends { partition, offset, item }) => {
+                partitions.get_mut(usize::from(partition))?.0.on_appended(Append {
+                    broker: id,
+                    offset,
+                    item,
+                });
             }
             (EffectBody::Append { .. }, Reason::Truncates { .. }) => self.truncations += 1,
             (EffectBody::Note, Reason::Deduplicates { .. }) => self.deduplications += 1,
@@ -244,7 +253,7 @@ impl Monitor<Queue> for QueueMonitor {
             }
         }
         for effect in step.effects {
-            found.extend(self.observe_effect(node, effect, step.options));
+            found.extend(self.observe_effect(step.node, node, effect, step.options));
         }
         if has_new_metadata || node.broker().is_some() {
             for (ledger, _) in &self.partitions {

@@ -1,5 +1,6 @@
 //! The committed log of a partition, and everything that must agree with it.
 
+use std::collections::VecDeque;
 use std::ops::Range;
 
 use lamplight_protocol::{NodeId, NodeSet};
@@ -11,6 +12,8 @@ use crate::protocol::{Acks, Election, Entry, Item, Metadata, Options, Queue, Rec
 
 /// The monitor forgets the oldest producer, and the oldest record at risk, beyond this many.
 const TRACKED_MAX: usize = 64;
+/// The picture shows only the end of a log.
+const APPENDS_MAX: usize = 12;
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Ledger {
@@ -27,6 +30,8 @@ pub(crate) struct Ledger {
     /// Records that were acknowledged, committed or sent with `acks=0`, but are not in the committed log now.
     at_risk: Vec<AtRisk>,
     forgotten_losses: u64,
+    /// The latest appends by leaders, so that the picture can show where a lost record was.
+    pub appends: VecDeque<Append>,
     /// The next sequence number of each producer.
     sequences: Vec<(u64, u32)>,
     pub duplicated: u64,
@@ -41,6 +46,13 @@ struct AtRisk {
     in_flight_until_us: u64,
 }
 
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Append {
+    pub broker: NodeId,
+    pub offset: u64,
+    pub item: Item,
+}
+
 impl Ledger {
     pub(super) fn new(partition: u8, options: &Options) -> Ledger {
         Ledger {
@@ -52,6 +64,7 @@ impl Ledger {
             baseline: 0,
             at_risk: Vec::new(),
             forgotten_losses: 0,
+            appends: VecDeque::new(),
             sequences: Vec::new(),
             duplicated: 0,
             reordered: 0,
@@ -223,6 +236,13 @@ impl Ledger {
         if !self.has(offset, item) {
             self.put_at_risk(item, 0);
         }
+    }
+
+    pub(super) fn on_appended(&mut self, append: Append) {
+        if self.appends.len() == APPENDS_MAX {
+            self.appends.pop_front();
+        }
+        self.appends.push_back(append);
     }
 
     /// A broker has received a record.

@@ -8,14 +8,16 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::partition::Shown;
-use super::{Note, broker_name, listed, note};
+use super::{Note, listed, note};
 use crate::protocol::broker::Replica;
-use crate::protocol::{Acks, Item};
+
+use crate::protocol::{Acks, Append, Item};
+use crate::scene::roles;
 
 pub(super) fn lane(shown: &Shown<'_>, node: NodeId, labels_pointers: bool) -> Lane {
     let lang = shown.lang;
     let lane =
-        Lane { labels_pointers, ..Lane::new(Some(Address::Node(node)), broker_name(node), Vec::new()) };
+        Lane { labels_pointers, ..Lane::new(Some(Address::Node(node)), roles::broker(node), Vec::new()) };
     let Some(replica) = shown.replica(node) else {
         return lane.note(word!(lang, "no replica", "没有副本"), Tone::Plain);
     };
@@ -23,11 +25,19 @@ pub(super) fn lane(shown: &Shown<'_>, node: NodeId, labels_pointers: bool) -> La
     let label = Label::or(say!(lang, "high watermark {high_watermark}", "高水位 {high_watermark}"), "");
     let line = |after| Pointer::new(after, PointerShape::Line, Tone::Plain, label);
     let (status, tone) = status(shown, node, replica);
-    let tiles: Vec<_> = shown.offsets().map(|offset| tile(shown, replica, offset)).collect();
-    let (remark, remark_tone) = if shown.leader().is_some() && shown.state.leader == Some(node) {
+    let is_leader = shown.leader().is_some() && shown.state.leader == Some(node);
+    let next = |offset| {
+        let tile = Tile::new(word!(lang, "next", "下一条"), Fill::Outlined, Tone::Absent);
+        (is_leader && offset == replica.log.end()).then_some(tile)
+    };
+    let tile = |offset| {
+        tile(shown, replica, offset).or_else(|| lost_tile(shown, node, offset)).or_else(|| next(offset))
+    };
+    let tiles: Vec<_> = shown.offsets().map(tile).collect();
+    let (remark, remark_tone) = if is_leader {
         leader_note(shown, replica)
     } else {
-        follower_note(shown, node, replica)
+        loss_note(shown, node, replica).unwrap_or_else(|| follower_note(shown, node, replica))
     };
     Lane {
         tiles,
@@ -48,7 +58,34 @@ fn tile(shown: &Shown<'_>, replica: &Replica, offset: u64) -> Option<Tile> {
         "位移 {offset}：记录 {item}，纪元 {epoch}"
     );
     let tone = if is_harmful { Tone::Bad } else { Tone::Era(epoch.into()) };
-    Some(Tile::new(item.to_string(), fill, tone).corner(epoch).hint(hint))
+    Some(Tile::new(item.to_string(), fill, tone).corner(format!("e{epoch}")).hint(hint))
+}
+
+/// A lost record in the place where this broker had appended it.
+fn lost_tile(shown: &Shown<'_>, node: NodeId, offset: u64) -> Option<Tile> {
+    let lang = shown.lang;
+    let item = shown.lost_places().find(|place| place.broker == node && place.offset == offset)?.item;
+    let hint = say!(
+        lang,
+        "offset {offset} held record {item}, which is lost",
+        "位移 {offset} 曾是记录 {item}，它已丢失"
+    );
+    Some(
+        Tile::new(item.to_string(), Fill::Outlined, Tone::Bad).corner(word!(lang, "lost", "丢失")).hint(hint),
+    )
+}
+
+/// Names the lost records that this broker appended and no longer has.
+fn loss_note(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Option<Note> {
+    let lang = shown.lang;
+    let gone =
+        shown.lost_places().filter(|place| place.broker == node && replica.log.get(place.offset).is_none());
+    let items = listed(gone.map(|place| place.item), lang)?;
+    Some(note(
+        say!(lang, "had {items} as leader, but no longer does", "任领导者时曾有 {items}，现在已没有"),
+        say!(lang, "had {items}", "曾有 {items}"),
+        Tone::Bad,
+    ))
 }
 
 fn diverges(shown: &Shown<'_>, replica: &Replica, offset: u64) -> bool {
@@ -78,26 +115,29 @@ fn status(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
     let (text, tone) = if shown.cluster.node(node).is_none() {
         (word!(lang, "not running", "未运行"), Tone::Absent)
     } else if replica.is_leader() && replica.state.leader_epoch == shown.state.leader_epoch {
-        (word!(lang, "leader", "领导者"), Tone::Leader)
+        return (
+            Label::or(word!(lang, "leader, in sync", "领导者，同步"), word!(lang, "leader", "领导者")),
+            Tone::Leader,
+        );
     } else if replica.is_leader() {
         return (
             Label::or(word!(lang, "stale leader", "过期的领导者"), word!(lang, "stale", "过期")),
             Tone::Bad,
         );
     } else if !is_registered {
-        (word!(lang, "starting", "启动中"), Tone::Contender)
+        (word!(lang, "starting", "启动中"), Tone::Plain)
     } else if shown.state.leader == Some(node) {
-        (word!(lang, "elected", "已当选"), Tone::Contender)
+        (word!(lang, "elected", "已当选"), Tone::Good)
     } else if shown.state.isr.contains(node)
         && shown.offsets().any(|offset| replica.log.get(offset).is_some() && diverges(shown, replica, offset))
     {
-        let text = word!(lang, "presumed in sync", "被当作同步");
-        return (Label::or(text, word!(lang, "follower", "跟随者")), Tone::Contender);
+        let text = word!(lang, "counts as in sync", "被当作同步");
+        return (Label::or(text, word!(lang, "follower", "跟随者")), Tone::Bad);
     } else if shown.state.isr.contains(node) {
         let text = word!(lang, "in-sync follower", "同步的跟随者");
-        return (Label::or(text, word!(lang, "in sync", "同步")), Tone::Member);
+        return (Label::or(text, word!(lang, "in sync", "同步")), Tone::Good);
     } else {
-        (word!(lang, "out of sync", "未同步"), Tone::Contender)
+        (word!(lang, "out of sync", "未同步"), Tone::Plain)
     };
     (text.into(), tone)
 }
@@ -105,14 +145,15 @@ fn status(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
 fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
     let (options, lang) = (shown.options, shown.lang);
     if let Some(lost) = listed(shown.lost(), lang) {
-        let text = if shown.shows_lost_record() {
-            say!(
+        let replaced =
+            shown.lost_places().find_map(|place| Some((place, replica.log.get(place.offset)?.item)));
+        let text = match replaced {
+            Some((Append { item, offset, .. }, other)) => say!(
                 lang,
-                "lacks {lost}: consumers read only the leader's log",
-                "缺少 {lost}：消费者只读领导者的日志"
-            )
-        } else {
-            say!(lang, "the leader lacks {lost}: data is lost", "{lost} 已丢失：不在领导者的日志中")
+                "lacks “{item}”: offset {offset} holds “{other}” instead",
+                "缺少 {item}：位移 {offset} 处是 {other}"
+            ),
+            None => say!(lang, "leads without {lost}: data is lost", "作为领导者却没有 {lost}：数据丢失"),
         };
         return note(text, say!(lang, "lacks {lost}", "缺少 {lost}"), Tone::Bad);
     }
@@ -146,7 +187,7 @@ fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
                 "拒绝写入：{in_sync} 个同步，需要 {needed} 个"
             ),
             say!(lang, "refuses writes", "拒绝写入"),
-            Tone::Contender,
+            Tone::Bad,
         );
     }
     if in_sync < needed
@@ -160,7 +201,7 @@ fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
                 "无法提交：{in_sync} 个同步，需要 {needed} 个"
             ),
             say!(lang, "cannot commit", "无法提交"),
-            Tone::Contender,
+            Tone::Bad,
         );
     }
     let uncommitted = replica.log.iter_from(replica.high_watermark).map(|entry| entry.item);
@@ -187,8 +228,8 @@ fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
         return (word!(lang, "no records", "没有记录").into(), Tone::Plain);
     }
     note(
-        say!(lang, "all its records can be read", "它的记录都可读取"),
-        say!(lang, "all readable", "都可读取"),
+        say!(lang, "all committed, so consumers may read them", "都已提交，消费者可以读取"),
+        say!(lang, "all committed", "都已提交"),
         Tone::Plain,
     )
 }

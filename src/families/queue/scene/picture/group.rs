@@ -2,15 +2,15 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Card, Fill, Label, Lane, Pointer, PointerShape, Text, Tile};
+use lamplight_scene::picture::{Block, Card, Fill, Label, Lane, Lanes, Pointer, PointerShape, Text, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::partition::Shown;
-use super::{Note, Width, listed, note};
+use super::{Note, Width, lines, listed, note};
 use crate::protocol::consumer::{Claim, Consumer};
-use crate::protocol::{Delivery, Item, OffsetReset, Queue, Role};
-use crate::scene::facts;
+use crate::protocol::{Delivery, Entry, Item, OffsetReset, Queue, Role};
+use crate::scene::{facts, roles};
 
 fn members<'a>(shown: &Shown<'a>) -> impl Iterator<Item = (NodeId, Option<&'a Consumer>)> {
     let nodes = shown.options.producer_nodes().end..shown.options.first_controller();
@@ -80,11 +80,19 @@ fn verdict(shown: &Shown<'_>) -> Note {
         );
     }
     if let Some(items) = listed(records().filter(|(_, count)| *count == 0).map(|(item, _)| item), lang) {
-        return note(
-            say!(lang, "{items} skipped, not processed", "{items} 被跳过，没有处理"),
-            say!(lang, "{items} skipped", "{items} 被跳过"),
-            Tone::Bad,
-        );
+        let options = shown.options;
+        let has_other_cause =
+            options.auto_offset_reset == Some(OffsetReset::Latest) || monitor.anomalies().lost > 0;
+        let text = if options.delivery == Delivery::AtMostOnce && !has_other_cause {
+            say!(
+                lang,
+                "{items} skipped: offset saved before processing",
+                "{items} 被跳过：未处理就保存了位移"
+            )
+        } else {
+            say!(lang, "{items} skipped, not processed", "{items} 被跳过，没有处理")
+        };
+        return note(text, say!(lang, "{items} skipped", "{items} 被跳过"), Tone::Bad);
     }
     if let Some(items) = listed(records().filter(|(_, count)| *count > 1).map(|(item, _)| item), lang) {
         return note(
@@ -129,24 +137,55 @@ pub(super) fn policy(shown: &Shown<'_>) -> Block {
             say!(lang, "reset: {value}", "重置：{value}"),
         ))
     }));
+    let saved = shown.cluster.monitor().metadata.group.offset(shown.number);
+    let resumes = Label::or(say!(lang, "after a crash, resumes at {saved}", "崩溃后从位移 {saved} 继续"), "");
+    texts.push(Text::new(if saved > 0 { resumes } else { Label::default() }).tone(Tone::Contender));
     let refused = shown.cluster.monitor().fenced_commits;
     let fenced = Label::or(say!(lang, "stale offsets refused: {refused}", "已拒绝过期位移：{refused}"), "");
     texts.push(Text::new(if refused > 0 { fenced } else { Label::default() }).tone(Tone::Good));
-    Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 1)
+    lines(texts)
 }
 
 pub(super) fn consumers(shown: &Shown<'_>, width: Width) -> Vec<Block> {
     let (count, lang) = (shown.options.consumers, shown.lang);
     let card = |(number, (node, consumer)): (u16, (NodeId, Option<&Consumer>))| {
-        let title = match count {
-            1 => say!(lang, "consumer", "消费者"),
-            _ => say!(lang, "consumer {number}", "消费者 {number}"),
-        };
+        let title = roles::name(node, shown.options, lang);
         let (status, tone) = consumer.map_or((Label::default(), Tone::Plain), |it| activity(shown, it));
         let status = if width == Width::Narrow && count > 2 { Label::or(status.text, "") } else { status };
-        Card::new([Address::Node(node)], Label::or(title, node.to_string())).status(status, tone).block()
+        let card =
+            Card::new([Address::Node(node)], Label::or(title, format!("#{number}"))).status(status, tone);
+        if width == Width::Wide && count <= 2 {
+            card.with(fetched(shown, consumer)).block()
+        } else {
+            card.block()
+        }
     };
     (1..).zip(members(shown)).map(card).collect()
+}
+
+/// The same row as the card of the group's only consumer.
+pub(super) fn consumer_lane(shown: &Shown<'_>) -> Lane {
+    let (lane, lang) = (lane(shown), shown.lang);
+    let Some((node, consumer)) = members(shown).next() else { return lane };
+    let trouble = consumer.map(|it| activity(shown, it)).filter(|(_, tone)| *tone == Tone::Bad);
+    let (status, tone) =
+        trouble.unwrap_or_else(|| (word!(lang, "has processed", "已处理").into(), Tone::Plain));
+    let name = roles::name(node, shown.options, lang).into();
+    Lane { address: Some(Address::Node(node)), name, ..lane.status(status, tone) }
+}
+
+/// The records that a consumer has fetched and not yet processed.
+fn fetched(shown: &Shown<'_>, consumer: Option<&Consumer>) -> Lanes {
+    let lang = shown.lang;
+    let records = consumer.and_then(|it| claim(shown, it)).into_iter().flat_map(|claim| &claim.records);
+    let tile =
+        |entry: &Entry| Some(Tile::new(entry.item.to_string(), Fill::Filled, Tone::Era(entry.epoch.into())));
+    let mut tiles: Vec<_> = records.map(tile).collect();
+    if tiles.is_empty() && consumer.is_some() {
+        tiles.push(Some(Tile::new(Label::or(word!(lang, "none", "无"), "–"), Fill::Bare, Tone::Plain)));
+    }
+    let rows = vec![Lane::new(None, word!(lang, "to do", "待处理"), tiles)];
+    Lanes { rows, focus: Some(0), name_width: 46, tile_width: 22, ..Lanes::default() }
 }
 
 fn activity(shown: &Shown<'_>, consumer: &Consumer) -> Note {
@@ -155,7 +194,7 @@ fn activity(shown: &Shown<'_>, consumer: &Consumer) -> Note {
         return note(
             say!(lang, "joining the group", "正在加入消费者组"),
             say!(lang, "joining", "加入中"),
-            Tone::Contender,
+            Tone::Plain,
         );
     };
     if consumer.claims.is_empty() {
@@ -181,8 +220,16 @@ fn activity(shown: &Shown<'_>, consumer: &Consumer) -> Note {
     }
     let partitions = facts::partitions(consumer);
     match claim(shown, consumer).filter(|_| shown.options.partitions == 1) {
+        Some(Claim { records, .. }) if consumer.batch.is_some_and(|batch| batch.is_working) => {
+            let item = listed(records.first().map(|entry| entry.item), lang).unwrap_or_default();
+            note(
+                say!(lang, "processing {item}", "正在处理 {item}"),
+                say!(lang, "working", "处理中"),
+                Tone::Member,
+            )
+        }
         Some(Claim { position, .. }) => note(
-            say!(lang, "at offset {position}", "位于位移 {position}"),
+            say!(lang, "next: offset {position}", "下一个：位移 {position}"),
             say!(lang, "at {position}", "位于 {position}"),
             Tone::Member,
         ),

@@ -13,7 +13,7 @@ use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
 use self::partition::Shown;
-use super::properties::rule_text;
+
 use crate::protocol::{Item, Queue};
 
 /// More brokers than this share one card, because there is no room for messages between them.
@@ -36,7 +36,7 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Era(0)),
             Label::or(
-                word!(lang, "committed; color: epoch", "已提交；颜色表示纪元"),
+                word!(lang, "committed, colored by epoch", "已提交，颜色表示纪元"),
                 word!(lang, "committed", "已提交"),
             ),
         )
@@ -48,8 +48,11 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
             ),
         )
         .explain(
-            Symbol::Corner("0".to_owned()),
-            Label::or(word!(lang, "leader epoch", "领导者纪元"), word!(lang, "epoch", "纪元")),
+            Symbol::Corner("e0".to_owned()),
+            Label::or(
+                word!(lang, "epoch: which leader wrote it", "纪元：由哪一任领导者写入"),
+                word!(lang, "epoch", "纪元"),
+            ),
         )
         .explain(
             Symbol::Tile(Fill::Outlined, Tone::Bad),
@@ -62,7 +65,7 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
             Symbol::Pointer(PointerShape::Line, Tone::Plain),
             Label::or(
                 word!(lang, "high watermark: committed up to here", "高水位：此前的已提交"),
-                word!(lang, "commit point", "高水位"),
+                word!(lang, "high watermark", "高水位"),
             ),
         )
         .explain(
@@ -82,7 +85,10 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
         )
         .explain(
             Symbol::Pointer(PointerShape::HollowTriangle, Tone::Contender),
-            word!(lang, "position", "消费位置"),
+            Label::or(
+                word!(lang, "next to process", "接下来处理的位置"),
+                word!(lang, "position", "消费位置"),
+            ),
         )
 }
 
@@ -96,15 +102,17 @@ fn with_links(picture: Picture, shown: &Shown<'_>) -> Picture {
 }
 
 fn wide(shown: &Shown<'_>) -> Block {
-    let mut left = vec![sides::controller(shown, Width::Wide), sides::producer(shown, Width::Wide)];
+    let mut left = vec![sides::controller(shown, Width::Wide)];
     left.extend(sides::clients(shown));
-    let mut columns = vec![Block::column(left).gaps(12, 28).weight(3), logs(shown, Width::Wide).weight(11)];
+    left.push(sides::producer(shown, Width::Wide));
+    left.extend(sides::in_sync_replicas(shown).map(Block::secondary));
+    let mut columns = vec![Block::column(left).gaps(12, 14).weight(3), logs(shown, Width::Wide).weight(10)];
     if shown.options.consumers > 0 {
         let mut right = vec![group::policy(shown).secondary()];
         right.extend(group::consumers(shown, Width::Wide));
         columns.push(Block::column(right).weight(3));
     }
-    Block::row(columns).gaps(80, 8)
+    Block::row(columns).gaps(if shown.options.consumers > 0 { 90 } else { 150 }, 8)
 }
 
 fn narrow(shown: &Shown<'_>) -> Block {
@@ -112,9 +120,16 @@ fn narrow(shown: &Shown<'_>) -> Block {
     let mut rows = vec![Block::row(top).gaps(8, 8), logs(shown, Width::Narrow)];
     if shown.options.consumers > 0 {
         rows.push(group::policy(shown).aside());
+    }
+    if shown.options.consumers > 0 && !has_consumer_lane(shown, Width::Narrow) {
         rows.push(Block::row(group::consumers(shown, Width::Narrow)).gaps(8, 8).secondary());
     }
     Block::column(rows)
+}
+
+/// A narrow stage has no room for a second card, so a sole consumer is drawn as the row of what it has processed.
+fn has_consumer_lane(shown: &Shown<'_>, width: Width) -> bool {
+    width == Width::Narrow && shown.options.consumers == 1 && shown.options.brokers <= BROKER_CARDS_MAX
 }
 
 /// A row for each broker, and below them what the group has processed.
@@ -124,7 +139,8 @@ fn logs(shown: &Shown<'_>, width: Width) -> Block {
     let labels_pointers = machines && (width == Width::Wide || options.brokers == 1);
     let ids = (0..options.brokers).map(NodeId);
     let mut rows: Vec<_> = ids.clone().map(|node| brokers::lane(shown, node, labels_pointers)).collect();
-    rows.extend((options.consumers > 0).then(|| group::lane(shown)));
+    let group = if has_consumer_lane(shown, width) { group::consumer_lane } else { group::lane };
+    rows.extend((options.consumers > 0).then(|| group(shown)));
     let lanes = Lanes {
         axis: match width {
             Width::Wide => word!(lang, "Kafka log offset", "Kafka 日志位移").into(),
@@ -133,8 +149,8 @@ fn logs(shown: &Shown<'_>, width: Width) -> Block {
         columns: shown.offsets().map(|offset| offset.to_string()).collect(),
         rows,
         machines,
-        name_width: 120,
-        tile_width: 36,
+        name_width: 128,
+        tile_width: if width == Width::Wide { 44 } else { 36 },
         note_width: 200,
         ..Lanes::default()
     };
@@ -157,18 +173,14 @@ fn logs(shown: &Shown<'_>, width: Width) -> Block {
 fn broken_rule(moment: &Moment<'_, Queue>) -> Option<Block> {
     let lang = moment.lang;
     let rule = moment.options().first_broken_rule()?;
-    let (name, text) = (rule.name, rule_text(rule.name, lang).unwrap_or(rule.meaning).trim());
-    let label = Label::or(
-        say!(lang, "Deliberate bug: {text}", "故意引入的缺陷：{text}"),
-        say!(lang, "Deliberate bug: {}", "故意引入的缺陷：{}", bug_in_short(name, lang)),
-    );
-    Some(Text::new(label).tone(Tone::Bad).block())
+    let text = say!(lang, "Deliberate bug: {}", "故意引入的缺陷：{}", bug_in_short(rule.name, lang));
+    Some(Text::new(text).tone(Tone::Bad).block())
 }
 
 fn bug_in_short(rule: &str, lang: Lang) -> &'static str {
     match rule {
         "truncate_to_high_watermark" => word!(lang, "followers truncate too much", "跟随者截断过多"),
-        "ignore_epoch_gaps" => word!(lang, "diverged logs pass as equal", "有分歧的日志被当作一致"),
+        "ignore_epoch_gaps" => word!(lang, "equally long logs pass as equal", "等长的日志被当作一致"),
         "expand_isr_early" => word!(lang, "laggards count as in sync", "落后者被算作同步"),
         "ignore_pending_isr" => word!(lang, "commits skip a new follower", "提交不等新的跟随者"),
         "commit_below_min_isr" => word!(lang, "too few copies can commit", "副本不足也能提交"),
@@ -185,8 +197,8 @@ fn bug_in_short(rule: &str, lang: Lang) -> &'static str {
     }
 }
 
-fn broker_name(node: NodeId) -> String {
-    format!("broker {}", node.0 + 1)
+fn lines(texts: Vec<Text>) -> Block {
+    Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 1)
 }
 
 /// One or two records by name, or the first of more.

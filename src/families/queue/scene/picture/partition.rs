@@ -9,11 +9,11 @@ use lamplight_scene::picture::{Label, Text};
 use lamplight_scene::{Lang, say};
 use lamplight_sim::Cluster;
 
-use super::broker_name;
 use crate::protocol::broker::Replica;
 use crate::protocol::metadata::Partition;
-use crate::protocol::{Item, Options, Queue};
-use crate::scene::ribbons;
+
+use crate::protocol::{Append, Item, Options, Queue};
+use crate::scene::{ribbons, roles};
 
 const COLUMNS: u64 = 6;
 
@@ -26,6 +26,7 @@ pub(super) struct Shown<'a> {
     pub state: Partition,
     replicas: Vec<(NodeId, Replica)>,
     start: u64,
+    columns: u64,
 }
 
 /// The first partition with an anomaly, or else without a leader, or else with records.
@@ -49,21 +50,23 @@ impl<'a> Shown<'a> {
         // The window moves half its width at a time, so that tiles mostly stay in place.
         let start = end.saturating_sub(COLUMNS).next_multiple_of(COLUMNS / 2);
         let state = cluster.monitor().metadata.partition(number);
-        Shown { cluster, options, lang, number, state, replicas, start }
+        // Short logs get fewer columns, so that the notes are next to the records.
+        let columns = if end <= COLUMNS / 2 { COLUMNS / 2 } else { COLUMNS };
+        Shown { cluster, options, lang, number, state, replicas, start, columns }
     }
 
     pub(super) fn offsets(&self) -> Range<u64> {
-        self.start..self.start + COLUMNS
+        self.start..self.start + self.columns
     }
 
     /// How many columns are before an offset, if it is in view.
     pub(super) fn column(&self, offset: u64) -> Option<u16> {
-        offset.checked_sub(self.start).filter(|column| *column <= COLUMNS).map(|column| column as u16)
+        offset.checked_sub(self.start).filter(|column| *column <= self.columns).map(|column| column as u16)
     }
 
     /// How many of the columns are before an offset.
     pub(super) fn columns_before(&self, offset: u64) -> u16 {
-        offset.saturating_sub(self.start).min(COLUMNS) as u16
+        offset.saturating_sub(self.start).min(self.columns) as u16
     }
 
     pub(super) fn replica(&self, node: NodeId) -> Option<&Replica> {
@@ -81,6 +84,13 @@ impl<'a> Shown<'a> {
         partition.into_iter().flat_map(|(ledger, _)| ledger.lost_items())
     }
 
+    /// Where leaders had put the records that are lost.
+    pub(super) fn lost_places(&self) -> impl Iterator<Item = Append> {
+        let partition = self.cluster.monitor().partitions.get(usize::from(self.number));
+        let appends = partition.into_iter().flat_map(|(ledger, _)| ledger.appends.iter().copied());
+        appends.filter(|append| self.lost().any(|item| item == append.item))
+    }
+
     /// Whether some broker shows a copy of a record that the leader has lost.
     pub(super) fn shows_lost_record(&self) -> bool {
         let holds = |replica: &Replica, item| {
@@ -92,7 +102,7 @@ impl<'a> Shown<'a> {
     /// One line about a partition that is not shown.
     pub(super) fn summary(&self, number: u8) -> Text {
         let (monitor, lang) = (self.cluster.monitor(), self.lang);
-        let Some(leader) = monitor.metadata.partition(number).leader.map(broker_name) else {
+        let Some(leader) = monitor.metadata.partition(number).leader.map(roles::broker) else {
             return Text::new(say!(lang, "p{number} has no leader", "p{number} 没有领导者")).tone(Tone::Bad);
         };
         let (committed, lost) = monitor

@@ -3,15 +3,16 @@
 use std::ops::Range;
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::lang::plural;
+
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Card, CardStyle, Label, Text};
+use lamplight_scene::picture::{Block, Card, CardStyle, Label, Tally, Text, Vote, VoteState};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::partition::Shown;
-use super::{Width, broker_name, listed};
+use super::{Width, lines, listed};
 use crate::protocol::{Acks, Item, Queue, Role};
+use crate::scene::roles;
 
 fn addresses(nodes: Range<u16>) -> impl Iterator<Item = Address> {
     nodes.map(|node| Address::Node(NodeId(node)))
@@ -19,10 +20,6 @@ fn addresses(nodes: Range<u16>) -> impl Iterator<Item = Address> {
 
 fn record_name(serial: u32) -> String {
     Item { producer: 0, sequence: 0, serial, key: 0 }.to_string()
-}
-
-fn lines(texts: Vec<Text>) -> Block {
-    Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 1)
 }
 
 pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
@@ -46,13 +43,7 @@ pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
         Acks::One => "acks = 1",
         Acks::All => "acks = all",
     };
-    let setting = if options.idempotent {
-        Label::or(say!(lang, "{acks}, idempotent", "{acks}，幂等"), acks)
-    } else if width == Width::Narrow {
-        Label::or(say!(lang, "{acks}: {awaited}", "{acks}：{awaited}"), acks)
-    } else {
-        acks.into()
-    };
+    let setting = Label::or(say!(lang, "{acks}: {awaited}", "{acks}：{awaited}"), acks);
     let producers: Vec<_> = options
         .producer_nodes()
         .filter_map(|node| match shown.cluster.node(NodeId(node)) {
@@ -78,16 +69,21 @@ pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
     let waiting = listed(pending(), lang).map(|items| {
         Label::or(say!(lang, "{items} unacknowledged", "{items} 未获确认"), say!(lang, "waiting", "等待中"))
     });
-    let mut texts = vec![Text::new(setting)];
+    let mut texts = Vec::new();
     if width == Width::Narrow {
-        texts.push(Text::new(waiting.or(done).unwrap_or_default()));
+        texts.extend([Text::new(setting), Text::new(waiting.or(done).unwrap_or_default())]);
     } else {
         let meaning = match options.acks {
             Acks::Zero => word!(lang, "waits for no broker", "不等待任何 broker"),
             Acks::One => word!(lang, "waits for the leader only", "只等待领导者"),
             Acks::All => word!(lang, "waits for in-sync brokers", "等待所有同步副本"),
         };
-        texts.push(Text::new(Label::or(meaning, awaited)));
+        let retries = Label::or(
+            word!(lang, "retries add no duplicates", "重试不会造成重复"),
+            word!(lang, "idempotent", "幂等"),
+        );
+        texts.extend([Text::new(acks), Text::new(Label::or(meaning, awaited))]);
+        texts.extend(options.idempotent.then(|| Text::new(retries)));
         let lost = listed(shown.lost(), lang).map(|items| match shown.shows_lost_record() {
             true => Label::or(say!(lang, "the leader lacks {items}", "领导者缺少 {items}"), ""),
             false => Label::or(
@@ -112,23 +108,21 @@ pub(super) fn controller(shown: &Shown<'_>, width: Width) -> Block {
         count => say!(lang, "{count} controllers", "{count} 个控制器"),
     };
     let epoch = state.leader_epoch;
-    let leader = match state.leader.map(broker_name) {
+    let leader = match state.leader.map(roles::broker) {
         Some(leader) => Text::new(Label::or(
             say!(lang, "{leader} leads epoch {epoch}", "{leader} 领导纪元 {epoch}"),
             say!(lang, "{leader} leads", "{leader} 领导"),
         )),
         None => Text::new(word!(lang, "no leader", "没有领导者")).tone(Tone::Bad).bold(),
     };
-    let (in_sync, needed) = (state.isr.len(), options.min_insync_replicas);
-    let isr = Text::new(Label::or(
-        say!(
-            lang,
-            "{in_sync} broker{} in sync (min. {needed})",
-            "{in_sync} 个同步副本，至少 {needed} 个{:.0}",
-            plural(in_sync)
-        ),
-        say!(lang, "in sync: {in_sync} of {}", "同步：{in_sync} / {}", options.replication_factor),
-    ));
+    let numbers = Vec::from_iter(state.isr.iter().map(|node| (node.index() + 1).to_string())).join(", ");
+    let (in_sync, all) = (state.isr.len(), options.replication_factor);
+    let count = say!(lang, "{in_sync} of {all} in sync", "{in_sync}/{all} 个同步");
+    let isr = match in_sync {
+        0 => count.into(),
+        1 => Label::or(say!(lang, "in sync: broker {numbers}", "同步：broker {numbers}"), count),
+        _ => Label::or(say!(lang, "in sync: brokers {numbers}", "同步：broker {numbers}"), count),
+    };
     let policy = if options.unclean_election {
         Some(Label::or(
             word!(lang, "unsafe: any broker may lead", "不安全：未同步者也可当选"),
@@ -143,9 +137,40 @@ pub(super) fn controller(shown: &Shown<'_>, width: Width) -> Block {
         })
     };
     let mut texts = vec![leader];
-    texts.extend((width == Width::Wide || policy.is_none()).then_some(isr));
+    texts.extend((width == Width::Narrow && policy.is_none()).then(|| Text::new(isr).tone(Tone::Good)));
     texts.extend(policy.map(|policy| Text::new(policy).tone(Tone::Bad)));
     Card::new(addresses(nodes), title).style(CardStyle::Supporting).with(lines(texts)).block()
+}
+
+/// The in-sync replicas as a group, counted toward `min_insync_replicas`. A single replica is not a group.
+pub(super) fn in_sync_replicas(shown: &Shown<'_>) -> Option<Block> {
+    let (options, lang) = (shown.options, shown.lang);
+    let vote = |node: NodeId| {
+        let (state, note) = match shown.state.isr.contains(node) {
+            true => (VoteState::Yes, word!(lang, "in sync", "同步")),
+            false => (VoteState::Silent, word!(lang, "out of sync", "未同步")),
+        };
+        let name = match options.replication_factor {
+            ..=3 => roles::broker(node).into(),
+            _ => Label::or(roles::broker(node), format!("#{}", node.index() + 1)),
+        };
+        Vote { name, state, note: Label::or(note, "") }
+    };
+    let needed = options.min_insync_replicas;
+    let tally = Tally {
+        title: Label::or(
+            word!(lang, "In-sync replicas (ISR)", "同步副本（ISR）"),
+            word!(lang, "In sync (ISR)", "同步副本"),
+        ),
+        votes: options.replicas(shown.number).map(vote).collect(),
+        needed,
+        threshold: Label::or(
+            say!(lang, "at least {needed} required", "至少需要 {needed} 个"),
+            say!(lang, "min. {needed}", "至少 {needed}"),
+        ),
+        tone: Tone::Good,
+    };
+    (options.replication_factor > 1).then(|| tally.block())
 }
 
 pub(super) fn clients(shown: &Shown<'_>) -> Option<Block> {
@@ -156,6 +181,6 @@ pub(super) fn clients(shown: &Shown<'_>) -> Option<Block> {
         count => say!(lang, "{count} clients", "{count} 个客户端"),
     };
     let addresses = clients.iter().map(|client| Address::Client(client.id));
-    let job = Label::or(word!(lang, "feeds the producer", "向生产者提供记录"), "");
-    Some(Card::new(addresses, title).status(job, Tone::Plain).style(CardStyle::Supporting).block().aside())
+
+    Some(Card::new(addresses, title).style(CardStyle::Supporting).block().aside())
 }
