@@ -99,8 +99,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 crashes with the lock. Its key remains even after it restarts, so n2 is refused forever. For the fix, see “A TTL frees a crashed holder's lock”.",
-                        "n1 持锁时崩溃。即使它重启，键也依然存在，n2 永远被拒绝。修正见“TTL 释放崩溃者的锁”。"
+                        "Worker 1 crashes with the lock. Its key remains even after it restarts, so worker 2 is refused forever. For the fix, see “A TTL frees a crashed holder's lock”.",
+                        "工作节点 1 持锁时崩溃。即使它重启，键也依然存在，工作节点 2 永远被拒绝。修正见“TTL 释放崩溃者的锁”。"
                     )
                 },
                 seed: 1,
@@ -114,8 +114,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 crashes with the lock. Its key expires after 300 ms, and n2 proceeds.",
-                        "n1 持锁时崩溃。300 ms 后键过期，n2 得以继续。"
+                        "Worker 1 crashes with the lock. Its key expires after 300 ms, and worker 2 proceeds.",
+                        "工作节点 1 持锁时崩溃。300 ms 后键过期，工作节点 2 得以继续。"
                     )
                 },
                 seed: 1,
@@ -127,8 +127,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1's lock expires while it is paused. When it resumes, its write overwrites n2's. For the fix, see “The GC pause, with fencing tokens”.",
-                        "n1 的锁在它暂停期间过期。恢复后，它的写入覆盖了 n2 的写入。修正见“GC 停顿，使用防护令牌”。"
+                        "Worker 1's lock expires while it is paused. When it resumes, its write overwrites worker 2's. For the fix, see “The GC pause, with fencing tokens”.",
+                        "工作节点 1 的锁在它暂停期间过期。恢复后，它的写入覆盖了工作节点 2 的写入。修正见“GC 停顿，使用防护令牌”。"
                     )
                 },
                 seed: 1,
@@ -142,8 +142,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "Both workers still believe they hold the lock, but the storage node rejects n1's old token.",
-                        "两个工作节点仍然都自认持有锁，但存储节点拒绝了 n1 的旧令牌。"
+                        "Both workers still believe they hold the lock, but the storage node rejects worker 1's old token.",
+                        "两个工作节点仍然都自认持有锁，但存储节点拒绝了工作节点 1 的旧令牌。"
                     )
                 },
                 seed: 1,
@@ -155,8 +155,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "With one fsync per second, a power failure loses n1's key. For the fix, see “The restart, with fsync on every write”.",
-                        "每秒才执行一次 fsync，断电使 n1 的键丢失。修正见“Redis 重启，每次写入都 fsync”。"
+                        "With one fsync per second, a power failure loses worker 1's key. For the fix, see “The restart, with fsync on every write”.",
+                        "每秒才执行一次 fsync，断电使工作节点 1 的键丢失。修正见“Redis 重启，每次写入都 fsync”。"
                     )
                 },
                 seed: 1,
@@ -170,8 +170,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "Redis loads n1's key from disk, and n2 has to wait.",
-                        "Redis 从磁盘载入 n1 的键，n2 只能等待。"
+                        "Redis loads worker 1's key from disk, and worker 2 has to wait.",
+                        "Redis 从磁盘载入工作节点 1 的键，工作节点 2 只能等待。"
                     )
                 },
                 seed: 1,
@@ -183,8 +183,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The primary crashes before its replica has n1's key, so the new primary grants the lock again. For the fix, see “The failover, with fencing tokens”.",
-                        "副本还没收到 n1 的键，主节点就崩溃了，于是新的主节点再次授予锁。修正见“故障转移，使用防护令牌”。"
+                        "The primary crashes before its replica has worker 1's key, so the new primary grants the lock again. For the fix, see “The failover, with fencing tokens”.",
+                        "副本还没收到工作节点 1 的键，主节点就崩溃了，于是新的主节点再次授予锁。修正见“故障转移，使用防护令牌”。"
                     )
                 },
                 seed: 1,
@@ -211,8 +211,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n5's clock jumps ahead and expires n1's key, so n2 gets a majority too. For the fix, see “The clock jump, with fencing tokens”.",
-                        "n5 的时钟向前跳变，使 n1 的键过期，于是 n2 也得到多数派。修正见“时钟跳变，使用防护令牌”。"
+                        "Redis 2's clock jumps ahead and expires worker 1's key, so worker 2 gets a majority too. For the fix, see “The clock jump, with fencing tokens”.",
+                        "Redis 2 的时钟向前跳变，使工作节点 1 的键过期，于是工作节点 2 也得到多数派。修正见“时钟跳变，使用防护令牌”。"
                     )
                 },
                 seed: 1,
@@ -226,8 +226,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "Both workers get a majority, but n2's token is higher, so n1's write is rejected.",
-                        "两个工作节点都得到多数派，但 n2 的令牌更大，因此 n1 的写入被拒绝。"
+                        "Both workers get a majority, but worker 2's token is higher, so worker 1's write is rejected.",
+                        "两个工作节点都得到多数派，但工作节点 2 的令牌更大，因此工作节点 1 的写入被拒绝。"
                     )
                 },
                 seed: 1,
@@ -241,8 +241,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "The leader crashes while n1 holds the lock. The new leader has n1's key, so n2 keeps waiting.",
-                        "n1 持锁期间领导者崩溃。新的领导者有 n1 的键，因此 n2 继续等待。"
+                        "The leader crashes while worker 1 holds the lock. The new leader has worker 1's key, so worker 2 keeps waiting.",
+                        "工作节点 1 持锁期间领导者崩溃。新的领导者有工作节点 1 的键，因此工作节点 2 继续等待。"
                     )
                 },
                 seed: 1,
@@ -282,8 +282,8 @@ impl Presets for Locks {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "n1 crashes with the lock. Its session expires, its ephemeral znode is deleted, and n2's watch fires.",
-                        "n1 持锁时崩溃。它的会话过期，临时 znode 被删除，n2 的监听随即触发。"
+                        "Worker 1 crashes with the lock. Its session expires, its ephemeral znode is deleted, and worker 2's watch fires.",
+                        "工作节点 1 持锁时崩溃。它的会话过期，临时 znode 被删除，工作节点 2 的监听随即触发。"
                     )
                 },
                 seed: 1,

@@ -1,6 +1,6 @@
 //! Facts for conditions, and the inspector's fields.
 
-use lamplight_protocol::{NodeId, Standing, Watched};
+use lamplight_protocol::{Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactKind, FactName, FactOf, FactValue, Verb, VerbTest};
 use lamplight_scene::lang::Caption;
 use lamplight_scene::model::Field;
@@ -164,10 +164,6 @@ pub(super) const VERBS: &[Verb] = &[
     Verb { one: "believes", many: "believe", fact: "believes", test: VerbTest::Flag(true) },
     Verb { one: "leads", many: "lead", fact: "role", test: VerbTest::Is("leader") },
 ];
-
-pub(super) fn names(nodes: impl IntoIterator<Item = NodeId>, separator: &str) -> String {
-    nodes.into_iter().map(|node| node.to_string()).collect::<Vec<_>>().join(separator)
-}
 
 pub(super) fn fields(node: &Locks, lang: Lang) -> Vec<Field> {
     let shown = |value: FactValue| value.to_string().replace("none", "–");

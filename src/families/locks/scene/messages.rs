@@ -4,10 +4,12 @@ use lamplight_protocol::Participant;
 use lamplight_raft::group;
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
 use super::reasons::with_token;
+use super::roles;
 use crate::protocol::message::FIRST_RAFT_KIND;
 use crate::protocol::{Access, Locks, Message, Outcome, Record, Timer, etcd, redis};
 
@@ -39,7 +41,8 @@ fn keys_text(keys: &redis::Keyspace, lang: Lang) -> String {
 }
 
 /// What a message says besides its kind.
-fn content(message: &Message, lang: Lang) -> String {
+fn content(message: &Message, names: &dyn Names) -> String {
+    let lang = names.lang();
     match *message {
         Message::Access(Access { write: Some(value), token, .. }) => {
             format!("{value}{}", with_token(token, lang))
@@ -66,10 +69,12 @@ fn content(message: &Message, lang: Lang) -> String {
             redis::Reply::Ok => "OK".to_owned(),
             redis::Reply::Value(owner) => owner.to_string(),
             redis::Reply::Integer(number) => number.to_string(),
-            redis::Reply::ReadOnly(primary) => say!(lang, "the primary is {primary}", "主节点是 {primary}"),
+            redis::Reply::ReadOnly(primary) => {
+                say!(lang, "the primary is {}", "主节点是 {}", names.of(primary))
+            }
             redis::Reply::Unavailable => say!(lang, "unavailable", "不可用"),
         },
-        Message::Follows(primary) => primary.node.to_string(),
+        Message::Follows(primary) => names.of(primary.node),
         Message::Replicate(update) => keys_text(&update.keys, lang),
         Message::Etcd(_, _, lease) | Message::Deleted(lease) => say!(lang, "lease {lease}", "租约 {lease}"),
         Message::EtcdReply(_, etcd::Reply::Status(status)) => match status.key {
@@ -87,17 +92,23 @@ fn content(message: &Message, lang: Lang) -> String {
     }
 }
 
-pub(super) fn text(message: &Message, lang: Lang) -> String {
-    say!(lang, "{} ({})", "{}（{}）", kind_name(Locks::message_kind(message)), content(message, lang))
+pub(super) fn text(message: &Message, names: &dyn Names) -> String {
+    say!(
+        names.lang(),
+        "{} ({})",
+        "{}（{}）",
+        kind_name(Locks::message_kind(message)),
+        content(message, names)
+    )
 }
 
 /// The key field of a message.
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match *message {
-        Message::Access(Access { write: None, token: 0, .. }) => String::new(),
+        Message::Access(Access { write: None, token: 0, .. }) => say!(lang, "counter", "计数器"),
         Message::Access(Access { write: None, token, .. }) => say!(lang, "token {token}", "令牌 {token}"),
         Message::Access(Access { write: Some(value), token: 0, .. })
-        | Message::Outcome(_, Outcome::Value(value)) => value.to_string(),
+        | Message::Outcome(_, Outcome::Value(value)) => say!(lang, "counter = {value}", "计数器 = {value}"),
         Message::Access(Access { write: Some(value), token, .. }) => {
             say!(lang, "{value}, token {token}", "{value}，令牌 {token}")
         }
@@ -109,14 +120,24 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::EtcdReply(_, etcd::Reply::Status(status)) if status.is_alive && status.key.is_some() => {
             say!(lang, "{} ahead", "前面有 {} 个", status.ahead)
         }
-        Message::Etcd(..) | Message::Deleted(_) | Message::Raft(_) | Message::Zab(_) => String::new(),
+        Message::RedisReply(_, redis::Reply::Value(owner)) => roles::worker(owner.node, lang),
+        Message::RedisReply(_, redis::Reply::ReadOnly(_)) => say!(lang, "not the primary", "不是主节点"),
+        Message::Replicate(update) => match update.keys.lock {
+            Some(key) => say!(lang, "{}'s lock", "{} 的锁", roles::worker(key.owner.node, lang)),
+            None => say!(lang, "no lock", "没有锁"),
+        },
+        Message::Follows(_)
+        | Message::Etcd(..)
+        | Message::Deleted(_)
+        | Message::Raft(_)
+        | Message::Zab(_) => String::new(),
         Message::Watch(etcd::Watch { key: Some(key), .. }) => say!(lang, "revision {key}", "修订号 {key}"),
-        _ => content(message, lang),
+        _ => content(message, &lang),
     }
 }
 
 pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
-    vec![Field::shown(word!(lang, "content", "内容"), content(message, lang))]
+    vec![Field::shown(word!(lang, "content", "内容"), content(message, &lang))]
 }
 
 pub(super) fn timer_name(timer: Timer, lang: Lang) -> &'static str {

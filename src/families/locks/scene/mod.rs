@@ -1,17 +1,22 @@
 //! How the locks are drawn and narrated.
 
+// The queue's controllers and etcd run the same Raft group.
+#[path = "../../queue/scene/embedded_raft.rs"]
+mod embedded_raft;
+mod embedded_zab;
 mod facts;
 mod messages;
 mod picture;
 mod properties;
 mod reasons;
-mod replication;
+mod roles;
 mod timeline;
 
 use lamplight_protocol::{NodeId, NodeSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
@@ -125,6 +130,10 @@ impl Portray for Locks {
         messages::gist(message, lang)
     }
 
+    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+        Some(roles::name(node, options, lang))
+    }
+
     fn face(kind: u8) -> Face {
         messages::face(kind)
     }
@@ -171,7 +180,7 @@ impl Portray for Locks {
         let queue = self.queue();
         let owner = queue.first()?;
         let hint = say!(lang, "lists {owner} as the owner", "记录的持有者是 {owner}");
-        Some(cell(facts::names(queue, " "), Tone::Member, hint))
+        Some(cell(roles::list(queue, " ", &lang), Tone::Member, hint))
     }
 
     fn is_locked(&self) -> bool {
@@ -185,10 +194,15 @@ impl Portray for Locks {
     }
 
     fn headline_text(headline: &Headline, lang: Lang) -> String {
-        let mut text = match (headline.believers.first(), headline.holder) {
+        Self::named_headline(headline, &lang)
+    }
+
+    fn named_headline(headline: &Headline, names: &dyn Names) -> String {
+        let (lang, name) = (names.lang(), |node| names.of(node));
+        let mut text = match (headline.believers.first().map(name), headline.holder.map(name)) {
             _ if headline.believers.len() > 1 => {
-                let names = facts::names(headline.believers.iter(), word!(lang, " and ", "、"));
-                say!(lang, "{names} each believe they hold the lock.", "{names} 都认为自己持有锁。")
+                let all = roles::list(headline.believers.iter(), word!(lang, " and ", "、"), names);
+                say!(lang, "{all} each believe they hold the lock.", "{all} 都认为自己持有锁。")
             }
             (Some(worker), Some(holder)) if worker == holder => {
                 say!(lang, "{worker} holds the lock.", "{worker} 持有锁。")
@@ -231,7 +245,11 @@ impl Portray for Locks {
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
@@ -239,7 +257,11 @@ impl Portray for Locks {
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names)
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -256,16 +278,17 @@ impl Portray for Locks {
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
         let servers = (0..).map(NodeId).zip(nodes).skip(options.storage().index() + 1);
+        let names = Roles::<Self>::new(options, lang);
         let row = |(id, server): (NodeId, &Option<Locks>)| {
             let queue = server.as_ref().map(Locks::queue).unwrap_or_default();
             let key = server.as_ref().and_then(|server| server.redis()?.keys.lock);
             let last = match key {
                 Some(key) => messages::expiry_text(&key, lang),
-                None => facts::names(queue.iter().skip(1).copied(), " "),
+                None => roles::list(queue.iter().skip(1).copied(), word!(lang, ", ", "、"), &names),
             };
-            let cells = [facts::names(queue.first().copied(), ""), last]
+            let cells = [roles::list(queue.first().copied(), "", &names), last]
                 .map(|text| (!text.is_empty()).then(|| cell(text, Tone::Member, String::new())));
-            let (name, address) = (id.to_string(), Some(Address::Node(id)));
+            let (name, address) = (names.of(id), Some(Address::Node(id)));
             Row { name, address, faint: server.is_none(), key: None, is_current: false, cells: cells.into() }
         };
         let last = if options.uses_redis() {
@@ -351,40 +374,11 @@ impl Portray for Locks {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        match violation {
-            Violation::LostUpdate { worker, value, previous } => (
-                say!(lang, "No Lost Update", "不丢失更新"),
-                say!(
-                    lang,
-                    "{worker}'s increment wrote {value}, but the counter was already {previous}.",
-                    "{worker} 加一后写入 {value}，但计数器已经是 {previous}。"
-                ),
-            ),
-            Violation::Durability { acknowledged, recovered } => (
-                say!(lang, "Durability", "持久性"),
-                say!(
-                    lang,
-                    "the storage node reported {acknowledged}, but restarted with {recovered}.",
-                    "存储节点曾返回 {acknowledged}，重启后却是 {recovered}。"
-                ),
-            ),
-            Violation::MutualExclusion { first, second } => (
-                say!(lang, "Mutual Exclusion", "互斥"),
-                say!(
-                    lang,
-                    "{second} entered the critical section while {first} was in it, and no fault explains that.",
-                    "{first} 还在临界区内时 {second} 就进入了，而且没有任何故障可以解释。"
-                ),
-            ),
-            Violation::TokenOrder { worker, token, previous } => (
-                say!(lang, "Token Order", "令牌递增"),
-                say!(
-                    lang,
-                    "{worker} acquired the lock with token {token}, but an earlier holder had token {previous}.",
-                    "{worker} 加锁得到令牌 {token}，但更早的持有者已有令牌 {previous}。"
-                ),
-            ),
-        }
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        properties::violation_text(violation, names)
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

@@ -1,11 +1,12 @@
-//! The properties, breakable rules and example conditions, in words.
+//! The properties, their violations, breakable rules and example conditions, in words.
 
 use lamplight_scene::lang::Language;
 use lamplight_scene::model::Prompt;
+use lamplight_scene::names::Names;
 use lamplight_scene::property::Property;
-use lamplight_scene::{Lang, word};
+use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{Options, Service};
+use crate::protocol::{Options, Service, Violation};
 
 pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
     let unfenced = word!(
@@ -53,6 +54,48 @@ pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
         Property::client_history(word!(lang, "Linearizable counter", "计数器线性一致"), linearizable)
             .unless(!options.fencing, unfenced),
     ]
+}
+
+pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
+    let lang = names.lang();
+    match *violation {
+        Violation::LostUpdate { worker, value, previous } => (
+            say!(lang, "No Lost Update", "不丢失更新"),
+            say!(
+                lang,
+                "{}'s increment wrote {value}, but the counter was already {previous}.",
+                "{} 加一后写入 {value}，但计数器已经是 {previous}。",
+                names.of(worker)
+            ),
+        ),
+        Violation::Durability { acknowledged, recovered } => (
+            say!(lang, "Durability", "持久性"),
+            say!(
+                lang,
+                "the storage node reported {acknowledged}, but restarted with {recovered}.",
+                "存储节点曾返回 {acknowledged}，重启后却是 {recovered}。"
+            ),
+        ),
+        Violation::MutualExclusion { first, second } => (
+            say!(lang, "Mutual Exclusion", "互斥"),
+            say!(
+                lang,
+                "{1} entered the critical section while {0} was in it, and no fault explains that.",
+                "{0} 还在临界区内时 {1} 就进入了，而且没有任何故障可以解释。",
+                names.of(first),
+                names.of(second)
+            ),
+        ),
+        Violation::TokenOrder { worker, token, previous } => (
+            say!(lang, "Token Order", "令牌递增"),
+            say!(
+                lang,
+                "{} acquired the lock with token {token}, but an earlier holder had token {previous}.",
+                "{} 加锁得到令牌 {token}，但更早的持有者已有令牌 {previous}。",
+                names.of(worker)
+            ),
+        ),
+    }
 }
 
 /// A rule without an English text here is shown with its doc comment.

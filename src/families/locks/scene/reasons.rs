@@ -3,10 +3,11 @@
 use lamplight_protocol::NodeId;
 use lamplight_raft::{group, protocol as raft};
 use lamplight_scene::lang::plural;
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 use lamplight_zab::protocol::Reason as Zab;
 
-use super::replication;
+use super::{embedded_raft, embedded_zab};
 use crate::protocol::Reason as R;
 use crate::protocol::etcd::Call;
 
@@ -15,21 +16,25 @@ pub(super) fn with_token(token: u64, lang: Lang) -> String {
     if token == 0 { String::new() } else { say!(lang, " with token {token}", "（令牌 {token}）") }
 }
 
-pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
-    // Each sentence starts with the node's name.
+pub(super) fn text(why: &R, node: NodeId, names: &dyn Names) -> String {
+    let (lang, node) = (names.lang(), names.of(node));
+    // Each sentence starts with the node's name. The variables in brackets are nodes.
     macro_rules! it {
-        ($en:literal, $zh:literal $(, $argument:expr)*) => {
+        ($([$($other:ident),*])? $en:literal, $zh:literal $(, $argument:expr)*) => {{
+            $($(let $other = names.of($other);)*)?
             format!("{node}{}", say!(lang, $en, $zh $(, $argument)*))
-        };
+        }};
     }
     match *why {
         R::Ignores => it!(" ignores a late or repeated input.", " 忽略一个迟到或重复的输入。"),
-        R::Durable(to) => it!(" finishes fsync and responds to {to}.", " 完成 fsync，向 {to} 发送响应。"),
+        R::Durable(to) => {
+            it!([to] " finishes fsync and responds to {to}.", " 完成 fsync，向 {to} 发送响应。")
+        }
         R::NotPromotable => {
             it!(" is not a Redis replica, so it cannot be promoted.", " 不是 Redis 副本，不能提升。")
         }
 
-        R::WorkerStarts => it!(" starts as a worker.", " 作为工作节点启动。"),
+        R::WorkerStarts => it!(" starts.", " 启动。"),
         R::Queues(client) => {
             it!(" is busy, and queues {client}'s command.", " 正忙，把 {client} 的命令排入队列。")
         }
@@ -83,7 +88,7 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
             it!("'s lock may have expired, but it carries on.", " 的锁可能已过期，但它继续工作。")
         }
         R::LockTimesOut => it!("'s lock request times out, so it backs off.", " 的加锁请求超时，于是退避。"),
-        R::Redirected(server) => it!(" is redirected to {server}.", " 被重定向到 {server}。"),
+        R::Redirected(server) => it!([server] " is redirected to {server}.", " 被重定向到 {server}。"),
 
         R::SendsSet { nx, expires, servers } => {
             let flags = [if nx { " NX" } else { "" }, if expires { " PX" } else { "" }].concat();
@@ -124,147 +129,151 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
         R::SendsKeepAlive => it!(" asks to renew its lease.", " 请求续租。"),
         R::Renewed => it!("'s lease is renewed.", " 续租成功。"),
         R::TriesNextServer(server) => {
-            it!(" times out, and retries at {server}.", " 超时，向 {server} 重试。")
+            it!([server] " times out, and retries at {server}.", " 超时，向 {server} 重试。")
         }
         R::LeaseIsGone => {
             it!(" learns that its place in the queue has expired.", " 得知自己在队列中的位置已过期。")
         }
 
-        R::StorageStarts { value } => it!(
-            " starts as the storage node. The counter is {value}.",
-            " 作为存储节点启动，计数器为 {value}。"
-        ),
+        R::StorageStarts { value } => it!(" starts. The counter is {value}.", " 启动，计数器为 {value}。"),
         R::StorageLost => it!(
             " has lost the counter and its highest token, and serves nothing.",
             " 丢失了计数器和最大令牌，不再提供服务。"
         ),
-        R::Serves { worker, value, token } => it!(
-            " serves {worker}'s read{}: the counter is {value}.",
-            " 处理 {worker} 的读取{}：计数器为 {value}。",
-            with_token(token, lang)
-        ),
-        R::Stores { worker, value, token } => it!(
-            " stores {worker}'s write of {value}{}.",
+        R::Serves { worker, value, token } => {
+            it!([worker] " serves {worker}'s read{}: the counter is {value}.",
+                " 处理 {worker} 的读取{}：计数器为 {value}。",
+                with_token(token, lang)
+            )
+        }
+        R::Stores { worker, value, token } => it!([worker] " stores {worker}'s write of {value}{}.",
             " 保存 {worker} 写入的 {value}{}。",
             with_token(token, lang)
         ),
         R::AlreadyStored(worker) => {
-            it!(" has already stored this write of {worker}.", " 已保存过 {worker} 的这次写入。")
+            it!([worker] " has already stored this write of {worker}.", " 已保存过 {worker} 的这次写入。")
         }
         R::Rejects { worker, token, highest, is_write } => {
             let access =
                 if is_write { word!(lang, "write", "写入") } else { word!(lang, "read", "读取") };
             if token == highest {
-                it!(
-                    " rejects {worker}'s {access}: token {token} belongs to another attempt.",
+                it!([worker] " rejects {worker}'s {access}: token {token} belongs to another attempt.",
                     " 拒绝 {worker} 的{access}：令牌 {token} 属于另一次加锁。"
                 )
             } else {
-                it!(
-                    " rejects {worker}'s {access} with token {token}, because it has seen token {highest}.",
+                it!([worker] " rejects {worker}'s {access} with token {token}, because it has seen token {highest}.",
                     " 拒绝 {worker} 带令牌 {token} 的{access}，因为它已见过令牌 {highest}。"
                 )
             }
         }
 
-        R::RedisStarts { owner: None } => it!(" starts Redis without a lock.", " 启动 Redis，其中没有锁。"),
-        R::RedisStarts { owner: Some(owner) } => it!(
-            " starts Redis, and loads {owner}'s lock from disk.",
-            " 启动 Redis，从磁盘载入 {owner} 的锁。"
+        R::RedisStarts { owner: None } => it!(" starts without a lock.", " 启动，其中没有锁。"),
+        R::RedisStarts { owner: Some(owner) } => it!([owner] " starts, and loads {owner}'s lock from disk.",
+            " 启动，从磁盘载入 {owner} 的锁。"
         ),
         R::DelaysRestart => it!(
             " may have forgotten a lock, so it waits for longer than the TTL.",
             " 可能遗忘了某个锁，因此等待一段比 TTL 更长的时间。"
         ),
         R::StillDelayed(worker) => {
-            it!(" refuses {worker} until its restart delay has passed.", " 在重启延迟结束之前拒绝 {worker}。")
+            it!([worker] " refuses {worker} until its restart delay has passed.", " 在重启延迟结束之前拒绝 {worker}。")
         }
         R::Rejoins => it!(" has waited out the TTL, and serves requests again.", " 已等过 TTL，恢复服务。"),
         R::ReportsOwner { owner: None } => it!(" replies that the lock is free.", " 响应：锁是空闲的。"),
         R::ReportsOwner { owner: Some(owner) } => {
-            it!(" replies that {owner} has the lock.", " 响应：锁属于 {owner}。")
+            it!([owner] " replies that {owner} has the lock.", " 响应：锁属于 {owner}。")
         }
-        R::Sets { worker } => it!(" sets the key for {worker}.", " 为 {worker} 设置键。"),
-        R::Overwrites { worker, owner } => it!(
-            " overwrites {owner}'s key, because {worker}'s SET has no NX.",
-            " 覆盖了 {owner} 的键，因为 {worker} 的 SET 没有 NX。"
-        ),
-        R::RefusesSet { worker, owner } => it!(
-            " refuses {worker}'s SET NX, because {owner}'s key exists.",
-            " 拒绝 {worker} 的 SET NX，因为 {owner} 的键已存在。"
-        ),
+        R::Sets { worker } => it!([worker] " sets the key for {worker}.", " 为 {worker} 设置键。"),
+        R::Overwrites { worker, owner } => {
+            it!([owner, worker] " overwrites {owner}'s key, because {worker}'s SET has no NX.",
+                " 覆盖了 {owner} 的键，因为 {worker} 的 SET 没有 NX。"
+            )
+        }
+        R::RefusesSet { worker, owner } => {
+            it!([worker, owner] " refuses {worker}'s SET NX, because {owner}'s key exists.",
+                " 拒绝 {worker} 的 SET NX，因为 {owner} 的键已存在。"
+            )
+        }
         R::Deletes { worker, owner } if worker == owner => {
-            it!(" deletes {owner}'s key.", " 删除 {owner} 的键。")
+            it!([owner] " deletes {owner}'s key.", " 删除 {owner} 的键。")
         }
-        R::Deletes { worker, owner } => it!(
-            " deletes {owner}'s key, although the DEL comes from {worker}.",
-            " 删除了 {owner} 的键，而这条 DEL 来自 {worker}。"
-        ),
-        R::KeepsKey { worker } => it!(
-            " deletes nothing, because it has no key from this attempt of {worker}.",
-            " 没有 {worker} 这次加锁的键，因此什么也不删除。"
-        ),
-        R::KeyExpires { owner } => it!(
-            "'s clock has reached the expiry time of {owner}'s key, so it deletes the key.",
-            " 的时钟已到 {owner} 的键的过期时间，于是删除该键。"
-        ),
+        R::Deletes { worker, owner } => {
+            it!([owner, worker] " deletes {owner}'s key, although the DEL comes from {worker}.",
+                " 删除了 {owner} 的键，而这条 DEL 来自 {worker}。"
+            )
+        }
+        R::KeepsKey { worker } => {
+            it!([worker] " deletes nothing, because it has no key from this attempt of {worker}.",
+                " 没有 {worker} 这次加锁的键，因此什么也不删除。"
+            )
+        }
+        R::KeyExpires { owner } => {
+            it!([owner] "'s clock has reached the expiry time of {owner}'s key, so it deletes the key.",
+                " 的时钟已到 {owner} 的键的过期时间，于是删除该键。"
+            )
+        }
         R::ChecksExpiry => it!(" checks for expiry.", " 检查是否有锁过期。"),
         R::SyncsInBackground => it!(" syncs its append-only file.", " 对 AOF 文件执行 fsync。"),
         R::NotPrimary(primary) => {
-            it!(" is a replica, and points to {primary}.", " 是副本，告知主节点为 {primary}。")
+            it!([primary] " is a replica, and points to {primary}.", " 是副本，告知主节点为 {primary}。")
         }
         R::Replicates => it!(" sends its keys to its replicas.", " 把键发给副本。"),
         R::PingsPrimary(primary) => {
-            it!(" tells {primary} that it is its replica.", " 告知 {primary} 自己是它的副本。")
+            it!([primary] " tells {primary} that it is its replica.", " 告知 {primary} 自己是它的副本。")
         }
         R::IsPrimaryAlready(replica) => {
-            it!(" hears from its replica {replica}.", " 收到副本 {replica} 的消息。")
+            it!([replica] " hears from its replica, {replica}.", " 收到副本 {replica} 的消息。")
         }
-        R::ResumesAsPrimary(replica) => it!(
-            " learns from {replica} of a promotion that it had forgotten, and becomes primary.",
-            " 从 {replica} 得知自己遗忘了一次提升，于是成为主节点。"
-        ),
+        R::ResumesAsPrimary(replica) => {
+            it!([replica] " learns from {replica} of a promotion that it had forgotten, and becomes primary.",
+                " 从 {replica} 得知自己遗忘了一次提升，于是成为主节点。"
+            )
+        }
         R::Copies { primary } => {
-            it!(" copies the keys of the primary, {primary}.", " 复制主节点 {primary} 的键。")
+            it!([primary] " copies the keys of the primary, {primary}.", " 复制主节点 {primary} 的键。")
         }
         R::Promoted { owner: None } => {
             it!(" is promoted to primary. Its data has no lock.", " 被提升为主节点，它的数据中没有锁。")
         }
-        R::Promoted { owner: Some(owner) } => it!(
-            " is promoted to primary. Its data has {owner}'s lock.",
-            " 被提升为主节点，它的数据中有 {owner} 的锁。"
-        ),
+        R::Promoted { owner: Some(owner) } => {
+            it!([owner] " is promoted to primary. Its data has {owner}'s lock.",
+                " 被提升为主节点，它的数据中有 {owner} 的锁。"
+            )
+        }
 
         R::Proposes(worker, Call::Grant) => {
-            it!(" proposes a lease for {worker}.", " 提议为 {worker} 创建租约。")
+            it!([worker] " proposes a lease for {worker}.", " 提议为 {worker} 创建租约。")
         }
         R::Proposes(worker, Call::Revoke) => {
-            it!(" proposes to revoke {worker}'s lease.", " 提议撤销 {worker} 的租约。")
+            it!([worker] " proposes to revoke {worker}'s lease.", " 提议撤销 {worker} 的租约。")
         }
-        R::Proposes(worker, _) => it!(" proposes a key for {worker}.", " 提议为 {worker} 创建键。"),
-        R::ConfirmsLeadership(worker) => it!(
-            " confirms its leadership before it renews {worker}'s lease.",
-            " 先确认自己仍是领导者，再为 {worker} 续租。"
-        ),
-        R::Responds { worker, is_alive: true } => it!(
-            " restarts the TTL of {worker}'s lease, and responds.",
-            " 重置 {worker} 的租约的 TTL，并发送响应。"
-        ),
+        R::Proposes(worker, _) => it!([worker] " proposes a key for {worker}.", " 提议为 {worker} 创建键。"),
+        R::ConfirmsLeadership(worker) => {
+            it!([worker] " confirms its leadership before it renews {worker}'s lease.",
+                " 先确认自己仍是领导者，再为 {worker} 续租。"
+            )
+        }
+        R::Responds { worker, is_alive: true } => {
+            it!([worker] " restarts the TTL of {worker}'s lease, and responds.",
+                " 重置 {worker} 的租约的 TTL，并发送响应。"
+            )
+        }
         R::Responds { worker, .. } => {
-            it!(" tells {worker} that its lease has ended.", " 告知 {worker} 其租约已结束。")
+            it!([worker] " tells {worker} that its lease has ended.", " 告知 {worker} 其租约已结束。")
         }
         R::NotLeader => it!(" cannot serve the request as leader.", " 无法以领导者身份处理该请求。"),
-        R::RegistersWatch(worker) => it!(" registers {worker}'s watch.", " 登记 {worker} 的监听。"),
+        R::RegistersWatch(worker) => it!([worker] " registers {worker}'s watch.", " 登记 {worker} 的监听。"),
         R::Notifies { waiters } => it!(
             " reports the deleted key to {waiters} waiter{}.",
             " 把键已删除的事件通知给 {waiters} 个等待者。{:.0}",
             plural(waiters)
         ),
-        R::LeaseExpires { owner } => it!(
-            " finds that {owner}'s lease has expired, and proposes to revoke it.",
-            " 发现 {owner} 的租约已过期，提议撤销它。"
-        ),
-        R::Raft(reason) => format!("{node} {}", replication::raft(&reason, lang)),
+        R::LeaseExpires { owner } => {
+            it!([owner] " finds that {owner}'s lease has expired, and proposes to revoke it.",
+                " 发现 {owner} 的租约已过期，提议撤销它。"
+            )
+        }
+        R::Raft(reason) => format!("{node} {}", embedded_raft::predicate(&reason, names)),
 
         R::CreatesZnode => it!(" asks for an ephemeral sequential znode.", " 请求创建临时顺序 znode。"),
         R::ListsZnodes => it!(
@@ -282,25 +291,7 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
         R::AbandonsSession => {
             it!(" can no longer rely on its session, and abandons it.", " 无法再依赖当前会话，于是放弃它。")
         }
-        R::Zab(Zab::Establishes { epoch, .. }) => {
-            it!(" is established as Zab leader of epoch {epoch}.", " 成为纪元 {epoch} 的 Zab 领导者。")
-        }
-        R::Zab(Zab::ExpiresSession(_)) => it!(
-            " expires a silent session, which deletes its ephemeral znodes.",
-            " 让一个失联的会话过期，其临时 znode 将随之删除。"
-        ),
-        R::Zab(Zab::Proposes(_, change)) => it!(" proposes {change}.", " 提议 {change}。"),
-        R::Zab(Zab::Delivers { change, .. }) => it!(" applies {change}.", " 应用 {change}。"),
-        R::Zab(Zab::Issues(_, request)) => {
-            it!(" sends {request} to ZooKeeper.", " 向 ZooKeeper 发送 {request}。")
-        }
-        R::Zab(Zab::ServesRead { request, .. }) => {
-            it!(" serves {request} from its own replica.", " 用本地副本处理 {request}。")
-        }
-        R::Zab(Zab::FiresWatch { path, .. }) => {
-            it!(" fires a watch on {path}.", " 触发 {path} 上的一个监听。")
-        }
-        R::Zab(reason) => format!("{node} {}", replication::zab(&reason, lang)),
+        R::Zab(reason) => format!("{node} {}", embedded_zab::predicate(&reason, lang)),
     }
 }
 

@@ -26,9 +26,9 @@ fn a_pause_loses_an_update_unless_the_storage_checks_tokens() {
     assert_states::<Locks>(
         "locks/gc-pause",
         &[
-            "Lost update: worker 1 wrote 1, based on an outdated read",
+            "Lost update: worker 1 overwrote worker 2",
             "counter = 1, should be 2",
-            "no fencing tokens",
+            "accepts any write",
             "expired",
         ],
     );
@@ -37,4 +37,12 @@ fn a_pause_loses_an_update_unless_the_storage_checks_tokens() {
         &["Fencing stopped worker 1: its token 1 is older than 2"],
     );
     assert!(!picture_at_point::<Locks>("locks/gc-pause-fenced").contains("Lost update"));
+}
+
+#[test]
+fn the_worker_whose_key_was_overwritten_is_shown_as_the_victim() {
+    assert_states::<Locks>(
+        "locks/check-then-set",
+        &["Lost update: worker 1 overwrote worker 2", "unaware that worker 1 stole its lock"],
+    );
 }

@@ -6,10 +6,10 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::timeline::{Timeline, TimelineMark, TimelineRow};
 use lamplight_scene::{Lang, say};
 
-use super::worker_name;
+use super::loss::Loss;
+use crate::protocol::Locks;
 use crate::protocol::history::{Event, History, Period, State};
-use crate::protocol::{Locks, Options, Rule};
-use crate::scene::timeline;
+use crate::scene::{roles, timeline};
 
 /// With more workers than this, the last row stands for several.
 const ROWS_MAX: usize = 5;
@@ -18,15 +18,17 @@ pub(super) fn timeline(moment: &Moment<'_, Locks>) -> Timeline {
     let (lang, history) = (moment.lang, &moment.cluster.monitor().history);
     let mut timeline = timeline::timeline(moment.cluster, mark, lang);
     for (worker, row) in (0..).map(NodeId).zip(&mut timeline.rows) {
-        row.name = worker_name(worker, lang);
+        row.name = roles::worker(worker, lang);
         let of_worker = |state| move |period: &&Period| period.worker == worker && period.state == state;
         for held in history.closed.iter().filter(of_worker(State::Holds)) {
             let mut beliefs = history.closed.iter().chain(&history.open).filter(of_worker(State::Believes));
             let is_unnoticed =
                 beliefs.any(|belief| belief.from_us <= held.to_us && held.to_us < belief.to_us);
-            let has_expired = has_expired(held, history, moment.options());
-            if held.to_us >= timeline.from_us && (is_unnoticed || has_expired) {
-                row.marks.push(loss(held.to_us, has_expired, moment.options(), lang));
+            let loss = Loss::of(held, history, moment.options());
+            if held.to_us >= timeline.from_us
+                && (is_unnoticed || matches!(loss, Loss::Expired | Loss::Overwritten(_)))
+            {
+                row.marks.push(loss_mark(held.to_us, loss, lang));
             }
         }
         flag_unlocked_writes(row, worker, history, lang);
@@ -73,35 +75,12 @@ fn merged(rows: Vec<TimelineRow>, lang: Lang) -> TimelineRow {
     merged
 }
 
-fn has_expired(held: &Period, history: &History, options: &Options) -> bool {
-    if options.uses_redis() {
-        // Workers do not extend a Redis lock, so one that lasted for its whole TTL has expired.
-        let is_whole =
-            held.to_us.saturating_sub(held.from_us).abs_diff(options.ttl_us) <= options.ttl_us / 100;
-        return is_whole && !options.break_rules.breaks(Rule::SetWithoutExpiry);
-    }
-    // A worker that crashed in its critical section has not released the lock.
-    let crashes =
-        history.events.iter().filter(|(_, worker, event)| (*worker, *event) == (held.worker, Event::Crashed));
-    let ends_belief = |at_us| {
-        history
-            .closed
-            .iter()
-            .any(|other| (other.worker, other.state, other.to_us) == (held.worker, State::Believes, at_us))
-    };
-    !options.break_rules.breaks(Rule::ReleaseBeforeWork)
-        && crashes
-            .map(|(at_us, ..)| *at_us)
-            .any(|at_us| (held.from_us..held.to_us).contains(&at_us) && ends_belief(at_us))
-}
-
-fn loss(at_us: u64, has_expired: bool, options: &Options, lang: Lang) -> TimelineMark {
-    let text = if has_expired {
-        say!(lang, "expired", "已过期")
-    } else if options.break_rules.breaks(Rule::ReleaseBeforeWork) {
-        say!(lang, "unlocked", "已解锁")
-    } else {
-        say!(lang, "lock lost", "锁丢失")
+fn loss_mark(at_us: u64, loss: Loss, lang: Lang) -> TimelineMark {
+    let text = match loss {
+        Loss::Expired => say!(lang, "expired", "已过期"),
+        Loss::Overwritten(_) => say!(lang, "lock stolen", "锁被抢走"),
+        Loss::ReleasedEarly => say!(lang, "unlocked", "已解锁"),
+        Loss::Other => say!(lang, "lock lost", "锁丢失"),
     };
     let hint = say!(
         lang,

@@ -2,18 +2,20 @@
 //! holds the lock and who really does.
 
 mod history;
+mod loss;
 mod servers;
 mod verdict;
 mod workers;
 
 use lamplight_protocol::NodeId;
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Card, CardStyle, Fill, Label, Part, Picture, Symbol, Text};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use crate::protocol::Locks;
+use crate::protocol::{Locks, Service};
 
 /// How many cards fit in a row.
 const WIDE_WORKERS: usize = 5;
@@ -27,22 +29,11 @@ pub(super) fn picture(moment: &Moment<'_, Locks>) -> Picture {
     let workers = |most| cards(moment, &worker_ids, most, workers::card, workers::summary);
     let servers = |most| cards(moment, &server_ids, most, servers::card, servers::summary);
     let storage = || servers::storage(moment).block();
-    let title = match options.fencing {
-        true => Label::or(
-            word!(
-                lang,
-                "Who holds the lock, over time. The lock service issues a token with each grant.",
-                "锁的持有情况。锁服务每次授予锁时签发一个令牌。"
-            ),
-            word!(lang, "Lock holders; each grant has a token", "锁的持有情况；每次授予附带令牌"),
-        ),
-        false => word!(lang, "Who holds the lock, over time", "锁的持有情况").into(),
-    };
-    let timeline = Block::from(Part::Timeline(title, history::timeline(moment)));
+    let timeline = Block::from(Part::Timeline(timeline_title(moment), history::timeline(moment)));
 
     let share = server_ids.len().min(WIDE_SERVERS) as u8;
     let service = Block::row(servers(WIDE_SERVERS)).gaps(16, 8).weight(share);
-    let top = Block::row(vec![service, clients(moment).block().width(90), storage()]).gaps(30, 8);
+    let top = Block::row(vec![service, clients(moment).block().width(100), storage()]).gaps(30, 8);
     let gap_x = if worker_ids.len() <= 2 { 150 } else { 12 };
     let wide = Block::column(vec![top, Block::row(workers(WIDE_WORKERS)).gaps(gap_x, 8)]).gaps(0, 40);
 
@@ -63,8 +54,31 @@ pub(super) fn picture(moment: &Moment<'_, Locks>) -> Picture {
     )
 }
 
-fn worker_name(worker: NodeId, lang: Lang) -> String {
-    say!(lang, "worker {}", "工作节点 {}", worker.index() + 1)
+/// It also says what holding the lock takes, and where tokens come from.
+fn timeline_title(moment: &Moment<'_, Locks>) -> Label {
+    let (lang, options) = (moment.lang, moment.options());
+    let servers = options.servers(moment.cluster.setup().nodes).len();
+    let (mut text, mut short) = (say!(lang, "Who holds the lock, over time.", "锁的持有情况。"), None);
+    if options.service == Service::Redlock {
+        let majority = servers / 2 + 1;
+        text += &say!(
+            lang,
+            " It takes {majority} of {servers} servers.",
+            "持锁需要 {servers} 台服务器中的 {majority} 台。"
+        );
+        short = Some(say!(
+            lang,
+            "Lock holders; {majority} of {servers} servers needed",
+            "锁的持有情况；需要 {majority}/{servers} 台服务器"
+        ));
+    }
+    if options.fencing {
+        text += &say!(lang, " Each grant has a number, its token.", "每次授予都带一个编号，即令牌。");
+        short.get_or_insert_with(|| {
+            say!(lang, "Lock holders; each grant has a token", "锁的持有情况；每次授予附带令牌")
+        });
+    }
+    Label { text, short }
 }
 
 fn lines(lines: impl IntoIterator<Item = Text>) -> Block {
@@ -94,7 +108,7 @@ fn clients(moment: &Moment<'_, Locks>) -> Card {
     let (lang, clients) = (moment.lang, moment.cluster.clients());
     let status = match clients.iter().filter(|client| client.outstanding.is_some()).count() {
         0 => say!(lang, "idle", "空闲"),
-        waiting => say!(lang, "{waiting} waiting", "{waiting} 个等待"),
+        waiting => say!(lang, "{waiting} request{}", "{waiting} 个请求{:.0}", plural(waiting)),
     };
     Card::new(clients.iter().map(|client| Address::Client(client.id)), word!(lang, "clients", "客户端"))
         .status(Label::from(status), Tone::Plain)

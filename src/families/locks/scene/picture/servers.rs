@@ -8,29 +8,20 @@ use lamplight_scene::picture::{Card, Label, Text};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{lines, worker_name};
+use super::lines;
 use crate::protocol::history::Event;
 use crate::protocol::{Locks, Persistence, Service};
-use crate::scene::facts;
+use crate::scene::{facts, roles};
 
 pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
     let (lang, options) = (moment.lang, moment.options());
-    let servers = options.servers(moment.cluster.setup().nodes);
-    let product = match options.service {
-        Service::Redis | Service::Redlock => "Redis",
-        Service::Etcd => "etcd",
-        Service::Zookeeper => "ZooKeeper",
-    };
-    let number = id.0.saturating_sub(servers.start) + 1;
-    let title = match servers.len() {
-        1 => Label::or(say!(lang, "lock service: {product}", "锁服务：{product}"), product),
-        _ if options.service == Service::Zookeeper => {
-            Label::or(format!("{product} {number}"), say!(lang, "server {number}", "服务器 {number}"))
-        }
-        _ => Label::or(
-            say!(lang, "lock server: {product} {number}", "锁服务器：{product} {number}"),
-            format!("{product} {number}"),
-        ),
+    let name = roles::name(id, options, lang);
+    let is_tight =
+        options.service == Service::Zookeeper && options.servers(moment.cluster.setup().nodes).len() > 2;
+    let title = if is_tight {
+        Label::or(name, format!("ZK {}", id.0.saturating_sub(options.storage().0)))
+    } else {
+        Label::or(say!(lang, "lock server {name}", "锁服务器 {name}"), name)
     };
     let card = Card::new([Address::Node(id)], title);
     let Some(node) = moment.cluster.node(id) else {
@@ -39,8 +30,8 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
     let queue = node.queue();
     let owner = match queue.first() {
         Some(owner) => Text::new(Label::or(
-            say!(lang, "lock owner: {}", "锁持有者：{}", worker_name(*owner, lang)),
-            say!(lang, "for {}", "{}", worker_name(*owner, lang)),
+            say!(lang, "lock owner: {}", "锁持有者：{}", roles::worker(*owner, lang)),
+            say!(lang, "for {}", "{}", roles::worker(*owner, lang)),
         ))
         .tone(Tone::Member),
         None => Text::new(Label::or(
@@ -92,7 +83,7 @@ fn status(moment: &Moment<'_, Locks>, id: NodeId, node: &Locks) -> (Label, Tone)
         }
         _ if options.service == Service::Redlock => ("Redlock".into(), Tone::Plain),
         _ if options.servers(moment.cluster.setup().nodes).len() == 1 => {
-            (Label::or(word!(lang, "single server", "单台服务器"), ""), Tone::Plain)
+            (Label::or(word!(lang, "grants the lock", "负责授予锁"), ""), Tone::Plain)
         }
         Standing::Leader if node.redis().is_some_and(|server| server.primary.epoch > 0) => (
             Label::or(
@@ -121,10 +112,11 @@ fn expiry(moment: &Moment<'_, Locks>, id: NodeId, node: &Locks) -> Text {
     };
     match u64::try_from(expires_us.saturating_sub(host.clock.reading_us(moment.cluster.now_us()))) {
         Ok(left_us) => {
-            let left = time(left_us, lang);
+            let (left, whole_ms) = (time(left_us, lang), left_us.div_ceil(1_000));
+            let rounded = if whole_ms < 1_000 { format!("{whole_ms} ms") } else { left.clone() };
             Text::new(Label::or(
                 say!(lang, "expires in {left}", "{left} 后过期"),
-                say!(lang, "{left} left", "剩 {left}"),
+                say!(lang, "{rounded} left", "剩 {rounded}"),
             ))
         }
         Err(_) => Text::new(word!(lang, "expired", "已过期")),
@@ -171,7 +163,7 @@ fn register(moment: &Moment<'_, Locks>) -> (Label, Label) {
             say!(lang, "highest token seen: {token}", "见过的最大令牌：{token}"),
             say!(lang, "token ≥ {token}", "令牌 ≥ {token}"),
         ),
-        false => Label::or(word!(lang, "accepts every write", "接受任何写入"), ""),
+        false => Label::default(),
     };
     let is_roomy = moment.options().servers(moment.cluster.setup().nodes).len() == 1;
     let name = if is_roomy { word!(lang, "count ", "计数 ") } else { "" };
@@ -190,13 +182,16 @@ fn register(moment: &Moment<'_, Locks>) -> (Label, Label) {
 
 fn bare_storage(moment: &Moment<'_, Locks>) -> Card {
     let lang = moment.lang;
-    let title = Label::or(word!(lang, "protected storage", "受保护的存储"), word!(lang, "storage", "存储"));
+    let title = Label::or(
+        word!(lang, "shared storage", "共享的存储节点"),
+        roles::name(moment.options().storage(), moment.options(), lang),
+    );
     let status = match moment.options().fencing {
         true => {
-            Label::or(word!(lang, "checks fencing tokens", "检查防护令牌"), word!(lang, "fencing", "有防护"))
+            Label::or(word!(lang, "rejects old tokens", "拒绝旧令牌"), word!(lang, "fencing", "检查令牌"))
         }
         false => {
-            Label::or(word!(lang, "no fencing tokens", "没有防护令牌"), word!(lang, "no fencing", "无防护"))
+            Label::or(word!(lang, "accepts any write", "接受任何写入"), word!(lang, "no checks", "不作检查"))
         }
     };
     Card::new([Address::Node(moment.options().storage())], title).status(status, Tone::Plain)

@@ -5,13 +5,16 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::Label;
 use lamplight_scene::{Lang, say, word};
 
-use super::worker_name;
 use crate::protocol::history::Event;
 use crate::protocol::{Locks, Options, Rule};
+use crate::scene::roles;
 
 pub(super) fn verdict(moment: &Moment<'_, Locks>) -> (Label, Tone) {
     let (lang, options, wakeups) = (moment.lang, moment.options(), moment.cluster.monitor().wakeups);
     let (state, tone) = state(moment);
+    // An update that was lost earlier stays lost.
+    let tone =
+        if tone == Tone::Good && moment.cluster.monitor().lost_updates > 0 { Tone::Plain } else { tone };
     let herd = match options.watch_all {
         true => say!(
             lang,
@@ -44,15 +47,29 @@ fn state(moment: &Moment<'_, Locks>) -> (String, Tone) {
         .rev()
         .find(|(.., event)| matches!(event, Event::Stored { .. } | Event::Rejected { .. }));
     let believer = monitor.believers.first();
-    match (access.map(|(_, worker, event)| (worker_name(*worker, lang), *event)), monitor.holder) {
-        (Some((worker, Event::Stored { value, loses_update: true, .. })), _) => (
-            say!(
-                lang,
-                "Lost update: {worker} wrote {value}, based on an outdated read.",
-                "更新丢失：{worker} 根据过时的读取写入了 {value}。"
-            ),
-            Tone::Bad,
-        ),
+    match (access.map(|(_, worker, event)| (roles::worker(*worker, lang), *event)), monitor.holder) {
+        (Some((worker, Event::Stored { loses_update: true, .. })), _) => {
+            let writes =
+                monitor.history.events.iter().filter(|(.., event)| matches!(event, Event::Stored { .. }));
+            let text = match writes
+                .rev()
+                .nth(1)
+                .map(|(_, other, _)| roles::worker(*other, lang))
+                .filter(|other| *other != worker)
+            {
+                Some(other) => say!(
+                    lang,
+                    "Lost update: {worker} overwrote {other}'s increment.",
+                    "更新丢失：{worker} 覆盖了{other} 的加一。"
+                ),
+                None => say!(
+                    lang,
+                    "Lost update: {worker} overwrote an increment.",
+                    "更新丢失：{worker} 覆盖了一次加一。"
+                ),
+            };
+            (text, Tone::Bad)
+        }
         (Some((worker, Event::Rejected { token, highest })), _) if token < highest => (
             say!(
                 lang,
@@ -83,7 +100,7 @@ fn state(moment: &Moment<'_, Locks>) -> (String, Tone) {
             Tone::Bad,
         ),
         (_, Some(holder)) if believer.is_some() => (
-            say!(lang, "Only {} is using the lock.", "只有{} 在使用锁。", worker_name(holder, lang)),
+            say!(lang, "Only {} is using the lock.", "只有{} 在使用锁。", roles::worker(holder, lang)),
             Tone::Good,
         ),
         (_, Some(holder)) => (
@@ -91,7 +108,7 @@ fn state(moment: &Moment<'_, Locks>) -> (String, Tone) {
                 lang,
                 "The lock belongs to {}, which is not using it.",
                 "锁属于{}，但它没有在使用。",
-                worker_name(holder, lang)
+                roles::worker(holder, lang)
             ),
             Tone::Plain,
         ),

@@ -7,10 +7,11 @@ use lamplight_scene::picture::{Card, Label, Text};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{lines, worker_name};
+use super::lines;
+use super::loss::Loss;
 use crate::protocol::Locks;
 use crate::protocol::worker::{Phase, Worker};
-use crate::scene::{facts, token_text};
+use crate::scene::{facts, roles, token_text};
 
 pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
     let (lang, monitor) = (moment.lang, moment.cluster.monitor());
@@ -20,13 +21,7 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
         (true, true) => {
             (label(word!(lang, "holds the lock", "持有锁"), word!(lang, "holder", "持有锁")), Tone::Good)
         }
-        (true, false) => (
-            label(
-                word!(lang, "wrongly believes it holds the lock", "误以为自己持有锁"),
-                word!(lang, "stale lock", "误以为持锁"),
-            ),
-            Tone::Bad,
-        ),
+        (true, false) => (false_belief(moment, id), Tone::Bad),
         (false, true) => (
             label(
                 word!(lang, "listed as the owner, but not using the lock", "是记录的持有者，但未使用锁"),
@@ -59,9 +54,33 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
             token => Label::or(format!("{phase} · {token}"), token),
         }
     });
-    Card::new([Address::Node(id)], worker_name(id, lang))
+    Card::new([Address::Node(id)], roles::worker(id, lang))
         .status(status, if tone == Tone::Bad { Tone::Bad } else { Tone::Plain })
         .with(lines([Text::new(belief).tone(tone).bold()]))
+}
+
+/// Says how the worker lost its lock, so that it does not look like the culprit when it is the victim.
+fn false_belief(moment: &Moment<'_, Locks>, id: NodeId) -> Label {
+    let (lang, options) = (moment.lang, moment.options());
+    let (text, short) = match Loss::latest(id, &moment.cluster.monitor().history, options) {
+        Some(Loss::Expired) => (
+            say!(lang, "unaware that its lock has expired", "不知道自己的锁已过期"),
+            word!(lang, "lock expired", "锁已过期"),
+        ),
+        Some(Loss::Overwritten(other)) => (
+            say!(lang, "unaware that {} stole its lock", "不知道锁已被{} 抢走", roles::worker(other, lang)),
+            word!(lang, "lock was stolen", "锁被抢走"),
+        ),
+        Some(Loss::ReleasedEarly) => (
+            say!(lang, "works although it has unlocked", "已经解锁，却仍在工作"),
+            word!(lang, "works unlocked", "无锁工作"),
+        ),
+        Some(Loss::Other) | None => (
+            say!(lang, "wrongly believes it holds the lock", "误以为自己持有锁"),
+            word!(lang, "lock is gone", "锁已丢失"),
+        ),
+    };
+    Label::or(text, if options.workers <= 2 { short } else { word!(lang, "stale lock", "误以为持锁") })
 }
 
 pub(super) fn summary(moment: &Moment<'_, Locks>, ids: &[NodeId]) -> [Text; 2] {

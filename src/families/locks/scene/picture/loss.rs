@@ -1,0 +1,65 @@
+//! Why the lock service stopped listing a worker as the owner.
+
+use lamplight_protocol::NodeId;
+
+use crate::protocol::history::{Event, History, Period, State};
+use crate::protocol::{Options, Rule};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Loss {
+    Expired,
+    /// This other worker's SET replaced its key.
+    Overwritten(NodeId),
+    ReleasedEarly,
+    /// Any other cause, including an ordinary release.
+    Other,
+}
+
+impl Loss {
+    /// How a period of holding the lock ended.
+    pub(super) fn of(held: &Period, history: &History, options: &Options) -> Loss {
+        let rules = &options.break_rules;
+        let can_overwrite =
+            options.uses_redis() && (rules.breaks(Rule::CheckThenSet) || rules.breaks(Rule::SetWithoutNx));
+        let mut periods = history.closed.iter().chain(&history.open);
+        let successor = periods.find(|next| {
+            next.state == State::Holds && next.worker != held.worker && next.from_us == held.to_us
+        });
+        match successor.filter(|_| can_overwrite) {
+            _ if has_expired(held, history, options) => Loss::Expired,
+            Some(next) => Loss::Overwritten(next.worker),
+            None if rules.breaks(Rule::ReleaseBeforeWork) => Loss::ReleasedEarly,
+            None => Loss::Other,
+        }
+    }
+
+    /// How the worker lost the lock that it requested last.
+    pub(super) fn latest(worker: NodeId, history: &History, options: &Options) -> Option<Loss> {
+        let last =
+            |state| history.closed.iter().rfind(|period| period.worker == worker && period.state == state);
+        let (held, requested) = (last(State::Holds)?, last(State::Requested)?);
+        (held.from_us >= requested.from_us).then(|| Loss::of(held, history, options))
+    }
+}
+
+fn has_expired(held: &Period, history: &History, options: &Options) -> bool {
+    if options.uses_redis() {
+        // Workers do not extend a Redis lock, so one that lasted for its whole TTL has expired.
+        let is_whole =
+            held.to_us.saturating_sub(held.from_us).abs_diff(options.ttl_us) <= options.ttl_us / 100;
+        return is_whole && !options.break_rules.breaks(Rule::SetWithoutExpiry);
+    }
+    // A worker that crashed in its critical section has not released the lock.
+    let crashes =
+        history.events.iter().filter(|(_, worker, event)| (*worker, *event) == (held.worker, Event::Crashed));
+    let ends_belief = |at_us| {
+        history
+            .closed
+            .iter()
+            .any(|other| (other.worker, other.state, other.to_us) == (held.worker, State::Believes, at_us))
+    };
+    !options.break_rules.breaks(Rule::ReleaseBeforeWork)
+        && crashes
+            .map(|(at_us, ..)| *at_us)
+            .any(|at_us| (held.from_us..held.to_us).contains(&at_us) && ends_belief(at_us))
+}

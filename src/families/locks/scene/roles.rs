@@ -1,0 +1,30 @@
+//! What the machines are called.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::names::Names;
+use lamplight_scene::{Lang, say};
+
+use crate::protocol::{Options, Service};
+
+/// The options do not say how many lock servers there are, so even a single one has a number.
+pub(super) fn name(node: NodeId, options: &Options, lang: Lang) -> String {
+    let product = match options.service {
+        Service::Redis | Service::Redlock => "Redis",
+        Service::Etcd => "etcd",
+        Service::Zookeeper => "ZooKeeper",
+    };
+    match node.0.checked_sub(options.storage().0) {
+        None => worker(node, lang),
+        Some(0) => say!(lang, "storage", "存储节点"),
+        Some(number) => format!("{product} {number}"),
+    }
+}
+
+/// Workers are the first nodes, so their names do not depend on the options.
+pub(super) fn worker(node: NodeId, lang: Lang) -> String {
+    say!(lang, "worker {}", "工作节点 {}", node.index() + 1)
+}
+
+pub(super) fn list(nodes: impl IntoIterator<Item = NodeId>, separator: &str, names: &dyn Names) -> String {
+    Vec::from_iter(nodes.into_iter().map(|node| names.of(node))).join(separator)
+}
