@@ -61,24 +61,24 @@ impl Presets for Gluster {
                 "placement",
                 "Placement by hash",
                 "按哈希放置",
-                "The hash of its name sends each file to one replica set. n2 finds doc without asking a metadata server.",
-                "文件名的哈希值把每个文件分到一个副本集。n2 不必询问元数据服务器就能找到 doc。",
+                "The hash of its name sends each file to one replica set. Mount 2 finds doc without asking a metadata server.",
+                "文件名的哈希值把每个文件分到一个副本集。挂载点 2 不必询问元数据服务器就能找到 doc。",
                 placement()
             ),
             preset!(
                 "no-changelog",
                 "Broken: no brick is blamed",
                 "错误做法：不指责任何砖块",
-                "n4 misses a write, but no changelog says so, and a reader gets its old text. For the fix, see “A brick returns and is healed”.",
-                "n4 错过一次写入，却没有变更日志记下此事，于是读到了它的旧文本。修正见“砖块恢复后得到修复”。",
+                "Brick 1 misses a write, but no changelog says so, and a reader gets its old text. For the fix, see “A brick returns and is healed”.",
+                "砖块 1 错过一次写入，却没有变更日志记下此事，于是读到了它的旧文本。修正见“砖块恢复后得到修复”。",
                 brick_returns(true)
             ),
             preset!(
                 "self-heal",
                 "A brick returns and is healed",
                 "砖块恢复后得到修复",
-                "n5 and n6 blame n4 for a missed write. Reads avoid n4 until the self-heal daemon has copied the file to it.",
-                "n5 和 n6 指责 n4 错过了写入。在自愈守护进程把文件复制给 n4 之前，读取都会避开它。",
+                "Brick 2 and brick 3 blame brick 1 for a missed write. Reads avoid brick 1 until the self-heal daemon has copied the file to it.",
+                "砖块 2 和砖块 3 指责砖块 1 错过了写入。在自愈守护进程把文件复制给砖块 1 之前，读取都会避开它。",
                 brick_returns(false)
             ),
             preset!(
@@ -93,24 +93,24 @@ impl Presets for Gluster {
                 "quorum",
                 "Three replicas with client quorum",
                 "三个副本与客户端法定人数",
-                "In the same partition, n2 reaches only one of three bricks, so its write fails. The file keeps a source.",
-                "同样的分区中，n2 只能联系到三个砖块中的一个，写入因此失败。文件始终有源。",
+                "In the same partition, mount 2 reaches only one of three bricks, so its write fails. The file keeps a source.",
+                "同样的分区中，挂载点 2 只能联系到三个砖块中的一个，写入因此失败。文件始终有源。",
                 partition(Options::default())
             ),
             preset!(
                 "arbiter",
                 "An arbiter remembers who is stale",
                 "仲裁砖块记得谁已过时",
-                "n6 stores only changelogs. It blames n5, so a write that reaches only n5 and n6 fails instead of splitting the file.",
-                "n6 只存储变更日志。它指责 n5，因此只能到达 n5 和 n6 的写入会失败，而不会造成脑裂。",
+                "Brick 3 stores only changelogs. It blames brick 2, so a write that reaches only brick 2 and brick 3 fails instead of splitting the file.",
+                "砖块 3 只存储变更日志。它指责砖块 2，因此只能到达砖块 2 和砖块 3 的写入会失败，而不会造成脑裂。",
                 arbiter()
             ),
             preset!(
                 "blocking-locks",
                 "Two writers queue for a lock",
                 "两个写入者排队等锁",
-                "n2 finds the lock on doc taken, and asks the bricks one at a time. n4 queues its request until n1 unlocks.",
-                "n2 发现 doc 的锁已被占用，于是逐个向砖块请求。n4 把它的请求排入队列，直到 n1 解锁。",
+                "Mount 2 finds the lock on doc taken, and asks the bricks one at a time. Brick 1 queues its request until mount 1 unlocks.",
+                "挂载点 2 发现 doc 的锁已被占用，于是逐个向砖块请求。砖块 1 把它的请求排入队列，直到挂载点 1 解锁。",
                 contention()
             ),
         ]

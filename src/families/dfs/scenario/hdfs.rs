@@ -110,32 +110,32 @@ impl Presets for Hdfs {
                 "early-ack",
                 "Broken: the first DataNode acks alone",
                 "错误做法：第一个 DataNode 独自确认",
-                "n3 acknowledges each packet at once, so the writer counts on replicas that do not have it. For the fix, see “The middle DataNode dies”.",
-                "n3 立即确认每个数据包，于是写入者依赖的副本其实并没有这些数据。修正见“中间的 DataNode 宕机”。",
+                "DataNode 1 acknowledges each packet at once, so the writer counts on replicas that do not have it. For the fix, see “The middle DataNode dies”.",
+                "DataNode 1 立即确认每个数据包，于是写入者依赖的副本其实并没有这些数据。修正见“中间的 DataNode 宕机”。",
                 middle_node_dies(Some(Rule::AckBeforeDownstream))
             ),
             preset!(
                 "middle-node-dies",
                 "The middle DataNode dies",
                 "中间的 DataNode 宕机",
-                "The acknowledgement does not come. The writer drops n5, moves the survivors to stamp 1002, and sends the packet again.",
-                "确认迟迟不来。写入者剔除 n5，把其余副本改为世代戳 1002，然后重发数据包。",
+                "The acknowledgement does not come. The writer drops DataNode 3, moves the survivors to stamp 1002, and sends the packet again.",
+                "确认迟迟不来。写入者剔除 DataNode 3，把其余副本改为世代戳 1002，然后重发数据包。",
                 middle_node_dies(None)
             ),
             preset!(
                 "no-new-stamp",
                 "Broken: recovery keeps the stamp",
                 "错误做法：恢复时沿用世代戳",
-                "n3 misses a write and returns with the same stamp as the others, so a reader gets a short file. For the fix, see “A stale replica returns”.",
-                "n3 错过一次写入，回来时世代戳却与其他副本相同，于是读到的文件变短了。修正见“过时的副本回来了”。",
+                "DataNode 1 misses a write and returns with the same stamp as the others, so a reader gets a short file. For the fix, see “A stale replica returns”.",
+                "DataNode 1 错过一次写入，回来时世代戳却与其他副本相同，于是读到的文件变短了。修正见“过时的副本回来了”。",
                 stale_replica(Some(Rule::KeepGenerationStamp))
             ),
             preset!(
                 "stale-replica",
                 "A stale replica returns",
                 "过时的副本回来了",
-                "n3 returns with stamp 1001, but the block has 1002. No reader is sent to it, and it is deleted once the block is complete.",
-                "n3 带着世代戳 1001 回来，而块的世代戳已是 1002。读取不会被引向它；块完成后，它被删除。",
+                "DataNode 1 returns with stamp 1001, but the block has 1002. No reader is sent to it, and it is deleted once the block is complete.",
+                "DataNode 1 带着世代戳 1001 回来，而块的世代戳已是 1002。读取不会被引向它；块完成后，它被删除。",
                 stale_replica(None)
             ),
             preset!(
@@ -150,8 +150,8 @@ impl Presets for Hdfs {
                 "writer-vanishes",
                 "The writer vanishes",
                 "写入者消失",
-                "n2 crashes and leaves replicas of different lengths. After the soft limit, n3's append starts a recovery that agrees on length 2.",
-                "n2 崩溃，留下长度不同的副本。软限制过后，n3 的追加触发恢复，各副本统一为长度 2。",
+                "Writer 1 crashes and leaves replicas of different lengths. After the soft limit, writer 2's append starts a recovery that agrees on length 2.",
+                "写入者 1 崩溃，留下长度不同的副本。软限制过后，写入者 2 的追加触发恢复，各副本统一为长度 2。",
                 writer_vanishes(None)
             ),
             preset!(
@@ -190,16 +190,16 @@ impl Presets for Hdfs {
                 "no-checksums",
                 "Broken: checksums are ignored",
                 "错误做法：忽略校验和",
-                "A bit flips on n3's disk, and the reader returns “Abc”. For the fix, see “A checksum finds bit rot”.",
-                "n3 的磁盘上有一位翻转，读取返回了“Abc”。修正见“校验和发现位衰减”。",
+                "A bit flips on DataNode 1's disk, and the reader returns “Abc”. For the fix, see “A checksum finds bit rot”.",
+                "DataNode 1 的磁盘上有一位翻转，读取返回了“Abc”。修正见“校验和发现位衰减”。",
                 bit_rot(Some(Rule::IgnoreChecksums))
             ),
             preset!(
                 "bit-rot",
                 "A checksum finds bit rot",
                 "校验和发现位衰减",
-                "The reader rejects n3's replica and uses another. The NameNode has the corrupt one replaced.",
-                "读取方拒绝 n3 的副本，改用另一个。NameNode 安排替换损坏的副本。",
+                "The reader rejects DataNode 1's replica and uses another. The NameNode has the corrupt one replaced.",
+                "读取方拒绝 DataNode 1 的副本，改用另一个。NameNode 安排替换损坏的副本。",
                 bit_rot(None)
             ),
             preset!(
@@ -214,8 +214,8 @@ impl Presets for Hdfs {
                 "replace-datanode",
                 "A failed DataNode is replaced",
                 "替换故障的 DataNode",
-                "n5 dies. The writer has “ab” copied to n4 and adds it to the pipeline, so “c” also reaches three DataNodes.",
-                "n5 宕机。写入者让“ab”复制到 n4，并把它加入流水线，因此“c”同样到达三个 DataNode。",
+                "DataNode 3 dies. The writer has “ab” copied to DataNode 2 and adds it to the pipeline, so “c” also reaches three DataNodes.",
+                "DataNode 3 宕机。写入者让“ab”复制到 DataNode 2，并把它加入流水线，因此“c”同样到达三个 DataNode。",
                 replaced_node()
             ),
             preset!(

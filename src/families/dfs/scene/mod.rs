@@ -1,10 +1,11 @@
 //! How the file systems are drawn and narrated.
 
-/// A sentence that starts with a node's name.
-macro_rules! about {
-    ($node:expr, $lang:expr, $en:literal, $zh:literal $(, $argument:expr)*) => {
-        format!("{} {}", $node, lamplight_scene::say!($lang, $en, $zh $(, $argument)*))
-    };
+/// Like `say!`, with names for the nodes in brackets.
+macro_rules! tell {
+    ($names:expr, $([$($node:ident),*])? $en:literal, $zh:literal $(, $argument:expr)*) => {{
+        $($(let $node = $names.of($node);)*)?
+        lamplight_scene::say!($names.lang(), $en, $zh $(, $argument)*)
+    }};
 }
 
 /// A label with a short form, each in both languages.
@@ -25,6 +26,7 @@ use lamplight_protocol::{NodeId, Participant, wal};
 use lamplight_scene::facts::{ClusterFactOf, Fact, FactKind, FactName, FactValue};
 use lamplight_scene::lang::Caption;
 use lamplight_scene::model::{Cell, Field, Prompt, Row, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, word};
 use lamplight_sim::Cluster;
 use serde_json::{Map, Value, json};
@@ -44,8 +46,8 @@ fn prompt(label: &str, example: &str) -> Prompt {
     Prompt { label: label.to_owned(), example: example.to_owned() }
 }
 
-fn names(nodes: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
-    nodes.into_iter().map(|node| node.to_string()).collect::<Vec<_>>().join(word!(lang, ", ", "、"))
+fn list(nodes: impl IntoIterator<Item = NodeId>, names: &dyn Names) -> String {
+    Vec::from_iter(nodes.into_iter().map(|node| names.of(node))).join(parts::comma(names.lang()))
 }
 
 /// The middle of one of several equal parts of the unit interval.

@@ -20,7 +20,11 @@ fn assert_says<P: Portray>(scenario: &str, present: &[&str], absent: &str) {
 #[test]
 fn hdfs_shows_lost_bytes_and_missing_replicas() {
     let sound = "No acknowledged byte lost";
-    assert_says::<Hdfs>("hdfs/early-ack", &["A replica lacks acknowledged bytes", "n3 → n5 → n6"], sound);
+    assert_says::<Hdfs>(
+        "hdfs/early-ack",
+        &["A replica lacks acknowledged bytes", "DataNode 1 → 3 → 4"],
+        sound,
+    );
     assert_says::<Hdfs>("hdfs/power-cut", &["1 acknowledged byte lost in a crash"], sound);
     assert_says::<Hdfs>(
         "hdfs/rack-lost",

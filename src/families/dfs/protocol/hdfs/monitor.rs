@@ -159,6 +159,8 @@ pub struct HdfsMonitor {
     injects_rot: bool,
     /// The writers whose latest read missed acknowledged bytes.
     pub(crate) short_readers: NodeSet,
+    /// The DataNode that served the latest such read.
+    pub(crate) short_source: Option<NodeId>,
     pub(crate) pipeline_recoveries: u64,
     pub(crate) block_recoveries: u64,
     pub(crate) copies: u64,
@@ -211,12 +213,13 @@ impl Monitor<Hdfs> for HdfsMonitor {
                             .for_each(|owed| *owed = account.promised);
                     }
                 }
-                Reason::HasRead { block, length: read, .. } => {
+                Reason::HasRead { block, length: read, from } => {
                     let account = self.accounts.get(&block).filter(|account| !account.is_deleted);
                     if let Some(&promised) = account.and_then(|account| account.owed.get(step.node.index()))
                         && read < promised
                     {
                         self.short_readers.insert(step.node);
+                        self.short_source = Some(from);
                         found = found.or(Some(Violation::Visibility {
                             block,
                             promised,

@@ -9,7 +9,7 @@ use lamplight_sim::Cluster;
 
 use crate::protocol::Word;
 use crate::protocol::gluster::{FileCopy, Gluster, Options, Record};
-use crate::scene::{cell, names, records};
+use crate::scene::{cell, list, records};
 
 const FILES: usize = 2;
 
@@ -61,7 +61,7 @@ pub(super) fn grid(cluster: &Cluster<Gluster>, lang: Lang) -> Grid {
                 cell(text, tone(own), copy.dirty == 0, copy_text(copy, lang))
             }));
             let others = copy
-                .map(|copy| names(blamed(*id, copy, options).iter(), lang))
+                .map(|copy| list(blamed(*id, copy, options).iter(), &lang))
                 .filter(|text| !text.is_empty());
             blames.push(others.map(|others| {
                 let hint = say!(lang, "{id} blames {others}", "{id} 指责 {others}");

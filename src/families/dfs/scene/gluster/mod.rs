@@ -2,15 +2,18 @@
 
 mod facts;
 mod grid;
+mod messages;
 mod picture;
 mod reasons;
+mod roles;
 
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_protocol::{NodeId, Participant, Watched};
+use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
@@ -20,10 +23,10 @@ use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
-use super::{content_field, names, prompt, row, spread, trace_of};
+use super::{content_field, list, prompt, row, spread, trace_of};
 use crate::protocol::Word;
 use crate::protocol::gluster::{
-    Answer, Command, Fop, Gluster, Message, Operation, Options, Reason, Record, Role, Rule, Timer, Violation,
+    Answer, Command, Gluster, Message, Operation, Options, Reason, Record, Role, Rule, Timer, Violation,
     placement_hash,
 };
 
@@ -47,44 +50,6 @@ fn file_names(nodes: &[Option<Gluster>], only_pending: bool) -> SortedSet<Word> 
         }
     }
     names
-}
-
-fn kind_name(kind: u8) -> &'static str {
-    Gluster::MESSAGE_KINDS.get(usize::from(kind)).copied().unwrap_or_default()
-}
-
-/// What a message says besides its kind.
-fn content(message: &Message, lang: Lang) -> String {
-    match message {
-        Message::Fop(header, Fop::Write(content)) => format!("{}: “{}”", header.file, content.text),
-        Message::Fop(header, Fop::PostOp { blame, .. }) if !blame.is_empty() => {
-            say!(lang, "{}: blame {}", "{}：指责 {}", header.file, names(blame.iter(), lang))
-        }
-        Message::Fop(header, _) => header.file.to_string(),
-        Message::Reply(_, kind, Some(copy)) => {
-            format!("{}: {}", kind_name(*kind), grid::copy_text(copy, lang))
-        }
-        Message::Reply(header, kind, None) if *kind == Fop::BlockingLock.kind() && header.grant != 0 => {
-            say!(lang, "{} queued", "{} 已排队", kind_name(*kind))
-        }
-        Message::Reply(_, kind, None) => say!(lang, "{} refused", "{} 被拒绝", kind_name(*kind)),
-        Message::Crawl => say!(lang, "which files need healing?", "哪些文件需要修复？"),
-        Message::Index(files) => Vec::from_iter(files.iter().map(Word::to_string)).join(" "),
-    }
-}
-
-fn gist(message: &Message, lang: Lang) -> String {
-    match message {
-        Message::Fop(_, Fop::Write(content)) => format!("“{}”", content.text),
-        Message::Reply(_, kind, Some(copy)) if *kind == Fop::Read.kind() => {
-            format!("“{}”", copy.content.text)
-        }
-        Message::Reply(_, kind, Some(_)) => kind_name(*kind).to_owned(),
-        Message::Crawl => String::new(),
-        Message::Index(files) if files.len() > 1 => say!(lang, "{} files", "{} 个文件", files.len()),
-        Message::Fop(header, _) => header.file.to_string(),
-        Message::Reply(..) | Message::Index(_) => content(message, lang),
-    }
 }
 
 fn invariant_names(lang: Lang) -> [&'static str; 2] {
@@ -212,7 +177,7 @@ impl Portray for Gluster {
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {
-        gist(message, lang)
+        messages::gist(message, lang)
     }
 
     fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {
@@ -225,20 +190,12 @@ impl Portray for Gluster {
         (0..options.sets(cluster.setup().nodes)).map(zone).collect()
     }
 
+    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+        Some(roles::name(node, options, lang))
+    }
+
     fn face(kind: u8) -> Face {
-        let (letter, tone) = match kind_name(kind) {
-            "Lookup" => ('?', Tone::Member),
-            "Read" => ('R', Tone::Good),
-            "Lock" | "BlockingLock" => ('L', Tone::Member),
-            "PreOp" => ('D', Tone::Contender),
-            "Write" => ('W', Tone::Good),
-            "PostOp" => ('P', Tone::Contender),
-            "Unlock" => ('U', Tone::Member),
-            "Reply" => ('R', Tone::Plain),
-            "Crawl" => ('C', Tone::Plain),
-            _ => ('I', Tone::Plain),
-        };
-        Face { letter, tone, answer: matches!(kind_name(kind), "Reply" | "Index") }
+        messages::face(kind)
     }
 
     fn portrait(&self, node: NodeId, options: &Options, lang: Lang) -> Portrait {
@@ -280,15 +237,23 @@ impl Portray for Gluster {
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        say!(lang, "{} ({})", "{}（{}）", kind_name(Self::message_kind(message)), content(message, lang))
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
-        content_field(content(message, lang), lang)
+        content_field(messages::content(message, &lang), lang)
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names)
     }
 
     fn reason_weight(why: &Reason) -> u8 {
@@ -304,9 +269,13 @@ impl Portray for Gluster {
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
+        let names = Roles::<Self>::new(options, lang);
         let file_row = |file: &Word| {
             let set = options.set_of(*file, nodes.len() as u16);
-            row(file.to_string(), &[format!("{:08x}", placement_hash(file.bytes())), names(set.iter(), lang)])
+            row(
+                file.to_string(),
+                &[format!("{:08x}", placement_hash(file.bytes())), list(set.iter(), &names)],
+            )
         };
         vec![Table {
             title: say!(lang, "Placement", "放置"),
@@ -400,14 +369,20 @@ impl Portray for Gluster {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        let lang = names.lang();
         let [fresh, whole] = invariant_names(lang);
         match violation {
             Violation::StaleRead(mount, file, text) => (
                 fresh.to_owned(),
                 say!(
                     lang,
-                    "{mount} read “{text}” from {file}, but an acknowledged write had replaced that.",
-                    "{mount} 从 {file} 读到“{text}”，但它已被一次已确认的写入覆盖。"
+                    "{} read “{text}” from {file}, but an acknowledged write had replaced that.",
+                    "{} 从 {file} 读到“{text}”，但它已被一次已确认的写入覆盖。",
+                    names.of(*mount)
                 ),
             ),
             Violation::SplitBrain(file) => (

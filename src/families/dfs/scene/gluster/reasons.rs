@@ -1,10 +1,11 @@
 //! A sentence for each reason and error.
 
 use lamplight_protocol::NodeId;
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, word};
 
 use crate::protocol::gluster::{Error, Reason as R};
-use crate::scene::names;
+use crate::scene::list;
 
 pub(super) fn error_text(error: Error, lang: Lang) -> &'static str {
     match error {
@@ -22,199 +23,162 @@ pub(super) fn error_text(error: Error, lang: Lang) -> &'static str {
     }
 }
 
-pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
+pub(super) fn text(why: &R, node: NodeId, names: &dyn Names) -> String {
+    format!("{} {}", names.of(node), predicate(why, names))
+}
+
+fn predicate(why: &R, names: &dyn Names) -> String {
+    let lang = names.lang();
     match *why {
-        R::Starts => about!(node, lang, "starts.", "启动。"),
-        R::Ignores => about!(node, lang, "ignores a late or repeated input.", "忽略一个迟到或重复的输入。"),
+        R::Starts => tell!(names, "starts.", "启动。"),
+        R::Ignores => tell!(names, "ignores a late or repeated input.", "忽略一个迟到或重复的输入。"),
         R::NotApplicable => {
-            about!(node, lang, "has nothing that this request applies to.", "没有适用于此请求的对象。")
+            tell!(names, "has nothing that this request applies to.", "没有适用于此请求的对象。")
         }
-        R::Durable => about!(
-            node,
-            lang,
+        R::Durable => tell!(
+            names,
             "finishes fsync, and sends whatever was waiting for it.",
             "完成 fsync，并发出等待它的消息（如有）。"
         ),
-        R::Compacts => about!(node, lang, "replaces its log with its current state.", "用当前状态替换日志。"),
-        R::DiskLost => about!(
-            node,
-            lang,
-            "has lost its data, and stays out of the volume.",
-            "丢失了数据，不再加入该卷。"
-        ),
-        R::Reports(file) => about!(
-            node,
-            lang,
+        R::Compacts => tell!(names, "replaces its log with its current state.", "用当前状态替换日志。"),
+        R::DiskLost => {
+            tell!(names, "has lost its data, and stays out of the volume.", "丢失了数据，不再加入该卷。")
+        }
+        R::Reports(file) => tell!(
+            names,
             "responds with its copy of {file} and the changelog.",
             "返回它的 {file} 副本及变更日志。"
         ),
-        R::Grants(file, to) => about!(
-            node,
-            lang,
-            "grants {to} the lock on {file}, and returns the changelog.",
-            "把 {file} 的锁授予 {to}，并返回变更日志。"
-        ),
-        R::Refuses(file, to) => about!(
-            node,
-            lang,
-            "refuses: {to} does not have the lock on {file}.",
+        R::Grants(file, to) => {
+            tell!(names, [to] "grants {to} the lock on {file}, and returns the changelog.",
+                "把 {file} 的锁授予 {to}，并返回变更日志。"
+            )
+        }
+        R::Refuses(file, to) => tell!(names, [to] "refuses: {to} does not have the lock on {file}.",
             "拒绝：{to} 没有 {file} 的锁。"
         ),
-        R::MarksDirty(file) => about!(node, lang, "marks {file} dirty.", "把 {file} 标记为脏。"),
-        R::Stores(file, text) => about!(node, lang, "stores “{text}” in {file}.", "把“{text}”存入 {file}。"),
-        R::SkipsData(file) => about!(
-            node,
-            lang,
+        R::MarksDirty(file) => tell!(names, "marks {file} dirty.", "把 {file} 标记为脏。"),
+        R::Stores(file, text) => tell!(names, "stores “{text}” in {file}.", "把“{text}”存入 {file}。"),
+        R::SkipsData(file) => tell!(
+            names,
             "is an arbiter, and acknowledges the write to {file} without storing it.",
             "是仲裁砖块，确认对 {file} 的写入但不存储数据。"
         ),
-        R::UpdatesChangelog(file, blame) if blame.is_empty() => about!(
-            node,
-            lang,
+        R::UpdatesChangelog(file, blame) if blame.is_empty() => tell!(
+            names,
             "records in the changelog of {file} that the transaction has finished.",
             "在 {file} 的变更日志中记录事务已完成。"
         ),
-        R::UpdatesChangelog(file, blame) => about!(
-            node,
-            lang,
+        R::UpdatesChangelog(file, blame) => tell!(
+            names,
             "blames {} for missing a write to {file}.",
             "指责 {} 错过了对 {file} 的一次写入。",
-            names(blame.iter(), lang)
+            list(blame.iter(), names)
         ),
-        R::RepeatsReply => about!(
-            node,
-            lang,
+        R::RepeatsReply => tell!(
+            names,
             "has already executed this operation, and repeats its response.",
             "已执行过该操作，重发响应。"
         ),
-        R::Releases(file) => about!(node, lang, "releases the lock on {file}.", "释放 {file} 的锁。"),
-        R::Lists(count) => about!(
-            node,
-            lang,
+        R::Releases(file) => tell!(names, "releases the lock on {file}.", "释放 {file} 的锁。"),
+        R::Lists(count) => tell!(
+            names,
             "counts its files with a pending changelog: {count}.",
             "统计变更日志未清零的文件：{count} 个。"
         ),
-        R::Queues(client) => about!(
-            node,
-            lang,
-            "is busy, and queues {client}'s command.",
-            "正忙，把 {client} 的命令排入队列。"
-        ),
-        R::RepeatsAnswer(client) => {
-            about!(node, lang, "repeats its last response to {client}.", "向 {client} 重发上一个响应。")
+        R::Queues(client) => {
+            tell!(names, "is busy, and queues {client}'s command.", "正忙，把 {client} 的命令排入队列。")
         }
-        R::LooksUp(file, set) => about!(
-            node,
-            lang,
+        R::RepeatsAnswer(client) => {
+            tell!(names, "repeats its last response to {client}.", "向 {client} 重发上一个响应。")
+        }
+        R::LooksUp(file, set) => tell!(
+            names,
             "hashes {file} to {}, and asks for their changelogs.",
             "把 {file} 哈希到 {}，并请求它们的变更日志。",
-            names(set.iter(), lang)
+            list(set.iter(), names)
         ),
-        R::Reads(file, from) => about!(node, lang, "reads {file} from {from}.", "从 {from} 读取 {file}。"),
-        R::Locks(file, set) => about!(
-            node,
-            lang,
+        R::Reads(file, from) => tell!(names, [from] "reads {file} from {from}.", "从 {from} 读取 {file}。"),
+        R::Locks(file, set) => tell!(
+            names,
             "hashes {file} to {}, and asks them for its lock.",
             "把 {file} 哈希到 {}，并向它们请求锁。",
-            names(set.iter(), lang)
+            list(set.iter(), names)
         ),
         R::BacksOff => {
-            about!(node, lang, "cannot continue this attempt, and backs off.", "无法继续本次尝试，进行退避。")
+            tell!(names, "cannot continue this attempt, and backs off.", "无法继续本次尝试，进行退避。")
         }
         R::SendsPreOp => {
-            about!(node, lang, "has enough locks, and sends the pre-op.", "已获得足够的锁，发送 pre-op。")
+            tell!(names, "has enough locks, and sends the pre-op.", "已获得足够的锁，发送 pre-op。")
         }
         R::Writes { file, to, .. } => {
-            about!(node, lang, "writes {file} to {}.", "把 {file} 写入 {}。", names(to.iter(), lang))
+            tell!(names, "writes {file} to {}.", "把 {file} 写入 {}。", list(to.iter(), names))
         }
         R::SendsPostOp { blame } if blame.is_empty() => {
-            about!(node, lang, "sends the post-op, which blames no brick.", "发送 post-op，不指责任何砖块。")
+            tell!(names, "sends the post-op, which blames no brick.", "发送 post-op，不指责任何砖块。")
         }
-        R::SendsPostOp { blame } => about!(
-            node,
-            lang,
+        R::SendsPostOp { blame } => tell!(
+            names,
             "sends the post-op, which blames {}.",
             "发送 post-op，指责 {}。",
-            names(blame.iter(), lang)
+            list(blame.iter(), names)
         ),
-        R::Counts(from) => about!(node, lang, "counts {from}'s response.", "记下 {from} 的响应。"),
-        R::Retries => about!(
-            node,
-            lang,
+        R::Counts(from) => tell!(names, [from] "counts {from}'s response.", "记下 {from} 的响应。"),
+        R::Retries => tell!(
+            names,
             "repeats the operation to the bricks that have not responded.",
             "向尚未响应的砖块重发操作。"
         ),
-        R::Written { file, on, .. } => about!(
-            node,
-            lang,
+        R::Written { file, on, .. } => tell!(
+            names,
             "acknowledges the write to {file}, which finished on {}.",
             "确认对 {file} 的写入，它已在 {} 上完成。",
-            names(on.iter(), lang)
+            list(on.iter(), names)
         ),
-        R::Returns(file, content) => about!(
-            node,
-            lang,
-            "returns “{}” as the contents of {file}.",
-            "返回 {file} 的内容“{}”。",
-            content.text
-        ),
-        R::Fails(file, error) => {
-            about!(node, lang, "cannot access {file}: {}.", "无法访问 {file}：{}。", error_text(error, lang))
+        R::Returns(file, content) => {
+            tell!(names, "returns “{}” as the contents of {file}.", "返回 {file} 的内容“{}”。", content.text)
         }
-        R::RejectsCommand => about!(
-            node,
-            lang,
-            "rejects the command: {}.",
-            "拒绝该命令：{}。",
-            error_text(Error::Invalid, lang)
-        ),
+        R::Fails(file, error) => {
+            tell!(names, "cannot access {file}: {}.", "无法访问 {file}：{}。", error_text(error, lang))
+        }
+        R::RejectsCommand => {
+            tell!(names, "rejects the command: {}.", "拒绝该命令：{}。", error_text(Error::Invalid, lang))
+        }
         R::Crawls => {
-            about!(node, lang, "asks the bricks which files need healing.", "询问各砖块哪些文件需要修复。")
+            tell!(names, "asks the bricks which files need healing.", "询问各砖块哪些文件需要修复。")
         }
         R::NotesIndex(from) => {
-            about!(node, lang, "notes the files that {from} lists.", "记下 {from} 列出的文件。")
+            tell!(names, [from] "notes the files that {from} lists.", "记下 {from} 列出的文件。")
         }
-        R::Resolves(source) => about!(
-            node,
-            lang,
-            "will take {source} as the source for its split-brain files.",
-            "将以 {source} 作为其脑裂文件的源。"
-        ),
-        R::Heals { file, source, sinks } => about!(
-            node,
-            lang,
-            "heals {file} from {source} to {}.",
+        R::Resolves(source) => {
+            tell!(names, [source] "will take {source} as the source for its split-brain files.",
+                "将以 {source} 作为其脑裂文件的源。"
+            )
+        }
+        R::Heals { file, source, sinks } => tell!(names, [source] "heals {file} from {source} to {}.",
             "以 {source} 为源，修复 {} 上的 {file}。",
-            names(sinks.iter(), lang)
+            list(sinks.iter(), names)
         ),
         R::Healed(file) => {
-            about!(node, lang, "finishes healing {file}, and unlocks it.", "完成对 {file} 的修复并解锁。")
+            tell!(names, "finishes healing {file}, and unlocks it.", "完成对 {file} 的修复并解锁。")
         }
-        R::LocksInOrder(file, brick) => about!(
-            node,
-            lang,
-            "has met contention for {file}, so it locks one brick at a time. It asks {brick}.",
-            "在 {file} 上遇到锁竞争，因此逐个砖块加锁。它向 {brick} 请求锁。"
-        ),
-        R::QueuesLock(file, waiter) => about!(
-            node,
-            lang,
-            "queues {waiter}'s request, because the lock on {file} is taken.",
-            "{file} 的锁已被占用，于是把 {waiter} 的请求排入队列。"
-        ),
+        R::LocksInOrder(file, brick) => {
+            tell!(names, [brick] "has met contention for {file}, so it locks one brick at a time. It asks {brick}.",
+                "在 {file} 上遇到锁竞争，因此逐个砖块加锁。它向 {brick} 请求锁。"
+            )
+        }
+        R::QueuesLock(file, waiter) => {
+            tell!(names, [waiter] "queues {waiter}'s request, because the lock on {file} is taken.",
+                "{file} 的锁已被占用，于是把 {waiter} 的请求排入队列。"
+            )
+        }
         R::WaitsForLock(file, brick) => {
-            about!(
-                node,
-                lang,
-                "waits in {brick}'s queue for the lock on {file}.",
+            tell!(names, [brick] "waits in {brick}'s queue for the lock on {file}.",
                 "在 {brick} 的队列中等待 {file} 的锁。"
             )
         }
-        R::CannotHeal(file) => about!(
-            node,
-            lang,
-            "has nothing that it can heal in {file} now.",
-            "目前对 {file} 没有可做的修复。"
-        ),
+        R::CannotHeal(file) => {
+            tell!(names, "has nothing that it can heal in {file} now.", "目前对 {file} 没有可做的修复。")
+        }
     }
 }

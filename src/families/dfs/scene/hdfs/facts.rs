@@ -8,7 +8,7 @@ use super::messages::{lease_text, replica_text};
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::writer::Stream;
 use crate::protocol::hdfs::{Block, Hdfs, Options, ReplicaState, Role};
-use crate::scene::{cluster_fact, names};
+use crate::scene::{cluster_fact, list};
 
 /// The role's name in conditions, and in the reader's language.
 pub(super) fn role(node: &Hdfs, lang: Lang) -> (&'static str, &'static str) {
@@ -218,7 +218,7 @@ pub(super) fn fields(node: &Hdfs, options: &Options, lang: Lang) -> Vec<Field> {
             add(
                 "live",
                 word!(lang, "live DataNodes", "存活的 DataNode"),
-                names(node.peers.keys().copied(), lang),
+                list(node.peers.keys().copied(), &lang),
             );
             let short = node.blocks_below(options.replication) - missing;
             add("under_replicated", word!(lang, "under-replicated", "副本不足"), short.to_string());
@@ -227,7 +227,7 @@ pub(super) fn fields(node: &Hdfs, options: &Options, lang: Lang) -> Vec<Field> {
                 fields.push(Field::new(
                     format!("file {name}"),
                     name.to_string(),
-                    lease_text(inode.lease, lang),
+                    lease_text(inode.lease, &lang),
                 ));
             }
         }
@@ -235,7 +235,7 @@ pub(super) fn fields(node: &Hdfs, options: &Options, lang: Lang) -> Vec<Field> {
             let (file, pipeline) = writer
                 .stream
                 .as_ref()
-                .map(|stream| (stream.file.to_string(), names(stream.pipeline.clone(), lang)))
+                .map(|stream| (stream.file.to_string(), list(stream.pipeline.clone(), &lang)))
                 .unwrap_or_default();
             add("file", word!(lang, "open file", "打开的文件"), file);
             add("pipeline", word!(lang, "pipeline", "流水线"), pipeline);

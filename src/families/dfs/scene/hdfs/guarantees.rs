@@ -1,11 +1,12 @@
 //! The properties, their violations, and the rules that can be broken, in words.
 
+use lamplight_scene::names::Names;
 use lamplight_scene::property::Property;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, word};
 
 use crate::protocol::hdfs::{Rule, Violation};
 
-fn names(lang: Lang) -> [&'static str; 6] {
+fn invariant_names(lang: Lang) -> [&'static str; 6] {
     [
         word!(lang, "Pipeline Acknowledgement", "流水线确认"),
         word!(lang, "Durability", "持久性"),
@@ -45,8 +46,10 @@ pub(super) fn properties(lang: Lang) -> Vec<Property> {
         ),
         word!(lang, "A read never returns a corrupt byte.", "读取从不返回损坏的字节。"),
     ];
-    let invariants =
-        names(lang).into_iter().zip(statements).map(|(name, statement)| Property::invariant(name, statement));
+    let invariants = invariant_names(lang)
+        .into_iter()
+        .zip(statements)
+        .map(|(name, statement)| Property::invariant(name, statement));
     let history = Property::client_history(
         word!(lang, "Read after hsync", "hsync 后可读"),
         word!(
@@ -58,54 +61,43 @@ pub(super) fn properties(lang: Lang) -> Vec<Property> {
     invariants.chain([history]).collect()
 }
 
-pub(super) fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-    let [pipeline, durability, visibility, agreement, stamps, integrity] = names(lang);
+pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
+    let lang = names.lang();
+    let [pipeline, durability, visibility, agreement, stamps, integrity] = invariant_names(lang);
     let (name, facts) = match *violation {
         Violation::PipelineAck { block, length, node } => (
             pipeline,
-            say!(
-                lang,
-                "{block} is acknowledged up to length {length}, but {node} in its pipeline has not received that much.",
+            tell!(names, [node] "{block} is acknowledged up to length {length}, but {node} in its pipeline has not received that much.",
                 "{block} 已确认到长度 {length}，但流水线中的 {node} 还没有收到这么多。"
             ),
         ),
         Violation::Durability { block, promised, node, kept } => (
             durability,
-            say!(
-                lang,
-                "{block} was acknowledged up to length {promised}, but {node} keeps length {kept}.",
+            tell!(names, [node] "{block} was acknowledged up to length {promised}, but {node} keeps length {kept}.",
                 "{block} 曾确认到长度 {promised}，但 {node} 只保留了长度 {kept}。"
             ),
         ),
         Violation::Visibility { block, promised, reader, read } => (
             visibility,
-            say!(
-                lang,
-                "{block} was acknowledged up to length {promised}, but {reader}'s later read ends at length {read}.",
+            tell!(names, [reader] "{block} was acknowledged up to length {promised}, but {reader}'s later read ends at length {read}.",
                 "{block} 曾确认到长度 {promised}，但 {reader} 随后只读到长度 {read}。"
             ),
         ),
         Violation::ReplicaAgreement { block, stamp, nodes: (a, b) } => (
             agreement,
-            say!(
-                lang,
-                "{a} and {b} both have {block} with stamp {stamp}, but their contents differ.",
+            tell!(names, [a, b] "{a} and {b} both have {block} with stamp {stamp}, but their contents differ.",
                 "{a} 和 {b} 上 {block} 的世代戳都是 {stamp}，内容却不同。"
             ),
         ),
         Violation::MonotonicStamps { block, node, from, to } => (
             stamps,
-            say!(
-                lang,
-                "the stamp of {block} on {node} fell from {from} to {to}.",
+            tell!(names, [node] "the stamp of {block} on {node} fell from {from} to {to}.",
                 "{node} 上 {block} 的世代戳从 {from} 降到了 {to}。"
             ),
         ),
         Violation::Integrity { reader } => (
             integrity,
-            say!(
-                lang,
-                "{reader} returned a byte that no client wrote.",
+            tell!(names, [reader] "{reader} returned a byte that no client wrote.",
                 "{reader} 返回了一个没有客户端写过的字节。"
             ),
         ),

@@ -2,6 +2,7 @@
 
 use lamplight_protocol::Participant;
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
@@ -9,7 +10,7 @@ use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::{
     Block, Call, Chunk, Error, Hdfs, Message, Obstacle, Order, Record, Replica, ReplicaState, Response, Stage,
 };
-use crate::scene::names;
+use crate::scene::list;
 
 fn kind_name(kind: u8) -> &'static str {
     Hdfs::MESSAGE_KINDS.get(usize::from(kind)).copied().unwrap_or_default()
@@ -64,10 +65,11 @@ pub(super) fn obstacle_text(obstacle: Obstacle, lang: Lang) -> &'static str {
     }
 }
 
-pub(super) fn lease_text(lease: Lease, lang: Lang) -> String {
+pub(super) fn lease_text(lease: Lease, names: &dyn Names) -> String {
+    let lang = names.lang();
     match lease {
         Lease::Closed => say!(lang, "closed", "已关闭"),
-        Lease::Held(writer, _) => say!(lang, "leased to {writer}", "租给 {writer}"),
+        Lease::Held(writer, _) => tell!(names, [writer] "leased to {writer}", "租给 {writer}"),
         Lease::Recovering(_) => say!(lang, "in recovery", "恢复中"),
     }
 }
@@ -100,11 +102,14 @@ pub(super) fn replica_text(replica: &Replica, lang: Lang) -> String {
     )
 }
 
-fn order_text(order: &Order, lang: Lang) -> String {
+fn order_text(order: &Order, names: &dyn Names) -> String {
+    let lang = names.lang();
     match order {
         Order::Report(_) => say!(lang, "send a block report", "发送块报告"),
         Order::Invalidate(id) => say!(lang, "delete {id}", "删除 {id}"),
-        Order::Transfer(Block { id, .. }, to) => say!(lang, "copy {id} to {to}", "把 {id} 复制到 {to}"),
+        Order::Transfer(Block { id, .. }, to) => {
+            say!(lang, "copy {id} to {}", "把 {id} 复制到 {}", names.of(*to))
+        }
         Order::Recover(Block { id, .. }, stamp, _) => {
             say!(lang, "recover {id} with ID {stamp}", "以 ID {stamp} 恢复 {id}")
         }
@@ -112,23 +117,24 @@ fn order_text(order: &Order, lang: Lang) -> String {
 }
 
 /// What a message says besides its kind.
-pub(super) fn content(message: &Message, lang: Lang) -> String {
+pub(super) fn content(message: &Message, names: &dyn Names) -> String {
+    let lang = names.lang();
     let none = || say!(lang, "no replica", "没有副本");
     match message {
         Message::Call(_, Call::UpdatePipeline(block, nodes)) => {
-            format!("{}: {}", version(*block, lang), names(nodes.clone(), lang))
+            format!("{}: {}", version(*block, lang), list(nodes.clone(), names))
         }
         Message::Call(caller, _) => caller.file.to_string(),
         Message::Response(_, response) => match response {
             Response::Done => say!(lang, "done", "完成"),
             Response::Opened(_) => say!(lang, "lease granted", "已授予租约"),
             Response::Allocated(block, nodes) => {
-                format!("{}: {}", version(*block, lang), names(nodes.iter().map(|(node, _)| *node), lang))
+                format!("{}: {}", version(*block, lang), list(nodes.iter().map(|(node, _)| *node), names))
             }
             Response::Stamp(stamp) => say!(lang, "stamp {stamp}", "世代戳 {stamp}"),
             Response::Locations(_, blocks) => say!(lang, "blocks: {}", "块数：{}", blocks.len()),
             Response::Later(obstacle) => obstacle_text(*obstacle, lang).to_owned(),
-            Response::DataNode(node) => node.to_string(),
+            Response::DataNode(node) => names.of(*node),
             Response::Refused(error) => error_text(*error, lang).to_owned(),
         },
         Message::RenewLease(_) => say!(lang, "still writing", "仍在写入"),
@@ -143,13 +149,17 @@ pub(super) fn content(message: &Message, lang: Lang) -> String {
         }
         Message::Downstream(envelope, _) => version(envelope.block, lang),
         Message::Ack(id, _, None) => id.to_string(),
-        Message::Ack(id, _, Some(node)) => say!(lang, "{id} failed at {node}", "{id} 在 {node} 处失败"),
+        Message::Ack(id, _, Some(node)) => {
+            say!(lang, "{id} failed at {}", "{id} 在 {} 处失败", names.of(*node))
+        }
         Message::ReadBlock(_, block) | Message::InitRecovery(block) => version(*block, lang),
         Message::BlockData(_, Some(chunks)) => format!("“{}”", Chunk::text(chunks)),
         Message::BlockData(_, None) => say!(lang, "no readable replica", "没有可读的副本"),
-        Message::BadBlock(Block { id, .. }, node) => say!(lang, "{id} on {node}", "{node} 上的 {id}"),
+        Message::BadBlock(Block { id, .. }, node) => {
+            say!(lang, "{id} on {}", "{} 上的 {id}", names.of(*node))
+        }
         Message::Commands(_, orders) => {
-            Vec::from_iter(orders.iter().map(|order| order_text(order, lang))).join(word!(lang, "; ", "；"))
+            Vec::from_iter(orders.iter().map(|order| order_text(order, names))).join(word!(lang, "; ", "；"))
         }
         Message::BlockReport(_, _, replicas) => say!(lang, "replicas: {}", "副本数：{}", replicas.len()),
         Message::IncrementalReport(_, id, None) => say!(lang, "{id} deleted", "{id} 已删除"),
@@ -157,7 +167,7 @@ pub(super) fn content(message: &Message, lang: Lang) -> String {
             .map_or_else(none, |(block, state)| {
                 say!(lang, "{}, {}", "{}，{}", sized(block, lang), state_text(state, lang))
             }),
-        Message::CopyReplica(request) => order_text(&Order::Transfer(request.block, request.target), lang),
+        Message::CopyReplica(request) => order_text(&Order::Transfer(request.block, request.target), names),
         Message::PartialReplica(request, chunks) => {
             format!("{}: “{}”", version(request.block, lang), Chunk::text(chunks))
         }
@@ -177,7 +187,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             say!(lang, "stamp {}", "世代戳 {}", envelope.block.stamp)
         }
         Message::Downstream(envelope, _) => envelope.block.id.to_string(),
-        Message::Call(caller, _) => caller.file.to_string(),
+        Message::Call(caller, _) => say!(lang, "file {}", "文件 {}", caller.file),
         Message::Response(_, Response::Later(_)) => say!(lang, "try later", "稍后重试"),
         Message::Response(_, Response::Refused(_)) => say!(lang, "refused", "拒绝"),
         Message::Ack(_, _, Some(_)) => say!(lang, "failed", "失败"),
@@ -201,12 +211,13 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             None => String::new(),
         },
         Message::Heartbeat(_) | Message::RenewLease(_) => String::new(),
-        _ => content(message, lang),
+        Message::Response(_, Response::DataNode(_)) => say!(lang, "a replacement", "替补节点"),
+        _ => content(message, &lang),
     }
 }
 
-pub(super) fn text(message: &Message, lang: Lang) -> String {
-    say!(lang, "{} ({})", "{}（{}）", kind_name(Hdfs::message_kind(message)), content(message, lang))
+pub(super) fn text(message: &Message, names: &dyn Names) -> String {
+    say!(names.lang(), "{} ({})", "{}（{}）", kind_name(Hdfs::message_kind(message)), content(message, names))
 }
 
 pub(super) fn record_text(record: &Record, lang: Lang) -> String {
@@ -216,7 +227,7 @@ pub(super) fn record_text(record: &Record, lang: Lang) -> String {
         Record::Edit(name, Some(inode), _) => {
             let last =
                 inode.blocks.last().map(|block| format!("; {}", sized(*block, lang))).unwrap_or_default();
-            format!("{name} {}{last}", lease_text(inode.lease, lang))
+            format!("{name} {}{last}", lease_text(inode.lease, &lang))
         }
         Record::Replica(replica) => replica_text(replica, lang),
         Record::Deleted(id) => say!(lang, "delete {id}", "删除 {id}"),

@@ -6,6 +6,7 @@ mod guarantees;
 mod messages;
 mod picture;
 mod reasons;
+mod roles;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
@@ -13,6 +14,7 @@ use lamplight_scene::grid::Grid;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
@@ -22,7 +24,7 @@ use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
-use super::{content_field, names, prompt, row, spread, trace_of};
+use super::{content_field, list, prompt, row, spread, trace_of};
 use crate::protocol::Word;
 use crate::protocol::hdfs::{
     Answer, Command, Hdfs, Message, NAME_NODE, Operation, Options, Reason, Record, Role, Timer, Violation,
@@ -126,7 +128,7 @@ impl Portray for Hdfs {
         let count = cluster.monitor().unsynced();
         (count > 0).then(|| {
             let bytes = say!(lang, "{count} byte{}", "{count} 个字节{:.0}", plural(count));
-            say!(lang, "{bytes} acked without hsync", "{bytes}已确认但未 hsync")
+            say!(lang, "{bytes} acknowledged without fsync", "{bytes}已确认但未 fsync")
         })
     }
 
@@ -163,6 +165,10 @@ impl Portray for Hdfs {
         newest
             .map(|(id, stream)| [id].iter().chain(&stream.pipeline).copied().map(Address::Node).collect())
             .unwrap_or_default()
+    }
+
+    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+        Some(roles::name(node, options, lang))
     }
 
     fn face(kind: u8) -> Face {
@@ -231,15 +237,23 @@ impl Portray for Hdfs {
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
-        content_field(messages::content(message, lang), lang)
+        content_field(messages::content(message, &lang), lang)
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names)
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -254,13 +268,14 @@ impl Portray for Hdfs {
         facts::fields(self, options, lang)
     }
 
-    fn tables(nodes: &[Option<Self>], _: &Options, lang: Lang) -> Vec<Table> {
+    fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
+        let names = Roles::<Self>::new(options, lang);
         let mut rows = Vec::new();
         if let Some(Some(Hdfs(Role::NameNode(node)))) = nodes.first() {
             for (name, inode) in node.files.iter() {
                 rows.push(row(
                     name.to_string(),
-                    &[String::new(), messages::lease_text(inode.lease, lang), String::new()],
+                    &[String::new(), messages::lease_text(inode.lease, &names), String::new()],
                 ));
                 for block in &inode.blocks {
                     let (state, holders) = if inode.under_construction() == Some(*block) {
@@ -270,7 +285,7 @@ impl Portray for Hdfs {
                     };
                     rows.push(row(
                         block.id.to_string(),
-                        &[block.stamp.to_string(), state, names(holders, lang)],
+                        &[block.stamp.to_string(), state, list(holders, &names)],
                     ));
                 }
             }
@@ -372,7 +387,11 @@ impl Portray for Hdfs {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        guarantees::violation_text(violation, lang)
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        guarantees::violation_text(violation, names)
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

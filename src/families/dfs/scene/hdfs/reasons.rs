@@ -1,11 +1,12 @@
 //! A sentence, a weight and a source for each reason.
 
 use lamplight_protocol::{NodeId, Watched};
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, word};
 
 use super::messages::{error_text, obstacle_text};
 use crate::protocol::hdfs::{Block, Hdfs, Reason as R, Surplus};
-use crate::scene::names;
+use crate::scene::list;
 
 fn surplus_text(surplus: Surplus, lang: Lang) -> &'static str {
     match surplus {
@@ -16,460 +17,388 @@ fn surplus_text(surplus: Surplus, lang: Lang) -> &'static str {
     }
 }
 
-pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
+pub(super) fn text(why: &R, node: NodeId, names: &dyn Names) -> String {
+    format!("{} {}", names.of(node), predicate(why, names))
+}
+
+fn predicate(why: &R, names: &dyn Names) -> String {
+    let lang = names.lang();
     match *why {
-        R::Ignores => about!(node, lang, "ignores a late or repeated input.", "忽略一个迟到或重复的输入。"),
-        R::Durable => about!(
-            node,
-            lang,
+        R::Ignores => tell!(names, "ignores a late or repeated input.", "忽略一个迟到或重复的输入。"),
+        R::Durable => tell!(
+            names,
             "finishes fsync, and sends whatever was waiting for it.",
             "完成 fsync，并发出等待它的消息（如有）。"
         ),
-        R::Compacts => about!(node, lang, "replaces its log with its current state.", "用当前状态替换日志。"),
+        R::Compacts => tell!(names, "replaces its log with its current state.", "用当前状态替换日志。"),
         R::NotApplicable => {
-            about!(node, lang, "has nothing that this request applies to.", "没有适用于此请求的对象。")
+            tell!(names, "has nothing that this request applies to.", "没有适用于此请求的对象。")
         }
-        R::NameNodeStarts { safe_mode: false } => about!(
-            node,
-            lang,
-            "starts as the NameNode, with no blocks.",
-            "作为 NameNode 启动，还没有任何块。"
-        ),
-        R::NameNodeStarts { safe_mode: true } => about!(
-            node,
-            lang,
+        R::NameNodeStarts { safe_mode: false } => {
+            tell!(names, "starts with no blocks.", "启动，还没有任何块。")
+        }
+        R::NameNodeStarts { safe_mode: true } => tell!(
+            names,
             "replays its edit log. It knows no block locations yet, so it enters safe mode.",
             "重放编辑日志。它还不知道任何块的位置，于是进入安全模式。"
         ),
-        R::MetadataLost => about!(
-            node,
-            lang,
+        R::MetadataLost => tell!(
+            names,
             "has lost its image or edit log, and cannot serve the file system.",
             "丢失了镜像或编辑日志，无法提供文件系统服务。"
         ),
-        R::Checks => about!(
-            node,
-            lang,
-            "runs its periodic check of DataNodes and leases.",
-            "定期检查 DataNode 和租约。"
-        ),
-        R::LeavesSafeMode { forced: false } => about!(
-            node,
-            lang,
+        R::Checks => {
+            tell!(names, "runs its periodic check of DataNodes and leases.", "定期检查 DataNode 和租约。")
+        }
+        R::LeavesSafeMode { forced: false } => tell!(
+            names,
             "knows a replica of every complete block, and leaves safe mode.",
             "已知每个完整块的副本，退出安全模式。"
         ),
-        R::LeavesSafeMode { forced: true } => about!(
-            node,
-            lang,
-            "leaves safe mode at the operator's request.",
-            "应运维人员的要求退出安全模式。"
-        ),
-        R::HearsHeartbeat(from) => about!(node, lang, "receives {from}'s heartbeat.", "收到 {from} 的心跳。"),
-        R::RequestsReport(from) => {
-            about!(node, lang, "asks {from} for a full block report.", "要求 {from} 发送完整的块报告。")
+        R::LeavesSafeMode { forced: true } => {
+            tell!(names, "leaves safe mode at the operator's request.", "应运维人员的要求退出安全模式。")
         }
-        R::RecordsReport(from) => about!(
-            node,
-            lang,
-            "updates its block map from {from}'s report.",
+        R::HearsHeartbeat(from) => {
+            tell!(names, [from] "receives {from}'s heartbeat.", "收到 {from} 的心跳。")
+        }
+        R::RequestsReport(from) => {
+            tell!(names, [from] "asks {from} for a full block report.", "要求 {from} 发送完整的块报告。")
+        }
+        R::RecordsReport(from) => tell!(names, [from] "updates its block map from {from}'s report.",
             "根据 {from} 的报告更新块映射。"
         ),
-        R::DeclaresDead(other) => about!(
-            node,
-            lang,
-            "has had no heartbeat from {other} for four intervals, and considers it dead.",
-            "已有四个间隔没有收到 {other} 的心跳，认为它已宕机。"
-        ),
-        R::MarksCorrupt(block, other) => about!(
-            node,
-            lang,
-            "marks the replica of {block} on {other} as corrupt.",
-            "把 {other} 上 {block} 的副本标记为损坏。"
-        ),
-        R::OrdersDeletion(block, other, surplus) => about!(
-            node,
-            lang,
-            "tells {other} to delete its replica of {block}: {}.",
-            "要求 {other} 删除 {block} 的副本：{}。",
-            surplus_text(surplus, lang)
-        ),
-        R::OrdersTransfer { block, from, to } => about!(
-            node,
-            lang,
-            "tells {from} to copy {block} to {to}.",
-            "要求 {from} 把 {block} 复制到 {to}。"
-        ),
-        R::GrantsLease(file, writer) => {
-            about!(node, lang, "grants {writer} the lease on {file}.", "把 {file} 的租约授予 {writer}。")
+        R::DeclaresDead(other) => {
+            tell!(names, [other] "has had no heartbeat from {other} for four intervals, and considers it dead.",
+                "已有四个间隔没有收到 {other} 的心跳，认为它已宕机。"
+            )
         }
-        R::RenewsLease(writer) => about!(node, lang, "renews {writer}'s lease.", "为 {writer} 续租。"),
-        R::Allocates(Block { id, stamp, .. }, nodes) => about!(
-            node,
-            lang,
+        R::MarksCorrupt(block, other) => {
+            tell!(names, [other] "marks the replica of {block} on {other} as corrupt.",
+                "把 {other} 上 {block} 的副本标记为损坏。"
+            )
+        }
+        R::OrdersDeletion(block, other, surplus) => {
+            tell!(names, [other] "tells {other} to delete its replica of {block}: {}.",
+                "要求 {other} 删除 {block} 的副本：{}。",
+                surplus_text(surplus, lang)
+            )
+        }
+        R::OrdersTransfer { block, from, to } => {
+            tell!(names, [from, to] "tells {from} to copy {block} to {to}.",
+                "要求 {from} 把 {block} 复制到 {to}。"
+            )
+        }
+        R::GrantsLease(file, writer) => {
+            tell!(names, [writer] "grants {writer} the lease on {file}.", "把 {file} 的租约授予 {writer}。")
+        }
+        R::RenewsLease(writer) => tell!(names, [writer] "renews {writer}'s lease.", "为 {writer} 续租。"),
+        R::Allocates(Block { id, stamp, .. }, nodes) => tell!(
+            names,
             "allocates {id} with generation stamp {stamp} on {}.",
             "分配 {id}，世代戳为 {stamp}，放在 {} 上。",
-            names(nodes.iter(), lang)
+            list(nodes.iter(), names)
         ),
         R::Abandons(block) => {
-            about!(node, lang, "removes the unused block {block}.", "移除未使用的块 {block}。")
+            tell!(names, "removes the unused block {block}.", "移除未使用的块 {block}。")
         }
         R::IssuesStamp(stamp) => {
-            about!(node, lang, "issues generation stamp {stamp}.", "签发世代戳 {stamp}。")
+            tell!(names, "issues generation stamp {stamp}.", "签发世代戳 {stamp}。")
         }
         R::KeepsStamp(stamp) => {
-            about!(node, lang, "lets the block keep generation stamp {stamp}.", "让该块沿用世代戳 {stamp}。")
+            tell!(names, "lets the block keep generation stamp {stamp}.", "让该块沿用世代戳 {stamp}。")
         }
-        R::UpdatesPipeline(Block { id, stamp, .. }, nodes) => about!(
-            node,
-            lang,
+        R::UpdatesPipeline(Block { id, stamp, .. }, nodes) => tell!(
+            names,
             "logs that {id} has stamp {stamp} and is written to {}.",
             "记录 {id} 的世代戳为 {stamp}，写入 {}。",
-            names(nodes.iter(), lang)
+            list(nodes.iter(), names)
         ),
         R::Closes(file) => {
-            about!(node, lang, "closes {file}, and releases its lease.", "关闭 {file}，释放其租约。")
+            tell!(names, "closes {file}, and releases its lease.", "关闭 {file}，释放其租约。")
         }
-        R::ClosesWithoutRecovery(file) => about!(
-            node,
-            lang,
+        R::ClosesWithoutRecovery(file) => tell!(
+            names,
             "closes {file} at the length in its edit log, without block recovery.",
             "不做块恢复，按编辑日志中的长度关闭 {file}。"
         ),
         R::Deletes(file) => {
-            about!(node, lang, "deletes {file} from the namespace.", "从命名空间中删除 {file}。")
+            tell!(names, "deletes {file} from the namespace.", "从命名空间中删除 {file}。")
         }
-        R::Locates(file) => about!(
-            node,
-            lang,
+        R::Locates(file) => tell!(
+            names,
             "lists the blocks of {file} and their DataNodes.",
             "列出 {file} 的各个块及其 DataNode。"
         ),
-        R::Confirms => about!(node, lang, "responds that the call has taken effect.", "回复该调用已经生效。"),
-        R::Postpones(obstacle) => about!(
-            node,
-            lang,
+        R::Confirms => tell!(names, "responds that the call has taken effect.", "回复该调用已经生效。"),
+        R::Postpones(obstacle) => tell!(
+            names,
             "asks the caller to retry: {}.",
             "要求调用方重试：{}。",
             obstacle_text(obstacle, lang)
         ),
         R::Refuses(error) => {
-            about!(node, lang, "refuses the call: {}.", "拒绝该调用：{}。", error_text(error, lang))
+            tell!(names, "refuses the call: {}.", "拒绝该调用：{}。", error_text(error, lang))
         }
-        R::RevokesLease(file) => about!(
-            node,
-            lang,
+        R::RevokesLease(file) => tell!(
+            names,
             "revokes the lease on {file}. Its last block needs block recovery.",
             "收回 {file} 的租约。它的最后一个块需要块恢复。"
         ),
-        R::OrdersRecovery { block, id, primary } => about!(
-            node,
-            lang,
-            "makes {primary} the primary for recovering {block}, with recovery ID {id}.",
-            "指定 {primary} 主持 {block} 的恢复，恢复 ID 为 {id}。"
-        ),
-        R::CommitsRecovery(Block { id, length: 0, .. }) => about!(
-            node,
-            lang,
+        R::OrdersRecovery { block, id, primary } => {
+            tell!(names, [primary] "makes {primary} the primary for recovering {block}, with recovery ID {id}.",
+                "指定 {primary} 主持 {block} 的恢复，恢复 ID 为 {id}。"
+            )
+        }
+        R::CommitsRecovery(Block { id, length: 0, .. }) => tell!(
+            names,
             "removes {id}, of which recovery found no bytes, and closes the file.",
             "移除 {id}（恢复没有找到它的任何字节），并关闭文件。"
         ),
-        R::CommitsRecovery(Block { id, stamp, length }) => about!(
-            node,
-            lang,
+        R::CommitsRecovery(Block { id, stamp, length }) => tell!(
+            names,
             "commits {id} with stamp {stamp} and length {length}, and closes the file.",
             "以世代戳 {stamp}、长度 {length} 提交 {id}，并关闭文件。"
         ),
-        R::DataNodeStarts { replicas: 0, .. } => about!(
-            node,
-            lang,
-            "starts as a DataNode, with no replicas.",
-            "作为 DataNode 启动，没有任何副本。"
-        ),
-        R::DataNodeStarts { replicas, waiting } => about!(
-            node,
-            lang,
+        R::DataNodeStarts { replicas: 0, .. } => {
+            tell!(names, "starts with no replicas.", "启动，没有任何副本。")
+        }
+        R::DataNodeStarts { replicas, waiting } => tell!(
+            names,
             "loads its replicas: {} finalized, {waiting} waiting to be recovered.",
             "载入副本：{} 个已定稿，{waiting} 个等待恢复。",
             replicas - waiting
         ),
-        R::DiscardsDisk => about!(
-            node,
-            lang,
+        R::DiscardsDisk => tell!(
+            names,
             "finds its disk damaged, and starts without replicas.",
             "发现磁盘损坏，丢弃全部副本后启动。"
         ),
-        R::SendsHeartbeat => about!(node, lang, "sends a heartbeat.", "发送心跳。"),
-        R::Reports => about!(node, lang, "sends a full block report.", "发送完整的块报告。"),
-        R::CreatesReplica(Block { id, stamp, .. }) => about!(
-            node,
-            lang,
+        R::SendsHeartbeat => tell!(names, "sends a heartbeat.", "发送心跳。"),
+        R::Reports => tell!(names, "sends a full block report.", "发送完整的块报告。"),
+        R::CreatesReplica(Block { id, stamp, .. }) => tell!(
+            names,
             "creates an empty replica of {id} with stamp {stamp}.",
             "创建 {id} 的空副本，世代戳为 {stamp}。"
         ),
-        R::Restamps(Block { id, stamp, .. }) => about!(
-            node,
-            lang,
+        R::Restamps(Block { id, stamp, .. }) => tell!(
+            names,
             "reopens its replica of {id} under stamp {stamp}.",
             "以世代戳 {stamp} 重新打开 {id} 的副本。"
         ),
-        R::Receives { block: Block { id, length, .. }, syncs: true } => about!(
-            node,
-            lang,
+        R::Receives { block: Block { id, length, .. }, syncs: true } => tell!(
+            names,
             "writes {id} up to length {length}, and calls fsync.",
             "把 {id} 写到长度 {length}，并调用 fsync。"
         ),
-        R::Receives { block: Block { id, length, .. }, syncs: false } => about!(
-            node,
-            lang,
+        R::Receives { block: Block { id, length, .. }, syncs: false } => tell!(
+            names,
             "writes {id} up to length {length}, without fsync.",
             "把 {id} 写到长度 {length}，不调用 fsync。"
         ),
-        R::Finalizes(Block { id, length, .. }) => about!(
-            node,
-            lang,
+        R::Finalizes(Block { id, length, .. }) => tell!(
+            names,
             "finalizes its replica of {id} at length {length}.",
             "以长度 {length} 将 {id} 的副本定稿。"
         ),
-        R::Forwards(next) => about!(node, lang, "forwards the request to {next}.", "把请求转发给 {next}。"),
+        R::Forwards(next) => tell!(names, [next] "forwards the request to {next}.", "把请求转发给 {next}。"),
         R::Acknowledges(to) => {
-            about!(node, lang, "acknowledges the request to {to}.", "向 {to} 确认该请求。")
+            tell!(names, [to] "acknowledges the request to {to}.", "向 {to} 确认该请求。")
         }
-        R::RefusesWrite(block) => about!(
-            node,
-            lang,
+        R::RefusesWrite(block) => tell!(
+            names,
             "refuses the request: it has no replica of {block} that this pipeline may write.",
             "拒绝该请求：它没有可供这条流水线写入的 {block} 副本。"
         ),
-        R::Blames(next) => about!(
-            node,
-            lang,
-            "has no acknowledgement from {next}, and reports it as failed.",
-            "没有收到 {next} 的确认，报告它已故障。"
-        ),
-        R::RelaysFailure(failed) => about!(
-            node,
-            lang,
-            "reports upstream that the pipeline failed at {failed}.",
-            "向上游报告流水线在 {failed} 处失败。"
-        ),
-        R::Serves(block) => {
-            about!(node, lang, "sends the visible bytes of {block}.", "发送 {block} 的可见字节。")
+        R::Blames(next) => {
+            tell!(names, [next] "has no acknowledgement from {next}, and reports it as failed.",
+                "没有收到 {next} 的确认，报告它已故障。"
+            )
         }
-        R::CannotServe(block) => about!(
-            node,
-            lang,
+        R::RelaysFailure(failed) => {
+            tell!(names, [failed] "reports upstream that the pipeline failed at {failed}.",
+                "向上游报告流水线在 {failed} 处失败。"
+            )
+        }
+        R::Serves(block) => {
+            tell!(names, "sends the visible bytes of {block}.", "发送 {block} 的可见字节。")
+        }
+        R::CannotServe(block) => tell!(
+            names,
             "has no readable replica of this version of {block}.",
             "没有 {block} 这一版本的可读副本。"
         ),
-        R::DeletesReplica(Block { id, stamp, .. }) => about!(
-            node,
-            lang,
+        R::DeletesReplica(Block { id, stamp, .. }) => tell!(
+            names,
             "deletes its replica of {id}, which has stamp {stamp}.",
             "删除 {id} 的副本，其世代戳为 {stamp}。"
         ),
-        R::Transfers(block, to) => about!(node, lang, "copies {block} to {to}.", "把 {block} 复制到 {to}。"),
-        R::StoresCopy(Block { id, stamp, .. }) => about!(
-            node,
-            lang,
+        R::Transfers(block, to) => tell!(names, [to] "copies {block} to {to}.", "把 {block} 复制到 {to}。"),
+        R::StoresCopy(Block { id, stamp, .. }) => tell!(
+            names,
             "stores a copy of {id} with stamp {stamp}.",
             "存储 {id} 的一个副本，世代戳为 {stamp}。"
         ),
-        R::Rots(block) => about!(
-            node,
-            lang,
+        R::Rots(block) => tell!(
+            names,
             "now has a flipped bit in its replica of {block}, and does not notice.",
             "上 {block} 的副本有一位翻转，而它并未察觉。"
         ),
-        R::DetectsCorruption(block, from) => about!(
-            node,
-            lang,
-            "finds that {block} from {from} fails its checksum, and tells the NameNode.",
-            "发现来自 {from} 的 {block} 校验和不符，并告知 NameNode。"
-        ),
-        R::LeadsRecovery(block) => about!(
-            node,
-            lang,
+        R::DetectsCorruption(block, from) => {
+            tell!(names, [from] "finds that {block} from {from} fails its checksum, and tells the NameNode.",
+                "发现来自 {from} 的 {block} 校验和不符，并告知 NameNode。"
+            )
+        }
+        R::LeadsRecovery(block) => tell!(
+            names,
             "starts to recover {block}, and asks its DataNodes for their replicas.",
             "开始恢复 {block}，向其各 DataNode 询问副本情况。"
         ),
-        R::ReportsReplica(block) => about!(
-            node,
-            lang,
-            "tells the primary what it has of {block}.",
-            "把自己所存 {block} 的情况告知主持者。"
-        ),
-        R::AwaitsReplicas => about!(
-            node,
-            lang,
+        R::ReportsReplica(block) => {
+            tell!(names, "tells the primary what it has of {block}.", "把自己所存 {block} 的情况告知主持者。")
+        }
+        R::AwaitsReplicas => tell!(
+            names,
             "counts the response, and waits for the other DataNodes.",
             "记下该响应，继续等待其他 DataNode。"
         ),
-        R::ChoosesLength(Block { id, stamp, length }) => about!(
-            node,
-            lang,
+        R::ChoosesLength(Block { id, stamp, length }) => tell!(
+            names,
             "chooses length {length} for {id}, under stamp {stamp}.",
             "为 {id} 选定长度 {length}，世代戳为 {stamp}。"
         ),
-        R::Recovers(Block { id, stamp, length }) => about!(
-            node,
-            lang,
+        R::Recovers(Block { id, stamp, length }) => tell!(
+            names,
             "finalizes its replica of {id} with stamp {stamp} and length {length}.",
             "以世代戳 {stamp}、长度 {length} 将 {id} 的副本定稿。"
         ),
-        R::ReportsRecovery(Block { id, length, .. }) => about!(
-            node,
-            lang,
+        R::ReportsRecovery(Block { id, length, .. }) => tell!(
+            names,
             "tells the NameNode that the recovery of {id} ends at length {length}.",
             "告知 NameNode：{id} 恢复后的长度为 {length}。"
         ),
-        R::AbortsRecovery(block) => about!(
-            node,
-            lang,
+        R::AbortsRecovery(block) => tell!(
+            names,
             "has reached no usable replica of {block}, and gives up this attempt.",
             "没有联系到 {block} 的可用副本，放弃本次尝试。"
         ),
-        R::WriterStarts => about!(node, lang, "starts as a writer.", "作为写入者启动。"),
-        R::Queues(client) => about!(
-            node,
-            lang,
-            "is busy, and queues {client}'s command.",
-            "正忙，把 {client} 的命令排入队列。"
-        ),
+        R::WriterStarts => tell!(names, "starts.", "启动。"),
+        R::Queues(client) => {
+            tell!(names, "is busy, and queues {client}'s command.", "正忙，把 {client} 的命令排入队列。")
+        }
         R::RepeatsAnswer(client) => {
-            about!(node, lang, "repeats its last response to {client}.", "向 {client} 重发上一个响应。")
+            tell!(names, "repeats its last response to {client}.", "向 {client} 重发上一个响应。")
         }
-        R::Opens(file) => about!(
-            node,
-            lang,
-            "asks the NameNode for the lease on {file}.",
-            "向 NameNode 申请 {file} 的租约。"
-        ),
+        R::Opens(file) => {
+            tell!(names, "asks the NameNode for the lease on {file}.", "向 NameNode 申请 {file} 的租约。")
+        }
         R::RequestsBlock => {
-            about!(node, lang, "asks the NameNode for a new block.", "向 NameNode 申请一个新块。")
+            tell!(names, "asks the NameNode for a new block.", "向 NameNode 申请一个新块。")
         }
-        R::SetsUpPipeline(Block { id, stamp, .. }) => about!(
-            node,
-            lang,
+        R::SetsUpPipeline(Block { id, stamp, .. }) => tell!(
+            names,
             "sets up a pipeline for {id} under stamp {stamp}.",
             "以世代戳 {stamp} 为 {id} 建立流水线。"
         ),
-        R::SendsPacket { block, sync } => about!(
-            node,
-            lang,
+        R::SendsPacket { block, sync } => tell!(
+            names,
             "sends a packet of {block} down the pipeline, for {}.",
             "沿流水线发送 {block} 的一个数据包，用于 {}。",
             if sync { "hsync" } else { "hflush" }
         ),
-        R::SendsLastPacket(block) => about!(
-            node,
-            lang,
+        R::SendsLastPacket(block) => tell!(
+            names,
             "sends the last packet of {block}, which finalizes it.",
             "发送 {block} 的最后一个数据包，使其定稿。"
         ),
-        R::Acknowledged { block: Block { id, length, .. }, synced: true, .. } => about!(
-            node,
-            lang,
+        R::Acknowledged { block: Block { id, length, .. }, synced: true, .. } => tell!(
+            names,
             "is told that {id} is on disk up to length {length}.",
             "得到确认：{id} 已落盘到长度 {length}。"
         ),
-        R::Acknowledged { block: Block { id, length, .. }, synced: false, .. } => about!(
-            node,
-            lang,
+        R::Acknowledged { block: Block { id, length, .. }, synced: false, .. } => tell!(
+            names,
             "is told that {id} has been received up to length {length}.",
             "得到确认：{id} 已接收到长度 {length}。"
         ),
-        R::RequestsStamp => about!(
-            node,
-            lang,
+        R::RequestsStamp => tell!(
+            names,
             "asks for a new generation stamp, to append to the last block.",
             "申请新的世代戳，以便向最后一个块追加。"
         ),
-        R::DropsNode(failed) => about!(
-            node,
-            lang,
-            "drops {failed} from the pipeline, and asks for a new generation stamp.",
-            "把 {failed} 从流水线中剔除，并申请新的世代戳。"
-        ),
-        R::Replaces(failed) => about!(
-            node,
-            lang,
-            "drops {failed} from the pipeline, and asks the NameNode for a replacement.",
-            "把 {failed} 从流水线中剔除，并向 NameNode 申请替补节点。"
-        ),
-        R::RequestsReplacement => about!(
-            node,
-            lang,
+        R::DropsNode(failed) => {
+            tell!(names, [failed] "drops {failed} from the pipeline, and asks for a new generation stamp.",
+                "把 {failed} 从流水线中剔除，并申请新的世代戳。"
+            )
+        }
+        R::Replaces(failed) => {
+            tell!(names, [failed] "drops {failed} from the pipeline, and asks the NameNode for a replacement.",
+                "把 {failed} 从流水线中剔除，并向 NameNode 申请替补节点。"
+            )
+        }
+        R::RequestsReplacement => tell!(
+            names,
             "has a short pipeline, and asks the NameNode for another DataNode.",
             "流水线长度不足，向 NameNode 再申请一个 DataNode。"
         ),
         R::ChoosesReplacement(other) => {
-            about!(node, lang, "chooses {other} to join the pipeline.", "选择 {other} 加入流水线。")
+            tell!(names, [other] "chooses {other} to join the pipeline.", "选择 {other} 加入流水线。")
         }
-        R::RequestsCopy { block, from, to } => about!(
-            node,
-            lang,
-            "asks {from} to copy the acknowledged bytes of {block} to {to}.",
-            "请求 {from} 把 {block} 已确认的字节复制到 {to}。"
-        ),
-        R::AddsNode(other) => about!(
-            node,
-            lang,
-            "adds {other} to the pipeline, and asks for a new generation stamp.",
-            "把 {other} 加入流水线，并申请新的世代戳。"
-        ),
-        R::AbandonsBlock(failed) => about!(
-            node,
-            lang,
-            "cannot set up the pipeline at {failed}, and abandons the block.",
-            "无法在 {failed} 处建立流水线，放弃该块。"
-        ),
-        R::AnnouncesPipeline => about!(
-            node,
-            lang,
+        R::RequestsCopy { block, from, to } => {
+            tell!(names, [from, to] "asks {from} to copy the acknowledged bytes of {block} to {to}.",
+                "请求 {from} 把 {block} 已确认的字节复制到 {to}。"
+            )
+        }
+        R::AddsNode(other) => {
+            tell!(names, [other] "adds {other} to the pipeline, and asks for a new generation stamp.",
+                "把 {other} 加入流水线，并申请新的世代戳。"
+            )
+        }
+        R::AbandonsBlock(failed) => {
+            tell!(names, [failed] "cannot set up the pipeline at {failed}, and abandons the block.",
+                "无法在 {failed} 处建立流水线，放弃该块。"
+            )
+        }
+        R::AnnouncesPipeline => tell!(
+            names,
             "tells the NameNode that the new pipeline is ready.",
             "告知 NameNode 新的流水线已就绪。"
         ),
         R::Completes(file) => {
-            about!(node, lang, "asks the NameNode to close {file}.", "请求 NameNode 关闭 {file}。")
+            tell!(names, "asks the NameNode to close {file}.", "请求 NameNode 关闭 {file}。")
         }
-        R::StartsRead(file) => about!(
-            node,
-            lang,
+        R::StartsRead(file) => tell!(
+            names,
             "asks the NameNode where the blocks of {file} are.",
             "向 NameNode 询问 {file} 各块的位置。"
         ),
         R::RequestsDeletion(file) => {
-            about!(node, lang, "asks the NameNode to delete {file}.", "请求 NameNode 删除 {file}。")
+            tell!(names, "asks the NameNode to delete {file}.", "请求 NameNode 删除 {file}。")
         }
-        R::RequestsRecovery(file) => about!(
-            node,
-            lang,
+        R::RequestsRecovery(file) => tell!(
+            names,
             "asks the NameNode to recover the lease on {file}.",
             "请求 NameNode 恢复 {file} 的租约。"
         ),
         R::ReadsBlock(block, from) => {
-            about!(node, lang, "requests {block} from {from}.", "向 {from} 请求 {block}。")
+            tell!(names, [from] "requests {block} from {from}.", "向 {from} 请求 {block}。")
         }
-        R::HasRead { block, length, from } => about!(
-            node,
-            lang,
-            "reads {block} up to length {length} from {from}.",
-            "从 {from} 读取 {block}，长度为 {length}。"
-        ),
-        R::Waits => about!(
-            node,
-            lang,
+        R::HasRead { block, length, from } => {
+            tell!(names, [from] "reads {block} up to length {length} from {from}.",
+                "从 {from} 读取 {block}，长度为 {length}。"
+            )
+        }
+        R::Waits => tell!(
+            names,
             "cannot continue yet, and will ask the NameNode again.",
             "暂时无法继续，稍后再询问 NameNode。"
         ),
-        R::Retries => about!(node, lang, "repeats its request.", "重发请求。"),
-        R::Renews => about!(node, lang, "renews its lease.", "续租。"),
+        R::Retries => tell!(names, "repeats its request.", "重发请求。"),
+        R::Renews => tell!(names, "renews its lease.", "续租。"),
         R::Succeeds => {
-            about!(node, lang, "finishes the command, and responds to the client.", "完成命令，响应客户端。")
+            tell!(names, "finishes the command, and responds to the client.", "完成命令，响应客户端。")
         }
         R::Fails(error) => {
-            about!(node, lang, "fails the command: {}.", "执行命令失败：{}。", error_text(error, lang))
+            tell!(names, "fails the command: {}.", "执行命令失败：{}。", error_text(error, lang))
         }
     }
 }

@@ -83,7 +83,7 @@ impl Set {
             "Safe: no writes without a trusted copy",
             "安全：没有可信副本就拒绝写入"
         );
-        is_guarded.then(|| Note::new(label, Tone::Contender))
+        is_guarded.then(|| Note::new(label, Tone::Plain))
     }
 
     pub(super) fn verdict(&self, moment: &Moment) -> Note {
@@ -131,7 +131,7 @@ impl Set {
                     "needs healing",
                     "需要修复"
                 ),
-                Tone::Contender,
+                Tone::Plain,
             ),
             Health::Dirty => (
                 label!(lang, "A write is unfinished", "有写入未完成", "unfinished", "写入未完成"),

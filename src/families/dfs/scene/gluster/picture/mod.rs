@@ -67,40 +67,28 @@ fn quorum(moment: &Moment) -> Label {
         (false, _) => (
             word!(
                 lang,
-                "Quorum is turned off (unsafe): one brick alone can accept a write",
-                "法定人数已关闭（不安全）：单个砖块即可接受写入"
+                "Quorum is off: one brick can accept a write",
+                "法定人数已关闭：单个砖块即可接受写入"
             ),
-            word!(lang, "quorum is turned off (unsafe)", "法定人数已关闭（不安全）"),
+            word!(lang, "one brick alone can accept a write", "单个砖块即可接受写入"),
         ),
         (true, 2) => (
-            word!(
-                lang,
-                "Quorum: a write needs the first brick of its set",
-                "法定人数：写入需要副本集的第一个砖块"
-            ),
+            word!(lang, "A write needs the first brick of its set", "写入需要副本集的第一个砖块"),
             word!(lang, "a write needs its set's first brick", "写入需要副本集的第一个砖块"),
         ),
-        _ if options.set(0).iter().any(|brick| options.is_arbiter(brick)) => (
-            word!(
-                lang,
-                "A write needs 2 of 3 bricks. The arbiter only records who missed a write",
-                "写入需要 3 个砖块中的 2 个。仲裁砖块只记录谁错过了写入"
-            ),
+        _ if options.arbiter => (
+            word!(lang, "The arbiter only records missed writes", "仲裁砖块只记录谁错过了写入"),
             word!(lang, "the arbiter only records missed writes", "仲裁砖块只记录谁错过了写入"),
         ),
         _ => (
-            word!(
-                lang,
-                "Quorum: a write needs 2 of its set's 3 bricks",
-                "法定人数：写入需要副本集 3 个砖块中的 2 个"
-            ),
+            word!(lang, "A write needs 2 of its set's 3 bricks", "写入需要副本集 3 个砖块中的 2 个"),
             word!(lang, "a write needs 2 of 3 bricks", "写入需要 3 个砖块中的 2 个"),
         ),
     };
     label!(
         lang,
-        "GlusterFS: mounts write files to bricks (storage servers). {rule}",
-        "GlusterFS：挂载点把文件写入砖块（存储服务器）。{rule}",
+        "A GlusterFS mount is a machine that uses the files. {rule}",
+        "GlusterFS 的挂载点是使用文件的机器。{rule}",
         "GlusterFS: {brief}",
         "GlusterFS：{brief}"
     )

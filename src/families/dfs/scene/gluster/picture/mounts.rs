@@ -12,6 +12,7 @@ use crate::protocol::gluster::monitor::Finished;
 use crate::protocol::gluster::transaction::Goal;
 use crate::protocol::gluster::{Answer, Error, Fop};
 use crate::scene::gluster::facts::phase;
+use crate::scene::gluster::roles;
 use crate::scene::parts::{Note, card};
 
 fn ids(moment: &Moment) -> impl Iterator<Item = NodeId> + use<> {
@@ -60,7 +61,7 @@ pub(super) fn healer(moment: &Moment) -> Block {
 }
 
 fn mount(moment: &Moment, node: NodeId, lines: u8) -> Card {
-    let title = say!(moment.lang, "mount {}", "挂载点 {}", node.0 + 1);
+    let title = roles::name(node, moment.options(), moment.lang);
     card(node, title, activity(moment, node)).with(result(moment, node).text().bold().lines(lines))
 }
 
@@ -142,12 +143,12 @@ fn reach(moment: &Moment, node: NodeId) -> Note {
     let (count, total) = (all.clone().filter(|brick| reaches(moment, node, *brick)).count(), all.len());
     let label = label!(
         moment.lang,
-        "reaches {count} of {total} bricks",
-        "可达 {count}/{total} 个砖块",
-        "reaches {count}/{total}",
+        "now reaches {count} of {total} bricks",
+        "目前可达 {count}/{total} 个砖块",
+        "reaches {count} of {total}",
         "可达 {count}/{total}"
     );
-    Note::new(label, if count < total { Tone::Contender } else { Tone::Plain })
+    Note::new(label, if count < total { Tone::Bad } else { Tone::Plain })
 }
 
 fn tally(moment: &Moment, node: NodeId, set: &Set) -> Tally {
@@ -155,7 +156,12 @@ fn tally(moment: &Moment, node: NodeId, set: &Set) -> Tally {
     let reached: NodeSet = set.bricks.iter().filter(|brick| reaches(moment, node, *brick)).collect();
     let vote = |brick| {
         let number = bricks(moment, NodeSet::of(brick));
+        let is_blamed = set.file.as_ref().is_some_and(|file| !file.accusers(moment, brick).is_empty());
         let (state, note) = match moment.cluster.node(brick) {
+            // It counts toward the quorum, but a check mark would suggest that its copy is good.
+            _ if reached.contains(brick) && is_blamed => {
+                (VoteState::Pending, word!(lang, "in reach, but blamed", "可达，但被指责"))
+            }
             _ if reached.contains(brick) => (VoteState::Yes, word!(lang, "in reach", "可达")),
             None => (VoteState::No, word!(lang, "crashed", "已崩溃")),
             Some(_) => (VoteState::No, word!(lang, "cut off", "不可达")),
@@ -163,14 +169,20 @@ fn tally(moment: &Moment, node: NodeId, set: &Set) -> Tally {
         Vote {
             name: label!(lang, "brick {number}", "砖块 {number}", "{number}", "{number}"),
             state,
-            note: note.into(),
+            note: Label::or(note, ""),
         }
     };
     Tally {
         title: Label::default(),
         votes: set.bricks.iter().map(vote).collect(),
         needed: 2,
-        threshold: word!(lang, "2 needed", "需要 2 个").into(),
+        threshold: label!(
+            lang,
+            "a write needs 2 in reach",
+            "写入至少需要 2 个可达的砖块",
+            "needs 2",
+            "需要 2 个"
+        ),
         tone: Tone::Member,
     }
 }

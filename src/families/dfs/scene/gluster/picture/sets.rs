@@ -15,7 +15,7 @@ use crate::scene::parts::{Note, card, rows_of, spaced};
 
 pub(super) fn wide(moment: &Moment, sets: &[Set]) -> Block {
     match sets {
-        [set] => zone(moment, set, 4),
+        [set] => zone(moment, set, 2),
         [_, _] => Block::row(sets.iter().map(|set| zone(moment, set, 20)).collect()),
         _ => rows_of(sets.len(), sets.iter().map(|set| table(moment, set)).collect()),
     }
@@ -95,7 +95,7 @@ fn zone(moment: &Moment, set: &Set, weight: u8) -> Block {
 fn brick(moment: &Moment, file: Option<&File>, node: NodeId) -> Block {
     let (lang, number) = (moment.lang, bricks(moment, NodeSet::of(node)));
     let title = if moment.options().is_arbiter(node) {
-        label!(lang, "brick {number}: arbiter", "砖块 {number}：仲裁", "arbiter", "仲裁砖块")
+        label!(lang, "brick {number}: arbiter", "砖块 {number}：仲裁", "brick {number}", "砖块 {number}")
     } else {
         say!(lang, "brick {number}", "砖块 {number}").into()
     };
@@ -103,7 +103,7 @@ fn brick(moment: &Moment, file: Option<&File>, node: NodeId) -> Block {
     let lanes = Lanes { columns: vec![String::new()], rows: vec![lane], tile_width: 68, ..Lanes::default() };
     let blame = file.and_then(|file| accusation(moment, file, node)).unwrap_or_else(Note::empty);
     let lock = file.and_then(|file| lock(moment, file, node)).unwrap_or_else(Note::empty);
-    let lines = Block::column(vec![blame.text().bold().block(), lock.text().block()]).gaps(0, 0);
+    let lines = Block::column(vec![blame.text().block(), lock.text().block()]).gaps(0, 0);
     card(node, title, status(moment, file, node)).with(lanes).with(lines).block()
 }
 
@@ -111,7 +111,7 @@ fn table(moment: &Moment, set: &Set) -> Block {
     let lane = |node| {
         let file = set.file.as_ref();
         let targets = file.and_then(|file| Some(blamed(node, file.copy(node)?, moment.options())));
-        let blame = Tile::new(bricks(moment, targets.unwrap_or(NodeSet::EMPTY)), Fill::Bare, Tone::Contender);
+        let blame = Tile::new(bricks(moment, targets.unwrap_or(NodeSet::EMPTY)), Fill::Bare, Tone::Plain);
         let tiles = vec![file.and_then(|file| content(moment, file, node)), Some(blame)];
         Lane::new(Some(Address::Node(node)), bricks(moment, NodeSet::of(node)), tiles)
     };
@@ -173,6 +173,11 @@ fn status(moment: &Moment, file: Option<&File>, node: NodeId) -> Note {
         )
     } else if file.sources.contains(node) {
         Note::new(word!(lang, "trusted", "可信"), Tone::Good)
+    } else if moment.options().is_arbiter(node) {
+        Note::new(
+            label!(lang, "keeps only the changelog", "只保存变更日志", "arbiter", "仲裁砖块"),
+            Tone::Plain,
+        )
     } else {
         Note::empty()
     }
@@ -182,12 +187,12 @@ fn accusation(moment: &Moment, file: &File, node: NodeId) -> Option<Note> {
     let (lang, targets) = (moment.lang, blamed(node, file.copy(node)?, moment.options()));
     let (others, s) = (bricks(moment, targets), plural(targets.iter().count()));
     let short = match Vec::from_iter(targets.iter()).as_slice() {
-        [only] => say!(lang, "blames {only}", "指责 {only}"),
+        [_] => say!(lang, "blames #{others}", "指责 {others} 号"),
         [_, _] => say!(lang, "blames two", "指责两个"),
         _ => say!(lang, "blames all", "指责全部"),
     };
     let label = Label::or(say!(lang, "blames brick{s} {others}", "指责砖块 {others}"), short);
-    (!others.is_empty()).then(|| Note::new(label, Tone::Contender))
+    (!others.is_empty()).then(|| Note::new(label, Tone::Plain))
 }
 
 fn lock(moment: &Moment, file: &File, node: NodeId) -> Option<Note> {
@@ -198,7 +203,7 @@ fn lock(moment: &Moment, file: &File, node: NodeId) -> Option<Note> {
     let by = match holder {
         Some(node) if node == moment.options().healer() => say!(lang, " for healing", "（修复）"),
         Some(node) => say!(lang, " by mount {}", "（挂载点 {}）", node.0 + 1),
-        None => String::new(),
+        None => say!(lang, " for a transaction", "（事务）"),
     };
     let label = match waiters.len() {
         0 => label!(lang, "locked{by}", "已加锁{by}", "locked", "已加锁"),

@@ -13,7 +13,7 @@ use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol};
 use lamplight_scene::{Portray, say, word};
 
 use crate::protocol::hdfs::Hdfs;
-use crate::scene::parts::{Note, broken_rule, clients, spaced};
+use crate::scene::parts::{Note, broken_rule, clients, numbers, spaced};
 
 type Moment<'a> = lamplight_scene::moment::Moment<'a, Hdfs>;
 
@@ -51,7 +51,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
         .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "acknowledged", "已确认"))
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Member),
-            label!(lang, "finalized replica", "已定稿的副本", "finalized", "已定稿"),
+            label!(lang, "finalized (complete)", "已定稿（写完）", "finalized", "已定稿"),
         )
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Bad),
@@ -60,8 +60,9 @@ pub(super) fn picture(moment: &Moment) -> Picture {
         .explain(Symbol::Disk, word!(lang, "on disk", "已落盘"))
 }
 
-fn addresses(nodes: impl IntoIterator<Item = NodeId>, separator: &str) -> String {
-    Vec::from_iter(nodes.into_iter().map(|node| node.to_string())).join(separator)
+/// DataNodes by their numbers, from 1.
+fn data_nodes(moment: &Moment, nodes: impl IntoIterator<Item = NodeId>, separator: &str) -> String {
+    numbers(nodes, moment.options().writers + 1, separator)
 }
 
 /// The worst thing that is true now. If nothing is wrong, what has been repaired.
@@ -79,8 +80,8 @@ fn verdict(moment: &Moment, blocks: &Blocks) -> Note {
         let label = if monitor.has_crash_loss() {
             label!(
                 lang,
-                "{text} in a crash: the write (hflush) had reached memory, but not the disk",
-                "崩溃导致{text}：写入（hflush）只到达内存，尚未落盘",
+                "{text} in a crash: hflush writes to memory, not to disk",
+                "崩溃导致{text}：hflush 只写入内存，不落盘",
                 "A crash lost {lost} byte{s} not yet on disk",
                 "崩溃丢失了 {lost} 个未落盘的字节"
             )
@@ -96,13 +97,14 @@ fn verdict(moment: &Moment, blocks: &Blocks) -> Note {
         return Note::new(label, Tone::Bad);
     }
     if writers::has_wrong_read(moment) {
-        if blocks.shown.iter().any(is_short) {
+        if let Some(source) = monitor.short_source.filter(|_| !monitor.short_readers.is_empty()) {
+            let source = data_nodes(moment, [source], "");
             let label = label!(
                 lang,
-                "A read returned wrong data. A replica lacks bytes, yet has the current stamp",
-                "读取返回了错误的数据。有副本缺少字节，却带着最新的世代戳",
-                "Wrong read: short replica, current stamp",
-                "读取出错：副本不完整，世代戳却最新"
+                "A read of the file went to DataNode {source}, and missed acknowledged bytes",
+                "读取发往 DataNode {source}，却少了已确认的字节",
+                "DataNode {source} returned too few bytes",
+                "从 DataNode {source} 读到的字节不全"
             );
             return Note::new(label, Tone::Bad);
         }
@@ -131,5 +133,7 @@ fn verdict(moment: &Moment, blocks: &Blocks) -> Note {
         .collect();
     let full = say!(lang, "No acknowledged byte lost{}", "已确认的字节均未丢失{}", repairs.concat());
     let short = say!(lang, "Nothing lost{}", "没有丢失{}", repairs.first().map_or("", String::as_str));
-    Note::new(Label::or(full, short), Tone::Good)
+    // With a rule broken, another invariant may be violated, so this is no success.
+    let is_sound = moment.options().break_rules == Default::default();
+    Note::new(Label::or(full, short), if is_sound { Tone::Good } else { Tone::Plain })
 }

@@ -1,17 +1,17 @@
 //! The NameNode's card: what it believes about each block that is shown.
 
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, CardStyle};
+use lamplight_scene::picture::{Block, CardStyle, Label};
 
 use super::blocks::{Blocks, ROWS, Shown, replica};
-use super::{Moment, addresses};
+use super::{Moment, data_nodes};
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::{Chunk, Hdfs, NAME_NODE, ReplicaState};
 use crate::scene::parts::{self, Note, comma};
 
 pub(super) fn card(moment: &Moment, blocks: &Blocks) -> Block {
-    let mut card =
-        parts::card(NAME_NODE, "HDFS NameNode", status(moment, blocks)).style(CardStyle::Supporting);
+    let mut card = parts::card(NAME_NODE, Label::or("HDFS NameNode", "NameNode"), status(moment, blocks))
+        .style(CardStyle::Supporting);
     let line = |row: usize| blocks.shown.get(row).and_then(|block| belief(moment, blocks, block));
     let lines = (0..ROWS).map(|row| line(row).unwrap_or_else(Note::empty).text().block());
     card = card.with(Block::column(lines.collect()).gaps(0, 0));
@@ -29,7 +29,7 @@ fn status(moment: &Moment, blocks: &Blocks) -> Note {
     if blocks.is_in_safe_mode {
         Note::new(
             label!(lang, "safe mode: no writes", "安全模式：不可写", "safe mode", "安全模式"),
-            Tone::Contender,
+            Tone::Plain,
         )
     } else if blocks.omitted > 0 {
         Note::new(
@@ -92,10 +92,10 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
                 "{id}: in recovery",
                 "{id}：恢复中"
             ),
-            Tone::Contender,
+            Tone::Plain,
         ),
         _ if is_open => {
-            let nodes = addresses(inode.pipeline.iter().copied(), comma(lang));
+            let nodes = data_nodes(moment, inode.pipeline.iter().copied(), comma(lang));
             let label = label!(
                 lang,
                 "block {id}, stamp {stamp}: open on DataNodes {nodes}",
@@ -123,7 +123,7 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
                 "{id}: {count} of {wanted} reported",
                 "{id}：已报告 {count}/{wanted}"
             ),
-            Tone::Contender,
+            Tone::Plain,
         ),
         Some(count) if count > 0 && count < existing => (
             label!(
@@ -133,7 +133,7 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
                 "{id}: knows of only {count}",
                 "{id}：只知道 {count} 个"
             ),
-            Tone::Contender,
+            Tone::Plain,
         ),
         Some(0) => (
             label!(
@@ -153,7 +153,7 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
                 "{id}: {count} of {wanted} replicas",
                 "{id}：{count}/{wanted} 个副本"
             ),
-            Tone::Contender,
+            Tone::Plain,
         ),
         Some(count) => (
             label!(

@@ -9,10 +9,10 @@ use lamplight_sim::Address;
 
 use super::blocks::{Blocks, ROWS, Shown, replica, replicas};
 use super::writers::rest_of_pipeline;
-use super::{Moment, addresses};
+use super::{Moment, data_nodes};
 use crate::protocol::hdfs::{Chunk, Record, Replica, ReplicaState};
 use crate::scene::hdfs::messages::replica_text;
-use crate::scene::parts::{Note, card, numbers, rows_of, spaced};
+use crate::scene::parts::{Note, card, rows_of, spaced};
 
 /// Larger blocks are one tile each.
 const BYTE_TILES_MAX: u8 = 4;
@@ -45,7 +45,7 @@ pub(super) fn wide(moment: &Moment, blocks: &Blocks) -> Block {
     if !has_wide_cards(moment) {
         return tables(moment, blocks, &racks, racks.len());
     }
-    let weight: u8 = if count > 4 { 9 } else { 4 };
+    let weight: u8 = if count > 4 { 4 } else { 3 };
     let rack = |(index, nodes): (usize, &Vec<NodeId>)| {
         let cards = nodes.iter().map(|node| data_node(moment, blocks, *node, count <= 4).weight(weight));
         zone(moment, index, spaced(cards)).weight(nodes.len() as u8 * (weight + 1))
@@ -60,7 +60,7 @@ pub(super) fn narrow(moment: &Moment, blocks: &Blocks) -> Block {
     }
     let rack = |(index, nodes): (usize, &Vec<NodeId>)| {
         let cards = nodes.iter().map(|node| data_node(moment, blocks, *node, true));
-        zone(moment, index, Block::column(cards.collect()))
+        zone(moment, index, Block::wrap(130, cards.collect()).gaps(28, 8))
     };
     Block::row(racks.iter().enumerate().map(rack).collect()).gaps(8, 0)
 }
@@ -86,7 +86,7 @@ fn data_node(moment: &Moment, blocks: &Blocks, node: NodeId, shows_bytes: bool) 
         tile_width: if shows_bytes { 20 } else { 48 },
         ..Lanes::default()
     };
-    let number = numbers([node], moment.options().writers + 1, "");
+    let number = data_nodes(moment, [node], "");
     let title =
         label!(moment.lang, "DataNode {number}", "DataNode {number}", "node {number}", "节点 {number}");
     card(node, title, status(moment, blocks, node)).with(lanes).block()
@@ -95,12 +95,17 @@ fn data_node(moment: &Moment, blocks: &Blocks, node: NodeId, shows_bytes: bool) 
 fn tables(moment: &Moment, blocks: &Blocks, racks: &[Vec<NodeId>], per_row: usize) -> Block {
     let lane = |&node: &NodeId| {
         let tile = |block| Some(whole_tile(moment, block, replica(moment, node, block.id)?));
-        Lane::new(Some(Address::Node(node)), node.to_string(), blocks.shown.iter().map(tile).collect())
+        Lane::new(
+            Some(Address::Node(node)),
+            data_nodes(moment, [node], ""),
+            blocks.shown.iter().map(tile).collect(),
+        )
     };
     let header = |row: usize| {
         blocks.shown.get(row).map_or_else(|| "–".to_owned(), |block: &Shown| block.id.to_string())
     };
     let table = |nodes: &[NodeId]| Lanes {
+        axis: say!(moment.lang, "node", "节点").into(),
         columns: (0..ROWS).map(header).collect(),
         rows: nodes.iter().map(lane).collect(),
         name_width: 38,
@@ -113,9 +118,18 @@ fn tables(moment: &Moment, blocks: &Blocks, racks: &[Vec<NodeId>], per_row: usiz
         let (status, tone) = match down {
             0 => {
                 let ends = nodes.first().into_iter().chain(nodes.iter().skip(1).next_back());
-                let range = addresses(ends.copied(), "–");
+                let range = data_nodes(moment, ends.copied(), "–");
                 let s = plural(count);
-                (label!(lang, "DataNode{s} {range}", "DataNode {range}", "{range}", "{range}"), Tone::Plain)
+                (
+                    label!(
+                        lang,
+                        "DataNode{s} {range}",
+                        "DataNode {range}",
+                        "node{s} {range}",
+                        "节点 {range}"
+                    ),
+                    Tone::Plain,
+                )
             }
             _ => (say!(lang, "{down} of {count} crashed", "{down}/{count} 已崩溃").into(), Tone::Bad),
         };
@@ -214,25 +228,44 @@ fn status(moment: &Moment, blocks: &Blocks, node: NodeId) -> Note {
                     "{id} unusable",
                     "{id} 不可用"
                 ),
-                Tone::Contender,
+                Tone::Plain,
             )
         } else {
             return None;
         })
     };
     let place = || {
-        let next = rest_of_pipeline(moment, node)?.first();
+        let next = rest_of_pipeline(moment, node)?.first().map(|next| data_nodes(moment, [*next], ""));
         let held = blocks.shown.iter().filter_map(|block| replica(moment, node, block.id));
         let stamp =
             held.rev().find(|replica| replica.state != ReplicaState::Finalized).map(|replica| replica.stamp);
         let label = match (stamp, next) {
             (Some(stamp), _) => say!(lang, "stamp {stamp}", "世代戳 {stamp}").into(),
             (None, Some(next)) => {
-                label!(lang, "forwards to {next}", "转发给 {next}", "on to {next}", "转发给 {next}")
+                label!(
+                    lang,
+                    "forwards to DataNode {next}",
+                    "转发给 DataNode {next}",
+                    "on to {next}",
+                    "转发给 {next} 号"
+                )
             }
             (None, None) => label!(lang, "ends the pipeline", "流水线末端", "last hop", "末端"),
         };
         Some(Note::new(label, Tone::Member))
     };
-    blocks.shown.iter().find_map(problem).or_else(place).unwrap_or_else(Note::empty)
+    // A finalized replica without its bar would otherwise look like a mistake.
+    let unsynced = |block: &Shown| {
+        let (id, replica) = (block.id, replica(moment, node, block.id)?);
+        let is_unsynced = replica.state == ReplicaState::Finalized
+            && durable_length(moment, node, replica) < replica.chunks.len();
+        let label = label!(lang, "{id} is not on disk yet", "{id} 尚未落盘", "{id} in memory", "{id} 在内存");
+        is_unsynced.then(|| Note::new(label, Tone::Plain))
+    };
+    let shown = || blocks.shown.iter();
+    shown()
+        .find_map(problem)
+        .or_else(place)
+        .or_else(|| shown().find_map(unsynced))
+        .unwrap_or_else(Note::empty)
 }

@@ -6,10 +6,11 @@ use lamplight_scene::picture::{Block, Card, Label};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{Moment, addresses};
+use super::{Moment, data_nodes};
 use crate::protocol::hdfs::writer::{Task, Writer};
 use crate::protocol::hdfs::{Answer, Role};
 use crate::scene::hdfs::messages::error_text;
+use crate::scene::hdfs::roles;
 use crate::scene::parts::{Note, card};
 
 /// A read shows this many of its last bytes.
@@ -47,21 +48,14 @@ fn is_corrupt(text: &str) -> bool {
     !text.bytes().all(|byte| byte.is_ascii_lowercase())
 }
 
-fn name(moment: &Moment, node: NodeId) -> String {
-    let lang = moment.lang;
-    if moment.options().writers == 1 {
-        say!(lang, "writer", "写入者")
-    } else {
-        say!(lang, "writer {}", "写入者 {}", node.0)
-    }
-}
-
 pub(super) fn cards(moment: &Moment) -> Vec<Block> {
     let one = |node| {
         let lines = [pipeline(moment, node), result(moment, node)];
         let lines = lines.map(|line| line.unwrap_or_else(Note::empty).text().block());
         let status = task(moment, node).unwrap_or_else(Note::empty);
-        card(node, name(moment, node), status).with(Block::column(lines.into()).gaps(0, 0)).block()
+        card(node, roles::name(node, moment.options(), moment.lang), status)
+            .with(Block::column(lines.into()).gaps(0, 0))
+            .block()
     };
     ids(moment).map(one).collect()
 }
@@ -126,15 +120,13 @@ fn task(moment: &Moment, node: NodeId) -> Option<Note> {
 
 fn pipeline(moment: &Moment, node: NodeId) -> Option<Note> {
     let nodes = &writer(moment, node)?.stream.as_ref()?.pipeline;
-    let [route, short] = [" → ", "→"].map(|arrow| addresses(nodes.iter().copied(), arrow));
-    let short = if short.chars().count() <= 6 {
+    let [route, short] = [" → ", "→"].map(|arrow| data_nodes(moment, nodes.iter().copied(), arrow));
+    let short = if nodes.len() <= 3 {
         say!(moment.lang, "pipeline {short}", "流水线 {short}")
-    } else if nodes.len() <= 3 {
-        short
     } else {
         say!(moment.lang, "pipeline of {}", "{} 节点流水线", nodes.len())
     };
-    let label = Label::or(say!(moment.lang, "pipeline: {route}", "流水线：{route}"), short);
+    let label = Label::or(say!(moment.lang, "pipeline: DataNode {route}", "流水线：DataNode {route}"), short);
     (!nodes.is_empty()).then(|| Note::new(label, Tone::Member))
 }
 
