@@ -3,13 +3,29 @@
 use lamplight_scene::draw::{DisplayList, Item, Paint, Shape};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Fill, Glyph, Lane, Part, Picture, Pointer, Symbol, Tile};
+use lamplight_scene::timeline::BarStyle;
 
 /// The family's unexplained tiles, pointers and glyphs.
 pub(super) fn of_family(picture: &Picture) -> Vec<String> {
-    let key = Key(picture.key.iter().map(|(symbol, _)| symbol).collect());
+    let mut bars = Vec::new();
+    collect_bars(&picture.root, &mut bars);
+    let key = Key(picture.key.iter().map(|(symbol, _)| symbol).chain(&bars).collect());
     let mut unexplained = Vec::new();
     key.check(&picture.root, &mut unexplained);
     unexplained.iter().map(|symbol| format!("{symbol:?} is not in the key and has no label")).collect()
+}
+
+/// The kinds of bar in a timeline join the key. An outlined bar looks like a filled tile.
+fn collect_bars(block: &Block, bars: &mut Vec<Symbol>) {
+    match &block.part {
+        Part::Row(blocks) | Part::Column(blocks) | Part::Flow(blocks) => {
+            blocks.iter().for_each(|block| collect_bars(block, bars));
+        }
+        Part::Timeline(_, timeline) => {
+            bars.extend(timeline.kinds.iter().map(|kind| Symbol::Bar(kind.style, kind.tone)))
+        }
+        _ => {}
+    }
 }
 
 /// The unexplained marks among those that the layout adds. The symbol of an entry has the name of its mark as its class.
@@ -89,20 +105,23 @@ impl Key<'_> {
         (!is_known && pointer.label.is_empty()).then_some(Symbol::Pointer(pointer.shape, pointer.tone))
     }
 
-    /// A tile is labeled by a word on it, or by its row's note or status in the same color. Gray and plain tiles have no
+    /// A tile is labeled by a word on it, by its row's note or status in the same color, or by the name of
+    /// a row that holds outcomes, such as `chosen`. Gray and plain tiles have no
     /// color to explain.
     fn tile(&self, tile: &Tile, lane: Option<&Lane>) -> Option<Symbol> {
         let tone = general(tile.tone);
         let entries = || {
             self.0.iter().filter_map(|symbol| match symbol {
+                Symbol::Bar(BarStyle::Outlined, tone) => Some((Fill::Filled, *tone)),
                 Symbol::Tile(fill, tone) => Some((*fill, general(*tone))),
                 _ => None,
             })
         };
-        let is_word = |part: &str| part.len() >= 3 && part.chars().all(char::is_alphabetic);
-        let has_word = tile.text.text.split([' ', ':', ',', '：']).any(is_word);
+        let is_word = |part: &str| part.len() >= 2 && part.chars().all(char::is_alphabetic);
+        let has_word = tile.text.text.split([' ', '-', ':', ',', '：']).any(is_word);
         let is_named_by_row = lane.is_some_and(|lane| {
-            (lane.note_tone == tile.tone && !lane.note.is_empty())
+            (tile.fill == Fill::Solid && lane.address.is_none() && !lane.name.is_empty())
+                || (lane.note_tone == tile.tone && !lane.note.is_empty())
                 || (lane.tone == tile.tone && !lane.status.is_empty())
         });
         let knows_tone = matches!(tone, Tone::Plain | Tone::Absent) || entries().any(|entry| entry.1 == tone);
