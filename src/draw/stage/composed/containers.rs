@@ -29,7 +29,7 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Figure(_) => small_parts::FIGURE,
         Part::Lanes(lanes) => lanes::extent(lanes, width, sheet.is_tight),
         Part::Tally(_) => tally::extent(sheet),
-        Part::Peers(peers) => peers::extent(peers, width, sheet.is_tight),
+        Part::Peers(peers) => peers::extent(peers, width),
         Part::Steps(steps) => small_parts::steps_extent(steps),
         Part::Queue(_) => small_parts::QUEUE,
         Part::Plot(_) => plot::EXTENT,

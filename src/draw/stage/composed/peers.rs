@@ -47,11 +47,10 @@ const FORMS: [Form; 10] = [
     disc(2.0, 0, 0.0),
 ];
 
-pub(super) fn extent(peers: &[Peer], width: f64, is_tight: bool) -> Extent {
+pub(super) fn extent(peers: &[Peer], width: f64) -> Extent {
     let min = match peers.len() {
         0..=2 => 70.0,
         3 => 130.0,
-        _ if is_tight => 156.0,
         _ => 170.0,
     };
     Extent::new(min, width.clamp(min, 440.0))

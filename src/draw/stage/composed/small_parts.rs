@@ -108,7 +108,11 @@ pub(super) fn queue(sheet: &mut Sheet<'_>, queue: &Queue, mut rect: Rect) {
     sheet.push(tray.item(side / 2.0).class("tray").fill(Paint::Soft));
     let pitch = ((tray.width - 12.0) / places as f64).clamp(9.0, 18.0);
     let fitting = ((tray.width - 12.0) / pitch + 0.01) as usize;
-    let more = |count: usize| say!(sheet.view.lang, "{count} more", "另 {count} 个");
+    // In a short tray, the word would leave no room for the items.
+    let more = |count: usize| match fitting {
+        ..10 => format!("+{count}"),
+        _ => say!(sheet.view.lang, "{count} more", "另 {count} 个"),
+    };
     let shown = if waiting > fitting.min(queue.waiting.len()) {
         let counted = ((TEXT.width(&more(waiting)) + 4.0) / pitch).ceil() as usize;
         fitting.saturating_sub(counted).min(queue.waiting.len())
