@@ -9,7 +9,7 @@ use lamplight_sim::Address;
 use super::partition::Shown;
 use super::{Note, Width, lines, listed, note};
 use crate::protocol::consumer::{Claim, Consumer};
-use crate::protocol::{Delivery, Entry, Item, OffsetReset, Queue, Role};
+use crate::protocol::{Delivery, Entry, OffsetReset, Queue, Role};
 use crate::scene::{facts, roles};
 
 fn members<'a>(shown: &Shown<'a>) -> impl Iterator<Item = (NodeId, Option<&'a Consumer>)> {
@@ -32,21 +32,23 @@ pub(super) fn readers(shown: &Shown<'_>) -> Vec<Address> {
 }
 
 /// The committed record at an offset that the group has passed, and how often it was processed.
-fn processed(shown: &Shown<'_>, offset: u64) -> Option<(Item, u8)> {
+fn processed(shown: &Shown<'_>, offset: u64) -> Option<(Entry, u8)> {
     let (ledger, deliveries) = shown.cluster.monitor().partitions.get(usize::from(shown.number))?;
-    Some((ledger.committed.get(offset)?.item, *deliveries.counts.get(offset)?))
+    Some((*ledger.committed.get(offset)?, *deliveries.counts.get(offset)?))
 }
 
 /// What the group has processed, aligned with the logs.
 pub(super) fn lane(shown: &Shown<'_>) -> Lane {
     let lang = shown.lang;
     let tile = |offset| {
-        let (item, count) = processed(shown, offset)?;
+        let (Entry { item, epoch }, count) = processed(shown, offset)?;
         let hint = say!(lang, "{item}, times processed: {count}", "{item}，处理次数：{count}");
         let tile = match count {
             0 => Tile::new(item.to_string(), Fill::Outlined, Tone::Bad),
-            1 => Tile::new(item.to_string(), Fill::Solid, Tone::Good),
-            _ => Tile::new(Label::or(format!("{item} ×{count}"), item.to_string()), Fill::Solid, Tone::Bad),
+            1 => Tile::new(item.to_string(), Fill::Filled, Tone::Era(epoch.into())),
+            _ => {
+                Tile::new(Label::or(format!("{item} ×{count}"), item.to_string()), Fill::Outlined, Tone::Bad)
+            }
         };
         Some(tile.hint(hint))
     };
@@ -79,7 +81,8 @@ fn verdict(shown: &Shown<'_>) -> Note {
             Tone::Bad,
         );
     }
-    if let Some(items) = listed(records().filter(|(_, count)| *count == 0).map(|(item, _)| item), lang) {
+    if let Some(items) = listed(records().filter(|(_, count)| *count == 0).map(|(entry, _)| entry.item), lang)
+    {
         let options = shown.options;
         let has_other_cause =
             options.auto_offset_reset == Some(OffsetReset::Latest) || monitor.anomalies().lost > 0;
@@ -94,7 +97,8 @@ fn verdict(shown: &Shown<'_>) -> Note {
         };
         return note(text, say!(lang, "{items} skipped", "{items} 被跳过"), Tone::Bad);
     }
-    if let Some(items) = listed(records().filter(|(_, count)| *count > 1).map(|(item, _)| item), lang) {
+    if let Some(items) = listed(records().filter(|(_, count)| *count > 1).map(|(entry, _)| entry.item), lang)
+    {
         return note(
             say!(lang, "{items} processed more than once", "{items} 被重复处理"),
             say!(lang, "{items} repeated", "{items} 重复处理"),
