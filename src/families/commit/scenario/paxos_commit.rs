@@ -91,8 +91,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "Each participant sends its vote to two of the three acceptors. Once all three votes are chosen, n1 announces the commit: 12 messages and 5 forced writes.",
-                        "每个参与者把投票发给三个接受者中的两个。三张票都被选定后，n1 宣布提交：共 12 条消息、5 次强制写。"
+                        "Each participant sends its vote to two of the three acceptors. Once all three votes are chosen, acceptor 1 announces the commit: 12 messages and 5 forced writes.",
+                        "每个参与者把投票发给三个接受者中的两个。三张票都被选定后，接受者 1 宣布提交：共 12 条消息、5 次强制写。"
                     )
                 },
                 || paying(1, Vec::new()),
@@ -103,8 +103,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "n1 crashes while every participant is in doubt. n5 takes over, finds the votes at the acceptors, and commits while n1 is still down.",
-                        "所有参与者都存疑时，n1 崩溃。n5 接管，从接受者处找到投票，在 n1 仍然宕机时完成提交。"
+                        "Acceptor 1 crashes while every participant is in doubt. Acceptor 2 takes over, finds the votes at the acceptors, and commits while acceptor 1 is still down.",
+                        "所有参与者都存疑时，接受者 1 崩溃。接受者 2 接管，从接受者处找到投票，在接受者 1 仍然宕机时完成提交。"
                     )
                 },
                 || paying(1, vec![crash(VOTED_US, 0, Unsynced::Lost), restart(1_500_000, 0)]),
@@ -151,8 +151,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "Alice cannot pay 1,000, so n2 votes Aborted. One instance that chooses Aborted aborts the transaction.",
-                        "Alice 付不起 1000，因此 n2 投 Aborted。只要有一个实例选定 Aborted，事务就中止。"
+                        "Alice cannot pay 1,000, so bank A votes Aborted. One instance that chooses Aborted aborts the transaction.",
+                        "Alice 付不起 1000，因此银行 A 投 Aborted。只要有一个实例选定 Aborted，事务就中止。"
                     )
                 },
                 || cluster(1, vec![ask(FIRST_US, transfer(1_000, "alice", "bob"))]),
@@ -163,8 +163,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "n3 never votes. n1 times out, starts a ballot, finds no vote in n3's instance, and proposes Aborted there.",
-                        "n3 始终没有投票。n1 超时后发起新一轮提案，发现 n3 的实例中没有投票，于是在该实例中提议 Aborted。"
+                        "Bank B never votes. Acceptor 1 times out, starts a ballot, finds no vote in bank B's instance, and proposes Aborted there.",
+                        "银行 B 始终没有投票。接受者 1 超时后发起新一轮提案，发现银行 B 的实例中没有投票，于是在该实例中提议 Aborted。"
                     )
                 },
                 || paying(1, vec![crash(43_000, 2, Unsynced::Lost)]),
@@ -175,8 +175,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "n5 is down, so the votes reach only n1. When n1 resends Prepare, the participants send their votes to all acceptors, and n6 completes the majority.",
-                        "n5 宕机，投票只到达 n1。n1 重发 Prepare 后，参与者把投票发给所有接受者，由 n6 凑成多数派。"
+                        "Acceptor 2 is down, so the votes reach only acceptor 1. When acceptor 1 resends Prepare, the participants send their votes to all acceptors, and acceptor 3 completes the majority.",
+                        "接受者 2 宕机，投票只到达接受者 1。接受者 1 重发 Prepare 后，参与者把投票发给所有接受者，由接受者 3 凑成多数派。"
                     )
                 },
                 || paying(1, vec![crash(10_000, 4, Unsynced::Lost)]),
@@ -187,8 +187,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "n1 and n5 accept the votes and crash. n6 has no majority, so the participants wait until n5 restarts with the votes on its disk.",
-                        "n1 和 n5 接受投票后崩溃。n6 凑不齐多数派，参与者只能等到 n5 带着磁盘上的投票重启。"
+                        "Acceptor 1 and acceptor 2 accept the votes and crash. Acceptor 3 has no majority, so the participants wait until acceptor 2 restarts with the votes on its disk.",
+                        "接受者 1 和接受者 2 接受投票后崩溃。接受者 3 凑不齐多数派，参与者只能等到接受者 2 带着磁盘上的投票重启。"
                     )
                 },
                 || {
@@ -208,8 +208,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "n1 is partitioned off, times out and tells the client that the transaction aborted, as a 2PC coordinator may. n5 then takes over and commits it.",
-                        "n1 被分区隔离，超时后像 2PC 协调者那样告诉客户端事务已中止。随后 n5 接管并提交了该事务。"
+                        "Acceptor 1 is partitioned off, times out and tells the client that the transaction aborted, as a 2PC coordinator may. Acceptor 2 then takes over and commits it.",
+                        "接受者 1 被分区隔离，超时后像 2PC 协调者那样告诉客户端事务已中止。随后接受者 2 接管并提交了该事务。"
                     )
                 },
                 || {
@@ -224,8 +224,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "n1 is partitioned off and starts a ballot that cannot win a majority. n5 commits. After the network heals, n1 reaches the same outcome.",
-                        "n1 被分区隔离，它发起的提案得不到多数派。n5 完成提交。网络恢复后，n1 得出相同的结果。"
+                        "Acceptor 1 is partitioned off and starts a ballot that cannot win a majority. Acceptor 2 commits. After the network heals, acceptor 1 reaches the same outcome.",
+                        "接受者 1 被分区隔离，它发起的提案得不到多数派。接受者 2 完成提交。网络恢复后，接受者 1 得出相同的结果。"
                     )
                 },
                 isolated_leader,
@@ -236,8 +236,8 @@ impl Presets for PaxosCommit {
                 |l| {
                     word!(
                         l,
-                        "Two clients keep sending transactions, and the acceptors n4 and n5 also hold accounts. The acceptors discard a transaction once all its participants have finished it.",
-                        "两个客户端持续发送事务，接受者 n4 和 n5 上也有账户。所有参与者都完成某个事务后，接受者就丢弃它。"
+                        "Two clients keep sending transactions, and acceptors 2 and 3 also hold accounts. The acceptors discard a transaction once all its participants have finished it.",
+                        "两个客户端持续发送事务，接受者 2 和 3 上也有账户。所有参与者都完成某个事务后，接受者就丢弃它。"
                     )
                 },
                 || {

@@ -123,8 +123,8 @@ fn committable() -> Setup {
 fn half_told_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "The coordinator crashes after sending pre-commit to n2 only. n2 takes over and sends pre-commit to n3 and n4 before it commits.",
-        "协调者只向 n2 发出预提交就崩溃了。n2 接管后先向 n3 和 n4 发送预提交，然后才提交。"
+        "The coordinator crashes after sending pre-commit to bank A only. Bank A takes over and sends pre-commit to bank B and bank C before it commits.",
+        "协调者只向银行 A 发出预提交就崩溃了。银行 A 接管后先向银行 B 和银行 C 发送预提交，然后才提交。"
     )
 }
 
@@ -137,8 +137,8 @@ fn half_told() -> Setup {
 fn half_told_and_gone_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "Only n2 receives pre-commit, and then it crashes too. n3 and n4 are uncertain, so they abort. After recovering, n2 adopts their decision.",
-        "只有 n2 收到预提交，随后它也崩溃了。n3 和 n4 都不确定，于是中止。n2 恢复后采用它们的决定。"
+        "Only bank A receives pre-commit, and then it crashes too. Bank B and bank C are uncertain, so they abort. After recovering, bank A adopts their decision.",
+        "只有银行 A 收到预提交，随后它也崩溃了。银行 B 和银行 C 都不确定，于是中止。银行 A 恢复后采用它们的决定。"
     )
 }
 

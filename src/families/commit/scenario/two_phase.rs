@@ -140,8 +140,8 @@ fn commit() -> Setup {
 fn no_vote_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "Alice has 100 and tries to transfer 130. Her node votes no, so Bob's node rolls back his credit.",
-        "Alice 只有 100，却要转出 130。她所在的节点投反对票，Bob 的入账随之回滚。"
+        "Alice has 100 and tries to transfer 130. Her bank votes no, so Bob's bank rolls back his credit.",
+        "Alice 只有 100，却要转出 130。她所在的银行投反对票，Bob 的入账随之回滚。"
     )
 }
 
@@ -152,8 +152,8 @@ fn no_vote() -> Setup {
 fn vote_timeout_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "Bob's node crashes before it votes. The coordinator times out waiting for the vote and aborts.",
-        "Bob 所在的节点在投票前崩溃。协调者等待投票超时，中止事务。"
+        "Bob's bank crashes before it votes. The coordinator times out waiting for the vote and aborts.",
+        "Bob 所在的银行在投票前崩溃。协调者等待投票超时，中止事务。"
     )
 }
 
@@ -224,8 +224,8 @@ fn everyone_in_doubt() -> Setup {
 fn cooperation_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "Only n2 receives the decision before the coordinator crashes. The other participants run the termination protocol and learn it from n2.",
-        "协调者崩溃前只有 n2 收到决定。其他参与者执行终止协议，从 n2 得知结果。"
+        "Only bank A receives the decision before the coordinator crashes. The other participants run the termination protocol and learn it from bank A.",
+        "协调者崩溃前只有银行 A 收到决定。其他参与者执行终止协议，从银行 A 得知结果。"
     )
 }
 
@@ -255,8 +255,8 @@ fn one_of_each(presumption: Presumption) -> Setup {
 fn abort_waits_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "n3 is in doubt and asks n4, which has not voted because its disk is slow. n4 aborts, but crashes before the abort is durable and has told no other node. It recovers as prepared, votes yes, and all commit.",
-        "存疑的 n3 询问 n4，而 n4 因磁盘缓慢尚未投票。n4 中止事务，但在中止记录持久化前崩溃，没有通知任何节点。它恢复为已准备状态并投赞成票，最终全部提交。"
+        "Bank B is in doubt and asks bank C, which has not voted because its disk is slow. Bank C aborts, but crashes before the abort is durable and has told no other node. It recovers as prepared, votes yes, and all commit.",
+        "存疑的银行 B 询问银行 C，而银行 C 因磁盘缓慢尚未投票。银行 C 中止事务，但在中止记录持久化前崩溃，没有通知任何节点。它恢复为已准备状态并投赞成票，最终全部提交。"
     )
 }
 
@@ -267,8 +267,8 @@ fn abort_waits() -> Setup {
 fn abort_told_early_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "Broken on purpose: n4 announces its abort before the record is durable, then loses the record in a crash. n2 and n3 abort, while n1 and n4 commit.",
-        "故意违反规则：n4 在中止记录持久化之前就宣布中止，随后崩溃并丢失该记录。结果 n2 和 n3 中止，n1 和 n4 却提交了。"
+        "Broken on purpose: bank C announces its abort before the record is durable, then loses the record in a crash. Bank A and bank B abort, while the coordinator and bank C commit.",
+        "故意违反规则：银行 C 在中止记录持久化之前就宣布中止，随后崩溃并丢失该记录。结果银行 A 和银行 B 中止，协调者和银行 C 却提交了。"
     )
 }
 
@@ -333,8 +333,8 @@ fn presumed_commit() -> Setup {
 fn read_only_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "The transaction only reads Carol's account. Her node votes read-only, logs nothing and skips the second phase.",
-        "事务只读取 Carol 的账户。她所在的节点投只读票，不写日志，也不参与第二阶段。"
+        "The transaction only reads Carol's account. Her bank votes read-only, logs nothing and skips the second phase.",
+        "事务只读取 Carol 的账户。她所在的银行投只读票，不写日志，也不参与第二阶段。"
     )
 }
 

@@ -1,16 +1,32 @@
-//! Why a transaction was aborted or refused, in words.
+//! Votes, outcomes and their causes, in words.
 
 use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
+use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
 use crate::protocol::transaction::VALUE_MAX;
-use crate::protocol::{AbortCause, GaveUp, NoVote, Outcome, ProcessState, Refusal};
+use crate::protocol::{AbortCause, GaveUp, NoVote, Outcome, ProcessState, Refusal, Vote};
 
 pub(super) fn outcome_text(outcome: Outcome, lang: Lang) -> &'static str {
     match outcome {
         Outcome::Commit => word!(lang, "commit", "提交"),
         Outcome::Abort => word!(lang, "abort", "中止"),
+    }
+}
+
+pub(super) fn ended_text(outcome: Outcome, lang: Lang) -> &'static str {
+    match outcome {
+        Outcome::Commit => word!(lang, "committed", "已提交"),
+        Outcome::Abort => word!(lang, "aborted", "已中止"),
+    }
+}
+
+pub(super) fn vote_text(vote: Vote, lang: Lang) -> &'static str {
+    match vote {
+        Vote::Yes => word!(lang, "yes", "赞成"),
+        Vote::No(_) => word!(lang, "no", "反对"),
+        Vote::ReadOnly => word!(lang, "read-only", "只读"),
     }
 }
 
@@ -36,13 +52,16 @@ pub(super) fn gave_up_text(why: GaveUp, lang: Lang) -> &'static str {
     }
 }
 
-pub(super) fn abort_text(cause: AbortCause, lang: Lang) -> String {
+pub(super) fn abort_text(cause: AbortCause, names: &dyn Names) -> String {
+    let lang = names.lang();
     match cause {
         AbortCause::VotedNo { site, why } => {
+            let site = names.of(site);
             let why = no_vote_text(why, lang);
             say!(lang, "{site} voted no because {why}", "{site} 投了反对票，因为{why}")
         }
         AbortCause::GaveUp { site, why } => {
+            let site = names.of(site);
             let why = gave_up_text(why, lang);
             say!(lang, "{site} aborted because {why}", "{site} 已中止，因为{why}")
         }
@@ -58,6 +77,7 @@ pub(super) fn abort_text(cause: AbortCause, lang: Lang) -> String {
                 .to_owned()
         }
         AbortCause::SiteRestarted { site } => {
+            let site = names.of(site);
             say!(lang, "{site} restarted during execution", "{site} 在执行期间重启")
         }
         AbortCause::CoordinatorCrashed => {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use lamplight_protocol::NodeId;
 use lamplight_scene::Lang;
 use lamplight_scene::model::Prompt;
+use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
 use crate::protocol::{Answer, Command, Operation, Place, Reading};
@@ -82,14 +83,15 @@ pub(super) fn prompts(lang: Lang) -> Vec<Prompt> {
 }
 
 /// An answer in short.
-pub(super) fn answer_text(answer: &Answer, lang: Lang) -> String {
+pub(super) fn answer_text(answer: &Answer, names: &dyn Names) -> String {
+    let lang = names.lang();
     match answer {
         Answer::Committed { transaction, readings } => {
             let list = readings_text(readings, lang);
             say!(lang, "{transaction} committed: {list}", "{transaction} 已提交：{list}")
         }
         Answer::Aborted { transaction, why } => {
-            let why = super::causes::abort_text(*why, lang);
+            let why = super::causes::abort_text(*why, names);
             say!(lang, "{transaction} aborted: {why}", "{transaction} 已中止：{why}")
         }
         Answer::Refused { why } => {
@@ -97,7 +99,8 @@ pub(super) fn answer_text(answer: &Answer, lang: Lang) -> String {
             say!(lang, "rejected: {why}", "被拒绝：{why}")
         }
         Answer::Redirected { to } => {
-            say!(lang, "not the coordinator; try {to}", "不是协调者，请改发给 {to}")
+            let to = names.of(*to);
+            say!(lang, "redirected to {to}", "请改发给 {to}")
         }
         Answer::NotReady => word!(lang, "not ready; try again", "尚未就绪；请重试").to_owned(),
     }

@@ -4,6 +4,7 @@ use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
 use lamplight_scene::{say, word};
 
+use super::causes::ended_text;
 use super::view::View;
 use crate::protocol::{Duty, Outcome, Phase, Site, TransactionId};
 
@@ -179,10 +180,7 @@ fn open_text(t: TransactionId, phase: Phase, figures: [usize; 4], lang: Lang) ->
             "{t} 即将中止，协调者正在写入中止记录。"
         ),
         Phase::Completing(outcome) => {
-            let outcome = match outcome {
-                Outcome::Commit => word!(lang, "committed", "已提交"),
-                Outcome::Abort => word!(lang, "aborted", "已中止"),
-            };
+            let outcome = ended_text(outcome, lang);
             say!(
                 lang,
                 "{t} {outcome}. Acknowledgments pending: {awaited}.",

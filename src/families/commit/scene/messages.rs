@@ -36,8 +36,7 @@ pub(super) fn face(kind: u8) -> Face {
 
 fn vote_text(vote: Vote, lang: Lang) -> String {
     match vote {
-        Vote::Yes => word!(lang, "yes", "赞成").to_owned(),
-        Vote::ReadOnly => word!(lang, "read-only", "只读").to_owned(),
+        Vote::Yes | Vote::ReadOnly => causes::vote_text(vote, lang).to_owned(),
         Vote::No(why) => {
             let why = causes::no_vote_text(why, lang);
             say!(lang, "no, {why}", "反对，{why}")
@@ -102,8 +101,16 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
 /// The key field of a message.
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match message {
-        Message::Vote { vote: Vote::No(_), .. } => say!(lang, "no", "反对"),
-        Message::Vote { vote, .. } => vote_text(*vote, lang),
+        Message::Vote { vote, .. } => causes::vote_text(*vote, lang).to_owned(),
+        Message::Waiting { transaction, .. } => {
+            say!(lang, "{transaction} needs a lock", "{transaction} 等待锁")
+        }
+        Message::Prepare { transaction, .. } => {
+            say!(lang, "vote on {transaction}", "请对 {transaction} 投票")
+        }
+        Message::Inquire { transaction } => say!(lang, "outcome of {transaction}?", "{transaction} 的结果？"),
+        Message::PreCommit { .. } => say!(lang, "all voted yes", "全票赞成"),
+        Message::Elect { .. } => say!(lang, "as backup", "为备份协调者"),
         Message::Decision { outcome, .. } => causes::outcome_text(*outcome, lang).to_owned(),
         Message::State { state, .. } => causes::state_text(*state, lang).to_owned(),
         _ => message.transaction().to_string(),

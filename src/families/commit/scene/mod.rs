@@ -14,6 +14,7 @@ mod picture;
 mod properties;
 mod reasons;
 mod records;
+mod roles;
 mod tables;
 mod trace;
 mod view;
@@ -26,6 +27,7 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Outline, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
@@ -36,6 +38,7 @@ use serde_json::Value;
 use self::facts::FactsOf;
 use self::headline::Headline;
 pub use self::paxos_commit::PaxosCommitHeadline;
+use self::roles::{ByRole, InSentence};
 use self::view::{View, views};
 use crate::protocol::{
     Answer, BranchState, COORDINATOR, Command, Coordination, Duty, Message, Node, OperatorRequest,
@@ -69,8 +72,7 @@ fn phase_text(book: &Coordination, lang: Lang) -> String {
         Phase::PreCommitting => word!(lang, "pre-commit", "预提交").to_owned(),
         Phase::Deciding(Outcome::Commit) => word!(lang, "committing", "提交中").to_owned(),
         Phase::Deciding(Outcome::Abort) => word!(lang, "aborting", "中止中").to_owned(),
-        Phase::Completing(Outcome::Commit) => word!(lang, "committed", "已提交").to_owned(),
-        Phase::Completing(Outcome::Abort) => word!(lang, "aborted", "已中止").to_owned(),
+        Phase::Completing(outcome) => causes::ended_text(outcome, lang).to_owned(),
         Phase::Asking => word!(lang, "inquiring", "询问中").to_owned(),
     }
 }
@@ -120,8 +122,7 @@ fn participant(node: View<'_>, lang: Lang) -> (String, String, Tone) {
         return (role.to_owned(), t.to_string(), tone);
     }
     let (role, figure) = match node.last_ended() {
-        Some((t, Some(Outcome::Commit))) => (word!(lang, "committed", "已提交"), t.to_string()),
-        Some((t, Some(Outcome::Abort))) => (word!(lang, "aborted", "已中止"), t.to_string()),
+        Some((t, Some(outcome))) => (causes::ended_text(outcome, lang), t.to_string()),
         Some((t, None)) => (word!(lang, "read-only", "只读"), t.to_string()),
         None => (word!(lang, "participant", "参与者"), String::new()),
     };
@@ -189,11 +190,7 @@ fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
         let votes: Vec<String> = book
             .votes
             .iter()
-            .map(|(site, vote)| match vote {
-                Vote::Yes => say!(lang, "{site} yes", "{site} 赞成"),
-                Vote::No(_) => say!(lang, "{site} no", "{site} 反对"),
-                Vote::ReadOnly => say!(lang, "{site} read-only", "{site} 只读"),
-            })
+            .map(|(site, vote)| format!("{} {}", roles::name(*site, lang), causes::vote_text(*vote, lang)))
             .collect();
         fields.push(Field::new(format!("phase {t}"), t.to_string(), phase_text(book, lang)));
         if !votes.is_empty() {
@@ -207,7 +204,7 @@ fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
             fields.push(Field::new(
                 format!("cause {t}"),
                 say!(lang, "{t} abort reason", "{t} 的中止原因"),
-                causes::abort_text(cause, lang),
+                causes::abort_text(cause, &ByRole(lang)),
             ));
         }
     }
@@ -218,6 +215,7 @@ fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
             field.value += &format!(" {holder}");
             continue;
         }
+        let site = roles::name(site, lang);
         let name = say!(lang, "{waiter} waits at {site}", "{waiter} 在 {site} 等待");
         fields.push(Field::new(key, name, holder.to_string()).hint(word!(
             lang,
@@ -326,6 +324,10 @@ impl<V: Staged> Portray for Node<V> {
         option_labels::label(field, lang)
     }
 
+    fn role_name(node: NodeId, _: &Self::Options, lang: Lang) -> Option<String> {
+        Some(roles::name(node, lang))
+    }
+
     fn face(kind: u8) -> Face {
         messages::face(kind)
     }
@@ -411,7 +413,11 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, &InSentence(names))
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -457,7 +463,11 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
-        commands::answer_text(answer, lang)
+        Self::named_answer(answer, &lang)
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        commands::answer_text(answer, &InSentence(names))
     }
 
     fn operation_text(operation: &OperatorRequest) -> String {
@@ -497,7 +507,11 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String) {
-        violations::text(violation, lang)
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
+        violations::text(violation, &InSentence(names))
     }
 
     fn trace_state(&self, before: Option<&Self>) -> Value {

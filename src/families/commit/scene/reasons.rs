@@ -1,9 +1,9 @@
 //! The reasons of atomic commit in sentences: what a node did, and the rule that made it do so.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
-use lamplight_scene::{say, word};
+use lamplight_scene::names::Names;
+use lamplight_scene::say;
 
 use super::causes::{abort_text, gave_up_text, no_vote_text, outcome_text, refusal_text, state_text};
 use crate::protocol::{COORDINATOR, Outcome, Reason};
@@ -86,10 +86,11 @@ pub(super) fn weight(why: &Reason) -> u8 {
     }
 }
 
-/// A reason as a sentence about `node`.
+/// A reason as a sentence about the node `id`.
 #[expect(clippy::too_many_lines, reason = "one sentence for each rule, side by side")]
-pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
+pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
     use Reason as R;
+    let (lang, node) = (names.lang(), names.of(id));
     let t = why.transaction().unwrap_or_default();
     match *why {
         R::Starts { incarnation } => say!(
@@ -159,11 +160,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
                 "{node} 写入检查点，丢弃 {dropped} 条日志记录。"
             )
         }
-        R::NotCoordinator { coordinator } => say!(
-            lang,
-            "{node} is a participant and redirects the client to the coordinator, {coordinator}.",
-            "{node} 是参与者，把客户端重定向到协调者 {coordinator}。"
-        ),
+        R::NotCoordinator { coordinator } => {
+            let coordinator = names.of(coordinator);
+            say!(
+                lang,
+                "{node} is a participant and redirects the client to {coordinator}.",
+                "{node} 是参与者，把客户端重定向到 {coordinator}。"
+            )
+        }
         R::NotReady => say!(lang, "{node} is not ready for requests.", "{node} 尚未准备好接受请求。"),
         R::RefusesCommand { why } => {
             let why = refusal_text(why, lang);
@@ -235,7 +239,7 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} 检测到死锁：等待图中有 {length} 个事务成环。它中止其中最晚开始的 {t}。"
         ),
         R::GivesWorkUp { cause, .. } => {
-            let cause = abort_text(cause, lang);
+            let cause = abort_text(cause, names);
             say!(
                 lang,
                 "{node} aborts {t} before voting begins: {cause}.",
@@ -255,11 +259,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
                 "{node} 尚未对 {t} 投票，因此单方面中止：{why}。"
             )
         }
-        R::AbortsUnvotedWhenAsked { by, .. } => say!(
-            lang,
-            "{by} is in doubt about {t}. {node} has not voted, so it aborts and can tell {by} the outcome.",
-            "{by} 对 {t} 存疑。{node} 尚未投票，因此直接中止，从而可以把结果告知 {by}。"
-        ),
+        R::AbortsUnvotedWhenAsked { by, .. } => {
+            let by = names.of(by);
+            say!(
+                lang,
+                "{by} is in doubt about {t} and asks {node}, which has not voted. So {node} aborts, and can tell {by} the outcome.",
+                "{by} 对 {t} 存疑。{node} 尚未投票，因此直接中止，从而可以把结果告知 {by}。"
+            )
+        }
         R::RefusesLateWork { .. } => say!(
             lang,
             "{node} does not execute the operations of {t}, which has already ended.",
@@ -351,7 +358,7 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "所有参与者都投了只读票，{node} 无需第二阶段即完成 {t}。"
         ),
         R::DecidesAbort { cause, .. } => {
-            let cause = abort_text(cause, lang);
+            let cause = abort_text(cause, names);
             say!(lang, "{node} decides to abort {t}: {cause}.", "{node} 决定中止 {t}：{cause}。")
         }
         R::DecidesAlone { outcome: Outcome::Commit, .. } => say!(
@@ -377,7 +384,8 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             )
         }
         // The coordinator keeps no accounts.
-        R::LearnsDecision { outcome, from, .. } if node == COORDINATOR => {
+        R::LearnsDecision { outcome, from, .. } if id == COORDINATOR => {
+            let from = names.of(from);
             let outcome = outcome_text(outcome, lang);
             say!(
                 lang,
@@ -385,16 +393,22 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
                 "{node} 从 {from} 得知 {t} 的决定：{outcome}。"
             )
         }
-        R::LearnsDecision { outcome: Outcome::Commit, from, .. } => say!(
-            lang,
-            "{node} learns from {from} that {t} committed. It keeps the changes and releases its locks.",
-            "{node} 从 {from} 得知 {t} 已提交，于是保留修改并释放锁。"
-        ),
-        R::LearnsDecision { outcome: Outcome::Abort, from, .. } => say!(
-            lang,
-            "{node} learns from {from} that {t} aborted. It rolls back the changes and releases its locks.",
-            "{node} 从 {from} 得知 {t} 已中止，于是回滚修改并释放锁。"
-        ),
+        R::LearnsDecision { outcome: Outcome::Commit, from, .. } => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{node} learns from {from} that {t} committed. It keeps the changes and releases its locks.",
+                "{node} 从 {from} 得知 {t} 已提交，于是保留修改并释放锁。"
+            )
+        }
+        R::LearnsDecision { outcome: Outcome::Abort, from, .. } => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{node} learns from {from} that {t} aborted. It rolls back the changes and releases its locks.",
+                "{node} 从 {from} 得知 {t} 已中止，于是回滚修改并释放锁。"
+            )
+        }
         R::Acknowledges { .. } => say!(
             lang,
             "{node} acknowledges the decision on {t} once its log is durable.",
@@ -414,6 +428,7 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             )
         }
         R::Contradiction { own, told, by, .. } => {
+            let by = names.of(by);
             let (own, told) = (outcome_text(own, lang), outcome_text(told, lang));
             say!(
                 lang,
@@ -488,16 +503,23 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
                 "{silent} 个参与者超时未确认，{node} 将其视为崩溃，提交 {t}。"
             )
         }
-        R::Elects { candidate, silent, .. } if candidate == node => say!(
-            lang,
-            "{node} suspects that {silent} has crashed. As the lowest-numbered remaining participant, it runs the termination protocol for {t}.",
-            "{node} 怀疑 {silent} 已崩溃。它是剩余参与者中编号最小的，因此由它执行 {t} 的终止协议。"
-        ),
-        R::Elects { candidate, silent, .. } => say!(
-            lang,
-            "{node} suspects that {silent} has crashed and elects {candidate}, the lowest-numbered remaining participant, to terminate {t}.",
-            "{node} 怀疑 {silent} 已崩溃，推选剩余参与者中编号最小的 {candidate} 执行 {t} 的终止协议。"
-        ),
+        R::Elects { candidate, silent, .. } if candidate == id => {
+            let silent = names.of(silent);
+            say!(
+                lang,
+                "{node} suspects that {silent} has crashed. As the first of the remaining participants, it runs the termination protocol for {t}.",
+                "{node} 怀疑 {silent} 已崩溃。它是剩余参与者中排在最前的，因此由它执行 {t} 的终止协议。"
+            )
+        }
+        R::Elects { candidate, silent, .. } => {
+            let candidate = names.of(candidate);
+            let silent = names.of(silent);
+            say!(
+                lang,
+                "{node} suspects that {silent} has crashed and elects {candidate}, the first of the remaining participants, to terminate {t}.",
+                "{node} 怀疑 {silent} 已崩溃，推选剩余参与者中排在最前的 {candidate} 执行 {t} 的终止协议。"
+            )
+        }
         R::TakesOver { .. } => say!(
             lang,
             "{node} becomes the backup coordinator for {t} and asks the other participants for their states.",
@@ -538,30 +560,18 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
                 "{t} 的 {up} 个正常运行的参与者中有 {committable} 个可提交，因此 {node} 先向其余参与者发送预提交，再提交。"
             )
         }
-        R::IgnoresFormerLeader { from, .. } => say!(
-            lang,
-            "{node} ignores {from}, which it no longer accepts as the coordinator of {t}.",
-            "{node} 忽略 {from} 的消息：它已不再把 {from} 视为 {t} 的协调者。"
-        ),
+        R::IgnoresFormerLeader { from, .. } => {
+            let from = names.of(from);
+            say!(
+                lang,
+                "{node} ignores {from}, which it no longer allows to decide {t}.",
+                "{node} 忽略 {from} 的消息：它已不再接受由对方决定 {t}。"
+            )
+        }
         R::TotalFailure { processes, .. } => say!(
             lang,
             "{node} aborts {t} after a total failure: all {processes} nodes have recovered, and none logged a decision.",
             "{node} 中止 {t}：{processes} 个节点全部崩溃后均已恢复，且日志中都没有决定。"
         ),
     }
-}
-
-/// The name of an invariant, as it is printed.
-pub(super) fn invariant_text(name: &'static str, lang: Lang) -> String {
-    match name {
-        "AC1" => word!(lang, "All decide alike (AC1)", "决定一致（AC1）"),
-        "AC2" => word!(lang, "What is decided stays decided (AC2)", "决定不可撤销（AC2）"),
-        "AC3" => word!(lang, "Commit only if all vote yes (AC3)", "全体赞成才提交（AC3）"),
-        "isolation" => word!(lang, "Isolation", "隔离性"),
-        "durability" => word!(lang, "Durability", "持久性"),
-        "one outcome" => word!(lang, "One outcome for one request", "请求结果唯一"),
-        "locks held in doubt" => word!(lang, "Locks held in doubt", "存疑期间持有锁"),
-        name => name,
-    }
-    .to_owned()
 }

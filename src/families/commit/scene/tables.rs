@@ -7,10 +7,10 @@ use lamplight_scene::model::{Cell, Row, Table, Tone};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::records;
 use super::view::View;
+use super::{causes, records, roles};
 use crate::protocol::{
-    BranchState, COORDINATOR, Coordination, Ended, LockMode, Outcome, Phase, TransactionId, Vote, Write,
+    BranchState, COORDINATOR, Coordination, Ended, LockMode, Outcome, Phase, TransactionId, Write,
 };
 
 /// The most transactions that are shown: the latest ones.
@@ -41,8 +41,8 @@ pub(super) fn omit_recovery(tables: &mut [Table], crashed: NodeId) {
         };
         *cell = cell.take().filter(|cell| !is_new(cell)).map(|cell| Cell { settled: true, ..cell });
     }
-    // The counts are those of one process, and the first cell is the role.
-    for cell in writes.rows.get_mut(crashed.index()).into_iter().flat_map(|row| &mut row.cells).skip(1) {
+    // The counts are those of one process.
+    for cell in writes.rows.get_mut(crashed.index()).into_iter().flat_map(|row| &mut row.cells) {
         *cell = None;
     }
 }
@@ -73,7 +73,7 @@ pub(super) fn transactions(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
             "实心 = 已决定，空白 = 没有该事务的记录"
         )
         .to_owned(),
-        columns: (0..nodes.len()).map(|at| NodeId(at as u16).to_string()).collect(),
+        columns: (0..nodes.len()).map(|at| roles::name(NodeId(at as u16), lang)).collect(),
         rows: rows.collect(),
     }
 }
@@ -139,12 +139,7 @@ fn coordination(book: &Coordination, lang: Lang) -> Option<Cell> {
         Phase::Voting => {
             let votes = answers(book.votes.len());
             let hint = book.votes.iter().map(|(site, vote)| {
-                let vote = match vote {
-                    Vote::Yes => word!(lang, "yes", "赞成"),
-                    Vote::No(_) => word!(lang, "no", "反对"),
-                    Vote::ReadOnly => word!(lang, "read-only", "只读"),
-                };
-                format!("{site} {vote}")
+                format!("{} {}", roles::name(*site, lang), causes::vote_text(*vote, lang))
             });
             let hint = hint.collect::<Vec<_>>().join(", ");
             cell(say!(lang, "votes {votes}", "选票 {votes}"), Tone::Leader, false, hint)
@@ -240,7 +235,7 @@ pub(super) fn logs(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
         .map(NodeId)
         .zip(nodes)
         .map(|(id, node)| Row {
-            name: id.to_string(),
+            name: roles::name(id, lang),
             address: Some(Address::Node(id)),
             faint: node.is_none(),
             key: None,
@@ -285,22 +280,13 @@ pub(super) fn writes(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
             entries.filter(|entry| entry.write == write && entry.record.is_commit_protocol()).count()
         };
         let figure = |write: Write, tone: Tone| cell(count(write).to_string(), tone, true, "");
-        let role = if id == COORDINATOR {
-            word!(lang, "coordinator", "协调者")
-        } else {
-            word!(lang, "participant", "参与者")
-        };
         Row {
-            name: id.to_string(),
+            name: roles::name(id, lang),
             address: Some(Address::Node(id)),
             faint: node.is_none(),
             key: None,
             is_current: false,
-            cells: vec![
-                cell(role, Tone::Plain, false, ""),
-                figure(Write::Forced, Tone::Contender),
-                figure(Write::Lazy, Tone::Plain),
-            ],
+            cells: vec![figure(Write::Forced, Tone::Contender), figure(Write::Lazy, Tone::Plain)],
         }
     });
     Table {
@@ -312,7 +298,7 @@ pub(super) fn writes(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
             "自上次重启或检查点以来的提交协议记录；强制写需等待 fsync"
         )
         .to_owned(),
-        columns: ["", word!(lang, "forced", "强制"), word!(lang, "non-forced", "非强制")]
+        columns: [word!(lang, "forced", "强制"), word!(lang, "non-forced", "非强制")]
             .map(str::to_owned)
             .into(),
         rows: rows.collect(),

@@ -1,24 +1,21 @@
 //! What contradicts what, where an invariant is violated.
 
 use lamplight_scene::Lang;
-use lamplight_scene::say;
+use lamplight_scene::names::Names;
+use lamplight_scene::{say, word};
 
 use super::causes::outcome_text;
-use crate::protocol::{CommitViolation, Outcome};
-
-fn opposite(outcome: Outcome) -> Outcome {
-    match outcome {
-        Outcome::Commit => Outcome::Abort,
-        Outcome::Abort => Outcome::Commit,
-    }
-}
+use crate::protocol::CommitViolation;
 
 /// The invariant's name, and the two facts that contradict each other.
-pub(super) fn text(violation: &CommitViolation, lang: Lang) -> (String, String) {
+pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, String) {
     use CommitViolation as V;
+    let lang = names.lang();
     let facts = match violation {
         V::SplitDecision { transaction: t, first, decided, second } => {
-            let other = outcome_text(opposite(*decided), lang);
+            let first = names.of(*first);
+            let second = names.of(*second);
+            let other = outcome_text(decided.opposite(), lang);
             let decided = outcome_text(*decided, lang);
             say!(
                 lang,
@@ -27,6 +24,7 @@ pub(super) fn text(violation: &CommitViolation, lang: Lang) -> (String, String) 
             )
         }
         V::ReversedDecision { transaction: t, node, decided } => {
+            let node = names.of(*node);
             let decided = outcome_text(*decided, lang);
             say!(
                 lang,
@@ -34,16 +32,24 @@ pub(super) fn text(violation: &CommitViolation, lang: Lang) -> (String, String) 
                 "{node} 曾决定{decided} {t}，后来又推翻了该决定。"
             )
         }
-        V::CommittedWithoutVote { transaction: t, by, missing, voted_no: true } => say!(
-            lang,
-            "{by} decided to commit {t}, but {missing} voted no.",
-            "{by} 决定提交 {t}，而 {missing} 投了反对票。"
-        ),
-        V::CommittedWithoutVote { transaction: t, by, missing, voted_no: false } => say!(
-            lang,
-            "{by} decided to commit {t}, but {missing} has not voted.",
-            "{by} 决定提交 {t}，而 {missing} 尚未投票。"
-        ),
+        V::CommittedWithoutVote { transaction: t, by, missing, voted_no: true } => {
+            let by = names.of(*by);
+            let missing = names.of(*missing);
+            say!(
+                lang,
+                "{by} decided to commit {t}, but {missing} voted no.",
+                "{by} 决定提交 {t}，而 {missing} 投了反对票。"
+            )
+        }
+        V::CommittedWithoutVote { transaction: t, by, missing, voted_no: false } => {
+            let by = names.of(*by);
+            let missing = names.of(*missing);
+            say!(
+                lang,
+                "{by} decided to commit {t}, but {missing} has not voted.",
+                "{by} 决定提交 {t}，而 {missing} 尚未投票。"
+            )
+        }
         V::NotSerialisable { circle } => {
             let circle: Vec<String> = circle.iter().map(ToString::to_string).collect();
             let circle = circle.join(" → ");
@@ -53,12 +59,16 @@ pub(super) fn text(violation: &CommitViolation, lang: Lang) -> (String, String) 
                 "已提交的事务不可串行化：{circle} 构成依赖环。"
             )
         }
-        V::DirtyRead { reader, writer, site } => say!(
-            lang,
-            "{reader} committed after a dirty read at {site}: it read an uncommitted write by {writer}.",
-            "{reader} 已提交，但发生了脏读：它在 {site} 上读到了 {writer} 未提交的写入。"
-        ),
+        V::DirtyRead { reader, writer, site } => {
+            let site = names.of(*site);
+            say!(
+                lang,
+                "{reader} committed after a dirty read at {site}: it read an uncommitted write by {writer}.",
+                "{reader} 已提交，但发生了脏读：它在 {site} 上读到了 {writer} 未提交的写入。"
+            )
+        }
         V::LostDecision { transaction: t, node, decided } => {
+            let node = names.of(*node);
             let decided = outcome_text(*decided, lang);
             say!(
                 lang,
@@ -66,16 +76,22 @@ pub(super) fn text(violation: &CommitViolation, lang: Lang) -> (String, String) 
                 "{node} 曾宣布{decided} {t}，重启后却丢失了该决定。"
             )
         }
-        V::LostWrite { site, key, committed, found: Some(found) } => say!(
-            lang,
-            "{committed} committed the last write to {key} at {site}, but a restart restored the value written by {found}.",
-            "{site} 上的 {key} 最后由 {committed} 写入并提交，重启后却变成 {found} 写入的值。"
-        ),
-        V::LostWrite { site, key, committed, found: None } => say!(
-            lang,
-            "{committed} committed the last write to {key} at {site}, but a restart restored the opening balance.",
-            "{site} 上的 {key} 最后由 {committed} 写入并提交，重启后却变回初始余额。"
-        ),
+        V::LostWrite { site, key, committed, found: Some(found) } => {
+            let site = names.of(*site);
+            say!(
+                lang,
+                "{committed} committed the last write to {key} at {site}, but a restart restored the value written by {found}.",
+                "{site} 上的 {key} 最后由 {committed} 写入并提交，重启后却变成 {found} 写入的值。"
+            )
+        }
+        V::LostWrite { site, key, committed, found: None } => {
+            let site = names.of(*site);
+            say!(
+                lang,
+                "{committed} committed the last write to {key} at {site}, but a restart restored the opening balance.",
+                "{site} 上的 {key} 最后由 {committed} 写入并提交，重启后却变回初始余额。"
+            )
+        }
         V::TwoOutcomes { client, request, first, decided, second, outcome } => {
             let number = request.0;
             let (decided, outcome) = (outcome_text(*decided, lang), outcome_text(*outcome, lang));
@@ -85,11 +101,29 @@ pub(super) fn text(violation: &CommitViolation, lang: Lang) -> (String, String) 
                 "{client} 的请求 {number} 有两个结果：{first} {decided}，{second} {outcome}。"
             )
         }
-        V::LockReleasedInDoubt { transaction: t, site, held, left } => say!(
-            lang,
-            "{t} is still in doubt at {site}, but holds only {left} of the {held} locks it held when {site} voted.",
-            "{t} 在 {site} 上仍然存疑，投票时持有的 {held} 把锁却只剩 {left} 把。"
-        ),
+        V::LockReleasedInDoubt { transaction: t, site, held, left } => {
+            let site = names.of(*site);
+            say!(
+                lang,
+                "{t} is still in doubt at {site}, but holds only {left} of the {held} locks it held when {site} voted.",
+                "{t} 在 {site} 上仍然存疑，投票时持有的 {held} 把锁却只剩 {left} 把。"
+            )
+        }
     };
-    (super::reasons::invariant_text(violation.name(), lang), facts)
+    (invariant_text(violation.name(), lang), facts)
+}
+
+/// The name of an invariant, as it is printed.
+fn invariant_text(name: &'static str, lang: Lang) -> String {
+    match name {
+        "AC1" => word!(lang, "Atomicity", "原子性"),
+        "AC2" => word!(lang, "Decisions are final", "决定不可撤销"),
+        "AC3" => word!(lang, "Commit only if all vote yes", "全体赞成才提交"),
+        "isolation" => word!(lang, "Isolation", "隔离性"),
+        "durability" => word!(lang, "Durability", "持久性"),
+        "one outcome" => word!(lang, "One outcome for one request", "请求结果唯一"),
+        "locks held in doubt" => word!(lang, "Locks held in doubt", "存疑期间持有锁"),
+        name => name,
+    }
+    .to_owned()
 }

@@ -25,7 +25,7 @@ fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
 fn two_phase_commit_shows_why_it_blocks_or_aborts() {
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/everyone-in-doubt",
-        &["t1.1 is blocked", "t1.2 waits for t1.1"],
+        &["t1.1 is blocked", "t1.2 waits for t1.1", "unknown here"],
     );
     assert_states::<TwoPhaseCommit>("two-phase-commit/no-vote", &["t1.1 aborts", "No from bank A"]);
     assert_states::<TwoPhaseCommit>(
@@ -40,8 +40,10 @@ fn three_phase_commit_shows_what_each_side_of_a_partition_decides() {
         "three-phase-commit/partition",
         &[
             "atomicity violated",
-            "side decided to commit; the other side decided to abort",
-            "made bank B backup coordinator",
+            "Partition.",
+            "reached bank B in time, so it took over as backup coordinator and aborted",
+            "The coordinator took silence for a crash and committed",
+            "voted yes; no pre-commit",
         ],
     );
 }

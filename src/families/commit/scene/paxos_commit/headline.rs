@@ -6,6 +6,7 @@ use lamplight_sim::Cluster;
 
 use crate::protocol::paxos_commit::{Cost, PaxosCommit};
 use crate::protocol::{Duty, Outcome, TransactionId};
+use crate::scene::causes::ended_text;
 
 /// The state of the oldest transaction with an in-doubt participant, or else of the newest. `t` is that transaction.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -57,10 +58,7 @@ pub(super) fn of(cluster: &Cluster<PaxosCommit>) -> PaxosCommitHeadline {
 
 pub(super) fn text(headline: &PaxosCommitHeadline, lang: Lang) -> String {
     use PaxosCommitHeadline as H;
-    let ended = |t, outcome| match outcome {
-        Outcome::Commit => say!(lang, "{t} committed", "{t} 已提交"),
-        Outcome::Abort => say!(lang, "{t} aborted", "{t} 已中止"),
-    };
+    let ended = |t, outcome| format!("{t} {}", ended_text(outcome, lang));
     match *headline {
         H::Idle { acceptors, quorum } => {
             let s = plural(acceptors);

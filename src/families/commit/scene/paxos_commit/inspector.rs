@@ -1,6 +1,7 @@
 //! One node: its card on the stage, its inspector fields and its accounts.
 
 use lamplight_scene::model::{Cell, Field, Row, Table, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::portray::Portrait;
 use lamplight_scene::{Lang, meaning, say, word};
 use lamplight_sim::Address;
@@ -10,7 +11,8 @@ use super::votes::cell;
 use crate::protocol::paxos_commit::PaxosCommit;
 use crate::protocol::paxos_commit::leader::Phase;
 use crate::protocol::paxos_commit::manager::State;
-use crate::protocol::{COORDINATOR, Duty, Key, Outcome};
+use crate::protocol::{COORDINATOR, Duty, Key};
+use crate::scene::causes::ended_text;
 use crate::scene::out_text;
 
 /// The most accounts per node in the table.
@@ -34,13 +36,6 @@ fn phase_text(phase: &Phase, lang: Lang) -> &'static str {
         Phase::Promising { .. } => word!(lang, "phase 1", "阶段 1"),
         Phase::Proposing(_) => word!(lang, "phase 2", "阶段 2"),
         Phase::BackingOff => word!(lang, "backing off", "退避中"),
-    }
-}
-
-fn ended_text(outcome: Outcome, lang: Lang) -> &'static str {
-    match outcome {
-        Outcome::Commit => word!(lang, "committed", "已提交"),
-        Outcome::Abort => word!(lang, "aborted", "已中止"),
     }
 }
 
@@ -88,11 +83,12 @@ pub(super) fn badge(node: &PaxosCommit, lang: Lang) -> Option<Cell> {
     account(node, keys(node).next()?, lang)
 }
 
-pub(super) fn accounts(nodes: &[Option<PaxosCommit>], lang: Lang) -> Table {
+pub(super) fn accounts(nodes: &[Option<PaxosCommit>], names: &dyn Names) -> Table {
+    let lang = names.lang();
     let sites = || nodes.iter().flatten().filter(|node| node.id != COORDINATOR);
     let width = sites().map(|node| keys(node).take(ACCOUNTS_MAX).count()).max().unwrap_or(0);
     let rows = sites().map(|node| Row {
-        name: node.id.to_string(),
+        name: names.of(node.id),
         address: Some(Address::Node(node.id)),
         faint: false,
         key: None,
@@ -136,7 +132,7 @@ pub(super) fn fields(node: &PaxosCommit, lang: Lang) -> Vec<Field> {
         let name = say!(lang, "{t} promised", "{t} 已承诺");
         fields.push(Field::new(format!("promised {t}"), name, instances.promised.to_string()));
         let name = say!(lang, "{t} votes", "{t} 的投票");
-        let votes = Field::new(format!("votes {t}"), name, votes_text(&instances.votes, lang));
+        let votes = Field::new(format!("votes {t}"), name, votes_text(&instances.votes, &lang));
         fields.push(votes.hint(meaning!(lang, "consensus-instance")));
     }
     for (t, branch) in node.manager.branches.iter() {

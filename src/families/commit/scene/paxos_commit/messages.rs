@@ -1,6 +1,7 @@
 //! Messages and log records as text.
 
 use lamplight_scene::model::{Field, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::telling::listed;
 use lamplight_scene::{Lang, say, word};
@@ -37,9 +38,10 @@ pub(super) fn vote_name(prepared: bool) -> &'static str {
     if prepared { "Prepared" } else { "Aborted" }
 }
 
-pub(super) fn votes_text(votes: &[Accepted], lang: Lang) -> String {
+pub(super) fn votes_text(votes: &[Accepted], names: &dyn Names) -> String {
+    let lang = names.lang();
     let text = |Accepted { site, ballot, vote }: &Accepted| {
-        let vote = vote_name(vote.is_prepared());
+        let (site, vote) = (names.of(*site), vote_name(vote.is_prepared()));
         say!(lang, "{site} {vote} (ballot {ballot})", "{site} {vote}（提案 {ballot}）")
     };
     match votes {
@@ -52,11 +54,13 @@ fn ids_text(ids: &[TransactionId], lang: Lang) -> String {
     listed(&ids.iter().map(ToString::to_string).collect::<Vec<_>>(), lang)
 }
 
-pub(super) fn text(message: &Message, lang: Lang) -> String {
+pub(super) fn text(message: &Message, names: &dyn Names) -> String {
+    let lang = names.lang();
     let t = message.txn().map(|txn| txn.id).unwrap_or_default();
     match message {
         Message::Execute { .. } => say!(lang, "Execute for {t}", "{t} 的 Execute"),
         Message::BeginCommit { vote: Accepted { site, .. }, .. } => {
+            let site = names.of(*site);
             say!(lang, "BeginCommit for {t}, with {site}'s vote", "{t} 的 BeginCommit，附带 {site} 的投票")
         }
         Message::Prepare { .. } => say!(lang, "Prepare for {t}", "{t} 的 Prepare"),
@@ -64,7 +68,7 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
             say!(lang, "Phase1a for {t} in ballot {ballot}", "{t} 的 Phase1a，提案 {ballot}")
         }
         Message::Phase1b { ballot, votes, .. } => {
-            let votes = votes_text(votes, lang);
+            let votes = votes_text(votes, names);
             say!(
                 lang,
                 "Phase1b for {t} in ballot {ballot}, reporting {votes}",
@@ -72,11 +76,11 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
             )
         }
         Message::Phase2a { votes, .. } => {
-            let votes = votes_text(votes, lang);
+            let votes = votes_text(votes, names);
             say!(lang, "Phase2a for {t}, proposing {votes}", "{t} 的 Phase2a，提议 {votes}")
         }
         Message::Phase2b { votes, .. } => {
-            let votes = votes_text(votes, lang);
+            let votes = votes_text(votes, names);
             say!(lang, "Phase2b for {t}, accepting {votes}", "{t} 的 Phase2b，接受 {votes}")
         }
         Message::Decision { outcome, .. } => {
@@ -99,6 +103,13 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
     }
 }
 
+fn votes_gist(votes: &[Accepted], lang: Lang) -> String {
+    match votes {
+        [only] => vote_name(only.vote.is_prepared()).to_owned(),
+        _ => say!(lang, "{} votes", "{} 张票", votes.len()),
+    }
+}
+
 /// The key field of a message.
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match message {
@@ -106,12 +117,11 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Phase1a { ballot, .. } | Message::Preempted { promised: ballot, .. } => {
             say!(lang, "ballot {ballot}", "提案 {ballot}")
         }
-        Message::Phase1b { votes, .. } | Message::Phase2a { votes, .. } | Message::Phase2b { votes, .. } => {
-            match &**votes {
-                [only] => vote_name(only.vote.is_prepared()).to_owned(),
-                _ => say!(lang, "{} votes", "{} 张票", votes.len()),
-            }
-        }
+        Message::Phase1b { .. } => say!(lang, "promise", "承诺"),
+        Message::Phase2a { votes, .. } => say!(lang, "propose {}", "提议 {}", votes_gist(votes, lang)),
+        Message::Phase2b { votes, .. } => say!(lang, "accepted {}", "已接受 {}", votes_gist(votes, lang)),
+        Message::TakeOver { .. } => say!(lang, "still in doubt", "仍然存疑"),
+        Message::Cleanup { .. } | Message::Finished { .. } => say!(lang, "old transactions", "旧事务"),
         Message::Decision { outcome, .. } => outcome_text(*outcome, lang).to_owned(),
         _ => message.txn().map(|txn| txn.id.to_string()).unwrap_or_default(),
     }
@@ -126,7 +136,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     }
     let named = |value: &dyn ToString, name| Field::shown(name, value.to_string());
     let votes_field =
-        |votes: &[Accepted]| Field::shown(word!(lang, "votes", "投票"), votes_text(votes, lang));
+        |votes: &[Accepted]| Field::shown(word!(lang, "votes", "投票"), votes_text(votes, &lang));
     let (ballot_name, leader_name) = (word!(lang, "ballot", "提案编号"), word!(lang, "leader", "领导者"));
     fields.extend(match message {
         Message::Execute { leader, operations, .. } => {
@@ -161,7 +171,7 @@ pub(super) fn record_text(record: &Record, lang: Lang) -> String {
         Record::Closed { up_to } => say!(lang, "closed up to {up_to}", "已关闭至 {up_to}"),
         Record::Value { key, version } => format!("{key} {}", version.value),
         Record::Instances { txn, promised, votes } => {
-            let (t, votes) = (txn.id, votes_text(votes, lang));
+            let (t, votes) = (txn.id, votes_text(votes, &lang));
             say!(lang, "{t}, promised {promised}: {votes}", "{t}，已承诺 {promised}：{votes}")
         }
         Record::Finished { site, up_to } => {

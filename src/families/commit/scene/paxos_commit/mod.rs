@@ -7,6 +7,7 @@ mod messages;
 mod picture;
 mod properties;
 mod reasons;
+mod roles;
 mod votes;
 
 use lamplight_protocol::{NodeId, Watched};
@@ -14,6 +15,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray};
 use lamplight_scene::property::Property;
@@ -26,7 +28,7 @@ use super::{commands, option_labels};
 use crate::protocol::paxos_commit::{
     Message, PaxosCommit, PaxosCommitOptions, Reason, Record, Timer, Violation,
 };
-use crate::protocol::{Answer, Command, Duty, OperatorRequest, TwoPhaseCommit};
+use crate::protocol::{Answer, COORDINATOR, Command, Duty, OperatorRequest, TwoPhaseCommit};
 
 impl Portray for PaxosCommit {
     type Headline = PaxosCommitHeadline;
@@ -111,6 +113,11 @@ impl Portray for PaxosCommit {
         Some(votes::grid(cluster, lang))
     }
 
+    /// Only the cluster's size tells the other acceptors from the banks, and the options do not have it.
+    fn role_name(node: NodeId, options: &PaxosCommitOptions, lang: Lang) -> Option<String> {
+        (node == COORDINATOR || options.faults == 0).then(|| roles::name(node, 1, options, lang))
+    }
+
     fn face(kind: u8) -> Face {
         messages::face(kind)
     }
@@ -155,7 +162,11 @@ impl Portray for PaxosCommit {
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
@@ -163,7 +174,11 @@ impl Portray for PaxosCommit {
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names)
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -184,8 +199,9 @@ impl Portray for PaxosCommit {
         inspector::fields(self, lang)
     }
 
-    fn tables(nodes: &[Option<Self>], _: &PaxosCommitOptions, lang: Lang) -> Vec<Table> {
-        vec![votes::table(nodes, lang), inspector::accounts(nodes, lang)]
+    fn tables(nodes: &[Option<Self>], options: &PaxosCommitOptions, lang: Lang) -> Vec<Table> {
+        let names = roles::ByRole { nodes: nodes.len() as u16, options, lang };
+        vec![votes::table(nodes, &names), inspector::accounts(nodes, &names)]
     }
 
     fn record_text(record: &Record, lang: Lang) -> String {
@@ -205,10 +221,11 @@ impl Portray for PaxosCommit {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
-        match answer {
-            Answer::Redirected { to } => say!(lang, "not an acceptor; try {to}", "不是接受者，请改发给 {to}"),
-            _ => commands::answer_text(answer, lang),
-        }
+        Self::named_answer(answer, &lang)
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        commands::answer_text(answer, names)
     }
 
     fn operation_text(operation: &OperatorRequest) -> String {
@@ -226,7 +243,11 @@ impl Portray for PaxosCommit {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        properties::violation_text(violation, lang)
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        properties::violation_text(violation, names)
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

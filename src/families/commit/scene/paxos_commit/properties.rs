@@ -2,6 +2,7 @@
 
 use lamplight_scene::lang::Language;
 use lamplight_scene::model::Prompt;
+use lamplight_scene::names::Names;
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, say, word};
 
@@ -12,7 +13,7 @@ use crate::scene::causes::outcome_text;
 fn invariants(lang: Lang) -> [Property; 5] {
     [
         Property::invariant(
-            word!(lang, "Consistency", "一致性"),
+            word!(lang, "Atomicity", "原子性"),
             word!(
                 lang,
                 "No two decisions on a transaction differ, whether a leader or a participant makes them.",
@@ -62,13 +63,16 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
     invariants(lang).into_iter().chain([clients]).collect()
 }
 
-pub(super) fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-    let [consistency, validity, agreement, durability, isolation] = invariants(lang);
+pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
+    let lang = names.lang();
+    let [atomicity, validity, agreement, durability, isolation] = invariants(lang);
     let (property, facts) = match *violation {
         Violation::Consistency { t, first, outcome, second } => {
+            let first = names.of(first);
+            let second = names.of(second);
             let (one, other) = (outcome_text(outcome, lang), outcome_text(outcome.opposite(), lang));
             (
-                consistency,
+                atomicity,
                 say!(
                     lang,
                     "{first} decided to {one} {t}, but {second} later decided to {other} it.",
@@ -76,38 +80,51 @@ pub(super) fn violation_text(violation: &Violation, lang: Lang) -> (String, Stri
                 ),
             )
         }
-        Violation::Validity { t, by, site } => (
-            validity,
-            say!(
-                lang,
-                "{by} decided to commit {t}, but {site} has not voted Prepared.",
-                "{by} 决定提交 {t}，而 {site} 没有投 Prepared。"
-            ),
-        ),
-        Violation::Agreement { t, site, prepared, aborted } => (
-            agreement,
-            say!(
-                lang,
-                "{site}'s instance of {t} chose Prepared in ballot {prepared}, and Aborted in ballot {aborted}.",
-                "{t} 中 {site} 的实例在提案 {prepared} 中选定了 Prepared，又在提案 {aborted} 中选定了 Aborted。"
-            ),
-        ),
-        Violation::Durability { t, site } => (
-            durability,
-            say!(
-                lang,
-                "{site} voted Prepared on {t}, but restarted without that vote.",
-                "{site} 对 {t} 投了 Prepared，重启后却没有这张票。"
-            ),
-        ),
-        Violation::Isolation { t, site } => (
-            isolation,
-            say!(
-                lang,
-                "{site} is in doubt about {t}, but holds no lock for it.",
-                "{site} 对 {t} 存疑，却没有为它持有任何锁。"
-            ),
-        ),
+        Violation::Validity { t, by, site } => {
+            let by = names.of(by);
+            let site = names.of(site);
+            (
+                validity,
+                say!(
+                    lang,
+                    "{by} decided to commit {t}, but {site} has not voted Prepared.",
+                    "{by} 决定提交 {t}，而 {site} 没有投 Prepared。"
+                ),
+            )
+        }
+        Violation::Agreement { t, site, prepared, aborted } => {
+            let site = names.of(site);
+            (
+                agreement,
+                say!(
+                    lang,
+                    "{site}'s instance of {t} chose Prepared in ballot {prepared}, and Aborted in ballot {aborted}.",
+                    "{t} 中 {site} 的实例在提案 {prepared} 中选定了 Prepared，又在提案 {aborted} 中选定了 Aborted。"
+                ),
+            )
+        }
+        Violation::Durability { t, site } => {
+            let site = names.of(site);
+            (
+                durability,
+                say!(
+                    lang,
+                    "{site} voted Prepared on {t}, but restarted without that vote.",
+                    "{site} 对 {t} 投了 Prepared，重启后却没有这张票。"
+                ),
+            )
+        }
+        Violation::Isolation { t, site } => {
+            let site = names.of(site);
+            (
+                isolation,
+                say!(
+                    lang,
+                    "{site} is in doubt about {t}, but holds no lock for it.",
+                    "{site} 对 {t} 存疑，却没有为它持有任何锁。"
+                ),
+            )
+        }
     };
     (property.name.to_owned(), facts)
 }
@@ -138,7 +155,7 @@ pub(super) fn example_conditions(lang: Lang) -> Vec<Prompt> {
     let prompt = |label: &str, example: &str| Prompt { label: label.to_owned(), example: example.to_owned() };
     vec![
         prompt(
-            word!(lang, "A transaction commits while n1 is down", "n1 宕机时事务仍然提交"),
+            word!(lang, "A transaction commits while acceptor 1 is down", "接受者 1 宕机时事务仍然提交"),
             "n1 is down and any node.decided = commit",
         ),
         prompt(

@@ -2,7 +2,8 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::plural;
-use lamplight_scene::{Lang, say};
+use lamplight_scene::names::Names;
+use lamplight_scene::say;
 
 use super::messages::vote_name;
 use crate::protocol::paxos_commit::Reason;
@@ -25,8 +26,9 @@ pub(super) fn source(why: &Reason) -> &'static str {
     }
 }
 
-pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
+pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
     use Reason as R;
+    let (lang, node) = (names.lang(), names.of(id));
     match *why {
         R::Starts => say!(lang, "{node} reads its log and syncs it.", "{node} 读取日志并执行 fsync。"),
         R::Ready => say!(lang, "{node} is ready.", "{node} 已就绪。"),
@@ -42,8 +44,8 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             let s = plural(transactions);
             say!(
                 lang,
-                "{node} recovers its acceptor's state for {transactions} transaction{s}.",
-                "{node} 恢复了 {transactions} 个事务的接受者状态。"
+                "{node} recovers its promises and accepted votes for {transactions} transaction{s}.",
+                "{node} 恢复了 {transactions} 个事务的承诺和已接受的投票。"
             )
         }
         R::Quarantined(because) => {
@@ -53,11 +55,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         R::Checkpoints => {
             say!(lang, "{node} replaces its log with a checkpoint.", "{node} 用检查点替换日志。")
         }
-        R::Redirects { to } => say!(
-            lang,
-            "{node} is not an acceptor, and redirects the client to {to}.",
-            "{node} 不是接受者，让客户端改发给 {to}。"
-        ),
+        R::Redirects { to } => {
+            let to = names.of(to);
+            say!(
+                lang,
+                "{node} is not an acceptor, and redirects the client to {to}.",
+                "{node} 不是接受者，让客户端改发给 {to}。"
+            )
+        }
         R::Unavailable => say!(
             lang,
             "{node} cannot lead this transaction now, and tells the client to retry.",
@@ -78,11 +83,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} locks its accounts and executes its part of {t}.",
             "{node} 锁住账户，执行 {t} 中属于自己的部分。"
         ),
-        R::PassesOn { t, to } => say!(
-            lang,
-            "{node} has executed its part of {t}, and passes the transaction to {to}.",
-            "{node} 已执行 {t} 中属于自己的部分，把事务交给 {to}。"
-        ),
+        R::PassesOn { t, to } => {
+            let to = names.of(to);
+            say!(
+                lang,
+                "{node} has executed its part of {t}, and passes the transaction to {to}.",
+                "{node} 已执行 {t} 中属于自己的部分，把事务交给 {to}。"
+            )
+        }
         R::IgnoresEnded { t } => say!(
             lang,
             "{node} has already closed {t}, and ignores the message.",
@@ -99,7 +107,7 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
                 AbortCause::GaveUp { .. } => {
                     say!(lang, "it timed out waiting for a lock or for Prepare", "等待锁或 Prepare 超时")
                 }
-                other => abort_text(other, lang),
+                other => abort_text(other, names),
             };
             say!(
                 lang,
@@ -107,11 +115,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
                 "{node} 把对 {t} 的投票 Aborted 强制写入日志，因为{why}。"
             )
         }
-        R::BeginsCommit { t, leader } => say!(
-            lang,
-            "{node} proposes Prepared in ballot 0 of its instance, and asks {leader} to commit {t}.",
-            "{node} 在自己实例的提案 0 中提议 Prepared，并请 {leader} 提交 {t}。"
-        ),
+        R::BeginsCommit { t, leader } => {
+            let leader = names.of(leader);
+            say!(
+                lang,
+                "{node} proposes Prepared in ballot 0 of its instance, and asks {leader} to commit {t}.",
+                "{node} 在自己实例的提案 0 中提议 Prepared，并请 {leader} 提交 {t}。"
+            )
+        }
         R::Votes { t, prepared } => {
             let vote = vote_name(prepared);
             say!(
@@ -125,11 +136,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} is asked about {t} again, and resends its vote to every acceptor.",
             "{node} 再次被问及 {t}，把投票重发给所有接受者。"
         ),
-        R::AsksToTakeOver { t, acceptor } => say!(
-            lang,
-            "{node} is still in doubt about {t}, and asks {acceptor} to lead.",
-            "{node} 对 {t} 仍然存疑，请 {acceptor} 担任领导者。"
-        ),
+        R::AsksToTakeOver { t, acceptor } => {
+            let acceptor = names.of(acceptor);
+            say!(
+                lang,
+                "{node} is still in doubt about {t}, and asks {acceptor} to lead.",
+                "{node} 对 {t} 仍然存疑，请 {acceptor} 担任领导者。"
+            )
+        }
         R::AbortsAlone { t } => say!(
             lang,
             "{node} aborts {t} on a timeout, although it voted Prepared.",
@@ -141,11 +155,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         R::Learns { t, outcome: Outcome::Abort } => {
             say!(lang, "{node} learns the outcome, and aborts {t}.", "{node} 得知结果，中止 {t}。")
         }
-        R::ReportsFinished { to } => say!(
-            lang,
-            "{node} confirms to {to} which transactions it has finished.",
-            "{node} 向 {to} 确认自己已完成哪些事务。"
-        ),
+        R::ReportsFinished { to } => {
+            let to = names.of(to);
+            say!(
+                lang,
+                "{node} confirms to {to} which transactions it has finished.",
+                "{node} 向 {to} 确认自己已完成哪些事务。"
+            )
+        }
 
         R::HoldsVote { t, missing } => {
             let s = plural(missing);
@@ -160,16 +177,19 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} forces the votes on {t} in ballot {ballot} to its log.",
             "{node} 把 {t} 在提案 {ballot} 中的投票强制写入日志。"
         ),
-        R::Accepts { t, leader } if leader == node => say!(
+        R::Accepts { t, leader } if leader == id => say!(
             lang,
-            "{node}'s own acceptor has accepted the votes that it received for {t}.",
-            "{node} 自己的接受者已接受所收到的 {t} 的投票。"
+            "{node}, which also leads, has accepted the votes that it received for {t}.",
+            "担任领导者的 {node} 已接受所收到的 {t} 的投票。"
         ),
-        R::Accepts { t, leader } => say!(
-            lang,
-            "{node} has accepted the votes that it received for {t}, and tells {leader}.",
-            "{node} 已接受所收到的 {t} 的投票，并告知 {leader}。"
-        ),
+        R::Accepts { t, leader } => {
+            let leader = names.of(leader);
+            say!(
+                lang,
+                "{node} has accepted the votes that it received for {t}, and tells {leader}.",
+                "{node} 已接受所收到的 {t} 的投票，并告知 {leader}。"
+            )
+        }
         R::ForcesPromise { t, ballot } => say!(
             lang,
             "{node} forces its promise of ballot {ballot} for {t} to its log.",
@@ -204,6 +224,7 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             "{node} 询问参与者已完成哪些旧事务。"
         ),
         R::NotesFinished { site, discarded } => {
+            let site = names.of(site);
             let s = plural(discarded);
             say!(
                 lang,
@@ -213,18 +234,21 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         }
 
         R::Begins { txn } => {
-            let (t, first) = (txn.id, txn.participants.first().unwrap_or(node));
+            let (t, first) = (txn.id, names.of(txn.participants.first().unwrap_or(id)));
             say!(
                 lang,
                 "{node} leads {t}, and sends its operations to {first}.",
                 "{node} 领导 {t}，把操作发给 {first}。"
             )
         }
-        R::AsksForVotes { t, first } => say!(
-            lang,
-            "{first} has prepared {t}, so {node} asks any other participants to vote.",
-            "{first} 已为 {t} 做好准备，{node} 请其余参与者投票。"
-        ),
+        R::AsksForVotes { t, first } => {
+            let first = names.of(first);
+            say!(
+                lang,
+                "{first} has prepared {t}, so {node} asks any other participants to vote.",
+                "{first} 已为 {t} 做好准备，{node} 请其余参与者投票。"
+            )
+        }
         R::Retransmits { t } => say!(
             lang,
             "{node} has not finished {t}, and resends its last request.",
@@ -245,14 +269,14 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         }
         R::Proposes { t, ballot, aborted: 0, .. } => say!(
             lang,
-            "A majority has promised ballot {ballot}. {node} proposes Prepared in every instance of {t}.",
+            "A majority has promised ballot {ballot}, so {node} proposes Prepared in every instance of {t}.",
             "多数派已承诺提案 {ballot}。{node} 在 {t} 的每个实例中提议 Prepared。"
         ),
         R::Proposes { t, ballot, prepared, aborted } => {
             let s = plural(aborted);
             say!(
                 lang,
-                "A majority has promised ballot {ballot}. {node} proposes Aborted in {aborted} instance{s} of {t}, and Prepared in {prepared}.",
+                "A majority has promised ballot {ballot}, so {node} proposes Aborted in {aborted} instance{s} of {t}, and Prepared in {prepared}.",
                 "多数派已承诺提案 {ballot}。{node} 在 {t} 的 {aborted} 个实例中提议 Aborted，在 {prepared} 个实例中提议 Prepared。"
             )
         }

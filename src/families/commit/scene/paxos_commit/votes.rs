@@ -4,10 +4,12 @@ use lamplight_protocol::sorted::SortedSet;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::grid::{Grid, GridKey, GridRow, KeyStyle};
 use lamplight_scene::model::{Cell, Row, Table, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
 use super::messages::vote_name;
+use super::roles::ByRole;
 use crate::protocol::paxos_commit::acceptor::Instances;
 use crate::protocol::paxos_commit::{Ballot, PaxosCommit};
 
@@ -23,10 +25,11 @@ fn vote_cell(ballot: Ballot, prepared: bool, settled: bool, hint: String) -> Opt
     cell(format!("{letter} {ballot}"), tone, settled, hint)
 }
 
-fn accepted_cell(acceptor: NodeId, instances: &Instances, site: NodeId, lang: Lang) -> Option<Cell> {
+fn accepted_cell(acceptor: NodeId, instances: &Instances, site: NodeId, names: &dyn Names) -> Option<Cell> {
     let (t, accepted) = (instances.txn.id, instances.vote_of(site)?);
     let (ballot, prepared, settled) =
         (accepted.ballot, accepted.vote.is_prepared(), instances.settled.contains(site));
+    let (lang, acceptor, site) = (names.lang(), names.of(acceptor), names.of(site));
     let vote = vote_name(prepared);
     let hint = if settled {
         say!(
@@ -47,40 +50,39 @@ fn accepted_cell(acceptor: NodeId, instances: &Instances, site: NodeId, lang: La
 /// One row per acceptor and one column per instance, then the acceptor's promise. The last row is what was chosen.
 pub(super) fn grid(cluster: &Cluster<PaxosCommit>, lang: Lang) -> Grid {
     let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
-    let watch = cluster.monitor().focus();
+    let (watch, names) = (cluster.monitor().focus(), &ByRole::new(cluster, lang));
     let sites = watch.map_or_else(NodeSet::default, |watch| watch.txn.participants);
     let mut columns: Vec<String> =
-        sites.iter().map(|site| say!(lang, "{site}'s vote", "{site} 的票")).collect();
+        sites.iter().map(|site| say!(lang, "{}'s vote", "{} 的票", names.of(site))).collect();
     columns.push(say!(lang, "promised", "已承诺"));
     let mut rows = Vec::new();
     for acceptor in options.acceptors(nodes).iter() {
+        let name = names.of(acceptor);
         let mut cells = vec![None; columns.len()];
         match (cluster.node(acceptor), watch) {
             (_, None) => {}
             (None, _) => {
-                let hint = say!(lang, "{acceptor} is down", "{acceptor} 已宕机");
+                let hint = say!(lang, "{name} is down", "{name} 已宕机");
                 cells.fill(cell(say!(lang, "down", "宕机"), Tone::Absent, false, hint));
             }
             (Some(node), Some(watch)) => {
                 if let Some(instances) = node.acceptor.transactions.get(&watch.txn.id) {
-                    cells = sites.iter().map(|site| accepted_cell(acceptor, instances, site, lang)).collect();
+                    cells =
+                        sites.iter().map(|site| accepted_cell(acceptor, instances, site, names)).collect();
                     let ballot = instances.promised;
-                    let hint = say!(
-                        lang,
-                        "{acceptor} has promised ballot {ballot}",
-                        "{acceptor} 已承诺提案 {ballot}"
-                    );
+                    let hint =
+                        say!(lang, "{name} has promised ballot {ballot}", "{name} 已承诺提案 {ballot}");
                     cells.push(
                         cell(ballot.to_string(), Tone::Leader, true, hint).filter(|_| ballot.round > 0),
                     );
                 }
             }
         }
-        rows.push(GridRow::new(&acceptor.to_string(), cells));
+        rows.push(GridRow::new(&name, cells));
     }
     let chosen = |site| {
         let (ballot, prepared) = watch?.chosen(site, options.quorum()).next()?;
-        let vote = vote_name(prepared);
+        let (site, vote) = (names.of(site), vote_name(prepared));
         let hint = say!(
             lang,
             "A majority accepted {vote} for {site} in ballot {ballot}",
@@ -103,7 +105,8 @@ pub(super) fn grid(cluster: &Cluster<PaxosCommit>, lang: Lang) -> Grid {
 }
 
 /// One row per instance that some acceptor stores, and one column per acceptor.
-pub(super) fn table(nodes: &[Option<PaxosCommit>], lang: Lang) -> Table {
+pub(super) fn table(nodes: &[Option<PaxosCommit>], names: &dyn Names) -> Table {
+    let lang = names.lang();
     let acceptors = || nodes.iter().flatten().filter(|node| node.is_acceptor);
     let mut all = SortedSet::new();
     for (t, instances) in acceptors().flat_map(|node| node.acceptor.transactions.iter()) {
@@ -111,13 +114,13 @@ pub(super) fn table(nodes: &[Option<PaxosCommit>], lang: Lang) -> Table {
         all.extend(instances.txn.participants.iter().map(|site| (u32::MAX - t.number, *t, site)));
     }
     let rows = all.iter().take(ROWS_MAX).map(|(_, t, site)| Row {
-        name: format!("{t} {site}"),
+        name: format!("{t} {}", names.of(*site)),
         address: None,
         faint: false,
         key: None,
         is_current: false,
         cells: acceptors()
-            .map(|node| accepted_cell(node.id, node.acceptor.transactions.get(t)?, *site, lang))
+            .map(|node| accepted_cell(node.id, node.acceptor.transactions.get(t)?, *site, names))
             .collect(),
     });
     Table {
@@ -128,7 +131,7 @@ pub(super) fn table(nodes: &[Option<PaxosCommit>], lang: Lang) -> Table {
             "P = Prepared, A = Aborted, then the ballot; filled = accepted",
             "P = Prepared，A = Aborted，其后为提案编号；实心 = 已接受"
         ),
-        columns: acceptors().map(|node| node.id.to_string()).collect(),
+        columns: acceptors().map(|node| names.of(node.id)).collect(),
         rows: rows.collect(),
     }
 }

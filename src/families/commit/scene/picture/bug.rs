@@ -5,7 +5,7 @@ use lamplight_scene::picture::Label;
 use lamplight_scene::{Lang, Portray, say, word};
 use serde::Serialize;
 
-use super::parts::Verdict;
+use super::note::Verdict;
 
 /// How many columns of text fit in the verdict's two lines on a phone. A Chinese character takes two.
 const NARROW_COLUMNS: usize = 90;
@@ -39,8 +39,8 @@ fn first_broken<P: Portray>(break_rules: &impl Serialize, lang: Lang) -> Option<
         ),
         "abort_without_ballot" => word!(
             lang,
-            "a leader that times out aborts alone, without asking the acceptors.",
-            "领导者超时后不询问接受者就自行中止。"
+            "a leader that times out tells the client “abort” by itself.",
+            "领导者超时后不询问接受者就自行中止，并告知客户端。"
         ),
         name => P::rule_text(name, lang).unwrap_or(rule.meaning).trim(),
     })

@@ -1,17 +1,17 @@
-//! The coordinator's card: the votes against "all", and its log.
+//! The coordinator's card: the votes that it has, and its log.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{self, Block, Card, Label, Tally, VoteState};
+use lamplight_scene::picture::{Block, Card, Fill, Label, Lane, Lanes, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::focus::Focus;
 use super::{log, parts};
-use crate::protocol::{COORDINATOR, Duty, Ended, Node, Phase, Vote};
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Message, Node, Phase, Vote};
 use crate::scenario::Staged;
-use crate::scene::phase_text;
+use crate::scene::{phase_text, roles};
 
 pub(super) fn card<V: Staged>(
     moment: &Moment<'_, Node<V>>,
@@ -32,60 +32,85 @@ pub(super) fn card<V: Staged>(
         },
         (_, None) => say!(lang, "idle", "空闲"),
     };
+    let ended =
+        focus.and_then(|focus| Some(parts::ended(focus.decision_of(COORDINATOR)?, focus.is_split(), lang)));
+    let tone = ended.map_or(Tone::Plain, |(_, tone)| tone);
     let has_aborted = moment.cluster.node(COORDINATOR).is_some_and(|node| node.duty() == Duty::TakesPart)
         && focus.is_some_and(|focus| focus.aborted.contains(COORDINATOR));
     let body = vec![
-        tally(moment, focus).block(),
+        votes(moment, focus).block(),
         log::tail(moment, COORDINATOR, if is_wide { 3 } else { 2 }, has_aborted),
     ];
-    Card::new([Address::Node(COORDINATOR)], word!(lang, "coordinator", "协调者"))
-        .status(status, Tone::Leader)
-        .with(Block::column(body).gaps(0, 0))
+    Card::new([Address::Node(COORDINATOR)], roles::name(COORDINATOR, lang))
+        .status(status, tone)
+        .with(Block::column(body).gaps(0, 2))
 }
 
-fn tally<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Tally {
+fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Lanes {
     let lang = moment.lang;
     let protocol = match V::settings(moment.options()).asks_outcomes {
         true => word!(lang, "Three-phase commit", "三阶段提交"),
         false => word!(lang, "Two-phase commit", "两阶段提交"),
     };
-    let (title, votes): (_, Vec<_>) = match focus {
-        Some(focus) => (
-            say!(lang, "{protocol}: votes on {}", "{protocol}：{} 的投票", focus.t),
-            focus.account.participants.iter().map(|site| vote(moment, focus, *site)).collect(),
+    let mut sites = focus.map(|focus| focus.account.participants.clone()).unwrap_or_default();
+    sites.sort_unstable();
+    let tiles = focus.iter().flat_map(|focus| sites.iter().map(|site| Some(vote(moment, focus, *site))));
+    let mut columns: Vec<String> = sites.iter().map(|site| roles::bank(*site, lang)).collect();
+    // Headers take a line only if there are any, and the card must keep its height.
+    if columns.is_empty() {
+        columns.push("–".to_owned());
+    }
+    Lanes {
+        title: Label::or(
+            say!(lang, "{protocol}: every bank must vote yes", "{protocol}：须所有银行投赞成票"),
+            say!(lang, "{protocol}: needs all yes", "{protocol}：须全票赞成"),
         ),
-        None => (say!(lang, "{protocol}: no votes yet", "{protocol}：还没有投票"), Vec::new()),
-    };
-    let needed = votes.len() as u16;
-    let threshold = match needed {
-        0 => Label::default(),
-        _ => Label::or(say!(lang, "all must vote yes", "须全票赞成"), say!(lang, "all", "全部")),
-    };
-    Tally { title: Label::or(title, protocol), votes, needed, threshold, tone: Tone::Good }
+        columns,
+        focus: Some(0),
+        rows: vec![Lane::new(None, word!(lang, "vote", "投票"), tiles.collect())],
+        name_width: log::ROW_NAME_WIDTH,
+        tile_width: 72,
+        ..Lanes::default()
+    }
 }
 
-fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId) -> picture::Vote {
+/// A bank's vote as the coordinator knows it. The bank's own card says how it voted.
+fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId) -> Tile {
     let lang = moment.lang;
     let received = focus.book.and_then(|book| book.votes.get(&site));
+    let is_counted = received.is_some()
+        || focus.committed.contains(COORDINATOR)
+        || matches!(focus.abort_cause(moment.cluster), Some(AbortCause::VotedNo { site: voter, .. }) if voter == site);
     let ended = moment.cluster.node(site).and_then(|node| node.site()?.ended(focus.t));
-    let is_counted = received.is_some() || focus.committed.contains(COORDINATOR);
     let is_read_only = received == Some(&Vote::ReadOnly) || ended == Some(Ended::DroppedOut);
-    let (state, note) = match (received, focus.agreed(site)) {
-        (Some(Vote::No(_)), _) | (_, Some(false)) => (VoteState::No, word!(lang, "no", "反对")),
-        (_, None) => (VoteState::Silent, word!(lang, "no vote", "未投票")),
-        _ if is_read_only && is_counted => (VoteState::Yes, word!(lang, "read-only", "只读")),
-        _ if is_read_only => (VoteState::Pending, word!(lang, "read-only", "只读")),
-        _ if is_counted => (VoteState::Yes, word!(lang, "yes", "赞成")),
-        _ => {
-            let name = say!(lang, "{}: yes", "{}：赞成", parts::bank(site, lang));
-            let note =
-                Label::or(word!(lang, "not recorded", "此处无记录"), word!(lang, "sent yes", "已发赞成"));
-            return picture::Vote {
-                name: Label::or(name, site.to_string()),
-                state: VoteState::Pending,
-                note,
-            };
-        }
+    let is_in_flight = || {
+        moment.in_flight().any(|(from, _, message)| {
+            from == site && matches!(message, Message::Vote { transaction, .. } if *transaction == focus.t)
+        })
     };
-    picture::Vote { name: Label::or(parts::bank(site, lang), site.to_string()), state, note: note.into() }
+    let missing: Label = match (received, focus.agreed(site)) {
+        (Some(Vote::No(_)), _) | (_, Some(false)) if is_counted => {
+            return Tile::new(word!(lang, "voted no", "反对"), Fill::Solid, Tone::Bad);
+        }
+        (_, Some(true)) if is_counted => {
+            let text = match is_read_only {
+                true => Label::or(word!(lang, "voted read-only", "只读"), word!(lang, "read-only", "只读")),
+                false => word!(lang, "voted yes", "赞成").into(),
+            };
+            return Tile::new(text, Fill::Solid, Tone::Good);
+        }
+        (_, None) => word!(lang, "no vote", "未投票").into(),
+        _ if moment.cluster.node(COORDINATOR).is_none() => {
+            Label::or(word!(lang, "unknown here", "此处未知"), word!(lang, "unknown", "未知"))
+        }
+        _ if focus.aborted.contains(COORDINATOR) => {
+            Label::or(word!(lang, "no longer needed", "已不再需要"), word!(lang, "unneeded", "不再需要"))
+        }
+        _ if is_in_flight() => word!(lang, "in flight", "在途").into(),
+        _ if focus.book.is_some_and(|book| book.phase == Phase::Voting) => {
+            Label::or(word!(lang, "not received", "未收到"), word!(lang, "missing", "未收到"))
+        }
+        _ => Label::or(word!(lang, "unknown here", "此处未知"), word!(lang, "unknown", "未知")),
+    };
+    Tile::new(missing, Fill::Bare, Tone::Plain)
 }

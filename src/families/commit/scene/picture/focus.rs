@@ -4,7 +4,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::Cluster;
 
 use crate::protocol::monitor::Account;
-use crate::protocol::{COORDINATOR, Coordination, Node, Outcome, Phase, TransactionId, Variant};
+use crate::protocol::{AbortCause, COORDINATOR, Coordination, Node, Outcome, Phase, TransactionId, Variant};
 
 pub(super) struct Focus<'a> {
     pub t: TransactionId,
@@ -24,6 +24,10 @@ fn deciders(account: &Account, outcome: Outcome) -> NodeSet {
 
 fn is_split(account: &Account) -> bool {
     !deciders(account, Outcome::Commit).is_empty() && !deciders(account, Outcome::Abort).is_empty()
+}
+
+pub(super) fn latest_aborts<V: Variant>(cluster: &Cluster<Node<V>>) -> Vec<(TransactionId, AbortCause)> {
+    cluster.node(COORDINATOR).and_then(Node::coordinator).map(|node| node.latest_aborts()).unwrap_or_default()
 }
 
 impl<'a> Focus<'a> {
@@ -91,6 +95,12 @@ impl<'a> Focus<'a> {
         let settings = V::settings(&cluster.setup().options);
         let all_agreed = self.account.participants.iter().all(|site| self.agreed(*site) == Some(true));
         self.origin(outcome).filter(|_| settings.asks_outcomes && !settings.break_rules.any() && all_agreed)
+    }
+
+    /// Why the coordinator aborted it, if it runs and remembers.
+    pub(super) fn abort_cause<V: Variant>(&self, cluster: &Cluster<Node<V>>) -> Option<AbortCause> {
+        let remembered = || latest_aborts(cluster).into_iter().find(|(t, _)| *t == self.t);
+        self.book.and_then(|book| book.cause).or_else(|| Some(remembered()?.1))
     }
 
     /// Whether the first vote that a participant sent was not a no.

@@ -6,10 +6,12 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Tile};
 use lamplight_scene::{Lang, word};
 
-use crate::protocol::{COORDINATOR, Node, Record, Write};
+use crate::protocol::{COORDINATOR, Node, Presumption, Record, Write};
 use crate::scenario::Staged;
 use crate::scene::records;
 
+/// The width of a row's name in a card.
+pub(super) const ROW_NAME_WIDTH: u16 = 40;
 /// How many of the last records are searched.
 const RECORDS_SEARCHED: usize = 256;
 
@@ -46,8 +48,11 @@ pub(super) fn tail<V: Staged>(
             tiles.push(Some(tile.hint(records::hint(&entry.record, entry.write, is_durable, lang))));
         }
         if tiles.is_empty() && first == 0 {
+            let presumption = V::settings(moment.options()).presumption;
             let text = match id {
-                COORDINATOR if has_aborted => word!(lang, "no record needed", "中止无需记录"),
+                COORDINATOR if has_aborted && presumption == Presumption::Abort => {
+                    word!(lang, "no record = abort", "无记录即中止")
+                }
                 COORDINATOR => word!(lang, "no decision logged", "未记录决定"),
                 _ => word!(lang, "no vote logged", "未记录投票"),
             };
@@ -58,7 +63,7 @@ pub(super) fn tail<V: Staged>(
     Lanes {
         columns: vec![String::new(); most],
         rows: vec![Lane::new(None, word!(lang, "log", "日志"), tiles)],
-        name_width: if most > 1 { 34 } else { 0 },
+        name_width: if most > 1 { ROW_NAME_WIDTH } else { 0 },
         tile_width: if id == COORDINATOR { 84 } else { 72 },
         ..Lanes::default()
     }

@@ -1,9 +1,11 @@
 //! The picture of 2PC and 3PC: the coordinator with its votes, above the banks with their accounts, locks and logs.
 
 pub(super) mod bug;
+pub(super) mod clients;
 mod coordinator;
 mod focus;
 mod log;
+pub(super) mod note;
 mod participant;
 pub(super) mod parts;
 mod verdict;
@@ -39,12 +41,12 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     };
     let coordinator = |is_wide| coordinator::card(moment, focus, is_wide).block();
     let top =
-        vec![parts::clients(moment).width(92), coordinator(true).weight(3), verdict.panel(lang).weight(2)];
-    let gap_x = if sites.len() <= NARROW_CARDS { 90 } else { 30 };
-    let wide = Block::column(vec![Block::row(top).gaps(44, 8), banks(true).gaps(gap_x, 8)]);
-    let machines = Block::column(vec![coordinator(false), banks(false).gaps(6, 8)]).gaps(0, 30);
+        vec![clients::card(moment, 3).width(130), coordinator(true).weight(6), verdict.panel(lang).weight(5)];
+    let gap_x = if sites.len() <= NARROW_CARDS { 130 } else { 30 };
+    let wide = Block::column(vec![Block::row(top).gaps(80, 8), banks(true).gaps(gap_x, 8)]);
+    let machines = Block::column(vec![coordinator(false), banks(false).gaps(6, 8)]).gaps(0, 36);
     let narrow = Block::column(vec![verdict.block(2), machines]).gaps(0, 6);
-    Picture::new(Block::either(wide.gaps(0, 44), narrow))
+    Picture::new(Block::either(wide.gaps(0, 56), narrow))
         .explain(Symbol::Tile(Fill::Filled, Tone::Plain), word!(lang, "logged on disk", "日志已落盘"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "not on disk yet", "尚未落盘"))
         .explain(Symbol::Sample("t1.1".to_owned()), word!(lang, "transaction", "事务"))

@@ -11,10 +11,10 @@ use lamplight_sim::Address;
 use super::focus::Focus;
 use super::log;
 use super::parts::{self, Ledger};
-use crate::protocol::{Branch, BranchState, COORDINATOR, Duty, Node, Outcome, Site, TransactionId};
+use crate::protocol::{Branch, BranchState, COORDINATOR, Duty, Message, Node, Outcome, Site, TransactionId};
 use crate::scenario::Staged;
-use crate::scene::state_text;
 use crate::scene::view::View;
+use crate::scene::{roles, state_text};
 
 pub(super) fn card<V: Staged>(
     moment: &Moment<'_, Node<V>>,
@@ -30,14 +30,7 @@ pub(super) fn card<V: Staged>(
     });
     let (status, tone) =
         running.map_or((Label::default(), Tone::Plain), |node| status(node, branch, focus, lang));
-    let since_us = branch
-        .filter(|(_, branch)| branch.state.is_in_doubt())
-        .and_then(|(_, branch)| branch.in_doubt_since_us);
-    let doubt = since_us.zip(moment.cluster.host(id)).map(|(since_us, host)| {
-        let time = time(host.process_us(moment.cluster.now_us()).saturating_sub(since_us), lang);
-        let text = say!(lang, "voted yes; no decision for {time}", "已投赞成票，等待决定 {time}");
-        Text::new(Label::or(text, say!(lang, "for {time}", "已 {time}"))).tone(Tone::Contender)
-    });
+    let doubt = branch.and_then(|(t, branch)| doubt(moment, id, t, branch));
     let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
     let about_focus = focus
         .filter(|focus| branch.is_none_or(|(t, _)| t == focus.t) && focus.account.participants.contains(&id));
@@ -46,9 +39,43 @@ pub(super) fn card<V: Staged>(
         site.and_then(|site| account(site, is_wide, lang)).unwrap_or_else(|| ["", "", ""].map(Text::new)),
     );
     let log = log::tail(moment, id, if is_wide { 2 } else { 1 }, false);
-    Card::new([Address::Node(id)], parts::bank(id, lang))
+    Card::new([Address::Node(id)], roles::bank(id, lang))
         .status(status, tone)
         .with(Block::column(vec![parts::lines(lines), log]).gaps(0, 2))
+}
+
+/// What a bank that is in doubt has heard, or for how long it has waited.
+fn doubt<V: Staged>(
+    moment: &Moment<'_, Node<V>>,
+    id: NodeId,
+    t: TransactionId,
+    branch: &Branch,
+) -> Option<Text> {
+    let lang = moment.lang;
+    let since_us = branch.in_doubt_since_us.filter(|_| branch.state.is_in_doubt())?;
+    let label = if branch.state == BranchState::PreCommitted {
+        Label::or(
+            word!(lang, "pre-commit: all voted yes", "收到预提交：全票赞成"),
+            word!(lang, "all said yes", "全票赞成"),
+        )
+    } else if V::settings(moment.options()).asks_outcomes && !branch.recovered {
+        let is_coming = moment.in_flight().any(|(_, to, message)| {
+            to == id && matches!(message, Message::PreCommit { transaction } if *transaction == t)
+        });
+        let text = match is_coming {
+            true => word!(lang, "its pre-commit is in flight", "给它的预提交仍在途"),
+            false => word!(lang, "voted yes; no pre-commit", "已投赞成票，未收到预提交"),
+        };
+        Label::or(text, word!(lang, "uncertain", "不确定"))
+    } else {
+        let now_us = moment.cluster.host(id)?.process_us(moment.cluster.now_us());
+        let time = time(now_us.saturating_sub(since_us), lang);
+        Label::or(
+            say!(lang, "voted yes; waiting {time}", "已投赞成票，已等 {time}"),
+            word!(lang, "voted yes", "已投赞成票"),
+        )
+    };
+    Some(Text::new(label).tone(Tone::Contender))
 }
 
 /// The line below the status: the time in doubt, or else the vote.
@@ -62,8 +89,15 @@ fn progress<V: Staged>(
     let reason = focus.and_then(|focus| without_coordinator(moment, focus, id));
     match (focus, doubt) {
         (Some(focus), Some(_)) if focus.aborted.contains(id) => {
-            let text = word!(lang, "had aborted, but a crash erased that", "曾经中止，但崩溃抹掉了记录");
-            Text::new(Label::or(text, word!(lang, "abort erased", "中止已丢失"))).tone(Tone::Bad)
+            let text = match focus.agreed(id) {
+                Some(true) => word!(
+                    lang,
+                    "forgot its abort in a crash, so it voted yes",
+                    "崩溃后忘记已中止，于是投了赞成票"
+                ),
+                _ => word!(lang, "forgot its abort in a crash", "崩溃后忘记已中止"),
+            };
+            Text::new(Label::or(text, word!(lang, "forgot abort", "中止已丢失"))).tone(Tone::Bad)
         }
         (_, Some(doubt)) => doubt,
         (Some(focus), None) => reason.unwrap_or_else(|| {
@@ -89,14 +123,14 @@ fn without_coordinator<V: Staged>(
     let outcome = focus.decision_of(id).filter(|_| focus.agreed(id) == Some(true))?;
     if focus.backup(moment.cluster, outcome) == Some(id) {
         let text = word!(lang, "decided as backup coordinator", "作为备份协调者做出决定");
-        return Some(Text::new(Label::or(text, word!(lang, "as backup", "备份协调者"))).tone(Tone::Leader));
+        return Some(Text::new(Label::or(text, word!(lang, "took over", "已接管"))).tone(Tone::Leader));
     }
     let may_act_alone = rules.abort_alone_while_in_doubt || rules.abort_when_all_are_in_doubt;
     let is_told = outcome == Outcome::Abort
         && !may_act_alone
         && !V::settings(moment.options()).asks_outcomes
         && !focus.aborted.contains(COORDINATOR);
-    let origin = parts::bank(focus.origin(outcome).filter(|origin| is_told && *origin != id)?, lang);
+    let origin = roles::bank(focus.origin(outcome).filter(|origin| is_told && *origin != id)?, lang);
     let text = say!(lang, "voted yes, then heard that {origin} aborted", "投了赞成票，后得知{origin} 已中止");
     Some(Text::new(Label::or(text, word!(lang, "told to abort", "得知中止"))))
 }
@@ -160,7 +194,7 @@ fn account(site: &Site, is_wide: bool, lang: Lang) -> Option<[Text; 3]> {
         None => Label::or(format!("{name}: {value}"), value.to_string()),
     };
     let lock = Label::or(
-        say!(lang, "locked by {holder}", "被 {holder} 锁住"),
+        say!(lang, "{name} locked by {holder}", "{name} 被 {holder} 锁住"),
         say!(lang, "{name} locked", "{name} 已锁"),
     );
     let waits =
@@ -168,10 +202,9 @@ fn account(site: &Site, is_wide: bool, lang: Lang) -> Option<[Text; 3]> {
             // A holder that upgrades its lock waits for the other holders.
             let blocker = site.locks().waits_for(*waiter).first().copied().unwrap_or(holder);
             Label::or(
-                say!(lang, "{waiter} waits for {blocker}", "{waiter} 等待 {blocker}"),
+                say!(lang, "transaction {waiter} waits for {blocker}", "事务 {waiter} 等待 {blocker}"),
                 say!(lang, "{waiter} waits", "{waiter} 等待"),
             )
         });
-    let tone = if branch.state.is_in_doubt() { Tone::Contender } else { Tone::Member };
-    Some([Text::new(balance).bold(), Text::new(lock).tone(tone), Text::new(waits).tone(Tone::Bad)])
+    Some([Text::new(balance).bold(), Text::new(lock), Text::new(waits).tone(Tone::Bad)])
 }

@@ -1,4 +1,4 @@
-//! What the pictures of all three commit protocols share: banks, accounts, clients and the verdict.
+//! What the pictures of all three commit protocols share about banks and their accounts.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
@@ -9,18 +9,12 @@ use lamplight_sim::Address;
 
 use crate::protocol::store::Store;
 use crate::protocol::{Key, Lock, LockTable, Outcome, TransactionId};
+use crate::scene::causes::ended_text;
 
 /// Longer account names are cut.
 const KEY_CHARS_MAX: usize = 6;
 /// How many of a bank's locks or accounts are searched for the one to show.
 const KEYS_SEARCHED: usize = 16;
-
-/// n2 is bank A. Banks after Z go by their address.
-pub(crate) fn bank(site: NodeId, lang: Lang) -> String {
-    let letter = site.index().checked_sub(1).and_then(|at| ('A'..='Z').nth(at));
-    let name = letter.map_or_else(|| site.to_string(), String::from);
-    say!(lang, "bank {name}", "银行 {name}")
-}
 
 /// The first two names, and the number of the others.
 pub(crate) fn names(names: impl IntoIterator<Item = String>, lang: Lang) -> String {
@@ -34,12 +28,14 @@ pub(crate) fn names(names: impl IntoIterator<Item = String>, lang: Lang) -> Stri
     }
 }
 
-/// An abort is harm only if another node has committed.
+/// An outcome is harm only if another node has reached the opposite one.
 pub(crate) fn ended(outcome: Outcome, is_split: bool, lang: Lang) -> (&'static str, Tone) {
-    match outcome {
-        Outcome::Commit => (word!(lang, "committed", "已提交"), Tone::Good),
-        Outcome::Abort => (word!(lang, "aborted", "已中止"), if is_split { Tone::Bad } else { Tone::Plain }),
-    }
+    let tone = match outcome {
+        _ if is_split => Tone::Bad,
+        Outcome::Commit => Tone::Good,
+        Outcome::Abort => Tone::Plain,
+    };
+    (ended_text(outcome, lang), tone)
 }
 
 pub(crate) fn quarantined(lang: Lang) -> Label {
@@ -85,19 +81,6 @@ pub(crate) fn lines(lines: Vec<Text>) -> Block {
     Block::column(lines.into_iter().map(Text::block).collect()).gaps(0, 1)
 }
 
-/// One card for all clients.
-pub(crate) fn clients<P: Portray>(moment: &Moment<'_, P>) -> Block {
-    let (lang, clients) = (moment.lang, moment.cluster.clients());
-    let status = match clients.iter().filter(|client| client.outstanding.is_some()).count() {
-        0 => say!(lang, "idle", "空闲"),
-        waiting => say!(lang, "{waiting} waiting", "{waiting} 个等待"),
-    };
-    Card::new(clients.iter().map(|client| Address::Client(client.id)), word!(lang, "clients", "客户端"))
-        .status(status, Tone::Plain)
-        .style(CardStyle::Supporting)
-        .block()
-}
-
 /// The account that says most about a bank.
 pub(crate) struct Ledger<'a> {
     pub key: &'a Key,
@@ -121,47 +104,5 @@ impl<'a> Ledger<'a> {
     pub(crate) fn name(&self) -> String {
         let cut = if self.key.chars().nth(KEY_CHARS_MAX).is_some() { "…" } else { "" };
         self.key.chars().take(KEY_CHARS_MAX).chain(cut.chars()).collect()
-    }
-}
-
-/// A title that begins with a transaction's ID, which it introduces where there is room.
-pub(crate) fn titled(title: String, lang: Lang) -> Label {
-    Label::or(say!(lang, "Transaction {title}", "事务 {title}"), title)
-}
-
-/// The state of the transaction in a few words, and the reason for it.
-pub(crate) struct Verdict {
-    pub title: Label,
-    pub tone: Tone,
-    pub reason: Label,
-}
-
-impl Verdict {
-    pub(crate) fn new(title: impl Into<Label>, tone: Tone, reason: impl Into<Label>) -> Verdict {
-        Verdict { title: title.into(), tone, reason: reason.into() }
-    }
-
-    pub(crate) fn violated(t: TransactionId, reason: impl Into<Label>, lang: Lang) -> Verdict {
-        Verdict::new(
-            titled(say!(lang, "{t}: atomicity violated", "{t}：原子性被破坏"), lang),
-            Tone::Bad,
-            reason,
-        )
-    }
-
-    pub(crate) fn block(&self, reason_lines: u8) -> Block {
-        lines(vec![Text::new(self.title.clone()).bold().tone(self.tone), self.reason(reason_lines)])
-    }
-
-    /// For a panel of its own.
-    pub(crate) fn panel(&self, lang: Lang) -> Block {
-        let status = Some(self.title.clone());
-        let card = Card { status, tone: self.tone, ..Card::new([], word!(lang, "outcome", "结果")) };
-        card.style(CardStyle::Zone).with(self.reason(5)).block()
-    }
-
-    fn reason(&self, lines: u8) -> Text {
-        let tone = if self.tone == Tone::Bad { Tone::Bad } else { Tone::Plain };
-        Text::new(self.reason.clone()).lines(lines).tone(tone)
     }
 }

@@ -7,12 +7,14 @@ use lamplight_scene::picture::Label;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::{Address, Cluster};
 
-use super::focus::Focus;
-use super::parts::{self, Verdict};
+use super::focus::{Focus, latest_aborts};
+use super::note::Verdict;
+use super::parts;
 use crate::protocol::deadlock::WaitForGraph;
 use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Node, Outcome, Phase, TransactionId, Variant};
 use crate::scenario::Staged;
 use crate::scene::causes;
+use crate::scene::roles::{self, ByRole};
 
 /// How many waiters of each bank are searched for a deadlock.
 const WAITERS_SEARCHED: usize = 8;
@@ -30,16 +32,8 @@ pub(super) fn verdict<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Fo
     let t = focus.t;
     let mut verdict = match (focus.committed.is_empty(), focus.aborted.is_empty()) {
         (false, false) => Verdict::violated(t, conflict(moment, focus), lang),
-        (false, true) => Verdict::new(
-            parts::titled(say!(lang, "{t} commits", "{t} 提交"), lang),
-            Tone::Good,
-            decided(cluster, focus, lang),
-        ),
-        (true, false) => Verdict::new(
-            parts::titled(say!(lang, "{t} aborts", "{t} 中止"), lang),
-            Tone::Contender,
-            decided(cluster, focus, lang),
-        ),
+        (false, true) => Verdict::decided(t, Outcome::Commit, decided(cluster, focus, lang), lang),
+        (true, false) => Verdict::decided(t, Outcome::Abort, decided(cluster, focus, lang), lang),
         (true, true) => undecided(cluster, focus, lang),
     };
     let backup = focus.backup(cluster, Outcome::Abort).filter(|_| focus.is_split());
@@ -52,10 +46,7 @@ pub(super) fn verdict<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Fo
 }
 
 fn names(nodes: NodeSet, lang: Lang) -> String {
-    let name = |node| {
-        if node == COORDINATOR { say!(lang, "coordinator", "协调者") } else { parts::bank(node, lang) }
-    };
-    parts::names(nodes.iter().map(name), lang)
+    parts::names(nodes.iter().map(|node| roles::name(node, lang)), lang)
 }
 
 fn conflict<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>) -> Label {
@@ -81,13 +72,13 @@ fn conflict<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>) -> Label
 
 /// Why the backup coordinator of 3PC aborted a transaction that others committed.
 fn termination<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, backup: NodeId) -> Label {
-    let (lang, bank) = (moment.lang, parts::bank(backup, moment.lang));
+    let (lang, bank) = (moment.lang, roles::bank(backup, moment.lang));
     let is_late = moment.in_flight().any(|(_, to, message)| {
         to == backup && matches!(message, Message::PreCommit { transaction } if *transaction == focus.t)
     });
-    let sides = sides(moment.cluster, focus, lang);
-    let cause = match sides {
-        Some(_) => word!(lang, "Partition. ", "网络分区。"),
+    let partition = sides(moment.cluster, focus, lang).map(|_| word!(lang, "Partition. ", "网络分区。"));
+    let cause = match partition {
+        Some(partition) => partition,
         None if is_late => word!(lang, "Pre-commit is late. ", "预提交迟到。"),
         None => "",
     };
@@ -96,12 +87,22 @@ fn termination<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, backu
         "{cause}After a timeout, {bank} took over, saw no pre-commit and aborted.",
         "{cause}超时后{bank} 接管，没有发现预提交，于是中止。"
     );
-    let cause = sides.map_or_else(|| cause.to_owned(), |sides| say!(lang, "{sides} ", "{sides}"));
-    let text = say!(
+    let cause = partition.unwrap_or_default();
+    let mut text = say!(
         lang,
-        "{cause}After a timeout, the termination protocol made {bank} backup coordinator. It saw no pre-commit, so it aborted.",
-        "{cause}超时后，终止协议选出{bank} 作为备份协调者。它没有发现预提交，于是中止。"
+        "{cause}No pre-commit (“all voted yes”) reached {bank} in time, so it took over as backup coordinator and aborted.",
+        "{cause}预提交（“全票赞成”）没有及时到达{bank}，它便作为备份协调者接管并中止。"
     );
+    // After a restart, the coordinator may have learned the commit from a bank instead.
+    let has_stayed_up =
+        moment.cluster.node(COORDINATOR).is_some_and(|node| node.incarnation() == focus.t.incarnation);
+    if has_stayed_up && focus.committed.contains(COORDINATOR) {
+        text += word!(
+            lang,
+            " The coordinator took silence for a crash and committed.",
+            "协调者把没有响应当作崩溃，已经提交。"
+        );
+    }
     Label::or(text, short)
 }
 
@@ -136,31 +137,36 @@ fn sides<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) 
     ))
 }
 
-fn latest_aborts<V: Variant>(cluster: &Cluster<Node<V>>) -> Vec<(TransactionId, AbortCause)> {
-    cluster.node(COORDINATOR).and_then(Node::coordinator).map(|node| node.latest_aborts()).unwrap_or_default()
-}
-
 fn decided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Label {
     let settings = V::settings(&cluster.setup().options);
     let all_agreed = focus.account.participants.iter().all(|site| focus.agreed(*site) == Some(true));
     let is_by_backup = settings.asks_outcomes && !settings.break_rules.any() && all_agreed;
     let deciders = focus.committed.union(focus.aborted);
-    let remembered =
-        || latest_aborts(cluster).into_iter().find(|(t, _)| *t == focus.t).map(|(_, cause)| cause);
-    let cause =
-        focus.book.and_then(|book| book.cause).or_else(remembered).filter(|_| focus.committed.is_empty());
+    let cause = focus.abort_cause(cluster).filter(|_| focus.committed.is_empty());
     let refused = focus.account.participants.iter().find(|site| focus.agreed(**site) == Some(false));
     let banks = deciders.without(NodeSet::of(COORDINATOR));
     let why = match (cause, refused) {
         (Some(AbortCause::VotedNo { site, why }), _) => {
-            let (bank, why) = (parts::bank(site, lang), causes::no_vote_text(why, lang));
+            let (bank, why) = (roles::bank(site, lang), causes::no_vote_text(why, lang));
             say!(lang, "No from {bank}: {why}.", "{bank} 反对：{why}。")
         }
         (Some(AbortCause::GaveUp { site, .. }), _) => {
-            say!(lang, "Cause: {} gave up before voting.", "原因：{} 在投票前放弃。", parts::bank(site, lang))
+            say!(lang, "Cause: {} gave up before voting.", "原因：{} 在投票前放弃。", roles::bank(site, lang))
         }
-        (Some(cause), _) => say!(lang, "Cause: {}.", "原因：{}。", causes::abort_text(cause, lang)),
-        (None, Some(site)) => say!(lang, "No from {}.", "{} 投了反对票。", parts::bank(*site, lang)),
+        (Some(cause), _) => say!(lang, "Cause: {}.", "原因：{}。", causes::abort_text(cause, &ByRole(lang))),
+        (None, Some(site)) => say!(lang, "No from {}.", "{} 投了反对票。", roles::bank(*site, lang)),
+        // The monitor counts a decision once it is durable or announced.
+        _ if is_by_backup
+            && focus.committed.is_empty()
+            && !banks.is_empty()
+            && focus.account.decided.is_empty() =>
+        {
+            say!(
+                lang,
+                "A backup coordinator took over and saw no pre-commit. It logs its abort before it tells others.",
+                "备份协调者接管，没有发现预提交。它先记录中止，再通知其他银行。"
+            )
+        }
         _ if !is_coordinating(cluster) && !deciders.contains(COORDINATOR) => {
             match (is_by_backup, focus.committed.is_empty()) {
                 (true, true) => say!(
@@ -210,7 +216,6 @@ fn undecided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: La
             word!(lang, "The transactions wait for each other's locks.", "这些事务互相等待对方的锁。");
         return Verdict::new(say!(lang, "Deadlock", "死锁"), Tone::Bad, Label::or(cycle, short));
     }
-    let title = parts::titled(say!(lang, "{t} is undecided", "{t} 尚未决定"), lang);
     let is_blocked = focus.account.participants.iter().all(|site| focus.in_doubt.contains(*site));
     let has_backup = V::settings(&cluster.setup().options).asks_outcomes;
     let reason = match focus.book.map(|book| book.phase).filter(|_| is_coordinating(cluster)) {
@@ -220,11 +225,7 @@ fn undecided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: La
                 "Every bank voted yes, so none may decide alone. They must wait for the coordinator.",
                 "所有银行都投了赞成票，不能自行决定，只能等待协调者。"
             );
-            return Verdict::new(
-                parts::titled(say!(lang, "{t} is blocked", "{t} 被阻塞"), lang),
-                Tone::Bad,
-                reason,
-            );
+            return Verdict::blocked(t, reason, lang);
         }
         None if !is_coordinating(cluster) && has_backup && !focus.in_doubt.is_empty() => word!(
             lang,
@@ -242,7 +243,7 @@ fn undecided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: La
                     "The coordinator aborted {victim} to break a deadlock.",
                     "协调者中止了 {victim} 以解除死锁。"
                 );
-                return Verdict::new(title, Tone::Plain, reason);
+                return Verdict::undecided(t, reason, lang);
             }
             word!(lang, "The banks lock the accounts and do the work.", "各银行锁住账户并执行操作。")
         }
@@ -273,7 +274,7 @@ fn undecided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: La
             "重启后的协调者向各银行查询结果。"
         ),
     };
-    Verdict::new(title, Tone::Plain, reason)
+    Verdict::undecided(t, reason, lang)
 }
 
 /// The cycle through `t` in the banks' own lock tables, which the coordinator may not know yet.

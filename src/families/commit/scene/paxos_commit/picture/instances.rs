@@ -3,11 +3,11 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
+use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Text, Tile};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
-use super::{acceptor_name, bank_status, is_split, title};
+use super::{bank_status, is_split, name, title};
 use crate::protocol::Duty;
 use crate::protocol::paxos_commit::PaxosCommit;
 use crate::protocol::paxos_commit::leader::Phase;
@@ -28,7 +28,7 @@ pub(super) enum Form {
 }
 
 fn vote_tone(is_prepared: bool) -> Tone {
-    if is_prepared { Tone::Good } else { Tone::Contender }
+    if is_prepared { Tone::Good } else { Tone::Bad }
 }
 
 pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
@@ -43,23 +43,18 @@ pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
     let mut rows = Vec::new();
     for id in acceptors.iter() {
         let tiles = per_instance(&|watch, site| vote(moment, watch, id, site, has_ballots));
-        let (status, tone) = status(moment, watch, id);
+        let (status, tone) = if is_narrow { ("", Tone::Plain) } else { status(moment, watch, id) };
         let (note, note_tone) = note(moment, watch, id);
-        let lane = Lane::new(Some(Address::Node(id)), acceptor_name(moment, id), tiles);
-        rows.push(lane.status(status, tone).note(note, note_tone));
+        let lane = Lane::new(Some(Address::Node(id)), name(moment, id), tiles);
+        rows.push(lane.status(status, tone).note(Label::or(note, ""), note_tone));
     }
     let counts = per_instance(&|watch, site| {
         let count = watch.support(site);
-        let tone = if count >= quorum { Tone::Good } else { Tone::Plain };
-        Some(Tile::new(say!(lang, "{count} of {}", "{count} / {}", acceptors.len()), Fill::Bare, tone))
+        Some(Tile::new(say!(lang, "{count} of {}", "{count} / {}", acceptors.len()), Fill::Bare, Tone::Plain))
     });
     let rule = say!(lang, "needs {quorum} of {} acceptors", "需要 {quorum} / {} 个接受者", acceptors.len());
     let rule = Label::or(rule, say!(lang, "needs {quorum}", "需要 {quorum} 个"));
-    let counts = Lane::new(
-        None,
-        Label::or(word!(lang, "accepted by", "接受者数"), word!(lang, "accepted", "接受者数")),
-        counts,
-    );
+    let counts = Lane::new(None, word!(lang, "accepted by", "接受者数"), counts);
     let chosen = per_instance(&|watch, site| {
         Some(match watch.chosen(site, quorum).next() {
             Some((_, is_prepared)) => Tile::new(vote_name(is_prepared), Fill::Solid, vote_tone(is_prepared)),
@@ -67,9 +62,10 @@ pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
         })
     });
     let chosen = Lane::new(None, word!(lang, "chosen", "已选定"), chosen).note(rule, Tone::Plain);
-    let summary = if acceptors.len() <= NARROW_BALLOTS_MAX { vec![counts, chosen] } else { vec![chosen] };
+    let summary =
+        if !is_narrow && acceptors.len() <= NARROW_BALLOTS_MAX { vec![counts, chosen] } else { vec![chosen] };
     rows.extend(summary.into_iter().enumerate().map(|(at, lane)| Lane { rule_above: at == 0, ..lane }));
-    let header = |site| match parts::bank(site, lang) {
+    let header = |site| match name(moment, site) {
         bank if is_narrow => bank,
         bank => say!(lang, "{bank}'s vote", "{bank} 的票"),
     };
@@ -86,9 +82,27 @@ pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
         machines: form == Form::Cards,
         name_width: if is_narrow { 82 } else { 120 },
         tile_width: if is_narrow { 66 } else { 92 },
-        note_width: if is_narrow { 0 } else { 130 },
+        note_width: 150,
         lines: None,
     }
+}
+
+/// Who leads and who is down, for a table whose rows are too low to say so.
+pub(super) fn statuses(moment: &Moment<'_, PaxosCommit>) -> Text {
+    let (lang, watch) = (moment.lang, moment.cluster.monitor().focus());
+    let acceptors = moment.options().acceptors(moment.cluster.setup().nodes);
+    let all = acceptors.iter().map(|id| (id, status(moment, watch, id)));
+    let unusual: Vec<_> = all.filter(|(_, (text, _))| !text.is_empty()).collect();
+    let is_split = watch.is_some_and(|watch| is_split(moment, watch.txn.id));
+    let texts: Vec<String> = unusual
+        .iter()
+        .map(|(id, (text, _))| say!(lang, "{}: {text}", "{}：{text}", name(moment, *id)))
+        .collect();
+    let separator = word!(lang, "; ", "；");
+    let short = texts.first().map_or_else(String::new, |first| {
+        say!(lang, "{first}, and {} more", "{first}，另有 {} 个", texts.len() - 1)
+    });
+    Text::new(Label::or(texts.join(separator), short)).tone(if is_split { Tone::Bad } else { Tone::Plain })
 }
 
 fn vote(
@@ -104,9 +118,9 @@ fn vote(
     let is_chosen =
         watch.chosen(site, moment.options().quorum()).any(|chosen| chosen == (ballot, is_prepared));
     if !instances.settled.contains(site) {
-        let text = say!(moment.lang, "received {}", "收到 {}", vote_name(is_prepared));
+        let text = word!(moment.lang, "arrived, not accepted", "已到达，尚未接受");
         return Some(Tile::new(
-            Label::or(text, word!(moment.lang, "received", "仅收到")),
+            Label::or(text, word!(moment.lang, "pending", "待接受")),
             Fill::Bare,
             Tone::Plain,
         ));
@@ -123,7 +137,10 @@ fn vote(
 
 fn status(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -> (&'static str, Tone) {
     let lang = moment.lang;
-    let Some(node) = moment.cluster.node(id) else { return (word!(lang, "crashed", "已崩溃"), Tone::Bad) };
+    let Some(node) = moment.cluster.node(id) else {
+        let has_run = moment.cluster.host(id).is_some_and(|host| host.life > 0);
+        return if has_run { (word!(lang, "crashed", "已崩溃"), Tone::Bad) } else { ("", Tone::Plain) };
+    };
     let led = watch.filter(|watch| {
         node.leader.open.contains_key(&watch.txn.id)
             || node.leader.last_decided.is_some_and(|(t, _)| t == watch.txn.id)
@@ -142,37 +159,49 @@ fn status(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -
 
 fn phase_text(phase: &Phase, round: u32, lang: Lang) -> String {
     match phase {
-        Phase::Executing(_) | Phase::Voting => say!(lang, "waits for the votes", "等待投票"),
+        Phase::Executing(_) | Phase::Voting => say!(lang, "leads, and waits for votes", "领导中，等待投票"),
         Phase::Promising { .. } => {
-            say!(lang, "asks for promises in ballot {round}", "在提案 {round} 中请求承诺")
+            say!(lang, "leads: starts ballot {round}", "领导中，发起提案 {round}")
         }
-        Phase::Proposing(_) => say!(lang, "proposes in ballot {round}", "在提案 {round} 中提议"),
-        Phase::BackingOff => say!(lang, "preempted", "被更高的提案抢占"),
+        Phase::Proposing(_) => {
+            say!(lang, "leads: proposes in ballot {round}", "领导中，在提案 {round} 中提议")
+        }
+        Phase::BackingOff => say!(lang, "lost to a higher ballot", "被更高的提案抢占"),
     }
 }
 
 fn note(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -> (String, Tone) {
     let lang = moment.lang;
-    let Some((watch, node)) = watch.zip(moment.cluster.node(id)) else { return (String::new(), Tone::Plain) };
+    let Some((watch, node)) = watch.zip(moment.cluster.node(id)) else {
+        let was_first = watch.is_some_and(|watch| watch.leader == id);
+        return (
+            if was_first {
+                say!(lang, "was the first leader", "曾是最初的领导者")
+            } else {
+                String::new()
+            },
+            Tone::Plain,
+        );
+    };
     let t = watch.txn.id;
     if let Some(lead) = node.leader.open.get(&t) {
         return (phase_text(&lead.phase, lead.ballot.round, lang), Tone::Plain);
     }
     if let Some((_, outcome)) = node.leader.last_decided.filter(|(other, _)| *other == t) {
         return (
-            say!(lang, "decided: {}", "已决定：{}", outcome_text(outcome, lang)),
+            say!(lang, "as leader, decided to {}", "作为领导者决定{}", outcome_text(outcome, lang)),
             parts::ended(outcome, is_split(moment, t), lang).1,
         );
     }
     if watch.txn.participants.contains(id) {
         let (status, tone) = bank_status(moment, node);
-        return (say!(lang, "also {}: {}", "兼任{}：{}", parts::bank(id, lang), status.text), tone);
+        return (say!(lang, "also a bank: {}", "兼作银行：{}", status.text), tone);
     }
     let note = match node.acceptor.transactions.get(&t).map(|instances| instances.promised.round) {
         None if watch.decision.is_some_and(|_| watch.txn.participants == watch.ended) => String::new(),
         None => say!(lang, "has no votes", "没有投票"),
         Some(0) => String::new(),
-        Some(round) => say!(lang, "promised ballot {round}", "已承诺提案 {round}"),
+        Some(round) => say!(lang, "promised: no ballot below {round}", "承诺拒绝低于 {round} 的提案"),
     };
     (note, Tone::Plain)
 }

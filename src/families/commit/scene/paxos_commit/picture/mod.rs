@@ -11,11 +11,12 @@ use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
 use self::instances::Form;
+use super::roles;
 use crate::protocol::paxos_commit::PaxosCommit;
 use crate::protocol::paxos_commit::manager::State;
 use crate::protocol::{Duty, TransactionId};
-use crate::scene::picture::bug;
 use crate::scene::picture::parts::{self, Ledger};
+use crate::scene::picture::{bug, clients};
 
 /// How many cards the banks have.
 const CARDS_MAX: usize = 3;
@@ -34,26 +35,43 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     let is_separate = acceptors.len() <= SEPARATE_ACCEPTORS_MAX;
     let grid = |form| match form {
         Form::Cards => instances::lanes(moment, form).block(),
-        _ => shared().with(instances::lanes(moment, form)).block(),
+        Form::Table => shared().with(instances::lanes(moment, form)).block(),
+        Form::NarrowTable => {
+            shared().with(instances::lanes(moment, form)).with(instances::statuses(moment)).block()
+        }
     };
     let verdict = bug::disclose::<PaxosCommit>(verdict::verdict(moment), &moment.options().break_rules, lang);
-    let left = Block::column(banks().into_iter().chain([parts::clients(moment).secondary()]).collect());
+    let left = Block::column(banks().into_iter().chain([clients::card(moment, 1).secondary()]).collect());
     let right =
         Block::column(vec![grid(if is_separate { Form::Cards } else { Form::Table }), verdict.block(1)]);
-    let wide = Block::row(vec![left.gaps(0, 10).weight(1), right.weight(3)]).gaps(130, 8);
+    let wide = Block::row(vec![left.gaps(0, 14).weight(1), right.weight(3)]).gaps(200, 8);
     let machines = Block::column(vec![Block::row(banks()).gaps(6, 8), grid(Form::NarrowTable)]).gaps(0, 30);
     let narrow = Block::column(vec![machines, verdict.block(2)]).gaps(0, 6);
     Picture::new(Block::either(wide, narrow))
         .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "yes, chosen", "赞成，已选定"))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Contender), word!(lang, "no, chosen", "反对，已选定"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "no, chosen", "反对，已选定"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "only accepted", "仅被接受"))
-        .explain(Symbol::Corner("0".to_owned()), word!(lang, "ballot", "提案编号"))
+        .explain(
+            Symbol::Corner("1".to_owned()),
+            Label::or(
+                word!(
+                    lang,
+                    "ballot: 0 is the bank's, then leaders retry",
+                    "提案编号：0 属于银行，其后是领导者的重试"
+                ),
+                word!(lang, "ballot (attempt)", "提案编号"),
+            ),
+        )
 }
 
 fn title(lang: Lang) -> Label {
     Label::or(
-        word!(lang, "Paxos Commit: one instance per vote", "Paxos Commit：每张票一个实例"),
-        "Paxos Commit",
+        word!(
+            lang,
+            "Paxos Commit: a vote is chosen once a majority of acceptors has it",
+            "Paxos Commit：多数接受者接受后，一张票才被选定"
+        ),
+        word!(lang, "Paxos Commit: one Paxos per vote", "Paxos Commit：每张票一次 Paxos"),
     )
 }
 
@@ -67,12 +85,8 @@ fn is_split(moment: &Moment<'_, PaxosCommit>, t: TransactionId) -> bool {
     })
 }
 
-fn acceptor_name(moment: &Moment<'_, PaxosCommit>, node: NodeId) -> String {
-    let acceptors = moment.options().acceptors(moment.cluster.setup().nodes);
-    match acceptors.iter().position(|other| other == node) {
-        Some(at) => say!(moment.lang, "acceptor {}", "接受者 {}", at + 1),
-        None => parts::bank(node, moment.lang),
-    }
+fn name(moment: &Moment<'_, PaxosCommit>, node: NodeId) -> String {
+    roles::name(node, moment.cluster.setup().nodes, moment.options(), moment.lang)
 }
 
 fn bank(moment: &Moment<'_, PaxosCommit>, site: NodeId) -> Card {
@@ -82,7 +96,7 @@ fn bank(moment: &Moment<'_, PaxosCommit>, site: NodeId) -> Card {
     let manager =
         moment.state(site).filter(|node| !matches!(node.duty, Duty::Out(_))).map(|node| &node.manager);
     let ledger = manager.and_then(|manager| Ledger::of(&manager.store, &manager.locks));
-    Card::new([Address::Node(site)], parts::bank(site, lang))
+    Card::new([Address::Node(site)], name(moment, site))
         .status(status, tone)
         .with(ledger.map_or_else(|| Text::new(""), |ledger| account(&ledger, lang)))
 }

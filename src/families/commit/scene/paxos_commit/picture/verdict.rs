@@ -4,21 +4,24 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::{say, word};
 
-use super::acceptor_name;
+use super::name;
 use crate::protocol::paxos_commit::{PaxosCommit, Vote};
 use crate::protocol::{AbortCause, Duty, Outcome};
 use crate::scene::causes::outcome_text;
-use crate::scene::picture::parts::{self, Verdict};
+use crate::scene::picture::note::Verdict;
 
 pub(super) fn verdict(moment: &Moment<'_, PaxosCommit>) -> Verdict {
     let (lang, quorum) = (moment.lang, moment.options().quorum());
-    let rule =
-        word!(lang, "It commits if every instance chooses Prepared.", "所有实例都选定 Prepared 才能提交。");
+    let rule = word!(
+        lang,
+        "It commits if Prepared (yes) is chosen for every bank.",
+        "每家银行的票都选定为 Prepared（赞成）才能提交。"
+    );
     let Some(watch) = moment.cluster.monitor().focus() else {
         let rule = word!(
             lang,
-            "Each bank's vote has its own Paxos instance.",
-            "每家银行的投票各有一个 Paxos 实例。"
+            "The acceptors store each bank's vote with a separate run of Paxos.",
+            "接受者为每家银行的投票各运行一次 Paxos。"
         );
         return Verdict::new(say!(lang, "No transaction yet", "还没有事务"), Tone::Plain, rule);
     };
@@ -33,35 +36,27 @@ pub(super) fn verdict(moment: &Moment<'_, PaxosCommit>) -> Verdict {
                 "Working acceptors: {working}. A new ballot needs {quorum}.",
                 "正常的接受者有 {working} 个，新提案需要 {quorum} 个。"
             );
-            return Verdict::new(
-                parts::titled(say!(lang, "{t} is blocked", "{t} 被阻塞"), lang),
-                Tone::Bad,
-                reason,
-            );
+            return Verdict::blocked(t, reason, lang);
         }
         let learning = word!(
             lang,
-            "All instances chose Prepared; a leader has yet to learn that.",
-            "所有实例都已选定 Prepared，但领导者还不知道。"
+            "Every chosen vote is Prepared (yes); a leader has yet to learn that.",
+            "所有的票都已选定为 Prepared（赞成），但领导者还不知道。"
         );
-        return Verdict::new(
-            parts::titled(say!(lang, "{t} is undecided", "{t} 尚未决定"), lang),
-            Tone::Plain,
-            if all_prepared { learning } else { rule },
-        );
+        return Verdict::undecided(t, if all_prepared { learning } else { rule }, lang);
     };
     let opposite = Some((t, outcome.opposite()));
-    let by_name = acceptor_name(moment, by);
+    let by_name = name(moment, by);
     if let Some(other) =
         running().find(|node| node.leader.last_decided == opposite || node.manager.last_ended == opposite)
     {
         let (first, second) = (outcome_text(outcome, lang), outcome_text(outcome.opposite(), lang));
-        let other = acceptor_name(moment, other.id);
+        let other = name(moment, other.id);
         let reason = match outcome {
             Outcome::Abort if all_prepared => say!(
                 lang,
-                "Every instance chose Prepared and {other} committed, but {by_name} aborted.",
-                "所有实例都选定 Prepared，{other} 已提交，{by_name} 却中止了。"
+                "Every chosen vote is Prepared and {other} committed, but {by_name} aborted.",
+                "所有的票都选定为 Prepared，{other} 已提交，{by_name} 却中止了。"
             ),
             _ => say!(
                 lang,
@@ -80,37 +75,30 @@ pub(super) fn verdict(moment: &Moment<'_, PaxosCommit>) -> Verdict {
         (Outcome::Abort, Some(site)) if was_missing(site) => {
             say!(
                 lang,
-                "A leader found no vote from {}, so that instance chose Aborted.",
-                "领导者没有找到{} 的投票，该实例因此选定 Aborted。",
-                parts::bank(site, lang)
+                "A leader found no vote from {}, so it had Aborted (no) chosen instead.",
+                "领导者没有找到{} 的投票，于是让这张票选定为 Aborted（反对）。",
+                name(moment, site)
             )
         }
         (Outcome::Commit, _) if all_prepared && by != watch.leader => {
             say!(
                 lang,
-                "Every instance chose Prepared; {by_name} took over and finished.",
-                "所有实例都选定了 Prepared；{by_name} 接管并完成了提交。"
+                "Every chosen vote is Prepared (yes); {by_name} took over and decided.",
+                "所有的票都选定为 Prepared（赞成）；{by_name} 接任领导者并做出决定。"
             )
         }
         (Outcome::Commit, _) if all_prepared => {
-            say!(lang, "Every instance chose Prepared.", "所有实例都选定了 Prepared。")
+            say!(lang, "Every chosen vote is Prepared (yes).", "所有的票都选定为 Prepared（赞成）。")
         }
         (Outcome::Abort, Some(site)) => {
             say!(
                 lang,
-                "The instance for {}'s vote chose Aborted.",
-                "{} 的实例选定了 Aborted。",
-                parts::bank(site, lang)
+                "The vote chosen for {} is Aborted (no).",
+                "{} 的票选定为 Aborted（反对）。",
+                name(moment, site)
             )
         }
         _ => say!(lang, "Decided by {by_name}.", "由{by_name} 决定。"),
     };
-    match outcome {
-        Outcome::Commit => {
-            Verdict::new(parts::titled(say!(lang, "{t} commits", "{t} 提交"), lang), Tone::Good, reason)
-        }
-        Outcome::Abort => {
-            Verdict::new(parts::titled(say!(lang, "{t} aborts", "{t} 中止"), lang), Tone::Contender, reason)
-        }
-    }
+    Verdict::decided(t, outcome, reason, lang)
 }

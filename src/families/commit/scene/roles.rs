@@ -1,0 +1,47 @@
+//! What the machines of 2PC and 3PC are called.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::lang::Language;
+use lamplight_scene::names::Names;
+use lamplight_scene::{Lang, say};
+
+use crate::protocol::COORDINATOR;
+
+pub(super) fn name(node: NodeId, lang: Lang) -> String {
+    if node == COORDINATOR { say!(lang, "coordinator", "协调者") } else { bank(node, lang) }
+}
+
+/// n2 is bank A. Banks after Z go by their address.
+pub(super) fn bank(site: NodeId, lang: Lang) -> String {
+    let letter = site.index().checked_sub(1).and_then(|at| ('A'..='Z').nth(at));
+    let name = letter.map_or_else(|| site.to_string(), String::from);
+    say!(lang, "bank {name}", "银行 {name}")
+}
+
+/// The names of [`name`], which do not depend on the options.
+pub(super) struct ByRole(pub Lang);
+
+impl Names for ByRole {
+    fn lang(&self) -> Lang {
+        self.0
+    }
+
+    fn of(&self, node: NodeId) -> String {
+        name(node, self.0)
+    }
+}
+
+/// Gives the coordinator the article that it needs in an English sentence.
+pub(super) struct InSentence<'a>(pub &'a dyn Names);
+
+impl Names for InSentence<'_> {
+    fn lang(&self) -> Lang {
+        self.0.lang()
+    }
+
+    fn of(&self, node: NodeId) -> String {
+        let (given, lang) = (self.0.of(node), self.lang());
+        let needs_article = lang.language == Language::En && given == name(COORDINATOR, lang);
+        if needs_article { format!("the {given}") } else { given }
+    }
+}
