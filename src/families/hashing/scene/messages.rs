@@ -86,11 +86,10 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Handoff { items, .. } | Message::Range { items, .. } | Message::Leaves { items, .. } => {
             keys(items.len())
         }
-        Message::WriteAnswer { .. }
-        | Message::HandoffAnswer { .. }
-        | Message::Fetch { .. }
-        | Message::Tree { .. }
-        | Message::Gossip { .. } => String::new(),
+        Message::WriteAnswer { .. } | Message::HandoffAnswer { .. } => say!(lang, "stored", "已保存"),
+        Message::Fetch { .. } => say!(lang, "keys", "键"),
+        Message::Tree { .. } => say!(lang, "hashes", "哈希值"),
+        Message::Gossip { .. } => say!(lang, "members", "成员列表"),
     }
 }
 

@@ -113,3 +113,11 @@ impl Dynamo {
         !self.is_ready
     }
 }
+
+impl Request {
+    /// Whether the response is on its way to the client, while the other replicas are still awaited.
+    #[cfg(feature = "scene")]
+    pub(crate) fn is_answered(&self) -> bool {
+        self.is_answered
+    }
+}

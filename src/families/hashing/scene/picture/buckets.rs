@@ -59,7 +59,7 @@ fn table(moment: &Moment<'_, Dynamo>, placed: &Placed, count: u32) -> Block {
                 } else {
                     (word!(lang, "stays", "不动"), Tone::Plain)
                 };
-                tiles.push(tile(owners.then, &members.then, placed.tone(owners.then)));
+                tiles.push(tile(owners.then, &members.then, Tone::Owner(owners.then.0)));
                 tiles.push(Some(Tile::new(verdict, Fill::Bare, tone)));
             }
         }

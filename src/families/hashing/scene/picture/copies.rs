@@ -66,27 +66,43 @@ pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], no
             let text: Label = match copies.on(node) {
                 Some(Held { hints, .. }) if !hints.is_empty() => {
                     let replica = hints.first()?;
-                    Label::or(say!(lang, "hint for {replica}", "替 {replica} 暂存"), format!("→ {replica}"))
+                    Label::or(
+                        say!(lang, "hint for {replica}", "替 {replica} 暂存"),
+                        say!(lang, "for {replica}", "替 {replica}"),
+                    )
                 }
                 Some(_) if copies.is_behind(node) => word!(lang, "stale", "过时").into(),
                 Some(_) => word!(lang, "latest", "最新").into(),
                 None if !copies.replicas.contains(&node) => return None,
                 None if copies.latest.is_empty() => {
-                    return Some(Tile::new(word!(lang, "no value", "没有值"), Fill::Outlined, Tone::Absent));
+                    return Some(Tile::new(
+                        Label::or(word!(lang, "no value", "没有值"), "–"),
+                        Fill::Outlined,
+                        Tone::Absent,
+                    ));
                 }
-                None => return Some(Tile::new(word!(lang, "missing", "缺失"), Fill::Outlined, Tone::Bad)),
+                None => {
+                    return Some(Tile::new(
+                        Label::or(word!(lang, "missing", "缺失"), word!(lang, "none", "缺失")),
+                        Fill::Outlined,
+                        Tone::Bad,
+                    ));
+                }
             };
             Some(Tile::new(text, Fill::Filled, copies.tone(node)))
         };
         Lane::new(None, &*place.key, nodes.iter().map(tile).collect())
     };
     Lanes {
-        title: word!(lang, "The copies of each key", "各个键的副本").into(),
+        title: Label::or(
+            word!(lang, "The copies of each key; the ring shows the first", "各个键的副本；环上是第一个键"),
+            word!(lang, "The copies of each key", "各个键的副本"),
+        ),
         columns: nodes.iter().map(NodeId::to_string).collect(),
         focus: Some(0),
         rows: keys.iter().map(row).collect(),
-        name_width: 60,
-        tile_width: 60,
+        name_width: 52,
+        tile_width: 42,
         ..Lanes::default()
     }
     .block()

@@ -4,12 +4,14 @@
 
 mod buckets;
 mod copies;
+mod notes;
+mod requests;
 mod shares;
 mod walk;
 
 use std::sync::Arc;
 
-use lamplight_protocol::RuleName;
+use lamplight_protocol::{NodeId, RuleName};
 use lamplight_scene::circle::Placed;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
@@ -23,6 +25,8 @@ use crate::protocol::store::{Dynamo, Place, Rule, key_name};
 
 /// The most keys that are listed by name.
 const NAMED_KEYS_MAX: usize = 6;
+/// The least width of each half of a widget.
+const HALF_MIN: u16 = 300;
 
 pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
     let picture = of_setup(moment);
@@ -62,6 +66,12 @@ fn of_setup(moment: &Moment<'_, Dynamo>) -> Picture {
     walk::picture(moment, &keys.map(|key| Place::of(&key)).collect::<Vec<_>>())
 }
 
+/// Side by side by weight on a wide stage, in equal halves in a widget, and stacked on a phone.
+fn beside(left: Block, right: Block, wide_gap: u16) -> Block {
+    let halves = vec![left, right];
+    Block::either(Block::row(halves.clone()).gaps(wide_gap, 4), Block::wrap(HALF_MIN, halves).gaps(12, 4))
+}
+
 /// The first distinct keys that the scenario's commands name.
 fn scripted_keys(setup: &ClusterSetup<Dynamo>) -> Vec<Arc<str>> {
     let mut keys = Vec::new();
@@ -83,7 +93,8 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
     let is_ring = has_ranges(moment.options().algorithm);
     let keys = if is_ring { Part::Keys.into() } else { buckets::block(moment, placed) };
     let shares = shares::of_keys(moment, placed);
-    let mut picture = Picture::new(Block::flow(vec![keys.weight(2), shares.weight(3)]).gaps(120, 8));
+    let moved = shares::moved_tone(moment, NodeId(0));
+    let mut picture = Picture::new(beside(keys.weight(2), shares.weight(3), 120));
     if is_ring {
         let meaning = Label::or(
             word!(lang, "a key; each arc is a range of one node", "一个键；每段弧是一个节点的区间"),
@@ -101,7 +112,7 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
                 word!(lang, "stay", "不迁移"),
             ),
         )
-        .explain(Symbol::Tile(Fill::Solid, Tone::Leader), word!(lang, "moved here", "已迁入"))
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Leader), word!(lang, "yet to arrive", "尚未到达"))
+        .explain(Symbol::Tile(Fill::Solid, moved), word!(lang, "moved here", "已迁入"))
+        .explain(Symbol::Tile(Fill::Outlined, moved), word!(lang, "yet to arrive", "尚未到达"))
         .explain(Symbol::Pointer(PointerShape::Line, Tone::Plain), word!(lang, "mean", "平均"))
 }

@@ -1,6 +1,6 @@
 //! Each node's share of the keys or of the requests, as a bar of tiles.
 
-use std::cmp::Reverse;
+use std::cmp::{Ordering, Reverse};
 use std::iter::repeat_n;
 
 use lamplight_protocol::NodeId;
@@ -14,6 +14,7 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use crate::protocol::store::{Dynamo, Place, Status};
+use crate::scene::circle::has_ranges;
 use crate::scene::role_text;
 
 const COLUMNS: usize = 18;
@@ -63,19 +64,35 @@ fn shares(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Vec<Share> {
     shares
 }
 
-/// Rounds the running total rather than each segment, so that equal totals give equally long bars.
-fn bar(segments: &[(usize, Fill, Tone)], unit: usize) -> Vec<Option<Tile>> {
+/// The color of keys that move to a node. The ring draws them in amber; without one, they take the node's color.
+pub(super) fn moved_tone(moment: &Moment<'_, Dynamo>, to: NodeId) -> Tone {
+    if has_ranges(moment.options().algorithm) { Tone::Leader } else { Tone::Owner(to.0) }
+}
+
+fn mean(total: usize, members: usize) -> Option<usize> {
+    (total + members / 2).checked_div(members).filter(|_| total > 0)
+}
+
+/// Rounds the running total rather than each segment, so that equal totals give equally long bars. It rounds away from
+/// the mean, so that a bar ends on the correct side of the mean's line.
+fn bar(segments: &[(usize, Fill, Tone)], unit: usize, mean: Option<usize>) -> Vec<Option<Tile>> {
+    let sum: usize = segments.iter().map(|(count, ..)| count).sum();
+    let bias = match mean.map(|mean| sum.cmp(&mean)) {
+        Some(Ordering::Less) => 0,
+        Some(Ordering::Greater) => unit - 1,
+        Some(Ordering::Equal) | None => unit / 2,
+    };
     let (mut tiles, mut total) = (Vec::new(), 0);
     for &(count, fill, tone) in segments {
         total += count;
-        let length = ((total + unit / 2) / unit).saturating_sub(tiles.len());
+        let length = ((total + bias) / unit).saturating_sub(tiles.len());
         tiles.extend(repeat_n(Some(Tile::new("", fill, tone)), length));
     }
     tiles
 }
 
 fn even_share(moment: &Moment<'_, Dynamo>, total: usize, members: usize, unit: usize) -> Vec<Pointer> {
-    let Some(mean) = (total + members / 2).checked_div(members).filter(|_| total > 0) else {
+    let Some(mean) = mean(total, members) else {
         return Vec::new();
     };
     let label = say!(moment.lang, "mean: {mean}", "平均：{mean}");
@@ -155,8 +172,8 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
     let row = |(id, share): (NodeId, &Share)| {
         let segments = [
             (share.kept - share.unfilled, Fill::Filled, Tone::Owner(id.0)),
-            (share.arrived, Fill::Solid, Tone::Leader),
-            (share.awaited + share.unfilled, Fill::Outlined, Tone::Leader),
+            (share.arrived, Fill::Solid, moved_tone(moment, id)),
+            (share.awaited + share.unfilled, Fill::Outlined, moved_tone(moment, id)),
         ];
         let (before, after) = (share.kept + share.given_up, share.after());
         let count = if placed.has_change() { format!("{before} → {after}") } else { after.to_string() };
@@ -181,28 +198,12 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
             };
             (Label::or(text, ""), Tone::Plain)
         });
-        let name = Label::or(format!("{id}: {count}"), format!("{id}: {after}"));
-        Lane::new(Some(Address::Node(id)), name, bar(&segments, unit)).note(note, tone)
+        let count = Label::or(count, after.to_string());
+        let tiles = bar(&segments, unit, mean(keys, members));
+        Lane::new(Some(Address::Node(id)), id.to_string(), tiles).status(count, Tone::Plain).note(note, tone)
     };
     let rows: Vec<Lane> = moment.node_ids().zip(&shares).map(row).collect();
-    let counted = say!(lang, "Keys per node", "各节点的键数");
-    let scale = if placed.has_change() {
-        say!(
-            lang,
-            "before → after (bar: after, 1 tile ≈ {unit})",
-            "变更前 → 后（条形为变更后，每格约 {unit} 个）"
-        )
-    } else {
-        say!(lang, "1 tile ≈ {unit}", "每格约 {unit} 个")
-    };
-    let text = say!(lang, "Keys per primary, {scale}", "各主节点的键数，{scale}");
-    let title = match options.settings().virtual_nodes {
-        Some(count) => Label::or(
-            say!(lang, "{text} · virtual nodes: {count}", "{text} · 虚拟节点：{count}"),
-            say!(lang, "Keys · virtual nodes: {count}", "键数 · 虚拟节点：{count}"),
-        ),
-        None => Label::or(text, say!(lang, "{counted} (tile ≈ {unit})", "{counted}（每格约 {unit}）")),
-    };
+    let title = title(moment, placed, unit);
     let lanes = Lanes { title, lines: Some(even_share(moment, keys, members, unit)), rows, ..empty() };
     let wide = if moment.cluster.setup().nodes <= CARDS_MAX {
         let mut cards = Lanes { machines: true, ..lanes.clone() };
@@ -215,6 +216,32 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
         shared_card(moment, lanes.clone(), WIDE_ROWS_MAX)
     };
     Block::either(wide, narrow(moment, lanes))
+}
+
+fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
+    let (options, lang, keys) = (moment.options(), moment.lang, placed.keys.len());
+    let counted = match options.replicas {
+        1 => say!(lang, "{keys} keys by node", "{keys} 个键按节点计"),
+        _ => say!(lang, "{keys} keys by first replica", "{keys} 个键按第一个副本计"),
+    };
+    let scale = match placed.has_change() {
+        true => say!(
+            lang,
+            ", before → after (bar: after, tile ≈ {unit})",
+            "，变更前 → 后（条形为变更后，每格约 {unit} 个）"
+        ),
+        false => say!(lang, " (tile ≈ {unit})", "（每格约 {unit} 个）"),
+    };
+    match options.settings().virtual_nodes {
+        Some(count) => Label::or(
+            say!(lang, "{counted}{scale} · virtual nodes: {count}", "{counted}{scale} · 虚拟节点：{count}"),
+            counted,
+        ),
+        None => Label::or(
+            format!("{counted}{scale}"),
+            say!(lang, "{counted} (tile ≈ {unit})", "{counted}（每格约 {unit}）"),
+        ),
+    }
 }
 
 fn empty() -> Lanes {
@@ -270,7 +297,8 @@ pub(super) fn of_requests(moment: &Moment<'_, Dynamo>, nodes: &[NodeId], members
     let row = |&id: &NodeId| {
         let count = requests(id);
         let is_hot = is_hot(count as u64, total as u64, members);
-        let tiles = bar(&[(count, Fill::Solid, if is_hot { Tone::Bad } else { Tone::Member })], unit);
+        let (fill, tone) = if is_hot { (Fill::Solid, Tone::Bad) } else { (Fill::Filled, Tone::Plain) };
+        let tiles = bar(&[(count, fill, tone)], unit, mean(total, members));
         let note = if is_hot { word!(lang, "hot spot", "热点") } else { "" };
         Lane::new(Some(Address::Node(id)), format!("{id}: {count}"), tiles).note(note, Tone::Bad)
     };
@@ -279,6 +307,7 @@ pub(super) fn of_requests(moment: &Moment<'_, Dynamo>, nodes: &[NodeId], members
         rows: nodes.iter().map(row).collect(),
         lines: Some(even_share(moment, total, members, unit)),
         name_width: 70,
+        tile_width: 9,
         note_width: 70,
         ..empty()
     }

@@ -1,24 +1,19 @@
 //! One key's walk to its replicas. Nodes are spaced evenly, in the order in which the walk first meets them.
 
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::NodeId;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{
-    Block, Card, CardStyle, Fill, Label, Picture, Ring, RingArc, RingStop, Symbol, Text, Tile,
-};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::picture::{Block, Fill, Label, Picture, Ring, RingArc, RingStop, Symbol, Tile};
+use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::copies::{self, Copies, value};
-use super::shares;
-use crate::protocol::store::{Dynamo, Options, Place, Siblings, Version};
+use super::{beside, requests, shares};
+use crate::protocol::store::{Dynamo, Place, Version};
 use crate::scene::circle::has_ranges;
-use crate::scene::command_text;
-use crate::scene::key::vector_text;
 
 const STOPS_MAX: usize = 7;
-const VERSIONS_MAX: usize = 3;
 
 /// Follows the first of `keys`, and lists the others.
 pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
@@ -35,22 +30,22 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
 
     let mut by_number = order.clone();
     by_number.sort();
-    let mut side = vec![walk.rules()];
-    if walk.shows_load {
-        side.push(shares::of_requests(moment, &by_number, members.len()).wide_only());
+    let details = if walk.shows_load {
+        shares::of_requests(moment, &by_number, members.len())
     } else if keys.len() > 1 {
-        side.push(copies::table(moment, ring, keys, &by_number).wide_only());
+        copies::table(moment, ring, keys, &by_number)
     } else {
-        side.push(walk.versions().wide_only());
-    }
-    side.extend(clients(moment));
-    let root = Block::flow(vec![walk.ring().block().weight(5), Block::column(side).gaps(12, 14).weight(4)]);
+        walk.versions()
+    };
+    let mut side = vec![walk.rules(), details.aside()];
+    side.extend(requests::clients(moment, place).map(Block::secondary));
+    let root = beside(walk.ring().block().weight(5), Block::column(side).gaps(12, 8).weight(4), 24);
     let order = if has_ranges(options.algorithm) {
         word!(lang, "clockwise from the key to its replicas", "从键出发，顺时针找到副本节点")
     } else {
         word!(lang, "the key's preference list, in order", "该键的偏好列表，依次排列")
     };
-    let picture = Picture::new(root.gaps(24, 4))
+    let picture = Picture::new(root)
         .explain(
             Symbol::Arrow { tone: Tone::Member, dashed: false },
             Label::or(order, word!(lang, "to the replicas", "找到副本节点")),
@@ -62,18 +57,18 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
     }
     picture.explain(
         Symbol::Arrow { tone: Tone::Contender, dashed: true },
-        word!(lang, "handoff to come", "待移交"),
+        word!(lang, "hint to hand over", "待移交"),
     )
 }
 
-struct Walk<'a> {
-    moment: &'a Moment<'a, Dynamo>,
-    place: &'a Place,
+pub(super) struct Walk<'a> {
+    pub moment: &'a Moment<'a, Dynamo>,
+    pub place: &'a Place,
     members: &'a [NodeId],
     /// The nodes that are drawn.
-    order: &'a [NodeId],
-    copies: Copies<'a>,
-    shows_load: bool,
+    pub order: &'a [NodeId],
+    pub copies: Copies<'a>,
+    pub shows_load: bool,
 }
 
 impl Walk<'_> {
@@ -122,7 +117,7 @@ impl Walk<'_> {
             (Some(rank), _) if copies.is_behind(node) && held.is_some() => (
                 Label::or(
                     say!(lang, "replica {rank}: stale", "副本 {rank}：过时"),
-                    word!(lang, "stale", "过时"),
+                    say!(lang, "{rank}: stale", "{rank}：过时"),
                 ),
                 Tone::Bad,
             ),
@@ -163,7 +158,7 @@ impl Walk<'_> {
     }
 
     /// A workload's values are random numbers that only seem to have an order, so they are named by their age.
-    fn name(&self, version: &Version) -> String {
+    pub(super) fn name(&self, version: &Version) -> String {
         let (latest, lang) = (&self.copies.latest, self.moment.lang);
         if self.moment.cluster.setup().workload.is_none() || version.is_deleted {
             return value(version, lang).to_owned();
@@ -203,145 +198,4 @@ impl Walk<'_> {
         }
         lines
     }
-
-    /// The options that decide what a read can return, and what is in the replicas' way.
-    fn rules(&self) -> Block {
-        let (options, lang) = (self.moment.options(), self.moment.lang);
-        let Options { replicas, read_quorum, write_quorum, .. } = *options;
-        let quorums = Label::or(
-            say!(
-                lang,
-                "Dynamo: N = {replicas} replicas. A write waits for W = {write_quorum}, a read for R = {read_quorum}.",
-                "Dynamo：N = {replicas} 个副本。写入等待 W = {write_quorum} 个，读取等待 R = {read_quorum} 个。"
-            ),
-            say!(
-                lang,
-                "Dynamo: N={replicas} copies, write W={write_quorum}, read R={read_quorum}",
-                "Dynamo：N={replicas} 个副本，写 W={write_quorum}，读 R={read_quorum}"
-            ),
-        );
-        let mut texts = vec![Text::new(quorums).bold(), self.guarantee(), self.obstacle()];
-        let hidden = self.moment.cluster.nodes().len() - self.order.len();
-        texts.extend((hidden > 0).then(|| {
-            Text::new(say!(
-                lang,
-                "{hidden} more node{} not drawn",
-                "另有 {hidden} 个节点未画出{:.0}",
-                plural(hidden)
-            ))
-        }));
-        Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 3)
-    }
-
-    /// The latest versions with their version vectors, which show why none replaces another.
-    fn versions(&self) -> Block {
-        let (latest, lang) = (&self.copies.latest, self.moment.lang);
-        let title = Label::or(
-            word!(lang, "Latest versions, with their version vectors", "最新的版本及其版本向量"),
-            word!(lang, "Latest versions", "最新的版本"),
-        );
-        let mut texts = vec![Text::new(title).bold()];
-        texts.extend((0..VERSIONS_MAX).map(|place| {
-            let Some(version) = latest.iter().nth(place) else { return Text::new("") };
-            let vector = vector_text(&Siblings::of(version.clone()).context());
-            let writer = version.dot.writer.node;
-            let short = say!(lang, "written through {writer}", "经 {writer} 写入");
-            Text::new(Label::or(
-                say!(lang, "“{}”, {short}: {vector}", "“{}”，{short}：{vector}", self.name(version)),
-                short,
-            ))
-        }));
-        let reading = word!(
-            lang,
-            "A vector such as [n1: 2] covers n1's writes up to number 2.",
-            "向量 [n1: 2] 表示涵盖n1 序号不超过 2 的写入。"
-        );
-        texts.insert(1, Text::new(Label::or(reading, "")));
-        let count = latest.len();
-        let remark = Label::or(
-            say!(
-                lang,
-                "{count} siblings: no write saw another, so all are kept",
-                "{count} 个并发版本：写入互不知情，因此全部保留"
-            ),
-            say!(lang, "{count} siblings are kept", "保留 {count} 个并发版本"),
-        );
-        texts.push(Text::new(if count > 1 { remark } else { Label::default() }).tone(Tone::Contender));
-        Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 3)
-    }
-
-    fn guarantee(&self) -> Text {
-        let (options, lang) = (self.moment.options(), self.moment.lang);
-        let factor = options.read_load_factor_thousandths;
-        if factor > 0 {
-            let factor = f64::from(factor) / 1_000.0;
-            Text::new(Label::or(
-                say!(
-                    lang,
-                    "Bounded loads: reads beyond {factor} × a node's share move on",
-                    "有界负载：超过份额 {factor} 倍的读请求顺延"
-                ),
-                say!(lang, "Bounded loads: {factor} × a node's share", "有界负载：份额的 {factor} 倍"),
-            ))
-        } else if self.shows_load {
-            Text::new(word!(lang, "No bound on a node's share of the reads", "节点承担的读请求没有上限"))
-        } else if options.sloppy_quorum {
-            Text::new(Label::or(
-                word!(
-                    lang,
-                    "Sloppy quorum: a hint, a copy kept for an unreachable replica, counts too",
-                    "宽松法定人数：后备节点替不可达的副本暂存写入，也计入"
-                ),
-                word!(lang, "Hint: a copy kept for an unreachable replica", "后备节点替不可达的副本暂存写入"),
-            ))
-        } else if options.quorums_intersect() {
-            Text::new(word!(lang, "R + W > N: reads and writes overlap", "R + W > N：读写必相交"))
-                .tone(Tone::Good)
-        } else {
-            Text::new(word!(lang, "R + W ≤ N: a read can miss a write", "R + W ≤ N：读取可能错过写入"))
-                .tone(Tone::Bad)
-        }
-    }
-
-    fn obstacle(&self) -> Text {
-        let (network, lang) = (self.moment.cluster.network(), self.moment.lang);
-        let cut_off = |from: NodeId| {
-            let others = self.order.iter().copied().filter(move |to| *to != from);
-            others.filter(move |to| !network.is_open(Address::Node(from), Address::Node(*to)))
-        };
-        let Some(node) = self.order.iter().copied().max_by_key(|node| cut_off(*node).count()) else {
-            return Text::new("");
-        };
-        let far: NodeSet = cut_off(node).collect();
-        if far.is_empty() {
-            return Text::new("");
-        }
-        let near: NodeSet =
-            self.order.iter().copied().filter(|other| cut_off(*other).collect::<NodeSet>() == far).collect();
-        let names = |nodes: NodeSet| {
-            let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
-            names.join(if lang == Lang::En { ", " } else { "、" })
-        };
-        let (near, far) = (names(near), names(far));
-        Text::new(Label::or(
-            say!(lang, "Partition: {near} cannot reach {far}", "网络分区：{near} 无法到达 {far}"),
-            say!(lang, "{near} cannot reach {far}", "{near} 无法到达 {far}"),
-        ))
-        .tone(Tone::Bad)
-    }
-}
-
-fn clients(moment: &Moment<'_, Dynamo>) -> Option<Block> {
-    let (clients, lang) = (moment.cluster.clients(), moment.lang);
-    let waiting = clients.iter().find_map(|client| Some((client.id, client.outstanding.as_ref()?)));
-    let status = match waiting {
-        Some((id, request)) => {
-            Label::or(format!("{id}: {}", command_text(&request.command)), word!(lang, "waiting", "等待中"))
-        }
-        None => word!(lang, "none is waiting", "都没有在等待").into(),
-    };
-    let card =
-        Card::new(clients.iter().map(|client| Address::Client(client.id)), word!(lang, "clients", "客户端"));
-    (!clients.is_empty())
-        .then(|| card.status(status, Tone::Plain).style(CardStyle::Supporting).block().aside())
 }

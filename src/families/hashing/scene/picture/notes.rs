@@ -1,0 +1,149 @@
+//! The text beside one key's walk: the quorums, what is in their way, and the latest versions.
+
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::lang::plural;
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Label, Text};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::Address;
+
+use super::requests;
+use super::walk::Walk;
+use crate::protocol::store::{Options, Siblings};
+use crate::scene::key::vector_text;
+
+const VERSIONS_MAX: usize = 3;
+
+impl Walk<'_> {
+    /// The options that decide what a read can return, and what is in the replicas' way.
+    pub(super) fn rules(&self) -> Block {
+        let (options, lang) = (self.moment.options(), self.moment.lang);
+        let Options { replicas, read_quorum, write_quorum, .. } = *options;
+        let quorums = Label::or(
+            say!(
+                lang,
+                "Dynamo: N = {replicas} replicas. A write waits for W = {write_quorum}, a read for R = {read_quorum}.",
+                "Dynamo：N = {replicas} 个副本。写入等待 W = {write_quorum} 个，读取等待 R = {read_quorum} 个。"
+            ),
+            say!(
+                lang,
+                "N={replicas} copies; writes need W={write_quorum}, reads R={read_quorum}",
+                "N={replicas} 个副本，写需 W={write_quorum} 个，读需 R={read_quorum} 个"
+            ),
+        );
+        let mut texts =
+            vec![Text::new(quorums).bold(), self.guarantee(), requests::progress(self), self.obstacle()];
+        let hidden = self.moment.cluster.nodes().len() - self.order.len();
+        texts.extend((hidden > 0).then(|| {
+            Text::new(say!(
+                lang,
+                "{hidden} more node{} not drawn",
+                "另有 {hidden} 个节点未画出{:.0}",
+                plural(hidden)
+            ))
+        }));
+        Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 1)
+    }
+
+    /// The latest versions with their version vectors, which show why none replaces another.
+    pub(super) fn versions(&self) -> Block {
+        let (latest, lang) = (&self.copies.latest, self.moment.lang);
+        let title = Label::or(
+            word!(lang, "Latest versions, with their version vectors", "最新的版本及其版本向量"),
+            word!(lang, "Latest versions", "最新的版本"),
+        );
+        let mut texts = vec![Text::new(title).bold()];
+        texts.extend((0..VERSIONS_MAX).map(|place| {
+            let Some(version) = latest.iter().nth(place) else { return Text::new("") };
+            let vector = vector_text(&Siblings::of(version.clone()).context());
+            let (name, writer) = (self.name(version), version.dot.writer.node);
+            Text::new(Label::or(
+                say!(lang, "“{name}” has the vector {vector}", "“{name}”的向量是 {vector}"),
+                say!(lang, "written through {writer}", "经 {writer} 写入"),
+            ))
+        }));
+        let reading = word!(
+            lang,
+            "For example, [n1: 2] includes the writes through n1 up to its second.",
+            "例如 [n1: 2] 涵盖经 n1 的前两次写入。"
+        );
+        texts.insert(
+            1,
+            Text::new(Label::or(
+                reading,
+                word!(lang, "[n1: 2] means up to n1's second write.", "[n1: 2] 指到 n1 的第二次写入为止。"),
+            )),
+        );
+        let count = latest.len();
+        let remark = Label::or(
+            say!(
+                lang,
+                "{count} siblings: no write saw another, so all are kept",
+                "{count} 个并发版本：写入互不知情，因此全部保留"
+            ),
+            say!(lang, "{count} siblings are kept", "保留 {count} 个并发版本"),
+        );
+        texts.push(Text::new(if count > 1 { remark } else { Label::default() }).tone(Tone::Contender));
+        Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 3)
+    }
+
+    fn guarantee(&self) -> Text {
+        let (options, lang) = (self.moment.options(), self.moment.lang);
+        let factor = options.read_load_factor_thousandths;
+        if factor > 0 {
+            let factor = f64::from(factor) / 1_000.0;
+            Text::new(Label::or(
+                say!(
+                    lang,
+                    "Bounded loads: reads beyond {factor} × a node's share move on",
+                    "有界负载：超过份额 {factor} 倍的读请求顺延"
+                ),
+                say!(lang, "Bounded loads: {factor} × a node's share", "有界负载：份额的 {factor} 倍"),
+            ))
+        } else if self.shows_load {
+            Text::new(word!(lang, "No bound on a node's share of the reads", "节点承担的读请求没有上限"))
+        } else if options.sloppy_quorum {
+            Text::new(Label::or(
+                word!(
+                    lang,
+                    "Sloppy quorum: a hint, a copy kept for an unreachable replica, counts too",
+                    "宽松法定人数：后备节点替不可达的副本暂存写入，也计入"
+                ),
+                word!(lang, "Hint: a copy kept for an unreachable replica", "后备节点替不可达的副本暂存写入"),
+            ))
+        } else if options.quorums_intersect() {
+            Text::new(word!(lang, "R + W > N: reads and writes overlap", "R + W > N：读写必相交"))
+                .tone(Tone::Good)
+        } else {
+            Text::new(word!(lang, "R + W ≤ N: a read can miss a write", "R + W ≤ N：读取可能错过写入"))
+                .tone(Tone::Bad)
+        }
+    }
+
+    fn obstacle(&self) -> Text {
+        let (network, lang) = (self.moment.cluster.network(), self.moment.lang);
+        let cut_off = |from: NodeId| {
+            let others = self.order.iter().copied().filter(move |to| *to != from);
+            others.filter(move |to| !network.is_open(Address::Node(from), Address::Node(*to)))
+        };
+        let Some(node) = self.order.iter().copied().max_by_key(|node| cut_off(*node).count()) else {
+            return Text::new("");
+        };
+        let far: NodeSet = cut_off(node).collect();
+        if far.is_empty() {
+            return Text::new("");
+        }
+        let near: NodeSet =
+            self.order.iter().copied().filter(|other| cut_off(*other).collect::<NodeSet>() == far).collect();
+        let names = |nodes: NodeSet| {
+            let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
+            names.join(if lang == Lang::En { ", " } else { "、" })
+        };
+        let (near, far) = (names(near), names(far));
+        Text::new(Label::or(
+            say!(lang, "Partition: {near} cannot reach {far}", "网络分区：{near} 无法到达 {far}"),
+            say!(lang, "{near} cannot reach {far}", "{near} 无法到达 {far}"),
+        ))
+        .tone(Tone::Bad)
+    }
+}
