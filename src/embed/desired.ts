@@ -21,6 +21,7 @@ export interface Desired {
   loop: boolean;
   controls: string;
   views: string[];
+  drawing: string;
   theme: string;
   loading: string;
   poster?: string;
@@ -67,7 +68,7 @@ export function readDesired(element: HTMLElement, scenarioFile: string | undefin
   const ignore = (name: AttributeName, expected: string) => void warn(`Ignoring ${name}="${text(name)}": it must be ${expected}.`);
   const list = (value = "") => value.split(/[\s,]+/).filter(Boolean);
 
-  const word = (name: "controls" | "theme" | "loading") => {
+  const word = (name: "controls" | "drawing" | "theme" | "loading") => {
     const { words, default: fallback } = DEFINITIONS[name];
     const value = text(name) ?? fallback;
     if (words.includes(value)) return value;
@@ -131,6 +132,7 @@ export function readDesired(element: HTMLElement, scenarioFile: string | undefin
     loop: flag("loop"),
     controls: word("controls"),
     views,
+    drawing: word("drawing"),
     theme: word("theme"),
     loading: word("loading"),
     poster: text("poster"),

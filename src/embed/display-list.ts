@@ -5,6 +5,8 @@ export type Point = readonly [x: number, y: number];
 export interface DisplayList {
   width: number;
   height: number;
+  /** CSS pixels per unit. */
+  scale: number;
   now_us: number;
   layers: Layer[];
 }

@@ -1,10 +1,8 @@
 // The keyed DOM back end of the display list. An element lives as long as its key, so it keeps focus and hover.
 
 import type { DisplayList, Item, Target } from "./display-list.ts";
+import { fontScale } from "./stage-room.ts";
 import { type Attributes, motionAttributes, staticAttributes } from "./svg-attributes.ts";
-
-/** The font size at which layouts are drawn unscaled, in pixels. A larger font enlarges the whole picture. */
-const FONT_PX = 15;
 
 /** The largest width or height that is laid out. */
 const SIDE_MAX = 8_192;
@@ -13,6 +11,8 @@ const SIDE_MAX = 8_192;
 export interface Handlers {
   /** Called when the drawing needs a list of another size. */
   resized(): void;
+  /** Called after each drawing, with its height as a multiple of the container's. */
+  drawn?(ratio: number): void;
   /** What activating a target does. Undefined if it is only an image. */
   action?(target: Target): (() => void) | undefined;
 }
@@ -134,7 +134,8 @@ export class Drawing {
   async show(label: string, layout: (view: { width: number; height: number; revisions: number[] }) => Promise<DisplayList>): Promise<void> {
     // Another call may replace the cache while this one waits.
     const known = this.#cache;
-    const list = await layout({ ...this.#size, revisions: [...known.values()].map(({ revision }) => revision) });
+    const size = this.#size;
+    const list = await layout({ ...size, revisions: [...known.values()].map(({ revision }) => revision) });
     this.#cache = new Map();
     const groups = list.layers.map(({ key, revision, items }) => {
       const cached = known.get(key);
@@ -144,6 +145,7 @@ export class Drawing {
     });
     this.#root.write({ viewBox: [0, 0, list.width, list.height].join(" "), "aria-label": label });
     this.#root.reconcile(groups, list.now_us, this.#handlers);
+    this.#handlers.drawn?.((list.height * list.scale) / size.height);
   }
 
   /** Evaluates all motions at a virtual time. */
@@ -158,9 +160,9 @@ export class Drawing {
 
   /** Returns whether the size has changed. A hidden container keeps its last size. */
   #measure(): boolean {
-    const scale = Math.max(1, parseFloat(getComputedStyle(this.#container).fontSize) / FONT_PX || 1);
+    const scale = fontScale(this.#container);
     const units = (pixels: number) => Math.min(SIDE_MAX, Math.floor(pixels / scale));
-    const [width, height] = [units(this.#container.clientWidth), units(this.#container.clientHeight)];
+    const [width, height] = [units(this.#container.offsetWidth), units(this.#container.offsetHeight)];
     if (!width || !height || (width === this.#size.width && height === this.#size.height)) return false;
     this.#size = { width, height };
     return true;

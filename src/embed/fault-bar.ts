@@ -26,6 +26,21 @@ export function toggled(selection: Selection | undefined, party: Address): Selec
   return selection && "party" in selection && nameOf(selection.party) === nameOf(party) ? undefined : { party };
 }
 
+/** A list of all parties, because a picture leaves out unused machines and draws some together. */
+function partyList({ parties }: Stage, selected: Address | undefined, lang: string, select: FaultHandlers["select"]): HTMLElement {
+  const options = parties.map(({ address, name }) => {
+    const value = nameOf(address);
+    return html("option", { value, defaultSelected: selected !== undefined && value === nameOf(selected) }, name === value ? value : `${value} ${name}`);
+  });
+  const list = html("select", { name: "parties", className: selected ? "short" : "", ariaLabel: say(lang, "choose") }, html("option", { value: "" }, say(lang, "choose")), ...options);
+  list.setAttribute("part", "nodes");
+  list.onchange = () => {
+    const party = parties.find(({ address }) => nameOf(address) === list.value);
+    select(party && { party: party.address });
+  };
+  return list;
+}
+
 /** Fills `bar` with the controls for this moment. An unchanged bar is left alone, and focus stays in a changed one. */
 export function writeFaultBar(bar: HTMLElement, stage: Stage, selection: Selection | undefined, lang: string, { select, act }: FaultHandlers): void {
   const button = (id: string, text: string, onclick: () => void) => {
@@ -50,6 +65,7 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, selection: Selecti
     const party = stage.parties.find(({ address }) => selection && "party" in selection && nameOf(address) === nameOf(selection.party));
     const message = messages.find(({ id }) => selection && "message" in selection && id === selection.message);
     const node = party && nodeOf(party.address);
+    controls.push(partyList(stage, party?.address, lang, select));
     if (party && node !== undefined) {
       const verbs = party.up ? (["crash", party.paused ? "resume" : "pause"] as const) : (["restart", "wipe"] as const);
       controls.push(...verbs.map((verb) => button(verb, say(lang, verb === "pause" ? "suspend" : verb, party.name), () => act({ verb, node }))));
@@ -57,7 +73,7 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, selection: Selecti
     if (party) controls.push(action({ verb: "isolate", party: party.address }, party.name));
     else if (message) {
       controls.push(action({ verb: "drop", message: message.id }), action({ verb: message.fate === "held" ? "release" : "hold", message: message.id }));
-    } else controls.push(html("span", { className: "where" }, say(lang, "choose")));
+    }
 
     const options = messages.slice(0, LISTED_MESSAGES_MAX).map(({ id, kind, from, to, fate }) => {
       const text = `${kind} ${nameOf(from)} → ${nameOf(to)}${fate === "held" ? say(lang, "held") : ""}`;
@@ -74,6 +90,11 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, selection: Selecti
   if (bar.dataset.key === key) return;
   bar.dataset.key = key;
   const focused = bar.querySelector<HTMLButtonElement>(":focus");
-  bar.replaceChildren(...controls);
-  if (focused) (bar.querySelector<HTMLElement>(`[name="${focused.name}"]`) ?? bar.querySelector("button"))?.focus();
+  // Replacing the list of parties would close it at every step of a run that plays.
+  const [old, ...rest] = bar.children;
+  if (old instanceof HTMLSelectElement && old.outerHTML === controls[0]?.outerHTML) {
+    for (const control of rest) control.remove();
+    bar.append(...controls.slice(1));
+  } else bar.replaceChildren(...controls);
+  if (focused && !focused.isConnected) (bar.querySelector<HTMLElement>(`[name="${focused.name}"]`) ?? bar.querySelector("button"))?.focus();
 }

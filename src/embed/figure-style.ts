@@ -8,9 +8,24 @@ export const FIGURE_STYLE = `${PALETTE}
 .challenge code { font: 0.95em ui-monospace, monospace; }
 .challenge.reached { background: ${GOOD_SOFT}; color: ${GOOD}; }
 select { inline-size: 9.5em; padding: 0 0.3rem; text-overflow: ellipsis; }
+select.short { inline-size: 4em; }
 button[aria-pressed="true"] { border-color: var(--lamplight-accent); box-shadow: inset 0 0 0 2px var(--lamplight-accent); }
 .knife { position: absolute; transform-origin: 0 0; border-block-start: 2px dashed ${BAD}; pointer-events: none; }
-.stage.cuttable { -webkit-user-select: none; user-select: none; touch-action: pan-y pinch-zoom; }
+.scroller { position: absolute; inset: 0; }
+.scroller:focus-visible { outline: 3px solid var(--lamplight-focus); outline-offset: -3px; }
+@media screen {
+  .scrolls { overflow: hidden auto; scrollbar-width: thin; }
+  .scrolls > svg { inset: 0 auto auto 0; inline-size: var(--_width); block-size: var(--_height); }
+  /* Shadows show that the picture goes on, also where scrollbars are hidden. The paper-coloured covers scroll over them at either end. */
+  .scrolls {
+    --_shadow: color-mix(in srgb, var(--lamplight-ink) 22%, transparent);
+    background: linear-gradient(var(--lamplight-paper) 50%, transparent) top / 100% 24px local, linear-gradient(transparent, var(--lamplight-paper) 50%) bottom / 100% 24px local,
+      linear-gradient(var(--_shadow), transparent) top / 100% 10px, linear-gradient(transparent, var(--_shadow)) bottom / 100% 10px;
+    background-repeat: no-repeat;
+  }
+}
+@media (prefers-reduced-motion: no-preference) { .scrolls { scroll-behavior: smooth; } }
+.cuttable, .cuttable .scroller { -webkit-user-select: none; user-select: none; touch-action: pan-y pinch-zoom; }
 button svg { inline-size: 1.1rem; block-size: 1.1rem; fill: currentColor; }
 button.play { border-color: var(--lamplight-accent); }
 button:disabled, button[aria-disabled="true"] { color: var(--lamplight-muted); cursor: default; }

@@ -11,6 +11,8 @@ import { drawPanels, panelStyles } from "./panels.ts";
 import { watchPartitionLine } from "./partition-line.ts";
 import { replay } from "./replay.ts";
 import { Sliders } from "./sliders.ts";
+import { showsPicture } from "./stage-room.ts";
+import { StageScroller } from "./stage-scroller.ts";
 import { say } from "./words.js";
 
 // The element uses these only once it loads a figure, so they are in this chunk instead of the loader.
@@ -53,6 +55,10 @@ export class Figure {
   #parts;
   #asked;
   #stage;
+  #scroller = new StageScroller();
+  #isPicture = true;
+  /** The size of the element for which `#isPicture` was decided. */
+  #decidedFor;
   #diagram;
   #diagramBox = html("div", { className: "diagram" });
   #filters = new DiagramFilters(
@@ -103,6 +109,7 @@ export class Figure {
       figure.#build();
       await figure.#writeNotices();
       await figure.#show();
+      await figure.#settleDrawing();
     } catch (error) {
       figure.close();
       throw error;
@@ -165,6 +172,7 @@ export class Figure {
       this.#build();
       await this.#writeNotices();
       await this.#show();
+      await this.#settleDrawing();
     }
     if (beginsToPlay) this.begin();
   }
@@ -475,6 +483,24 @@ export class Figure {
     if (!element.parentNode) this.#parts.stage.after(element);
   }
 
+  /**
+   * Chooses between the picture and the network. The choice stands until the element is resized or an attribute changes,
+   * so that a table that grows during a run cannot flip it.
+   */
+  #chooseDrawing() {
+    const size = `${this.#host.offsetWidth} ${this.#host.offsetHeight}`;
+    if (size !== this.#decidedFor) this.#isPicture = showsPicture(this.#asked.drawing, this.#parts.stage);
+    this.#decidedFor = size;
+  }
+
+  /** Chooses again once the controls and panels have taken their share of the element's height. */
+  async #settleDrawing() {
+    const wasPicture = this.#isPicture;
+    this.#decidedFor = undefined;
+    this.#chooseDrawing();
+    if (this.#isPicture !== wasPicture) await this.#draw();
+  }
+
   /** Draws the stage and the diagram from the engine's display lists. */
   async #draw() {
     const { party, message, group = [] } = this.#chosen ?? {};
@@ -484,9 +510,10 @@ export class Figure {
       this.#areFiltersOld = false;
       this.#filters.reset(JSON.parse(await this.cluster.draw({ picture: "filters" })), this.#lang);
     }
-    const { filter } = this.#filters;
+    this.#chooseDrawing();
+    const [{ filter }, composed] = [this.#filters, this.#isPicture];
     const show = (picture, drawing) =>
-      drawing?.show(say(this.#lang, picture), async (view) => JSON.parse(await this.cluster.draw({ picture, filter, ...view, ...marks })));
+      drawing?.show(say(this.#lang, picture), async (view) => JSON.parse(await this.cluster.draw({ picture, filter, composed, ...view, ...marks })));
     await Promise.all([show("stage", this.#stage), show("diagram", this.#diagram)]);
   }
 
@@ -593,8 +620,13 @@ export class Figure {
   #buildDrawings() {
     const { views } = this.#asked;
     const handlers = { resized: () => this.#redraw(), action: (target) => this.#action(target) };
-    if (views.includes("stage")) this.#stage ??= new Drawing(this.#parts.stage, "group", handlers);
-    else {
+    const { element: scroller } = this.#scroller;
+    this.#decidedFor = undefined;
+    if (views.includes("stage")) {
+      if (!scroller.parentNode) this.#parts.stage.append(scroller);
+      this.#stage ??= new Drawing(scroller, "group", { ...handlers, drawn: (ratio) => this.#scroller.fit(ratio, say(this.#lang, "scroller")) });
+    } else {
+      scroller.remove();
       this.#stage?.close();
       this.#stage = undefined;
     }
@@ -735,6 +767,7 @@ export class Figure {
     document.removeEventListener("visibilitychange", this.#onVisibility);
     this.#stage?.close();
     this.#diagram?.close();
+    this.#scroller.element.remove();
     this.#notices.remove();
     this.#sliders.element.remove();
     for (const part of ["sentence", "challenge", "bar", "faults", "more"]) this.#parts[part].replaceChildren();

@@ -1,5 +1,6 @@
 // The workbench's tables and inspector, as panels of a figure.
 
+import { nameOf } from "./actions.js";
 import { html } from "./dom.ts";
 import type { Cell, Cluster, Inspection, Table, Tone } from "./lamplight.d.ts";
 
@@ -90,10 +91,12 @@ function tableOf({ title, note, columns, rows }: Table, only: string[], pointed:
   // A named column of dashes holds figures that only the workbench measures.
   const isShown = (_: unknown, column: number) => !/\D/.test(columns[column] ?? "") || !rows.length || rows.some(({ cells }) => cells[column]?.text !== "–");
   const head = columns.filter(isShown).map((name) => (name ? html("th", { scope: "col" }, name) : html("td")));
+  // Authors name a node by its address, and its row may have a role name.
+  const isIn = (names: string[], { name, address }: Table["rows"][number]) => names.includes(name) || (!!address && names.includes(nameOf(address)));
   const body = rows
-    .filter(({ name }) => !only.length || only.includes(name))
+    .filter((row) => !only.length || isIn(only, row))
     .map((row) => {
-      const className = flags({ "is-faint": row.faint, "is-current": "is_current" in row && row.is_current, "is-pointed": pointed.includes(row.name) });
+      const className = flags({ "is-faint": row.faint, "is-current": "is_current" in row && row.is_current, "is-pointed": isIn(pointed, row) });
       return html("tr", { className }, html("th", { scope: "row" }, row.name), ...row.cells.filter(isShown).map(cellOf));
     });
   // The figure keeps the end of a log in view. A log's columns are its indexes, or have no names.

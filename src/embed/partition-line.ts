@@ -18,7 +18,8 @@ export function watchPartitionLine(stage: HTMLElement, partition: (nodes: number
   };
 
   on("pointerdown", (event) => {
-    const isOnControl = event.target instanceof Element && event.target.closest('button, [role="button"]');
+    // A line may start on a machine, because cards can fill the stage. The scroller itself is hit only on its scrollbar.
+    const isOnControl = event.target instanceof Element && event.target.matches("button, .scroller");
     from = event.button || isOnControl ? undefined : { x: event.clientX, y: event.clientY };
   });
   on("pointermove", (event) => {

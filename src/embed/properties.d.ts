@@ -18,6 +18,7 @@ export interface LamplightAttributes {
   loop?: boolean | "" | null | undefined;
   controls?: "none" | "transport" | "faults" | null | undefined;
   views?: string | readonly string[] | null | undefined;
+  drawing?: "auto" | "picture" | "network" | null | undefined;
   theme?: "auto" | "light" | "dark" | null | undefined;
   lang?: string | null | undefined;
   loading?: "lazy" | "eager" | "manual" | null | undefined;
@@ -56,6 +57,8 @@ export interface LamplightProperties {
   set controls(value: LamplightAttributes["controls"]);
   get views(): string | undefined;
   set views(value: LamplightAttributes["views"]);
+  get drawing(): "auto" | "picture" | "network" | undefined;
+  set drawing(value: LamplightAttributes["drawing"]);
   get theme(): "auto" | "light" | "dark" | undefined;
   set theme(value: LamplightAttributes["theme"]);
   get loading(): "lazy" | "eager" | "manual" | undefined;

@@ -5,20 +5,25 @@ import { html } from "./dom.ts";
 import { posterSuffix } from "./poster-sizes.js";
 import { posterUrl } from "./poster-url.js";
 import { say } from "./shell-words.ts";
+import { showsPicture } from "./stage-room.ts";
 import { BASE, DARK, ON_SLIDE, hasLightDark, styleSheet, withSupportedColours } from "./style.js";
+
+/** The height of the lowest posters. A lower stage still takes the one that suits its width. */
+const PICTURE_HEIGHT = 440;
 
 const POSTERS_MAX = 64;
 const posters = new Map<string, Promise<string>>();
 
 /**
  * The poster that the build has drawn of a built-in scenario's start, fetched once for all figures of a page. Undefined if the
- * author wants another run or moment.
+ * author wants another run or moment, or the network.
  */
-function builtInPoster({ run, start }: Desired, stage: Element): Promise<string> | undefined {
-  const isOther = run.link || run.file || run.seed || run.settings || start;
+function builtInPoster({ run, start, drawing }: Desired, stage: Element): Promise<string> | undefined {
+  const isOther = run.link || run.file || run.seed || run.settings || start || drawing === "network";
   if (isOther) return undefined;
   const { lang, protocol = "raft", scenario = protocol } = run;
-  const path = `posters/${scenario}.${/^zh/i.test(lang) ? "zh" : "en"}${posterSuffix(stage)}.svg`;
+  const room = { clientWidth: stage.clientWidth, clientHeight: Math.max(stage.clientHeight, PICTURE_HEIGHT) } as Element;
+  const path = `posters/${scenario}.${/^zh/i.test(lang) ? "zh" : "en"}${posterSuffix(room)}.svg`;
   if (!posters.has(path)) {
     if (posters.size === POSTERS_MAX) posters.clear();
     const fetched = posterUrl(path).then((url) => url && fetch(url)).then((response) => (response?.ok ? response.text() : ""));
@@ -102,11 +107,11 @@ export class Shell {
     if (poster && poster === this.#poster) return;
     this.#poster = poster;
     stage.querySelector(".poster")?.remove();
-    if (poster) void this.#showPoster(poster);
+    if (poster) void this.#showPoster(poster, desired.drawing);
     else if (!isLive && desired.poster) stage.prepend(html("img", { className: "poster", src: desired.poster, alt: desired.caption ?? say(run.lang, "stage") }));
   }
 
-  async #showPoster(poster: Promise<string>): Promise<void> {
+  async #showPoster(poster: Promise<string>, drawing: string): Promise<void> {
     const text = await poster;
     const { stage, sentence } = this.parts;
     if (poster !== this.#poster || stage.querySelector(".poster")) return;
@@ -116,6 +121,9 @@ export class Shell {
     if (!markup.startsWith("<svg")) return;
     const drawn = document.importNode(new DOMParser().parseFromString(withSupportedColours(markup), "image/svg+xml").documentElement, true);
     drawn.classList.add("poster", "palette");
+    // As in the live figure, a picture that is too high is cut off instead of shrunk.
+    const [width, height] = [Number(drawn.getAttribute("width")), Number(drawn.getAttribute("height"))];
+    if (showsPicture(drawing, stage)) drawn.style.minBlockSize = `min(${height}px, ${(100 * height) / width}cqi)`;
     stage.prepend(drawn);
     sentence.textContent = drawn.querySelector("desc")?.textContent ?? "";
   }

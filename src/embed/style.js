@@ -5,6 +5,7 @@ import { BAD, PUBLIC_COLOURS } from "./public-colours.ts";
 
 // The figure is a size container, so its content gives it no width. `:host::before` does: 46rem where the parent shrinks to fit,
 // and as little as the parent has. With a height, the stage and the tables shrink.
+// `.stage::before` gives the stage the height that pictures need. A page's own `height` or `aspect-ratio` for the part overrides it.
 // `--_light` and `--_dark` belong to `withSupportedColours`.
 export const BASE = `${PUBLIC_COLOURS}
 :host {
@@ -24,13 +25,14 @@ export const BASE = `${PUBLIC_COLOURS}
 :host([theme="dark"]) { color-scheme: dark; }
 figure { --lamplight-font: var(--_font); container-type: inline-size; display: flex; flex-direction: column; box-sizing: border-box; inline-size: 100%; block-size: 100%; max-block-size: inherit; position: relative; margin: 0; border: 1px solid var(--lamplight-edge); border-radius: 10px; background: var(--lamplight-paper); overflow: clip; }
 figure > * { flex: none; }
-.stage { position: relative; flex: 1 1 auto; aspect-ratio: 1 / 0.72; min-block-size: 4rem; inline-size: 100%; }
+.stage { position: relative; flex: 1 1 auto; min-block-size: 4rem; inline-size: 100%; overflow: clip; }
+.stage::before { content: ""; float: left; block-size: max(72cqi, 440px, 27.5rem); }
 .scheme { position: absolute; color: CanvasText; transition: color 1ms; }
 .palette, .poster, ::slotted(img), ::slotted(svg) { position: absolute; inset: 0; inline-size: 100%; block-size: 100%; object-fit: contain; display: block; }
 .load { position: absolute; inset-block-end: 1rem; inset-inline-start: 50%; transform: translateX(-50%); }
 .sentence { margin: 0; padding: 0.6rem 0.9rem; block-size: 4.2em; overflow: auto; border-block-start: 1px solid var(--lamplight-edge); box-sizing: content-box; }
 .challenge { margin: 0; padding: 0.35rem 0.9rem; min-block-size: 1.5em; border-block-start: 1px solid var(--lamplight-edge); }
-@container (inline-size < calc(-2px + 30rem)) { .sentence { block-size: 6em; } .stage { aspect-ratio: 1 / 0.92; } }
+@container (inline-size < calc(-2px + 30rem)) { .sentence { block-size: 6em; } }
 .bar { display: flex; flex-wrap: wrap; gap: 0.4rem; align-items: center; padding: 0.5rem 0.7rem; border-block-start: 1px solid var(--lamplight-edge); min-block-size: 2.25rem; }
 @container (inline-size < calc(-2px + 30rem)) { [part="bar"] { min-block-size: 7.3rem; align-content: start; } }
 .bar[hidden], .sentence[hidden], .challenge[hidden], .stage[hidden], .more:empty { display: none; }
@@ -57,8 +59,10 @@ figcaption:empty { display: none; }
 /** A reveal.js slide is 700 or 720 px high, and usually has a heading. */
 export const ON_SLIDE = `
 :host { margin: 0.5rem auto; }
-.stage { aspect-ratio: 1 / 0.5; }
-figure:has([part="faults"]:not([hidden])) .stage { aspect-ratio: 1 / 0.43; }
+.sentence { block-size: 2.9em; padding-block: 0.35rem; }
+.bar, figcaption { padding-block: 0.3rem; }
+.stage::before { block-size: 420px; }
+figure:has([part="faults"]:not([hidden])) .stage::before { block-size: 370px; }
 `;
 
 /** Switches to the dark colours where there is no `light-dark()`. */

@@ -15,6 +15,8 @@ use crate::sim::{Address, EventId};
 
 /// A poster omits the keys of a layer with more path segments than this, so that it loads before the engine does.
 const POSTER_SEGMENTS_MAX: usize = 5_000;
+/// A lower stage shows the network unless the request says otherwise. `src/embed/stage-room.ts` has the same limit.
+const PICTURE_HEIGHT_MIN: u16 = 300;
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -37,6 +39,8 @@ struct Request {
     width: u16,
     #[serde(default)]
     height: u16,
+    /// Whether a stage or poster shows the system's own picture instead of its network. By default, its height decides.
+    composed: Option<bool>,
     selected: Option<NodeId>,
     /// The selected message, if no node is selected.
     message: Option<EventId>,
@@ -120,6 +124,7 @@ fn stage(
     let frame = bench.frame(lang);
     let pointed = frame.stage.parties.iter().filter(|party| request.pointed.contains(&party.name));
     let mut view = View::new(request.width.into(), request.height.into(), lang);
+    view.composed = request.composed.unwrap_or(request.height >= PICTURE_HEIGHT_MIN);
     view.highlighted = pointed.map(|party| party.address).collect();
     let node = request.selected.map(|node| Selection::Party(Address::Node(node)));
     view.selection = node.or(request.message.map(Selection::Message));

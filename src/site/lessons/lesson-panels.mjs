@@ -54,13 +54,13 @@ export async function resolvePanel(cluster, panel) {
 }
 
 /**
- * The colour class of each party as the stage draws it at the cursor: `{ n1: "tone-leader" }`.
+ * The colour class of each party at the cursor: `{ n1: "tone-leader" }`. It is read from the network, which has every party.
  * @param {Drawable} cluster
  * @returns {Promise<Record<string, string>>}
  */
 export async function partyTones(cluster) {
   /** @type {DisplayList} */
-  const { layers } = JSON.parse(await cluster.draw({ picture: "stage", width: 640, height: 460 }));
+  const { layers } = JSON.parse(await cluster.draw({ picture: "stage", width: 640, height: 460, composed: false }));
   const parties = layers.find(({ key }) => key === "parties")?.items ?? [];
   return Object.fromEntries(parties.map((party) => [party.key, /tone-\w+/.exec(party.class ?? "")?.[0] ?? "tone-plain"]));
 }

@@ -3,7 +3,7 @@
 import { LOADER, openHostPage, openMarkup, placeOf } from "../support/host-pages.js";
 import { expect, frames, test } from "../support/lamplight.js";
 
-const fillsOf = (figure) => figure.locator(".party circle").evaluateAll((all) => all.map((circle) => getComputedStyle(circle).fill));
+const fillsOf = (figure) => figure.locator(".party > .body").evaluateAll((all) => all.map((circle) => getComputedStyle(circle).fill));
 
 /** Expects that the stage and every control lie inside `box`. */
 async function expectInside(figure, box) {
@@ -153,9 +153,9 @@ test.describe("without light-dark()", () => {
       expect(await paper()).toBe(expected);
     }
     await page.goto("./embed/posters/raft/calm.en.svg");
-    const lane = page.locator(".links path");
-    await expect(lane).toHaveCSS("stroke", "rgb(228, 220, 207)");
+    const fills = () => page.locator("circle, rect").evaluateAll((all) => all.map((shape) => getComputedStyle(shape).fill));
+    await expect.poll(fills).toContain("rgb(231, 239, 247)");
     await page.emulateMedia({ colorScheme: "dark" });
-    await expect(lane).toHaveCSS("stroke", "rgb(48, 51, 58)");
+    await expect.poll(fills).toContain("rgb(34, 50, 67)");
   });
 });

@@ -2,7 +2,7 @@
 // The widget draws the engine's display lists, so it shows what the workbench shows.
 
 import { serveDocs } from "../support/docs.js";
-import { expect, sampleProtocols, test as base } from "../support/lamplight.js";
+import { expect, expectNoAxeViolations, sampleProtocols, test as base } from "../support/lamplight.js";
 
 const test = base.extend({
   /** Opens a page with one widget under the strictest policy that the docs allow, and returns the widget. */
@@ -92,8 +92,8 @@ for (const name of sampleProtocols(2)) {
 test("ring arcs have the colours of their nodes, and survive steps and resizing", async ({ page, embed }) => {
   const widget = await embed('scenario="consistent-hashing/ring"');
   await widget.evaluate((element) => element.step(3));
-  // n5 has not joined yet.
-  const colours = new Set(await strokes(widget.locator(".party:not(.is-client, [data-key=n5]) > .body")));
+  // The bars below the ring have the colours of their nodes. n5 has not joined yet.
+  const colours = new Set(await strokes(widget.locator('[data-key=parties] [stroke^="var(--owner"]')));
   expect(colours.size).toBe(4);
   expect(new Set(await strokes(widget.locator(".ranges")))).toEqual(colours);
   const arcs = await widget.locator(".ranges").first().getAttribute("d");
@@ -102,24 +102,59 @@ test("ring arcs have the colours of their nodes, and survive steps and resizing"
   await expectLegible(widget);
 });
 
-test("a paused node is marked, and a crashed node shows its durable state", async ({ embed }) => {
+test("a paused node is marked, and a crashed node shows its durable log", async ({ embed }) => {
   const widget = await embed('scenario="raft/calm" start="n3.commit_index >= 1"');
   await widget.evaluate((element) => element.intervene({ pause: { node: 1 } }));
-  await expect(party(widget, "n2").locator(".pause")).toBeVisible();
+  await expect(party(widget, "n2").getByText("paused", { exact: true })).toBeVisible();
   await widget.evaluate((element) => element.intervene({ resume: { node: 1 } }));
-  await expect(widget.locator(".party .pause")).toHaveCount(0);
+  await expect(widget.locator(".party.is-paused")).toHaveCount(0);
   await expect(party(widget, "n2").locator(".body")).toHaveCSS("stroke-dasharray", "none");
   await widget.evaluate((element) => element.intervene({ crash: { node: 2 } }));
-  await expect(party(widget, "n3")).toHaveAccessibleName(/term 1 \(on disk\)/);
-  await expect(party(widget, "n3").locator(".log-cell").first()).toBeVisible();
+  await expect(party(widget, "n3")).toHaveAccessibleName(/^n3, crashed/);
+  await expect(widget.locator(".stage").getByText("crashed; log on disk")).toBeVisible();
 });
 
-test("locks and unsynced writes are shown", async ({ embed }) => {
+test("a low stage shows the network, with locks and unsynced writes, unless the author asks for the picture", async ({ embed }) => {
   const widget = await embed('scenario="two-phase-commit/commit"');
+  const legend = widget.locator(".legend-entry").first();
+  await widget.evaluate((element) => element.ready().then(() => {}));
+  await expect(legend).toHaveCount(0);
+  await widget.evaluate((element) => (element.style.height = "400px"));
+  await expect(legend).toBeVisible();
   for (const [field, marker] of [["is_locked", ".lock"], ["unsynced", ".unsynced"]]) {
     const { name } = await stepUntil(widget, "parties", field, true);
     await expect(party(widget, name).locator(marker)).toBeVisible();
   }
+  await widget.evaluate((element) => (element.drawing = "picture"));
+  await expect(legend).toHaveCount(0);
+  await widget.evaluate((element) => Object.assign(element, { drawing: "network" }).style.removeProperty("height"));
+  await expect(legend).toBeVisible();
+});
+
+test("a picture that is higher than its stage scrolls by keyboard, follows the highlight, and prints whole", async ({ page, embed }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  const widget = await embed('scenario="paxos/calm" drawing="picture" point="n5"');
+  await widget.evaluate((element) => (element.style.height = "460px"));
+  const scroller = widget.getByRole("group", { name: "Scrollable picture" });
+  await expect(scroller).toBeVisible();
+  await expectLegible(widget);
+  await expect(party(widget, "n5")).toBeInViewport({ ratio: 0.9 });
+  await widget.evaluate((element) => (element.point = "n1"));
+  await expect(party(widget, "n1")).toBeInViewport({ ratio: 0.9 });
+  const key = widget.locator(".key .entry").last();
+  await expect(key).not.toBeInViewport();
+  await scroller.press("End");
+  await expect(key).toBeInViewport();
+  await expectNoAxeViolations(page);
+  await page.emulateMedia({ media: "print" });
+  for (const part of [party(widget, "n1"), key]) await expect(part).toBeInViewport({ ratio: 0.9 });
+});
+
+test("a node that the picture leaves out is selected from the list", async ({ embed }) => {
+  const widget = await embed('scenario="consistent-hashing/join" controls="faults"');
+  await widget.getByLabel("Select a node").selectOption("n2");
+  await widget.getByRole("button", { name: "Crash n2" }).click();
+  await expect(widget.getByRole("button", { name: "Restart n2" })).toBeVisible();
 });
 
 test("a lost message never reaches its receiver", async ({ embed }) => {
@@ -128,9 +163,9 @@ test("a lost message never reaches its receiver", async ({ embed }) => {
   const nameOf = ({ node, client }) => (node === undefined ? `c${client + 1}` : `n${node + 1}`);
   const [sender, receiver] = await Promise.all([from, to].map((address) => centre(party(widget, nameOf(address)).locator(".body"))));
   const left = ({ x, y }) => Math.hypot(x - receiver.x, y - receiver.y);
-  const cross = widget.locator(`[data-key=m${id}] .cross`);
-  await expect(cross).toBeVisible();
-  const positions = await cross.evaluate(async (shape) => {
+  const dot = widget.locator(`[data-key=m${id}] .disc`);
+  await expect(widget.locator(`[data-key=a${id}] .cross`)).toBeVisible();
+  const positions = await dot.evaluate(async (shape) => {
     const all = [];
     await shape.getRootNode().host.play();
     while (shape.isConnected) {
@@ -150,7 +185,7 @@ test("during playback, the stage and the sentence show the same step", async ({ 
     await element.ready();
     const all = [];
     element.addEventListener("step", () => {
-      const drawn = [...element.shadowRoot.querySelectorAll(".party")].map((one) => one.ariaLabel);
+      const drawn = [1, 2, 3, 4, 5].map((node) => element.shadowRoot.querySelector(`.party[data-key=n${node}]`).ariaLabel);
       all.push({ ...element.state(), drawn, said: element.shadowRoot.querySelector(".sentence").textContent });
     });
     await element.play();
@@ -159,23 +194,25 @@ test("during playback, the stage and the sentence show the same step", async ({ 
   });
   expect(steps.map(({ place }) => place.step)).toEqual(Array.from({ length: 30 }, (_, index) => index + 6));
   for (const { stage, sentence, drawn, said } of steps) {
-    expect(drawn).toEqual(stage.parties.map(({ description }) => expect.stringContaining(description)));
+    expect(drawn).toEqual(stage.parties.slice(0, 5).map(({ description }) => expect.stringContaining(description)));
     expect(said).toContain(sentence.text);
   }
 });
 
-test("the legend and tooltips name messages", async ({ embed }) => {
+test("pills and tooltips name messages", async ({ embed }) => {
   const widget = await embed('scenario="raft/calm"');
   const { id } = await stepUntil(widget, "messages", "kind", "AppendEntries");
-  await expect(widget.locator(".legend-entry").getByText("AppendEntries", { exact: true })).toBeVisible();
+  await expect(widget.locator(".pill").getByText("AppendEntries", { exact: true }).first()).toBeVisible();
   await expect(widget.locator(`[data-key=m${id}] > title`)).toContainText("AppendEntries");
 });
 
 test("a violation is shown from its step on", async ({ embed }) => {
   const widget = await embed('scenario="raft/figure-8-broken" start="violated"');
-  await expect(widget.locator(".violation")).toContainText("Violated");
+  const border = widget.locator("[data-key=border]");
+  await expect(border).toHaveCSS("stroke", "rgb(195, 56, 33)");
+  await expect(widget.locator(".sentence")).toContainText("violated");
   await widget.evaluate((element) => element.back());
-  await expect(widget.locator(".violation")).toHaveCount(0);
+  await expect(border).toHaveCount(0);
 });
 
 test("a node keeps focus and selection across steps and attribute changes", async ({ page, embed }) => {

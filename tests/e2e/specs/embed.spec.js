@@ -502,14 +502,14 @@ test("a picture with its sentence is there before any engine, and nothing moves 
     const before = await top();
     releaseScript();
     const figure = page.locator("lamplight-cluster");
-    await expect(figure.getByRole("img").getByText("n1", { exact: true })).toBeVisible();
+    await expect(figure.getByRole("img").getByText("n1", { exact: true }).first()).toBeVisible();
     await expect(figure.locator(".sentence")).not.toBeEmpty();
-    const [poster, sentence] = [await figure.locator(".poster .parties > g").count(), await figure.locator(".sentence").textContent()];
-    expect(poster).toBeGreaterThanOrEqual(5);
+    const [poster, sentence] = [await figure.locator(".poster text", { hasText: /^n\d$/ }).allTextContents(), await figure.locator(".sentence").textContent()];
+    expect(poster).toEqual(expect.arrayContaining(["n1", "n5"]));
     release();
     await figure.evaluate((one) => one.ready());
     await expect(figure.locator(".poster")).toHaveCount(0);
-    expect(await figure.locator(".party").count(), "the same picture").toBe(poster);
+    expect(await figure.locator(".stage text", { hasText: /^n\d$/ }).allTextContents(), "the same picture").toEqual(poster);
     expect((await figure.locator(".sentence").textContent()).startsWith(sentence), "and the same sentence").toBe(true);
     expect(Math.abs((await top()) - before), `what stands below it, ${width} pixels wide`).toBeLessThan(2);
     expect(await page.evaluate(() => window.shifts)).toBeLessThan(0.01);
@@ -531,7 +531,7 @@ test("on paper there is the moment that is shown, or the picture of a figure tha
   const sentence = await seen.evaluate((one) => one.state().sentence.text);
   await expect(seen.locator(".sentence")).toContainText(sentence);
   await expect(seen.locator(".party").first()).toBeVisible();
-  await expect(unseen.locator(".poster .parties > g").first()).toBeVisible();
+  await expect(unseen.locator(".poster text").first()).toBeVisible();
   expect(await unseen.evaluate((one) => one.state())).toBeUndefined();
   await docs.close();
 });

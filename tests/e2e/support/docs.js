@@ -36,11 +36,15 @@ export const stepAll = () =>
       const begun = figure.state().place.step;
       await figure.step(at + 3);
       const { place, stage } = figure.state();
+      const nodes = stage.parties.flatMap(({ address }) => ("node" in address ? `n${address.node + 1}` : []));
+      const texts = [...figure.shadowRoot.querySelectorAll(".stage text")].map((text) => text.textContent);
+      // A picture draws a node as a machine, or as a row that has its name.
+      const isDrawn = (name) => figure.shadowRoot.querySelector(`.party[data-key=${name}]`) || texts.some((text) => text.startsWith(`${name}:`));
       return {
         scenario: place.scenario,
         moved: place.step - begun,
-        nodes: stage.parties.filter(({ address }) => "node" in address).length,
-        drawn: figure.shadowRoot.querySelectorAll(".party").length - place.clients,
+        nodes: nodes.length,
+        drawn: nodes.filter(isDrawn).length,
         sentence: figure.shadowRoot.querySelector(".sentence").textContent,
       };
     }),
