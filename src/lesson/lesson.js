@@ -24,7 +24,7 @@ function lesson() {
   const figure = document.querySelector("lamplight-cluster");
   const aside = figure.closest("aside");
   const site = figure.getAttribute("site");
-  // On a narrow screen the cluster covers the upper half.
+  // On a narrow screen the cluster covers the upper two thirds.
   const isStacked = matchMedia("(max-width: 60rem)");
   const showViews = views(figure, aside.querySelector(".tabs"), isStacked);
   const questions = predictions(article, () => writeWalk());

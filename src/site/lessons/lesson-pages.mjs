@@ -319,7 +319,7 @@ ${text}<p class="source">${escape(say(lang, "source", head.source))}</p>
 <nav class="near" aria-label="${escape(say(lang, "lessons"))}">${near("before", before, "prev")}${near("after", after, "next")}</nav>
 </article>
 <aside>
-<lamplight-cluster ${attributes} controls="faults" lang="${tag(lang)}" site="${up}../">${inline}</lamplight-cluster>
+<lamplight-cluster ${attributes} drawing="picture" controls="faults" lang="${tag(lang)}" site="${up}../">${inline}</lamplight-cluster>
 <div class="tabs" role="group" aria-label="${escape(say(lang, "panels"))}" hidden></div>
 <p class="touched" hidden><span>${escape(say(lang, "touched"))}</span> <button type="button">${escape(say(lang, "return"))}</button></p>
 <div class="walk" role="group" aria-label="${escape(say(lang, "places"))}" hidden>

@@ -183,6 +183,25 @@ test("a step shows the log grid and nextIndex side by side, and on a phone under
   await expectNoAxeViolations(page, "aside");
 });
 
+test("the picture keeps its room when the window is resized, with a panel beside it or under a tab", async ({ page }) => {
+  await openPage(page, LESSON);
+  await settled(page);
+  const [stage, tabs] = [figure(page).locator(".stage"), page.getByRole("group", { name: "Panels" })];
+  await page.locator("#p1").evaluate((place) => (place.dataset.views = JSON.stringify(["stage", "diagram"].map((view) => ({ view, title: view })))));
+  await page.locator("#p1 .show").dispatchEvent("click");
+  for (const [width, height, least, hasTabs] of [[1366, 650, 400, false], [375, 667, 350, true], [1024, 768, 440, true], [1366, 650, 400, false]]) {
+    await page.setViewportSize({ width, height });
+    await expect(tabs).toBeVisible({ visible: hasTabs });
+    await expect(figure(page).locator(".diagram")).toBeVisible({ visible: !hasTabs });
+    await expect(stage).toBeInViewport({ ratio: 0.99 });
+    const box = await stage.boundingBox();
+    expect(box.height).toBeGreaterThanOrEqual(least);
+    expect(box.width).toBeGreaterThanOrEqual(335);
+    await expect.poll(() => stage.locator("svg").evaluate((svg) => svg.viewBox.baseVal.width)).toBeCloseTo(box.width, -1);
+    await expect(stage.locator(".key")).toBeAttached();
+  }
+});
+
 test("the glossary search finds every term that a course teaches, in both languages", async ({ page }) => {
   const families = new URL("../../../src/families/", import.meta.url);
   const courses = await Promise.all((await readdir(families)).map((name) => readFile(new URL(`${name}/lessons/course.json`, families), "utf8").catch(() => "{}")));
