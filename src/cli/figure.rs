@@ -138,7 +138,7 @@ impl Figure {
         let text = texts.into_iter().flatten().collect::<Vec<_>>().join(" ");
         let protocol =
             begun.pointer("/place/protocol").and_then(Value::as_str).unwrap_or_default().to_owned();
-        Ok((Poster { svg: host.stage_svg(lang)?, text, protocol }, host.notices(Lang::En)?))
+        Ok((Poster { svg: host.poster_svg(lang)?, text, protocol }, host.notices(Lang::En)?))
     }
 
     /// What is opened, as the element chooses it.

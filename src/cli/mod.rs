@@ -263,8 +263,11 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
                 (None, condition) => seek_until(bench.as_mut(), &condition.unwrap_or_default())?,
             }
             let lang = language_of(&lang);
-            let drawn = svg::render(&*bench, lang);
-            let picture = if poster { poster::in_both_themes(&drawn) } else { drawn };
+            let picture = if poster {
+                poster::in_both_themes(&svg::render_poster(&*bench, lang))
+            } else {
+                svg::render(&*bench, lang)
+            };
             match file_of(&path) {
                 Some(path) => write_file(path, |file| file.write_all(picture.as_bytes()))?,
                 None => output.write_all(picture.as_bytes())?,

@@ -25,7 +25,7 @@ pub fn in_both_themes(picture: &str) -> String {
 /// A picture as an element of HTML that needs no other file, in one line.
 pub fn as_image(picture: &str, text: &str) -> String {
     use base64::Engine as _;
-    let (width, height) = svg::SIZE;
+    let (width, height) = svg::size_of(picture);
     let data = base64::engine::general_purpose::STANDARD.encode(in_both_themes(picture));
     let text = crate::scene::ink::escape(text).replace('\n', " ");
     format!(r#"<img width="{width}" height="{height}" alt="{text}" src="data:image/svg+xml;base64,{data}">"#)

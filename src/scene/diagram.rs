@@ -268,7 +268,28 @@ pub fn tape<P: Portray>(recording: &Recording<P>, lang: Lang) -> Tape {
         }
     }
     let marks = thinned(recording.infos(0).filter_map(|info| mark_of(&info)), end_step);
+    let eras =
+        P::fault_periods(recording.head(), lang).map_or(eras, |periods| fault_eras(recording, periods));
     Tape { eras, leaders, marks }
+}
+
+/// The run divided into labeled periods and the unlabeled time between them. Of two that overlap, the earlier is whole.
+fn fault_eras<P: Portray>(recording: &Recording<P>, mut periods: Vec<(u64, u64, Tone, String)>) -> Vec<Span> {
+    let (mut eras, mut from_us) = (Vec::new(), 0);
+    let mut extend_to = |to_us: u64, tone: Tone, label: String| {
+        if from_us < to_us {
+            let [from, to] = [from_us, to_us].map(|time_us| (recording.steps_at(time_us), time_us));
+            eras.push(open(from, to, tone, label));
+            from_us = to_us;
+        }
+    };
+    periods.sort_by_key(|(start_us, ..)| *start_us);
+    for (start_us, end_us, _, label) in periods {
+        extend_to(start_us, Tone::Era(0), String::new());
+        extend_to(end_us, Tone::Era(1), label);
+    }
+    extend_to(recording.head().now_us(), Tone::Era(0), String::new());
+    eras
 }
 
 /// The most places on the scrubber that marks can be told apart at.

@@ -1,9 +1,11 @@
 //! What a family composes its picture from.
 
 use std::cell::OnceCell;
+use std::rc::Rc;
 
 use super::circle::Circle;
 use super::picture::Picture;
+use super::recovered::RecoveryCache;
 use super::{Lang, Portray};
 use crate::protocol::NodeId;
 use crate::sim::Cluster;
@@ -23,7 +25,8 @@ pub struct Moment<'a, P: Portray> {
     /// The reader's language.
     pub lang: Lang,
     /// Replaying a disk is expensive, so it happens only for nodes that the picture asks for.
-    recovered: Vec<OnceCell<Option<P>>>,
+    recovered: Vec<OnceCell<Option<Rc<P>>>>,
+    cache: &'a RecoveryCache<P>,
 }
 
 impl<P: Portray> Moment<'_, P> {
@@ -40,11 +43,10 @@ impl<P: Portray> Moment<'_, P> {
     /// A node's process, or while it is down, the process that would start from its disk.
     pub fn state(&self, node: NodeId) -> Option<&P> {
         self.cluster.node(node).or_else(|| {
-            let has_run = self.cluster.host(node)?.life > 0;
             self.recovered
                 .get(node.index())?
-                .get_or_init(|| self.cluster.on_disk(node).filter(|_| has_run))
-                .as_ref()
+                .get_or_init(|| self.cache.process(self.cluster, node))
+                .as_deref()
         })
     }
 
@@ -62,10 +64,11 @@ impl<P: Portray> Moment<'_, P> {
 pub(crate) fn picture<P: Portray>(
     cluster: &Cluster<P>,
     circle: Option<&Circle>,
+    cache: &RecoveryCache<P>,
     lang: Lang,
 ) -> Option<Picture> {
     let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
-    let mut picture = P::picture(&Moment { cluster, circle, lang, recovered })?;
+    let mut picture = P::picture(&Moment { cluster, circle, lang, recovered, cache })?;
     let bodies = || {
         cluster.queue().iter().filter_map(|entry| match &entry.event {
             Event::Message(envelope) => Some((entry.id, &envelope.body)),

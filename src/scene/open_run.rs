@@ -21,11 +21,11 @@ use super::model::{
 use super::names::Roles;
 use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
-use super::workbench::{Action, Ahead, Refusal, Selection, Workbench};
+use super::workbench::{Action, Ahead, Layouts, Refusal, Selection, Workbench};
 use super::{Lang, compare, cone, diagram, find, flow, inspect, notices, stage, telling, trace};
 use crate::scenario::{About, Scenario, json, link};
 use crate::sim::recording::{Flags, StepInfo};
-use crate::sim::{Address, Digest, History, Problem, Recording};
+use crate::sim::{Address, Cluster, Digest, History, Problem, Recording};
 use crate::sorted::SortedMap;
 use lamplight_scenario::saved::{Differences, Evidence};
 
@@ -64,7 +64,7 @@ pub struct OpenRun<P: Portray> {
     told: Told,
     /// The circle that was found last, for the branch and cursor that it was found for.
     circle: RefCell<Option<(usize, u32, Rc<Circle>)>>,
-    recovered: RefCell<RecoveryCache>,
+    recovered: RecoveryCache<P>,
     /// The pace of the diagram. It is measured once, so that the diagram keeps its scale.
     row_us: OnceCell<u64>,
 }
@@ -100,7 +100,7 @@ impl<P: Portray> OpenRun<P> {
             trial: None,
             told: Told::default(),
             circle: RefCell::default(),
-            recovered: RefCell::default(),
+            recovered: RecoveryCache::default(),
             row_us: OnceCell::new(),
         };
         run.seek(scenario.cursor);
@@ -133,6 +133,10 @@ impl<P: Portray> OpenRun<P> {
 
     fn options(&self) -> &P::Options {
         &self.history.cluster().setup().options
+    }
+
+    fn at_cursor(&self) -> Position<'_, P> {
+        Position { recording: self.history.recording(), cluster: self.history.cluster() }
     }
 
     /// The circle on which keys are placed, at the cursor.
@@ -223,6 +227,61 @@ impl<P: Portray> OpenRun<P> {
         };
         self.trial = Some((branch, trial)).filter(|_| ahead != Ahead::Nothing);
         ahead
+    }
+}
+
+/// A cluster, and the recording that led to it.
+struct Position<'a, P: Portray> {
+    recording: Option<&'a Recording<P>>,
+    cluster: &'a Cluster<P>,
+}
+
+impl<P: Portray> Position<'_, P> {
+    fn stage(&self, lang: Lang) -> Stage {
+        let mut stage = stage::stage(self.cluster, lang);
+        // Once an invariant is violated, no other line says how things stand.
+        let cursor = self.cluster.steps();
+        let broken =
+            self.recording.and_then(|recording| recording.violations().find(|(step, _)| *step < cursor));
+        if let Some((_, violation)) = broken {
+            let names = Roles::<P>::new(&self.cluster.setup().options, lang);
+            stage.headline = telling::named_violation::<P>(violation, &names);
+        }
+        stage
+    }
+
+    fn frame(
+        &self,
+        circle: Option<&Circle>,
+        layouts: Layouts,
+        recovered: &RecoveryCache<P>,
+        lang: Lang,
+    ) -> Frame {
+        let cluster = self.cluster;
+        let mut annotations = Annotations::default();
+        annotations.violation = self.recording.and_then(|recording| {
+            let (step, violation) = recording.violations().find(|(step, _)| *step < cluster.steps())?;
+            let party = recording.info(*step).and_then(|info| info.party);
+            Some(Violation { invariant: P::violation_text(violation, lang).0, party })
+        });
+        annotations.hazard = P::hazard(cluster, lang);
+        annotations.sliders = P::sliders(cluster, lang);
+        if P::SHOWS_LOAD {
+            annotations.load = Load { tiers: P::tiers(cluster, lang), charts: P::charts(cluster, lang) };
+        }
+        if layouts != Layouts::Network {
+            annotations.picture = super::moment::picture(cluster, circle, recovered, lang).map(Arc::new);
+        }
+        if layouts != Layouts::Picture || annotations.picture.is_none() {
+            annotations.quorum_names = super::stage::quorum_names(cluster, lang);
+            annotations.durable = recovered.crashed_nodes(cluster, lang);
+            annotations.timeline = P::timeline(cluster, lang);
+            annotations.tree = P::tree(cluster, lang);
+            annotations.grid = P::grid(cluster, lang);
+            annotations.zones = P::zones(cluster, lang);
+            annotations.pipeline = P::pipeline(cluster);
+        }
+        Frame::new(self.stage(lang), annotations)
     }
 }
 
@@ -387,47 +446,29 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn stage(&self, lang: Lang) -> Stage {
-        let mut stage = stage::stage(self.history.cluster(), lang);
-        // Once an invariant is violated, no other line says how things stand.
-        let cursor = self.cursor();
-        let broken = self
-            .history
-            .recording()
-            .and_then(|recording| recording.violations().find(|(step, _)| *step < cursor));
-        if let Some((_, violation)) = broken {
-            let names = Roles::<P>::new(&self.history.cluster().setup().options, lang);
-            stage.headline = telling::named_violation::<P>(violation, &names);
-        }
-        stage
+        self.at_cursor().stage(lang)
     }
 
     fn frame(&self, lang: Lang) -> Frame {
-        let violation = self.history.recording().and_then(|recording| {
-            let (step, violation) = recording.violations().find(|(step, _)| *step < self.cursor())?;
-            let party = recording.info(*step).and_then(|info| info.party);
-            Some(Violation { invariant: P::violation_text(violation, lang).0, party })
-        });
-        let mut recovered = self.recovered.take();
-        let durable = recovered.crashed_nodes(self.history.cluster(), lang);
-        self.recovered.replace(recovered);
-        let cluster = self.history.cluster();
-        let mut annotations = Annotations::default();
-        annotations.picture =
-            super::moment::picture(cluster, self.circle_now().as_deref(), lang).map(Arc::new);
-        annotations.violation = violation;
-        annotations.quorum_names = super::stage::quorum_names(cluster, lang);
-        annotations.durable = durable;
-        annotations.hazard = P::hazard(cluster, lang);
-        annotations.timeline = P::timeline(cluster, lang);
-        annotations.tree = P::tree(cluster, lang);
-        if P::SHOWS_LOAD {
-            annotations.load = Load { tiers: P::tiers(cluster, lang), charts: P::charts(cluster, lang) };
-        }
-        annotations.sliders = P::sliders(cluster, lang);
-        annotations.grid = P::grid(cluster, lang);
-        annotations.zones = P::zones(cluster, lang);
-        annotations.pipeline = P::pipeline(cluster);
-        Frame::new(self.stage(lang), annotations)
+        self.frame_for(Layouts::Both, lang)
+    }
+
+    fn frame_for(&self, layouts: Layouts, lang: Lang) -> Frame {
+        let circle = (layouts != Layouts::Network).then(|| self.circle_now()).flatten();
+        self.at_cursor().frame(circle.as_deref(), layouts, &self.recovered, lang)
+    }
+
+    fn branch_frame(&self, branch: u32, circle: Option<&Circle>, lang: Lang) -> Option<Frame> {
+        let recording = &self.history.branches().get(branch as usize)?.recording;
+        let cluster = &recording.at(recording.steps_at(self.now_us()));
+        // The run's cache holds the disks of the branch that is shown.
+        let recovered = RecoveryCache::default();
+        Some(Position { recording: Some(recording), cluster }.frame(
+            circle,
+            Layouts::Picture,
+            &recovered,
+            lang,
+        ))
     }
 
     fn shows_load(&self) -> bool {

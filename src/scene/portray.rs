@@ -459,6 +459,13 @@ pub trait Portray: Presets {
     fn era_text(_era: u64, _lang: Lang) -> String {
         String::new()
     }
+
+    /// For a protocol whose eras have no names: the faults and load spikes so far, in the form of [`Chart::periods`]. The
+    /// scrubber shows them instead of the eras.
+    #[doc(hidden)]
+    fn fault_periods(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Vec<(u64, u64, Tone, String)>> {
+        None
+    }
 }
 
 /// The violation of a protocol's invariants.

@@ -1,4 +1,7 @@
-//! The durable state of crashed nodes, for the stage.
+//! What crashed nodes would recover from their disks.
+
+use std::cell::RefCell;
+use std::rc::Rc;
 
 use lamplight_draw::frame::Durable;
 
@@ -11,31 +14,52 @@ use crate::sim::disk::Disk;
 /// In larger clusters a node is too small to show its durable state, so its log is not replayed.
 const DURABLE_NODES_MAX: u16 = 24;
 
-/// The last recovered state of each node. Recovery replays a whole log, which is too slow for every frame.
-#[derive(Debug, Default)]
-pub(crate) struct RecoveryCache(Vec<(Disk, Lang, Durable)>);
+#[derive(Debug)]
+struct Recovered<P> {
+    node: NodeId,
+    disk: Disk,
+    process: Rc<P>,
+}
 
-impl RecoveryCache {
-    pub(crate) fn crashed_nodes<P: Portray>(&mut self, cluster: &Cluster<P>, lang: Lang) -> Vec<Durable> {
-        let nodes = cluster.setup().nodes;
-        if nodes > DURABLE_NODES_MAX {
+/// The last recovered process of each node. Recovery replays a whole log, which is too slow for every frame.
+#[derive(Debug)]
+pub(crate) struct RecoveryCache<P>(RefCell<Vec<Recovered<P>>>);
+
+impl<P> Default for RecoveryCache<P> {
+    fn default() -> Self {
+        RecoveryCache(RefCell::default())
+    }
+}
+
+impl<P: Portray> RecoveryCache<P> {
+    pub(crate) fn crashed_nodes(&self, cluster: &Cluster<P>, lang: Lang) -> Vec<Durable> {
+        let setup = cluster.setup();
+        if setup.nodes > DURABLE_NODES_MAX {
             return Vec::new();
         }
-        let down = (0..nodes).map(NodeId).filter(|node| cluster.node(*node).is_none());
-        down.filter_map(|node| self.recover(cluster, node, lang)).collect()
+        let durable = |node: NodeId| {
+            let process = self.process(cluster, node)?;
+            let portrait = process.durable_portrait(node, &setup.options, lang);
+            let (badge, is_locked) = (process.badge(lang), process.is_locked());
+            Some(Durable { node, figure: portrait.figure, tail: portrait.tail, badge, is_locked })
+        };
+        (0..setup.nodes)
+            .map(NodeId)
+            .filter(|node| cluster.node(*node).is_none())
+            .filter_map(durable)
+            .collect()
     }
 
-    fn recover<P: Portray>(&mut self, cluster: &Cluster<P>, node: NodeId, lang: Lang) -> Option<Durable> {
+    /// The process that would start from a node's disk. `None` if the node has never run.
+    pub(crate) fn process(&self, cluster: &Cluster<P>, node: NodeId) -> Option<Rc<P>> {
         let disk = &cluster.host(node).filter(|host| host.life > 0)?.disk;
-        self.0.retain(|(read, language, state)| state.node != node || (read == disk && *language == lang));
-        if let Some((.., state)) = self.0.iter().find(|(.., state)| state.node == node) {
-            return Some(state.clone());
+        let mut known = self.0.try_borrow_mut().ok()?;
+        known.retain(|recovered| recovered.node != node || recovered.disk == *disk);
+        if let Some(recovered) = known.iter().find(|recovered| recovered.node == node) {
+            return Some(Rc::clone(&recovered.process));
         }
-        let process = cluster.on_disk(node)?;
-        let portrait = process.durable_portrait(node, &cluster.setup().options, lang);
-        let (badge, is_locked) = (process.badge(lang), process.is_locked());
-        let state = Durable { node, figure: portrait.figure, tail: portrait.tail, badge, is_locked };
-        self.0.push((disk.clone(), lang, state.clone()));
-        Some(state)
+        let process = Rc::new(cluster.on_disk(node)?);
+        known.push(Recovered { node, disk: disk.clone(), process: Rc::clone(&process) });
+        Some(process)
     }
 }

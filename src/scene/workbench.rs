@@ -28,6 +28,19 @@ pub use lamplight_draw::Selection;
 
 pub use lamplight_scenario::plan::Action;
 
+/// The layouts that a frame will be drawn in.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
+pub enum Layouts {
+    /// Either of the two.
+    #[default]
+    Both,
+    /// The system's own picture, or its network if it has none.
+    Picture,
+    /// The network.
+    Network,
+}
+
 /// Why an action was refused.
 #[derive(Clone, PartialEq, Debug, thiserror::Error)]
 pub enum Refusal {
@@ -202,6 +215,19 @@ pub trait Workbench {
     /// The stage with everything else that [`super::draw::stage()`] shows of this moment.
     fn frame(&self, lang: Lang) -> Frame {
         Frame::new(self.stage(lang), Annotations::default())
+    }
+
+    /// Like [`Workbench::frame`], but may omit what these layouts do not show.
+    #[doc(hidden)]
+    fn frame_for(&self, _layouts: Layouts, lang: Lang) -> Frame {
+        self.frame(lang)
+    }
+
+    /// The picture of another branch at the cursor's time, as far as [`Workbench::compare`] has recorded it. `circle` is
+    /// that branch's hash ring from the comparison.
+    #[doc(hidden)]
+    fn branch_frame(&self, _branch: u32, _circle: Option<&Circle>, _lang: Lang) -> Option<Frame> {
+        None
     }
 
     /// See [`Portray::SHOWS_LOAD`](super::Portray::SHOWS_LOAD).

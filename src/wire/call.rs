@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{REQUEST_BYTES_MAX, Request, VERSION, Wrong};
 use crate::scene::draw::diagram::{Filter, FlowQuery};
+use crate::scene::workbench::Layouts;
 use crate::scene::{Action, Lang};
 use crate::sim::Scripted;
 
@@ -43,6 +44,13 @@ pub(crate) enum Call {
         from_us: u64,
         to_us: u64,
         filter: Filter,
+        lang: Lang,
+    },
+    /// A request whose reply, if it has a frame, needs only what these layouts show.
+    ForLayouts(Layouts, Request),
+    /// Like [`Request::Compare`]. The comparison is followed by the [`Frame`](crate::scene::draw::Frame) of each branch.
+    ComparePictures {
+        other: u32,
         lang: Lang,
     },
 }

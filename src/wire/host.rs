@@ -13,12 +13,13 @@ use super::reply::{
     Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
 };
 use super::request::{Export, PanelsWanted, Request, Source};
-use crate::scene::draw::StageLayout;
+use crate::scene::draw::{Frame, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::player::Change;
 use crate::scene::registry::{self, Progress, Protocol};
 use crate::scene::settings::{self, Setting};
 use crate::scene::source::{self, Rejected, SourceError, Variation};
+use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang, Player, Workbench, script, svg};
 use crate::sim::Address;
 
@@ -79,7 +80,12 @@ impl Host {
 
     fn serve(&mut self, call: Call) -> Result<Vec<u8>, Wrong> {
         match call {
-            Call::Request(request) => self.answer(request),
+            Call::Request(request) => self.answer(request, Layouts::Both),
+            Call::ForLayouts(layouts, request) => self.answer(request, layouts),
+            Call::ComparePictures { other, lang } => {
+                let compared = self.compare_pictures(other, lang)?;
+                Ok(self.reply(&compared))
+            }
             Call::Find { condition, steps_max, lang } => {
                 let found = self.find(&condition, steps_max, lang);
                 Ok(self.reply(&found))
@@ -113,7 +119,17 @@ impl Host {
         }
     }
 
-    fn answer(&mut self, request: Request) -> Result<Vec<u8>, Wrong> {
+    fn compare_pictures(&mut self, other: u32, lang: Lang) -> Result<Option<(Compared, [Frame; 2])>, Wrong> {
+        let bench = self.player()?.bench_mut();
+        let compared = bench.compare(other, lang).and_then(|comparison| {
+            let [_, circle] = &comparison.circles;
+            let there = bench.branch_frame(other, circle.as_deref(), lang)?;
+            Some((comparison, [bench.frame_for(Layouts::Picture, lang), there]))
+        });
+        Ok(compared.map(|(comparison, frames)| (self.placements.write_both(comparison), frames)))
+    }
+
+    fn answer(&mut self, request: Request, layouts: Layouts) -> Result<Vec<u8>, Wrong> {
         match request {
             Request::Open { source, seed, slowdown, lang } => {
                 let opened = self.open(source, seed, slowdown, lang);
@@ -137,12 +153,13 @@ impl Host {
                 player.set_hurries(hurries);
                 let done = apply(player, command, lang);
                 let is_seen = done.as_ref().is_ok_and(|change| change.cursor) && !player.is_playing();
-                let frame = is_seen.then(|| player.bench().frame(lang));
+                let frame = is_seen.then(|| player.bench().frame_for(layouts, lang));
                 let (stage, annotations) =
                     frame.map(|frame| (Rc::unwrap_or_clone(frame.stage), frame.annotations)).unzip();
                 let shown = stage.map(|stage| (stage, told(player, false, lang)));
                 Ok(self.reply(&done.map(|change| (Done { change, shown }, annotations))))
             }
+            Request::Stage { lang } => Ok(self.reply(&self.bench()?.frame_for(layouts, lang))),
             Request::Tick { elapsed_us } => {
                 let change = self.player()?.tick(elapsed_us);
                 Ok(self.reply(&change))
@@ -188,7 +205,6 @@ impl Host {
     fn look(&self, request: Request) -> Result<Vec<u8>, Wrong> {
         let bench = self.bench()?;
         Ok(match request {
-            Request::Stage { lang } => self.reply(&bench.frame(lang)),
             Request::Traffic => self.reply(&bench.traffic()),
             Request::Metrics => self.reply(&bench.metrics()),
             Request::Branches => self.reply(&bench.branches()),
@@ -445,8 +461,9 @@ pub(super) fn save(bench: &dyn Workbench, export: Export, bytes_max: usize, lang
         Export::Metrics => add(prometheus::write(bench).trim_end()),
         Export::Mermaid(from, to) => add(mermaid::write(bench, from, to, lang).trim_end()),
         Export::Stage => {
-            size = Some((f64::from(svg::SIZE.0), f64::from(svg::SIZE.1)));
-            add(&svg::render(bench, lang))
+            let picture = svg::render(bench, lang);
+            size = Some(svg::size_of(&picture));
+            add(&picture)
         }
         Export::Diagram(from_us, to_us) => {
             let picture = diagram::draw(bench, from_us, to_us, lang);

@@ -220,6 +220,15 @@ impl Host {
         Ok(svg::render(bench, lang))
     }
 
+    /// Like [`Host::stage_svg`], at the width of a widget.
+    ///
+    /// # Errors
+    /// If no run is open.
+    #[doc(hidden)]
+    pub fn poster_svg(&mut self, lang: Lang) -> Result<String, Why> {
+        Ok(svg::render_poster(self.player().map_err(|wrong| wrong.to_string())?.bench(), lang))
+    }
+
     /// The exact run as a scenario file.
     ///
     /// # Errors

@@ -22,6 +22,7 @@ use crate::scene::metrics::Metrics;
 use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
 use crate::scene::player::Change;
 use crate::scene::settings::Setting;
+use crate::scene::workbench::Layouts;
 use crate::scene::{Action, Command, Lang, Prompt, Selection};
 use crate::sim::{Address, Scripted};
 
@@ -95,6 +96,7 @@ pub struct Remote {
     asked: Cell<u32>,
     is_given_up: Cell<bool>,
     ahead: RefCell<Option<Ahead>>,
+    layouts: Cell<Layouts>,
 }
 
 /// What came with the last answer for who asks next.
@@ -116,6 +118,15 @@ impl Remote {
             asked: Cell::default(),
             is_given_up: Cell::default(),
             ahead: RefCell::default(),
+            layouts: Cell::default(),
+        }
+    }
+
+    /// From now on, frames have only what these layouts show.
+    #[doc(hidden)]
+    pub fn set_layouts(&self, layouts: Layouts) {
+        if self.layouts.replace(layouts) != layouts {
+            self.ahead.take();
         }
     }
 
@@ -142,7 +153,11 @@ impl Remote {
 
     /// Asks, and notes how things stand then.
     async fn ask<T: DeserializeOwned>(&self, request: Request) -> Option<T> {
-        self.call(Call::Request(request)).await
+        let call = match self.layouts.get() {
+            Layouts::Both => Call::Request(request),
+            layouts => Call::ForLayouts(layouts, request),
+        };
+        self.call(call).await
     }
 
     async fn call<T: DeserializeOwned>(&self, call: Call) -> Option<T> {
@@ -371,6 +386,15 @@ impl Remote {
         let compared: Option<Compared> = self.ask(Request::Compare { other, lang }).await?;
         let mut placements = self.placements.try_borrow_mut().ok()?;
         Some(compared.map(|compared| placements.read_both(compared)))
+    }
+
+    /// Like [`Remote::compare`], with the picture of each branch.
+    #[doc(hidden)]
+    pub async fn compare_pictures(&self, other: u32, lang: Lang) -> Option<Option<(Comparison, [Frame; 2])>> {
+        let compared: Option<(Compared, [Frame; 2])> =
+            self.call(Call::ComparePictures { other, lang }).await?;
+        let mut placements = self.placements.try_borrow_mut().ok()?;
+        Some(compared.map(|(compared, frames)| (placements.read_both(compared), frames)))
     }
 
     /// Why a step happened; nothing while more than so many steps have to be run again for it.

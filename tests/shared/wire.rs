@@ -7,8 +7,9 @@ use proptest::prelude::*;
 
 use lamplight::scene::registry::PROTOCOLS;
 use lamplight::scene::settings::{Setting, SettingValue};
+use lamplight::scene::workbench::Layouts;
 use lamplight::scene::{Command, Lang, Player, Selection, catalogue, open};
-use lamplight::sim::Address;
+use lamplight::sim::{Address, Intervention, Unsynced};
 use lamplight::wire::*;
 
 fn host() -> Host {
@@ -350,4 +351,54 @@ fn a_script_goes_on_until_a_condition_holds_and_reads_facts() {
     assert!(of_nodes().all(|facts| facts["up"] == true && facts["term"].is_u64()), "{facts}");
     assert!(facts["c1"]["answered"].is_u64(), "{facts}");
     assert_eq!((&facts["cluster"]["running"], &facts["cluster"]["split"]), (&5.into(), &false.into()));
+}
+
+#[test]
+fn a_frame_has_only_what_its_layout_shows() {
+    let remote = remote();
+    open_in(&remote, "locks/gc-pause");
+    let mut parts = Vec::new();
+    for (step, layouts) in [(40, Layouts::Both), (41, Layouts::Picture), (42, Layouts::Network)] {
+        remote.set_layouts(layouts);
+        now(remote.apply(Command::SeekTo(step), false, true, Lang::En)).unwrap();
+        // The first came with the reply to the command, and the second is asked for.
+        let [frame, again] = [(); 2].map(|()| now(remote.frame(Lang::En)).unwrap());
+        assert_eq!(frame, again);
+        parts.push((frame.annotations.picture.is_some(), frame.annotations.timeline().is_some()));
+    }
+    assert_eq!(parts, [(true, true), (true, false), (false, true)]);
+}
+
+#[test]
+fn a_comparison_has_the_picture_that_each_branch_shows_by_itself() {
+    let (remote, lang) = (remote(), Lang::En);
+    remote.set_layouts(Layouts::Picture);
+    open_in(&remote, "raft/calm");
+    let apply = |command| now(remote.apply(command, false, true, lang)).unwrap();
+    apply(Command::SeekTo(100));
+    apply(Command::SeekTo(30));
+    let node = lamplight::protocol::NodeId(1);
+    apply(Command::Act(Intervention::Crash { node, unsynced: Unsynced::Kept, unsent: 0 }));
+    apply(Command::SeekTo(60));
+    let (comparison, [here, there]) = now(remote.compare_pictures(0, lang)).unwrap().unwrap();
+    assert_eq!(Some(&here), now(remote.frame(lang)).as_ref());
+
+    let mut original = open("raft/calm").ok().unwrap();
+    original.seek(200);
+    original.seek(original.cursor_at(comparison.at_us));
+    assert_eq!(there, original.frame_for(Layouts::Picture, lang));
+    assert_ne!(here.annotations.picture, there.annotations.picture);
+}
+
+#[test]
+fn an_exported_stage_has_the_picture_its_key_and_its_true_size() {
+    let remote = remote();
+    open_in(&remote, "raft/calm");
+    now(remote.apply(Command::SeekTo(100), false, true, Lang::En)).unwrap();
+    let Saved { text, size } = now(remote.export(Export::Stage, 1_000_000, Lang::En)).unwrap();
+    let (width, height) = size.unwrap();
+    assert!(text.contains(&format!(r#"viewBox="0 0 {width} {height}""#)), "{width} by {height}");
+    for part in [">Raft log<", ">on disk<", ">Step 100, at "] {
+        assert!(text.contains(part), "{part}");
+    }
 }

@@ -10,6 +10,7 @@ const words = {
     share: "Share run",
     stageSvg: "Save the stage as SVG",
     stagePng: "Save the stage as PNG",
+    logs: "Raft log",
     diagramSvg: "Save the diagram as SVG",
     diagramPng: "Save the diagram as PNG",
     trace: "Save the trace",
@@ -26,6 +27,7 @@ const words = {
     share: "分享",
     stageSvg: "将舞台保存为 SVG",
     stagePng: "将舞台保存为 PNG",
+    logs: "Raft 日志",
     diagramSvg: "将时空图保存为 SVG",
     diagramPng: "将时空图保存为 PNG",
     trace: "保存跟踪",
@@ -81,7 +83,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
       await openPage(page, "./");
       await goOn(page, 4);
       await share(page, word);
-      for (const [name, parts] of [[word.stageSvg, ["n1", "n5", "c1"]], [word.diagramSvg, ["n1", "n5", "c1"]]]) {
+      for (const [name, parts] of [[word.stageSvg, ["n1", "n5", word.logs]], [word.diagramSvg, ["n1", "n5", "c1"]]]) {
         const { name: file, content } = await saved(page, name);
         expect(file).toMatch(/^raft-calm-\d+-(stage|diagram)\.svg$/);
         const found = await page.evaluate((svg) => {

@@ -15,7 +15,7 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::time;
-use lamplight_scene::model::{Field, Outline, Prompt, Table};
+use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::option_group::OptionGroup;
@@ -101,6 +101,10 @@ impl Portray for Balancing {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment.cluster, moment.lang))
+    }
+
+    fn fault_periods(cluster: &Cluster<Self>, lang: Lang) -> Option<Vec<(u64, u64, Tone, String)>> {
+        Some(picture::fault_periods(cluster, lang))
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

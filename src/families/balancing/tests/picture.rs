@@ -34,3 +34,13 @@ fn a_crashed_server_is_shown_as_skipped_only_once_the_balancer_knows() {
 fn herding_is_charted_as_uneven_queues() {
     assert!(picture("balancing/herding", "time >= 6s").contains("Stale load reports, uneven queues"));
 }
+
+#[test]
+fn the_scrubber_labels_the_spike_and_has_no_gaps() {
+    let mut bench = open::<Balancing>("balancing/retry-storm");
+    bench.record(6_000_000, 10_000).unwrap();
+    let eras = bench.tape(Lang::En).eras;
+    assert_eq!(eras.iter().map(|era| era.label.as_str()).collect::<Vec<_>>(), ["", "spike", ""]);
+    assert!(eras.windows(2).all(|pair| pair[0].to_us == pair[1].from_us));
+    assert_eq!((eras[0].from_us, eras[2].to_us), (0, bench.recorded_us()));
+}

@@ -110,6 +110,10 @@ impl Portray for Monitoring {
         Some(picture::picture(moment.cluster, moment.lang))
     }
 
+    fn fault_periods(cluster: &Cluster<Self>, lang: Lang) -> Option<Vec<(u64, u64, Tone, String)>> {
+        Some(picture::fault_periods(cluster, lang))
+    }
+
     fn message_gist(message: &Message, lang: Lang) -> String {
         messages::gist(message, lang)
     }

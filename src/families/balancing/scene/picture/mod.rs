@@ -88,12 +88,20 @@ fn clients(view: &View, is_wide: bool) -> Card {
     card.with(outcome.bold())
 }
 
-pub(super) fn picture(cluster: &Cluster<Balancing>, lang: Lang) -> Picture {
+fn view(cluster: &Cluster<Balancing>, lang: Lang) -> View<'_> {
     let options = &cluster.setup().options;
     let balancer = options.balancers().find_map(|node| cluster.node(NodeId(node)));
     let settings = balancer.map_or_else(|| Settings::of(options), |node| node.settings);
     let recent = cluster.monitor().metrics().summary(cluster.now_us());
-    let view = &View { cluster, options, recent, settings, lang };
+    View { cluster, options, recent, settings, lang }
+}
+
+pub(super) fn fault_periods(cluster: &Cluster<Balancing>, lang: Lang) -> Vec<(u64, u64, Tone, String)> {
+    plots::periods(&view(cluster, lang), 0)
+}
+
+pub(super) fn picture(cluster: &Cluster<Balancing>, lang: Lang) -> Picture {
+    let view = &view(cluster, lang);
 
     let [first, second] = plots::plots(view);
     let mut picture = Picture::new(Block::either(wide(view, first.clone(), second), narrow(view, first)));

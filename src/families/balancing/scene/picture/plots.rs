@@ -20,10 +20,10 @@ const AXIS_US_MIN: u64 = 4_000_000;
 /// A queue of this length beside an empty one shows that the load is uneven.
 const LONG_QUEUE: u32 = 6;
 
-/// The faults and spikes on the time axis. Servers that had the same fault at the same time share a period.
-fn periods(view: &View) -> Vec<(u64, u64, Tone, String)> {
+/// The faults and spikes since `left_us`. Servers that had the same fault at the same time share a period.
+pub(super) fn periods(view: &View, left_us: u64) -> Vec<(u64, u64, Tone, String)> {
     let (lang, now_us) = (view.lang, view.cluster.now_us());
-    let (episodes, left_us) = (&view.cluster.monitor().metrics().episodes, now_us.saturating_sub(WINDOW_US));
+    let episodes = &view.cluster.monitor().metrics().episodes;
     let all = episodes.finished.iter().copied().chain(episodes.open.iter().map(|episode| (*episode, now_us)));
     let mut groups: Vec<(Episode, u64, usize)> = Vec::new();
     for (episode, to_us) in all.filter(|(episode, to_us)| *to_us > left_us.max(episode.from_us)) {
@@ -62,7 +62,7 @@ fn plot(view: &View, series: Vec<Series>, threshold: Threshold) -> Plot {
     let is_near = highest.is_some_and(|highest| threshold.value <= highest.saturating_mul(THRESHOLD_REACH));
     let mut chart = Chart::new("", view.cluster.now_us(), WINDOW_US, series);
     chart.to_us = view.cluster.now_us().max(AXIS_US_MIN);
-    chart.periods = periods(view);
+    chart.periods = periods(view, chart.from_us);
     Plot { thresholds: is_near.then_some(threshold).into_iter().collect(), ..Plot::new(chart) }
 }
 

@@ -79,7 +79,7 @@ fn duration(us: u64) -> String {
     format!("{} s", decimal(us as i64))
 }
 
-pub(super) fn picture(cluster: &Cluster<Monitoring>, lang: Lang) -> Picture {
+fn view(cluster: &Cluster<Monitoring>, lang: Lang) -> View<'_> {
     let (options, history) = (&cluster.setup().options, &cluster.monitor().history);
     let subject = match history.thresholds {
         _ if options.logs && options.alerts.is_empty() => Subject::Logs,
@@ -90,17 +90,25 @@ pub(super) fn picture(cluster: &Cluster<Monitoring>, lang: Lang) -> Picture {
     let from_us = cluster.now_us().saturating_sub(WINDOW_US);
     // The margin keeps the mark of a new page apart from the name of its row.
     let to_us = (cluster.now_us() + (cluster.now_us() - from_us) / 16).max(AXIS_US_MIN);
-    let view = &View { cluster, options, history, subject, from_us, to_us, lang };
+    View { cluster, options, history, subject, from_us, to_us, lang }
+}
+
+pub(super) fn fault_periods(cluster: &Cluster<Monitoring>, lang: Lang) -> Vec<(u64, u64, Tone, String)> {
+    plot::faults(&View { from_us: 0, ..view(cluster, lang) })
+}
+
+pub(super) fn picture(cluster: &Cluster<Monitoring>, lang: Lang) -> Picture {
+    let view = &view(cluster, lang);
 
     let mut picture = Picture::new(Block::either(wide(view), narrow(view)))
         .link(Address::Node(SOURCE), view.servers().map(Address::Node))
         .link(view.watcher(), view.servers().map(Address::Node))
         .link(Address::Node(PROMETHEUS), [Address::Node(PAGER)]);
-    if subject == Subject::Latency {
+    if view.subject == Subject::Latency {
         let meaning = word!(lang, "above the threshold", "高于阈值");
         picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Bad), Label::or(meaning, ""));
     }
-    if subject != Subject::Logs {
+    if view.subject != Subject::Logs {
         return picture;
     }
     let meaning = word!(lang, "buffered log line, not yet acknowledged", "缓冲的日志行，尚未确认");

@@ -19,7 +19,7 @@ use crate::scene::charts::{self, MILLIONTHS_MAX, WINDOW_US};
 const NARROW_LABEL_WIDTH: usize = 28;
 
 /// The faults on the time axis. Servers that had the same fault at the same time share a period.
-fn faults(view: &View) -> Vec<(u64, u64, Tone, String)> {
+pub(super) fn faults(view: &View) -> Vec<(u64, u64, Tone, String)> {
     let (lang, episodes, now_us) = (view.lang, &view.history.episodes, view.cluster.now_us());
     let all = episodes.finished.iter().copied().chain(episodes.open.iter().map(|episode| (*episode, now_us)));
     let mut groups: Vec<(Episode, u64, usize)> = Vec::new();
