@@ -17,6 +17,7 @@ use crate::scene::draw::{Anchor, Font, Item, Point, Segment, Shape, Style};
 #[wasm_bindgen(module = "/static/painter.js")]
 extern "C" {
     fn paints_itself() -> bool;
+    fn prepare();
     fn paint_on(
         canvas: &HtmlCanvasElement,
         width: f64,
@@ -25,6 +26,11 @@ extern "C" {
         list: Float32Array,
         words: Array,
     );
+}
+
+/// Starts the worker ahead of need. A canvas stays blank until the worker is running.
+pub(crate) fn start_painter() {
+    prepare();
 }
 
 /// Whether the page paints itself, because the browser gives it no worker for that.

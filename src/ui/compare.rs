@@ -1,13 +1,18 @@
 //! Two branches side by side: where they part, and what differs at the cursor.
 
+use std::rc::Rc;
+
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::ask::{Ask, Ui};
 use super::branches::branch_name;
+use super::dom;
 use crate::lang::time;
+use crate::scene::circle::Circle;
 use crate::scene::compare::{Comparison, Difference};
+use crate::scene::draw::{Frame, View};
 use crate::scene::model::BranchView;
 use crate::scene::{Command, Lang, Selection, svg};
 use crate::{say, word};
@@ -15,11 +20,33 @@ use crate::{say, word};
 /// How many differences are shown at first.
 const DIFFERENCES_FIRST: usize = 8;
 
+/// The height that a picture in the panel is laid out for, in pixels. It grows if the picture needs more.
+const PANEL_PICTURE_HEIGHT: f64 = 480.0;
+
+/// A comparison with the frames of its two branches, in the same order.
+pub(crate) struct Compared {
+    pub comparison: Comparison,
+    pub frames: [Frame; 2],
+}
+
+/// Where the two pictures are.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Place {
+    /// In the panel.
+    Panel,
+    /// In place of the stage and the diagram.
+    Columns,
+}
+
 /// The comparison of the branch that is shown with another one.
-pub(crate) fn view(ui: &Ui, comparison: Option<&Comparison>, branches: &[BranchView], other: u32) -> Html {
-    let lang = ui.lang;
-    let name =
-        |branch: Option<&BranchView>| branch.map(|branch| branch_name(branch, lang)).unwrap_or_default();
+pub(crate) fn view(
+    ui: &Ui,
+    compared: Option<&Compared>,
+    branches: &[BranchView],
+    other: u32,
+    place: Place,
+) -> Html {
+    let (lang, comparison) = (ui.lang, compared.map(|compared| &compared.comparison));
     if branches.len() < 2 {
         return html! {
             <div class="compare">
@@ -29,10 +56,7 @@ pub(crate) fn view(ui: &Ui, comparison: Option<&Comparison>, branches: &[BranchV
             </div>
         };
     }
-    let names = [
-        name(branches.iter().find(|branch| branch.current)),
-        name(branches.iter().find(|branch| branch.id == other)),
-    ];
+    let names = names(branches, other, lang);
     // What tells most comes first; a long table in a narrow column hides it.
     let differences = comparison.map(|comparison| comparison.differences.as_slice()).unwrap_or_default();
     let (first, more) = differences.split_at(differences.len().min(DIFFERENCES_FIRST));
@@ -44,12 +68,15 @@ pub(crate) fn view(ui: &Ui, comparison: Option<&Comparison>, branches: &[BranchV
                     { say!(lang, "The branches share {} steps and diverge at {}.", "两条分支的前 {} 步相同，在 {} 分叉。",
                         comparison.common_steps, time(comparison.parts_us, lang)) }
                 </p>
-                <div class="compare-pair">
-                    for (at, name) in names.iter().enumerate() { { side(name, comparison, at, lang) } }
-                </div>
+                for (name, first) in names.iter().zip(&comparison.first).filter_map(|(name, first)| Some((name, first.as_ref()?))) {
+                    <p class="compare-first"><strong>{ name.clone() }</strong>{ " " }{ first.text.clone() }</p>
+                }
                 <button type="button" class="plain" onclick={ui.on_play(Command::SeekTo(comparison.common_steps + 1))}>
                     { word!(lang, "Go to the divergence", "跳到分叉点") }
                 </button>
+                if let Some(compared) = compared.filter(|_| place == Place::Panel) {
+                    { pictures(lang, compared, branches, other, place) }
+                }
                 <h2>{ say!(lang, "Differences at {}", "{} 时的差异", time(comparison.at_us, lang)) }</h2>
                 if comparison.differences.is_empty() {
                     <p class="empty">{ word!(lang, "All nodes are in the same state.", "所有节点的状态相同。") }</p>
@@ -103,22 +130,63 @@ fn chooser(ui: &Ui, branches: &[BranchView], other: u32) -> Html {
     }
 }
 
-/// One of the two, in small.
-fn side(name: &str, comparison: &Comparison, at: usize, lang: Lang) -> Html {
-    let (Some(stage), first) = (comparison.stages.get(at), comparison.first.get(at)) else {
-        return Html::default();
-    };
-    let circle = comparison.circles.get(at).and_then(Option::as_deref);
-    let picture = js_sys::encode_uri_component(&svg::draw_small(stage, circle.map(|circle| (circle, lang))));
+/// The pictures of both branches, each below its name and headline.
+pub(crate) fn pictures(
+    lang: Lang,
+    compared: &Compared,
+    branches: &[BranchView],
+    other: u32,
+    place: Place,
+) -> Html {
+    let sides =
+        names(branches, other, lang).into_iter().zip(&compared.frames).zip(&compared.comparison.circles);
     html! {
-        <figure>
-            <img src={format!("data:image/svg+xml,{picture}")} alt={stage.headline.clone()} />
-            <figcaption>
-                <strong>{ name.to_owned() }</strong>
-                if let Some(Some(first)) = first { { " " }{ first.text.clone() } }
-            </figcaption>
-        </figure>
+        <div class="compare-pair">
+            for ((name, frame), circle) in sides {
+                <figure>
+                    <figcaption>
+                        <strong>{ name }</strong>{ " " }
+                        <span class={classes!(frame.annotations.violated().map(|_| "is-violated"))} title={frame.stage.headline.clone()}>
+                            { frame.stage.headline.clone() }
+                        </span>
+                    </figcaption>
+                    <BranchPicture frame={frame.clone()} circle={circle.clone()} {lang} {place} />
+                </figure>
+            }
+        </div>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct BranchPictureProps {
+    frame: Frame,
+    circle: Option<Rc<Circle>>,
+    lang: Lang,
+    place: Place,
+}
+
+/// A picture that is laid out for its box, so that its text keeps its size.
+#[component]
+fn BranchPicture(props: &BranchPictureProps) -> Html {
+    let node = use_node_ref();
+    let room = dom::use_room(node.clone());
+    let fills = props.place == Place::Columns;
+    let mut view = View::new(room.width, if fills { room.height } else { PANEL_PICTURE_HEIGHT }, props.lang);
+    view.composed = true;
+    // The SVG back end escapes all text.
+    let picture = (room.width > 0.0).then(|| svg::inline(&props.frame, props.circle.as_deref(), &view));
+    html! {
+        <div class="compare-picture" ref={node} tabindex={fills.then_some("0")}>
+            { picture.map(|picture| Html::from_html_unchecked(picture.into())) }
+        </div>
+    }
+}
+
+/// The names of the branch that is shown and of the other one.
+fn names(branches: &[BranchView], other: u32, lang: Lang) -> [String; 2] {
+    let pair =
+        [branches.iter().find(|branch| branch.current), branches.iter().find(|branch| branch.id == other)];
+    pair.map(|branch| branch.map(|branch| branch_name(branch, lang)).unwrap_or_default())
 }
 
 fn difference(ui: &Ui, one: &Difference) -> Html {

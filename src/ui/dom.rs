@@ -259,7 +259,7 @@ pub(crate) fn let_go(event: &web_sys::MouseEvent) {
     // A key makes a click of 0 presses.
     let by_pointer = event.unchecked_ref::<web_sys::UiEvent>().detail() > 0;
     let pressed = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let button = pressed.and_then(|element| element.closest("button").ok().flatten());
+    let button = pressed.and_then(|element| element.closest("button, summary").ok().flatten());
     if let Some(button) =
         button.filter(|_| by_pointer).and_then(|button| button.dyn_into::<web_sys::HtmlElement>().ok())
     {

@@ -204,14 +204,16 @@ fn Picture(props: &PictureProps) -> Html {
 fn eras(eras: &[Span], width: f64, x: &impl Fn(u64) -> f64) -> (Html, Vec<Label>) {
     let mut last_label_end = 0.0;
     let mut labels = Vec::new();
-    let drawn = merged(eras, x)
-        .into_iter()
-        .map(|(from, to, span)| {
+    let merged = merged(eras, x);
+    let drawn = merged
+        .iter()
+        .map(|&(from, to, span)| {
             let class = classes!("tape-era", tone_class(span.tone));
-            // Roughly what a label takes; it is left out where it would run into the one before it.
-            let label_width = span.label.chars().count() as f64 * 7.2 + 8.0;
-            let label = (from >= last_label_end && from + label_width * 0.6 < width && to - from > label_width * 0.8)
-                .then(|| span.label.clone());
+            // A label may extend over eras that have none.
+            let label_width = scrubber_labels::text_width(&span.label) + 8.0;
+            let mut within_label = merged.iter().skip_while(|(start, ..)| *start <= from).take_while(|(start, ..)| *start < from + 0.8 * label_width);
+            let fits = from >= last_label_end && from + label_width <= width + SIDE && within_label.all(|(.., later)| later.label.is_empty());
+            let label = (fits && !span.label.is_empty()).then(|| span.label.clone());
             if label.is_some() {
                 last_label_end = from + label_width;
                 labels.push(Label { from, to: from + 4.0 + scrubber_labels::text_width(&span.label) });

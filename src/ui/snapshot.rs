@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::AttrValue;
 
 use super::ask::Panel;
+use super::compare::Compared;
 use crate::protocol::NodeId;
 use crate::scene::circle::Circle;
-use crate::scene::compare::Comparison;
 use crate::scene::draw::Annotations;
 use crate::scene::metrics::Metrics;
 use crate::scene::model::{
@@ -138,7 +138,7 @@ pub(crate) struct Snapshot {
     /// What led to the step, and what came of it.
     pub cone: Rc<Cone>,
     /// Two branches side by side.
-    pub comparison: Option<Rc<Comparison>>,
+    pub comparison: Option<Rc<Compared>>,
     /// What the reader did in this branch.
     pub deeds: Rc<Vec<Deed>>,
     /// Where in the source it happened.
@@ -245,8 +245,8 @@ impl Snapshot {
 
     /// Two branches side by side.
     pub(crate) async fn refresh_comparison(&mut self, run: &Remote, other: u32, lang: Lang) {
-        if let Some(comparison) = run.compare(other, lang).await {
-            self.comparison = comparison.map(Rc::new);
+        if let Some(compared) = run.compare_pictures(other, lang).await {
+            self.comparison = compared.map(|(comparison, frames)| Rc::new(Compared { comparison, frames }));
         }
     }
 

@@ -12,10 +12,12 @@ use yew::prelude::*;
 use super::activity::Activity;
 use super::{App, Entry, Msg, Opening, Post};
 use crate::protocol::{ClientId, NodeId};
+use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang};
 use crate::sim::Address;
 use crate::support::pacing::Pacing;
 use crate::ui::ask::{Ask, Dialog, Panel, Subject, Ui};
+use crate::ui::canvas;
 use crate::ui::catalogue::{self, Card};
 use crate::ui::colours::Colours;
 use crate::ui::diagram::Diagram;
@@ -203,6 +205,7 @@ impl Page {
     /// The page is there: from now on it hears what happens.
     pub fn mounted(&mut self, to: Scope<App>) {
         self.post.0.with(|post| *post = Some(to));
+        canvas::start_painter();
         // If something is wrong with the link, the page says that and nothing else.
         if self.failure.is_some() {
             return;
@@ -385,6 +388,7 @@ impl Page {
     pub(super) async fn refresh_all(&mut self) {
         let lang = self.ui.lang;
         let Some(run) = &self.run else { return };
+        run.set_layouts(if self.mode == Mode::Watch { Layouts::Picture } else { Layouts::Network });
         self.shot.forget_story();
         self.shot.refresh_stage(run, lang).await;
         self.shot.refresh_branches(run).await;

@@ -80,15 +80,21 @@ impl Page {
                     has_one_picker={is_watching && self.layout == Layout::Narrow} />
                 { self.failure() }
                 <main class="columns" aria-label={word!(lang, "Run", "运行")}>
-                    { if is_watching { self.watch() } else { self.stage() } }
+                    { match () {
+                        () if is_watching => self.watch(),
+                        () if self.compares_across_columns() => self.compared_branches(),
+                        () => self.stage(),
+                    } }
                     { match self.layout {
                         _ if self.presents || is_watching => Html::default(),
                         Layout::Wide => html! {
                             <>
-                                <div class="column column-middle" aria-busy={middle_busy}>
-                                    <DiagramView ui={ui.clone()} diagram={self.diagram.clone()} />
-                                    { self.table_tabs() }
-                                </div>
+                                if !self.compares_across_columns() {
+                                    <div class="column column-middle" aria-busy={middle_busy}>
+                                        <DiagramView ui={ui.clone()} diagram={self.diagram.clone()} />
+                                        { self.table_tabs() }
+                                    </div>
+                                }
                                 <div class="column column-side" aria-busy={side_busy}>{ self.side_tabs() }</div>
                             </>
                         },
@@ -123,6 +129,24 @@ impl Page {
                         is_fresh={self.shot.is_fresh()} is_narrow={self.layout == Layout::Narrow} />
                 </div>
                 { self.hands(selection) }
+            </section>
+        }
+    }
+
+    /// Whether two branches replace the stage and the diagram. The side column of three is too narrow for two pictures.
+    pub(super) fn compares_across_columns(&self) -> bool {
+        let has_branches = self.shot.branches.len() > 1;
+        self.layout == Layout::Wide && self.side == Panel::Compare && has_branches && !self.presents
+    }
+
+    fn compared_branches(&self) -> Html {
+        let (ui, shot) = (&self.ui, &self.shot);
+        html! {
+            <section class="column column-compare" aria-label={word!(ui.lang, "Both branches", "两条分支")}>
+                if let Some(compared) = &shot.comparison {
+                    { compare::pictures(ui.lang, compared, &shot.branches, self.other, compare::Place::Columns) }
+                }
+                <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={self.announcement.clone()} />
             </section>
         }
     }
@@ -260,7 +284,14 @@ impl Page {
             Panel::Pending => {
                 html! { <PendingList ui={ui.clone()} pending={shot.pending.clone()} manual={shot.figures.manual} /> }
             }
-            Panel::Compare => compare::view(ui, shot.comparison.as_deref(), &shot.branches, self.other),
+            Panel::Compare => {
+                let place = if self.compares_across_columns() {
+                    compare::Place::Columns
+                } else {
+                    compare::Place::Panel
+                };
+                compare::view(ui, shot.comparison.as_deref(), &shot.branches, self.other, place)
+            }
             Panel::Properties => self.analysis("properties"),
         }
     }

@@ -12,7 +12,7 @@ use crate::ui::source::Source;
 use crate::ui::toasts::Toasts;
 use crate::ui::watch::caption::Caption;
 use crate::ui::watch::fault_buttons::FaultButtons;
-use crate::ui::{inspector, sliders};
+use crate::ui::{dom, inspector, sliders};
 use crate::word;
 
 impl Page {
@@ -27,9 +27,10 @@ impl Page {
                     <div class="watch-titles">
                         <p class={classes!("headline", shot.annotations.violated().map(|_| "is-violated"))} title={headline.clone()}>{ headline.clone() }</p>
                         if let Some(look_for) = &shot.look_for {
-                            <p class={classes!("look-for", is_there.then_some("is-there"))} title={look_for.clone()}>
-                                <strong>{ word!(lang, "Look for", "看点") }</strong>{ " " }{ look_for.clone() }
-                            </p>
+                            // It has one line, and opens to show the rest.
+                            <details class={classes!("look-for", is_there.then_some("is-there"))} onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
+                                <summary><span><strong>{ word!(lang, "Look for", "看点") }</strong>{ " " }{ look_for.clone() }</span></summary>
+                            </details>
                         }
                     </div>
                     <FaultButtons ui={ui.clone()} has_crashed_node={shot.stage.parties.iter().any(|party| !party.up)}

@@ -211,8 +211,11 @@ impl Page {
                 true
             }
             Ask::Search => {
-                if self.only != Panel::Diagram {
+                if self.only != Panel::Diagram || self.compares_across_columns() {
                     self.only = Panel::Diagram;
+                    if self.compares_across_columns() {
+                        self.side = Panel::Inspector;
+                    }
                     self.refresh_reading().await;
                 }
                 // If another panel was shown instead of the diagram, the field is there only after the page was drawn.

@@ -61,9 +61,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     let drag = use_state_eq(|| None);
     let hovered_key = use_state_eq(|| None);
 
-    // Before its size is known, some size.
-    let (width, height) = if room.width > 0.0 { (room.width, room.height) } else { (300.0, 240.0) };
-    let mut view = View::new(width, height, props.ui.lang);
+    let mut view = View::new(room.width, room.height, props.ui.lang);
     (view.selection, view.acting) = (props.selection, props.here);
     view.composed = props.composed;
     (view.partition_line, view.hovered_key) = (*drag, *hovered_key);
@@ -77,8 +75,12 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     use_effect_with((frame.clone(), props.motion.clone()), |(frame, motion)| {
         motion.with(|motion| motion.picture = frame.cast::<Element>().as_ref().and_then(Picture::new));
     });
-    use_effect_with((inputs, props.motion.clone()), |(inputs, motion)| {
-        motion.with(|motion| motion.show(inputs.clone()));
+    use_effect_with((inputs, props.motion.clone(), frame.clone()), |(inputs, motion, frame)| {
+        let mut inputs = inputs.clone();
+        if inputs.view.width <= 0.0 {
+            (inputs.view.width, inputs.view.height) = first_size(frame);
+        }
+        motion.with(|motion| motion.show(inputs));
     });
 
     let class = classes!("stage", hovered_key.is_some().then_some("is-over-key"));
@@ -108,6 +110,12 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 onclick={on(&input, Input::click)} oncontextmenu={on(&input, Input::context_menu)} />
         </div>
     }
+}
+
+/// The frame's size before its observer has reported. With a guessed size, every element would be written twice.
+fn first_size(frame: &NodeRef) -> (f64, f64) {
+    let laid_out = frame.cast::<Element>().filter(|frame| frame.client_width() > 0);
+    laid_out.map_or((300.0, 240.0), |frame| (frame.client_width().into(), frame.client_height().into()))
 }
 
 fn on<E: 'static>(input: &Rc<Input>, handler: fn(&Input, &E)) -> Callback<E> {

@@ -193,9 +193,14 @@ function deliver(canvas, picture) {
   }
 }
 
+/** Starts the worker, unless that was done. */
+export function prepare() {
+  if (where === "unasked") start();
+}
+
 /** Paints a list on a canvas of this size in CSS pixels, now or as soon as it can be done. */
 export function paint_on(canvas, width, height, ratio, list, words) {
-  if (where === "unasked") start();
+  prepare();
   const picture = { width, height, ratio, list, words };
   if (where === "waiting") held.set(canvas, picture);
   else deliver(canvas, picture);

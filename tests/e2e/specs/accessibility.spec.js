@@ -64,7 +64,9 @@ for (const [at, width] of widths.entries()) {
         await page.keyboard.press("Enter");
         await expect(page.locator("[data-key=n3]")).toHaveClass(/is-down/);
         if (width > 320) await expectAccessible(page);
-        const tabs = await page.getByRole("tab").all();
+        // By id, because Compare takes the place of the tables and their tabs.
+        const ids = await page.getByRole("tab").evaluateAll((all) => all.map(({ id }) => id));
+        const tabs = ids.map((id) => page.locator(`#${id}`));
         expect(tabs.length).toBeGreaterThan(5);
         for (const tab of tabs) {
           await tab.click();

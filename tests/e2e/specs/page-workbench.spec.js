@@ -97,7 +97,12 @@ for (const words of LANGUAGES) {
       await page.getByRole("tab", { name: words.compare }).click();
       const panel = page.locator(".compare");
       await expect(panel).toContainText(words.same);
-      await expect(panel.locator("img")).toHaveCount(2);
+      const pictures = page.locator(".compare-picture").getByRole("img");
+      await expect(pictures).toHaveCount(2);
+      const crashed = new RegExp(`n3\\s+${words.crashed}`);
+      await expect(pictures.first()).toContainText(crashed);
+      await expect(pictures.last()).not.toContainText(crashed);
+      for (const picture of await pictures.all()) await expect(picture).toBeInViewport({ ratio: 0.99 });
       await expect(panel.locator(".differences").first()).toContainText(words.crashed);
       await expectNoAxeViolations(page);
 
@@ -109,6 +114,8 @@ for (const words of LANGUAGES) {
       await page.locator(".toasts").getByRole("button", { name: words.undo }).click();
       await expect(page.getByRole("button", { name: words.branches })).toBeVisible();
 
+      // The pictures of both branches are in the stage's place until another tab is chosen.
+      await page.getByRole("tablist").getByRole("tab").first().click();
       await page.getByRole("button", { name: words.did }).click();
       await expectNoAxeViolations(page);
       await page.getByRole("dialog").getByRole("button", { name: words.takeOut, exact: true }).click();

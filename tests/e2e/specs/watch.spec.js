@@ -59,12 +59,26 @@ test("Why? shows causes and source, and stepping skips routine unless told not t
   expect(await stepsOfTenPresses()).toBe(10);
 });
 
+for (const [run, label] of [["balancing/retry-storm?step=1500", "spike"], ["monitoring/late-alert?step=900", "3 servers slow"]]) {
+  test(`${run}: the scrubber labels the fault, and axe finds nothing`, async ({ page }) => {
+    await openPage(page, `./#${run}`);
+    await expect(page.locator(".tape-label")).toHaveText([label]);
+    expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
+    await expectNoAxeViolations(page);
+  });
+}
+
 test.describe("on a phone, in Chinese and dark", () => {
   test.use({ viewport: { width: 375, height: 700 }, locale: "zh-CN", colorScheme: "dark" });
 
   test("the stage fills most of the window, and faults and analysis are in menus", async ({ page }) => {
     await openPage(page, "./#raft/leader-crash?step=60");
     expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
+    const [hint, isCut] = [page.locator(".look-for span"), (text) => text.scrollWidth > text.clientWidth];
+    expect(await hint.evaluate(isCut)).toBe(true);
+    await page.locator(".look-for summary").click();
+    await expect.poll(() => hint.evaluate(isCut)).toBe(false);
+    await page.locator(".look-for summary").click();
     await press(button(page, "故障"), "key");
     await press(page.getByRole("menuitem", { name: /^让 n2 崩溃/ }), "key");
     await expect(button(page, "移除此干预")).toBeVisible();
