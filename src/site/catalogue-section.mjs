@@ -2,7 +2,6 @@
 // The lower part of the first page: every system by topic, each with a picture, and the suggested order of the courses.
 
 import { readFileSync } from "node:fs";
-import { POSTER_SIZES } from "../embed/poster-sizes.js";
 import { escape, speaker, suffix } from "./html.mjs";
 
 /**
@@ -13,8 +12,14 @@ import { escape, speaker, suffix } from "./html.mjs";
  * @typedef {{ id: string, lessons: unknown[] } & Record<Lang, { title: string }>} Course
  */
 
-/** The size at which the pictures are drawn. */
-export const PICTURE_SIZES = POSTER_SIZES.filter((size) => size.suffix === ".narrow");
+/** The size at which a card's picture is drawn. The card scales it down. */
+export const THUMBNAIL = { suffix: ".narrow", width: 540, height: 480 };
+
+/** A card shows its protocol's first scenario, except where that has little to see. */
+const SHOWN = new Set([
+  "raft/leader-crash", "paxos/survivor", "multi-paxos/gap", "two-phase-commit/everyone-in-doubt", "locks/gc-pause-fenced", "queue/acks-all",
+  "hdfs/rack-lost", "gluster/split-brain", "balancing/retry-storm", "monitoring/late-alert",
+]);
 
 const say = speaker({
   systems: ["All systems", "全部系统"],
@@ -30,7 +35,10 @@ export function topics() {
   const { protocols } = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
   const headings = new Map(protocols.map(({ topic }) => [topic.order, topic.title]));
   /** @param {Protocol} protocol */
-  const describe = ({ name, title, summary, scenarios: [shown] }) => (shown ? [{ name, title, summary, first: shown.id, shown }] : []);
+  const describe = ({ name, title, summary, scenarios }) => {
+    const [first] = scenarios;
+    return first ? [{ name, title, summary, first: first.id, shown: scenarios.find(({ id }) => SHOWN.has(id)) ?? first }] : [];
+  };
   return [...headings]
     .sort(([one], [other]) => one - other)
     .map(([order, title]) => ({ title, systems: protocols.filter(({ topic }) => topic.order === order).flatMap(describe) }));
@@ -41,10 +49,10 @@ export function topics() {
  * @param {Course[]} courses In the suggested order.
  */
 export function catalogueSection(lang, courses) {
-  const [{ width, height } = { width: 0, height: 0 }] = PICTURE_SIZES;
+  const { width, height } = THUMBNAIL;
   const groups = topics().map(({ title, systems }) => {
     const cards = systems.map(({ name, title, summary, first }) => {
-      const picture = `<img src="./learn/posters/${name}.${lang}.narrow.svg" width="${width}" height="${height}" loading="lazy" alt="">`;
+      const picture = `<img src="./learn/posters/${name}.${lang}${THUMBNAIL.suffix}.svg" width="${width}" height="${height}" loading="lazy" alt="">`;
       return `<li><a href="./#${first}">${picture}<strong>${escape(title[lang])}</strong><span>${escape(summary[lang])}</span></a></li>`;
     });
     return `<h3>${escape(title[lang])}</h3>\n<ul>\n${cards.join("\n")}\n</ul>`;

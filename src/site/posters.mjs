@@ -4,29 +4,19 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { POSTER_SIZES } from "../embed/poster-sizes.js";
-import { PICTURE_SIZES, topics } from "./catalogue-section.mjs";
+import { THUMBNAIL, topics } from "./catalogue-section.mjs";
 import { RUN } from "./first-page.mjs";
+import { minified, withFallbackColours, withoutKey } from "./poster-svg.mjs";
 
-/** On a phone, the welcome page has a lower stage than a lesson (`styles/first.css`). */
+/** On a phone, the welcome page has a stage that is too low for the picture and shows the network (`styles/first.css`). */
 const WELCOME_SIZES = POSTER_SIZES.map((size) => (size.suffix === ".narrow" ? { ...size, height: 184 } : size));
 
-/**
- * A poster's colours are `var(--NAME,light-dark(LIGHT,DARK))`. This defines those properties for browsers without `light-dark()`,
- * where the poster is an image of its own and would be black.
- */
-function withFallbackColours(svg) {
-  const colours = [...svg.matchAll(/var\((--[\w-]+),light-dark\((#\w+),(#\w+)\)\)/g)];
-  const rule = (side) => `svg:root{${[...new Set(colours.map((colour) => `${colour[1]}:${colour[side]}`))].join(";")}}`;
-  const style = `@supports not (color:light-dark(#000,#fff)){${rule(2)}@media (prefers-color-scheme:dark){${rule(3)}}}`;
-  return svg.replace(/<\/svg>\s*$/, (end) => `<style>${style}</style>${end}`);
-}
-
-/** Writes the current stage of `cluster` under each of `paths`, in both languages and every size. */
-async function write(cluster, folder, paths, sizes = POSTER_SIZES) {
+/** Writes the current stage of `cluster` under each of `paths`, in both languages and every size, after `edit` has changed it. */
+async function write(cluster, folder, paths, sizes = POSTER_SIZES, edit = (svg) => svg) {
   for (const lang of ["en", "zh"]) {
     await cluster.speak(lang);
     for (const { suffix, width, height } of sizes) {
-      const svg = withFallbackColours(await cluster.draw({ picture: "poster", width, height }));
+      const svg = withFallbackColours(minified(edit(await cluster.draw({ picture: "poster", width, height }))));
       for (const path of paths) {
         const file = join(folder, "posters", `${path}.${lang}${suffix}.svg`);
         mkdirSync(dirname(file), { recursive: true });
@@ -51,7 +41,7 @@ export async function writePosters(folder) {
       }
       if (pictured.includes(id)) {
         await cluster.seek(point);
-        await write(cluster, join(folder, "../learn"), [name], PICTURE_SIZES);
+        await write(cluster, join(folder, "../learn"), [name], [THUMBNAIL], withoutKey);
       }
       cluster.close();
     }
