@@ -1,7 +1,7 @@
 // Measures the built page in headless Chromium: frames a second while it plays, seek and render, first paint.
 // Prints a table beside the budgets; read it as ratios, because machines are noisy.
-//   node benches/web/bench-page.mjs [--quick] [FOLDER]
-// FOLDER is a built site (default: dist). --quick measures only frame rates and seeks.
+//   node benches/web/bench-page.mjs [--quick | --seeks] [FOLDER]
+// FOLDER is a built site (default: dist). --quick measures only frame rates and seeks, and --seeks only the seeks.
 
 import { spawn } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
@@ -12,7 +12,9 @@ import { parseArgs } from "node:util";
 
 const { chromium } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("@playwright/test");
 
-const { values: { quick }, positionals: [dist = "dist"] } = parseArgs({ options: { quick: { type: "boolean" } }, allowPositionals: true });
+const options = { quick: { type: "boolean" }, seeks: { type: "boolean" } };
+const { values: flags, positionals: [dist = "dist"] } = parseArgs({ options, allowPositionals: true });
+const quick = flags.quick || flags.seeks;
 const port = 8391;
 const address = `http://127.0.0.1:${port}/`;
 const line = (what, measured, budget) => console.log(`  ${what.padEnd(72)} ${measured.padStart(16)}   ${budget}`);
@@ -132,14 +134,14 @@ try {
     line("answer to a key that is pressed then, cold, ms", of("answer"), "<= 300");
   }
 
-  {
+  if (!flags.seeks) {
     // What an animation can have at most on this machine.
     const page = await (await browser.newContext()).newPage();
     line("frames per second of an empty page", (await frameRate(page)).toFixed(1), "");
     await page.context().close();
   }
 
-  for (const [title, setup, cursor] of [
+  for (const [title, setup, cursor] of flags.seeks ? [] : [
     ["25 nodes", busy(25), 3000],
     ["50 nodes", busy(50), 5000],
     ["100 nodes", busy(100), 9000],
@@ -152,7 +154,7 @@ try {
     await page.context().close();
   }
 
-  {
+  if (!flags.seeks) {
     // With no rule broken, a search finds nothing and runs for minutes.
     const page = await open();
     const dialog = page.getByRole("dialog");
@@ -185,7 +187,7 @@ try {
     await page.context().close();
   }
 
-  {
+  if (!flags.seeks) {
     // The dense ring while its newcomer joins, as slowly as the page plays at first.
     const page = await open("consistent-hashing/dense-ring");
     await page.locator(".circle-canvas").first().waitFor();
@@ -196,7 +198,7 @@ try {
     await page.context().close();
   }
 
-  {
+  if (!flags.seeks) {
     const engine = new (await engineOf("balancing"))();
     engine.open(readFileSync(new URL("../scenarios/balancing-40.json", import.meta.url), "utf8"));
     const page = await open(engine.link());
