@@ -71,7 +71,7 @@ pub(crate) fn view(
                 for (name, first) in names.iter().zip(&comparison.first).filter_map(|(name, first)| Some((name, first.as_ref()?))) {
                     <p class="compare-first"><strong>{ name.clone() }</strong>{ " " }{ first.text.clone() }</p>
                 }
-                <button type="button" class="plain" onclick={ui.on_play(Command::SeekTo(comparison.common_steps + 1))}>
+                <button type="button" class="plain" onclick={ui.on_play(Command::SeekTo(comparison.common_steps.saturating_add(1)))}>
                     { word!(lang, "Go to the divergence", "跳到分叉点") }
                 </button>
                 if let Some(compared) = compared.filter(|_| place == Place::Panel) {

@@ -245,7 +245,10 @@ impl Snapshot {
 
     /// Two branches side by side.
     pub(crate) async fn refresh_comparison(&mut self, run: &Remote, other: u32, lang: Lang) {
-        if let Some(compared) = run.compare_pictures(other, lang).await {
+        if other == self.branch() {
+            // There is no other branch.
+            self.comparison = None;
+        } else if let Some(compared) = run.compare_pictures(other, lang).await {
             self.comparison = compared.map(|(comparison, frames)| Rc::new(Compared { comparison, frames }));
         }
     }

@@ -46,7 +46,7 @@ for (const [locale, say] of Object.entries(words)) {
         await expect(panel).toContainText(say.same);
         const [, common] = (await panel.innerText()).match(say.same);
         expect(Number(common)).toBe(old - 3);
-        await expect(panel.locator("figcaption strong").first()).toHaveText(say.later);
+        await expect(page.locator(".compare-pair figcaption strong").first()).toHaveText(say.later);
         // Its tab is in view, whatever opened it; and what tells most comes first: what the nodes are.
         await expect(page.getByRole("tab", { name: say.compare, exact: true })).toBeInViewport({ ratio: 0.99 });
         await expect(panel.locator(".differences th[scope=row]").first()).toHaveText(say.role);
