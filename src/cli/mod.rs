@@ -458,7 +458,7 @@ fn seek(bench: &mut dyn Workbench, step: u32) -> Result<(), CliError> {
 
 /// Moves to the first step at which a condition holds.
 fn seek_until(bench: &mut dyn Workbench, condition: &str) -> Result<(), CliError> {
-    let parsed = bench.condition(condition).map_err(|error| CliError::Input(error.to_string()))?;
+    let parsed = crate::scene::condition::read(bench, condition, Lang::En).map_err(CliError::Input)?;
     match simulate::to_condition(bench, &parsed, run::UNTIL_STEPS_DEFAULT) {
         Stop::Condition => Ok(()),
         Stop::Interrupted => Err(interrupted_at(bench)),

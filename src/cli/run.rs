@@ -14,7 +14,7 @@ use crate::scene::export::prometheus;
 use crate::scene::model::MarkKind;
 use crate::scene::script::Expectation;
 use crate::scene::trace;
-use crate::scene::{ConditionError, Workbench};
+use crate::scene::{Workbench, condition};
 use crate::sim::limits;
 
 /// How far a scenario is run that does not say so itself.
@@ -66,8 +66,7 @@ pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     let bench = bench.as_mut();
     let stop = match (&args.until, args.steps, args.until_us) {
         (Some(condition), steps_max, _) => {
-            let refused = |error: ConditionError| CliError::Input(error.to_string());
-            let condition = bench.condition(condition).map_err(refused)?;
+            let condition = condition::read(bench, condition, Lang::En).map_err(CliError::Input)?;
             Some(simulate::to_condition(bench, &condition, steps_max.unwrap_or(UNTIL_STEPS_DEFAULT)))
         }
         (None, Some(steps), _) => Some(simulate::to_step(bench, steps)),

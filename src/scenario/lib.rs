@@ -33,6 +33,8 @@ mod first_release;
 pub mod form_error;
 pub mod json;
 pub mod link;
+#[doc(hidden)]
+pub mod names;
 mod normalize;
 pub mod numbers;
 #[doc(hidden)]
@@ -42,6 +44,8 @@ pub mod plan;
 pub mod preset;
 pub mod problems;
 mod replay;
+#[doc(hidden)]
+pub mod role_names;
 #[doc(hidden)]
 pub mod saved;
 mod scanner;

@@ -4,6 +4,7 @@ use crate::protocol::{Input, Participant};
 use crate::scene::detail::Detail;
 use crate::scene::metrics::REQUEST_AND_ANSWER;
 use crate::scene::model::Sentence;
+use crate::scene::names::{Names, Roles, phrase};
 use crate::scene::portray::Portray;
 use crate::scene::{Lang, telling};
 use crate::sim::cluster::kind_code;
@@ -41,7 +42,7 @@ pub struct Told {
 
 /// Tells the steps from one to another, both included and counted from 1.
 pub fn account<P: Portray>(recording: &Recording<P>, from: u32, to: u32, lang: Lang) -> Vec<Account> {
-    let options = &recording.head().setup().options;
+    let names = Roles::in_cluster(recording.head().setup(), lang);
     let indexes: Vec<u32> = (from.max(1)..=to.min(recording.steps())).map(|step| step - 1).collect();
     let mut before_us = from.checked_sub(2).and_then(|index| recording.info(index)).map(|info| info.time_us);
     let mut losses = recording.losses_from(before_us.unwrap_or(0)).peekable();
@@ -55,9 +56,9 @@ pub fn account<P: Portray>(recording: &Recording<P>, from: u32, to: u32, lang: L
         before_us = Some(detail.time_us);
         let info = recording.info(detail.index);
         Account {
-            sentence: telling::sentence(&detail, options, lang),
+            sentence: telling::named_sentence(&detail, &names),
             cause: detail.cause.map(|index| index + 1),
-            arrived: arrived(recording, &detail, lang),
+            arrived: arrived(recording, &detail, &names),
             lost,
             notable: info.is_some_and(|info| info.flags.is_worth_a_stop()),
         }
@@ -79,26 +80,29 @@ fn told_loss<P: Portray>(loss: &Loss) -> Told {
     Told { from: loss.from, to: loss.to, text: text.to_owned(), answer: is_answer }
 }
 
-fn arrived<P: Portray>(recording: &Recording<P>, detail: &Detail<P>, lang: Lang) -> Option<Told> {
+fn arrived<P: Portray>(recording: &Recording<P>, detail: &Detail<P>, names: &dyn Names) -> Option<Told> {
     let to = detail.party?;
     let sender = || recording.info(detail.cause?)?.party;
     Some(match &detail.happening {
         Happening::Input { input: Some(Input::Message { from, message }), .. } => Told {
             from: Address::Node(*from),
             to,
-            text: P::message_text(message, lang),
+            text: phrase(names, &|names| P::named_message(message, names)),
             answer: P::face(P::message_kind(message)).answer,
         },
         Happening::Input { input: Some(Input::Request { client, command, .. }), .. } => {
             Told { from: Address::Client(*client), to, text: P::command_text(command), answer: false }
         }
-        Happening::Answered { answer, .. } => {
-            Told { from: sender()?, to, text: P::answer_text(answer, lang), answer: true }
-        }
+        Happening::Answered { answer, .. } => Told {
+            from: sender()?,
+            to,
+            text: phrase(names, &|names| P::named_answer(answer, names)),
+            answer: true,
+        },
         Happening::Ignored { .. } => Told {
             from: sender()?,
             to,
-            text: word!(lang, "a stale response", "过期的响应").to_owned(),
+            text: word!(names.lang(), "a stale response", "过期的响应").to_owned(),
             answer: true,
         },
         _ => return None,

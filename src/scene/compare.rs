@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::circle::Circle;
 use super::detail::Detail;
 use super::model::{Field, Sentence, Stage};
+use super::names::{Names, Roles};
 use super::portray::Portray;
 use super::{Lang, inspect, stage, telling};
 use crate::protocol::NodeId;
@@ -83,16 +84,16 @@ pub fn compare<P: Portray>(
 /// What a branch does first after these steps.
 fn first<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> Option<Sentence> {
     let detail = Detail::of(recording, steps)?;
-    Some(telling::sentence(&detail, &recording.head().setup().options, lang))
+    Some(telling::named_sentence(&detail, &Roles::in_cluster(recording.head().setup(), lang)))
 }
 
 fn differences<P: Portray>(here: &Cluster<P>, there: &Cluster<P>, lang: Lang) -> Vec<Difference> {
-    let options = &here.setup().options;
+    let names = Roles::in_cluster(here.setup(), lang);
     let mut differences: Vec<(usize, Difference)> = Vec::new();
     for node in (0..here.setup().nodes).map(NodeId) {
         let (mine, other) = (fields(here, node, lang), fields(there, node, lang));
         let only_there = other.iter().filter(|field| !mine.iter().any(|known| known.key == field.key));
-        let party = P::name_of(node, options, lang);
+        let party = names.of(node);
         differences.extend(mine.iter().chain(only_there).enumerate().filter_map(|(rank, field)| {
             let value = |fields: &[Field]| {
                 let found = fields.iter().find(|other| other.key == field.key);

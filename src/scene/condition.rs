@@ -6,7 +6,9 @@ pub use lamplight_scenario::condition::{
 };
 
 use super::facts::{self, Fact, FactName, OF_EVERY_CLIENT, OF_EVERY_NODE, Verb};
+use super::names::RoleNames;
 use super::portray::Portray;
+use super::{Lang, Workbench};
 use crate::protocol::NodeId;
 use crate::sim::{Address, Cluster, Step, Watcher};
 
@@ -38,18 +40,34 @@ impl Vocabulary {
         Vocabulary { facts, cluster, verbs, kinds, named, nodes, clients }
     }
 
-    pub(crate) fn names(&self) -> Names<'_> {
+    pub(crate) fn names<'a>(&'a self, roles: &'a RoleNames) -> Names<'a> {
         let Vocabulary { ref facts, ref cluster, verbs, kinds, named, nodes, clients } = *self;
-        Names { facts, cluster, verbs, kinds, named, nodes, clients }
+        Names { facts, cluster, verbs, kinds, named, roles, nodes, clients }
     }
 }
 
-/// Reads a condition.
+/// Reads a condition. [`Workbench::condition`] also accepts role names, which depend on the setup.
 ///
 /// # Errors
 /// Where it is wrong, and why.
 pub fn parse(text: &str, vocabulary: &Vocabulary) -> Result<Condition, ConditionError> {
-    language::parse(text, vocabulary.names())
+    parse_with_roles(text, vocabulary, &RoleNames::default())
+}
+
+/// [`parse`] in a cluster whose nodes also have these names.
+#[doc(hidden)]
+pub fn parse_with_roles(
+    text: &str,
+    vocabulary: &Vocabulary,
+    roles: &RoleNames,
+) -> Result<Condition, ConditionError> {
+    language::parse(text, vocabulary.names(roles))
+}
+
+/// Reads a condition that a person typed. An error is a sentence, which lists the role names if a node is wanted.
+#[doc(hidden)]
+pub fn read(bench: &dyn Workbench, text: &str, lang: Lang) -> Result<Condition, String> {
+    bench.condition(text).map_err(|error| error.text_with_roles(&bench.role_names(), lang))
 }
 
 pub(crate) fn tables<P: Portray>() -> FactTables<P> {

@@ -1,9 +1,12 @@
 //! Finding a step: by what it says, or by what it changed.
 
+use std::cell::RefCell;
+
 use super::Lang;
 use super::detail::Detail;
+use super::names::{self, Names, RoleNames, role_names};
 use super::portray::Portray;
-use super::telling::{address_name, happening_text, sentence};
+use super::telling::{named_happening, named_sentence};
 use crate::lang::{Language, Units};
 use crate::protocol::NodeId;
 use crate::sim::{Address, Recording};
@@ -39,6 +42,49 @@ fn says(text: &str, word: &str) -> bool {
     text.contains(word) || OTHER_WORDS.iter().any(ours)
 }
 
+/// A word of a query, or the words that spell a role name.
+struct Term {
+    typed: String,
+    /// The role name as sentences write it, in small letters.
+    role: Option<String>,
+}
+
+impl Term {
+    fn is_in(&self, text: &str) -> bool {
+        says(text, &self.typed) || self.role.as_ref().is_some_and(|role| text.contains(role))
+    }
+}
+
+fn terms(query: &str, roles: &RoleNames, lang: Lang) -> Vec<Term> {
+    let (mut words, mut terms) = (query.split_whitespace(), Vec::new());
+    while words.clone().next().is_some() {
+        let found = roles.longest(&mut words.clone());
+        let typed: Vec<&str> = words.by_ref().take(found.map_or(1, |(_, count)| count)).collect();
+        let role = found.and_then(|(node, _)| roles.get(node, lang)).map(str::to_lowercase);
+        terms.push(Term { typed: typed.join(" ").to_lowercase(), role });
+    }
+    terms
+}
+
+/// Names nodes by role and notes which, so that a step is also found by their addresses.
+struct Mentions<'a> {
+    roles: &'a RoleNames,
+    lang: Lang,
+    nodes: RefCell<Vec<NodeId>>,
+}
+
+impl Names for Mentions<'_> {
+    fn lang(&self) -> Lang {
+        self.lang
+    }
+
+    fn role(&self, node: NodeId) -> Option<String> {
+        let name = self.roles.get(node, self.lang)?;
+        self.nodes.try_borrow_mut().ok()?.push(node);
+        Some(name.to_owned())
+    }
+}
+
 /// A step that says all words of a query, among the cursor positions from one to another, both included. `forward`
 /// asks for the first one, else it is the last. A query that is empty is found nowhere.
 pub fn find<P: Portray>(
@@ -48,17 +94,19 @@ pub fn find<P: Portray>(
     forward: bool,
     lang: Lang,
 ) -> Option<u32> {
-    let words: Vec<String> = query.split_whitespace().map(str::to_lowercase).collect();
+    let setup = recording.head().setup();
+    let roles = role_names::<P>(setup.nodes, &setup.options);
+    let terms = terms(query, &roles, lang);
     let to = to.min(recording.steps());
-    if words.is_empty() || from == 0 || from > to {
+    if terms.is_empty() || from == 0 || from > to {
         return None;
     }
     let mut cluster = recording.at(from - 1);
     let mut found = None;
     for cursor in from..=to {
         let detail = Detail::next(recording, &mut cluster)?;
-        let said = everything_said(&detail, &cluster.setup().options, lang);
-        if words.iter().all(|word| says(&said, word)) {
+        let said = everything_said(&detail, &Mentions { roles: &roles, lang, nodes: RefCell::default() });
+        if terms.iter().all(|term| term.is_in(&said)) {
             found = Some(cursor);
             if forward {
                 break;
@@ -69,24 +117,27 @@ pub fn find<P: Portray>(
 }
 
 /// All that can be said of a step, in small letters: who, what, and each reason.
-fn everything_said<P: Portray>(detail: &Detail<P>, options: &P::Options, lang: Lang) -> String {
-    let mut said = happening_text::<P>(&detail.happening, detail.party, options, lang);
+fn everything_said<P: Portray>(detail: &Detail<P>, names: &Mentions<'_>) -> String {
+    let mut said = named_happening(&detail.happening, detail.party, names);
     let mut say = |more: &str| {
         said.push(' ');
         said.push_str(more);
     };
-    say(&sentence(detail, options, lang).text);
+    say(&named_sentence(detail, names).text);
     if let Some(party) = detail.party {
-        say(&address_name::<P>(party, options, lang));
+        say(&names.party(party));
     }
     for effect in &detail.effects {
         if let Some(node) = detail.party.and_then(Address::node) {
-            say(&P::reason_text(&effect.why, node, lang));
+            say(&names::phrase(names, &|names| P::named_reason(&effect.why, node, names)));
         }
         say(P::reason_source(&effect.why));
         if let crate::protocol::EffectBody::Send { message, .. } = &effect.body {
             say(P::MESSAGE_KINDS.get(usize::from(P::message_kind(message))).copied().unwrap_or_default());
         }
+    }
+    for node in names.nodes.take() {
+        say(&node.to_string());
     }
     said.to_lowercase()
 }

@@ -2,10 +2,11 @@
 
 use super::circle::Circle;
 use super::model::{Cell, Field, Inspection, Row, Table, Tone};
+use super::names::{Names, Roles, phrase, sentence};
 use super::open_run::OpenRun;
 use super::portray::Portray;
 use super::stage::{body_text, face};
-use super::telling::{address_name, effect_text, happening_text};
+use super::telling::{named_effect, named_happening};
 use super::workbench::Selection;
 use super::{Lang, trace};
 use crate::lang::time;
@@ -38,9 +39,10 @@ pub(super) fn inspect<P: Portray>(
         Selection::Party(Address::Node(node)) => node_inspection(run, node, rows, lang),
         Selection::Party(Address::Client(client)) => {
             let client = cluster.clients().get(client.index())?;
+            let names = Roles::in_cluster(cluster.setup(), lang);
             let mut fields = vec![
                 Field::shown(word!(lang, "completed", "已完成"), client.done.to_string()),
-                Field::shown(word!(lang, "next target", "下次请求的节点"), client.target.to_string()),
+                Field::shown(word!(lang, "next target", "下次请求的节点"), names.of(client.target)),
                 Field::shown(word!(lang, "queued", "排队"), client.waiting.len().to_string()),
             ];
             if let Some(outstanding) = &client.outstanding {
@@ -48,7 +50,7 @@ pub(super) fn inspect<P: Portray>(
                     word!(lang, "in flight", "在途"),
                     P::command_text(&outstanding.command),
                 ));
-                fields.push(Field::shown(word!(lang, "sent to", "发往"), outstanding.asked.to_string()));
+                fields.push(Field::shown(word!(lang, "sent to", "发往"), names.of(outstanding.asked)));
                 fields.push(Field::shown(
                     word!(lang, "attempts", "尝试次数"),
                     outstanding.attempts.to_string(),
@@ -104,12 +106,23 @@ fn node_inspection<P: Portray>(
         fields.push(Field::new("clock", word!(lang, "clock", "时钟"), value));
     }
     fields.extend(timer_fields(cluster, node, rows, lang));
-    Some(Inspection { title: format!("{name} · {role}"), fields })
+    let role_name = P::role_name_among(node, cluster.setup().nodes, options, lang);
+    Some(Inspection { title: node_title(role_name, &name, &role), fields })
+}
+
+/// `broker 2 · n2 · leader`. The state is left out where it only repeats the role name.
+fn node_title(role_name: Option<String>, address: &str, state: &str) -> String {
+    match role_name {
+        Some(name) if name == state => format!("{name} · {address}"),
+        Some(name) => format!("{name} · {address} · {state}"),
+        None => format!("{address} · {state}"),
+    }
 }
 
 /// Several timers of a kind can run side by side, so their keys are numbered. A folded row has the key of the first.
 fn timer_fields<P: Portray>(cluster: &Cluster<P>, node: NodeId, rows: TimerRows, lang: Lang) -> Vec<Field> {
     let Some(host) = cluster.host(node) else { return Vec::new() };
+    let names = Roles::in_cluster(cluster.setup(), lang);
     let mut counts: SortedMap<&str, usize> = SortedMap::new();
     let mut fields = Vec::new();
     for running in host.timers.iter() {
@@ -124,7 +137,7 @@ fn timer_fields<P: Portray>(cluster: &Cluster<P>, node: NodeId, rows: TimerRows,
                 (alike().min_by_key(|other| other.due_us).unwrap_or(running), alike().count())
             }
         };
-        let timer = P::timer_name(shown.timer, lang);
+        let timer = phrase(&names, &|names| P::named_timer(shown.timer, names));
         let left = time(shown.due_us.saturating_sub(cluster.now_us()), lang);
         let value = match count {
             1 => say!(lang, "in {left}", "{left} 后"),
@@ -150,19 +163,21 @@ fn mark_changes(fields: &mut [Field], before: &[Field]) {
 fn message_inspection<P: Portray>(cluster: &Cluster<P>, event: EventId, lang: Lang) -> Option<Inspection> {
     let entry = cluster.queue().get(event)?;
     let Event::Message(envelope) = &entry.event else { return None };
-    let options = &cluster.setup().options;
+    let names = Roles::in_cluster(cluster.setup(), lang);
     let (_, kind) = face(&envelope.body);
-    let name = |address| address_name::<P>(address, options, lang);
     let mut fields = vec![
-        Field::shown(word!(lang, "from", "来自"), name(envelope.from)),
-        Field::shown(word!(lang, "to", "发往"), name(envelope.to)),
+        Field::shown(word!(lang, "from", "来自"), names.party(envelope.from)),
+        Field::shown(word!(lang, "to", "发往"), names.party(envelope.to)),
         Field::shown(word!(lang, "sent", "发送于"), time(envelope.sent_us, lang)),
         Field::shown(word!(lang, "arrives", "到达于"), time(entry.due_us, lang)),
         Field::shown(word!(lang, "sent in step", "发送步骤"), (envelope.cause + 1).to_string()),
     ];
     match &envelope.body {
         Body::Peer(message) => fields.extend(P::message_fields(message, lang)),
-        body => fields.push(Field::shown(word!(lang, "content", "内容"), body_text(body, lang))),
+        body => fields.push(Field::shown(
+            word!(lang, "content", "内容"),
+            phrase(&names, &|names| body_text(body, names)),
+        )),
     }
     Some(Inspection { title: format!("{kind} · {}", event.0), fields })
 }
@@ -172,21 +187,19 @@ fn step_inspection<P: Portray>(run: &OpenRun<P>, cursor: u32, lang: Lang) -> Opt
     if *at != cursor {
         return None;
     }
-    let options = &run.history.cluster().setup().options;
+    let names = Roles::in_cluster(run.history.cluster().setup(), lang);
     let mut fields = vec![
         Field::shown(word!(lang, "time", "时间"), time(detail.time_us, lang)),
-        Field::shown(
-            word!(lang, "input", "输入"),
-            happening_text::<P>(&detail.happening, detail.party, options, lang),
-        ),
+        Field::shown(word!(lang, "input", "输入"), named_happening(&detail.happening, detail.party, &names)),
     ];
     for (at, effect) in detail.effects.iter().enumerate() {
         fields.push(
-            Field::shown(say!(lang, "effect {}", "效果 {}", at + 1), effect_text(effect, options, lang))
-                .hint(match detail.party.and_then(Address::node) {
-                    Some(node) => P::reason_text(&effect.why, node, lang),
+            Field::shown(say!(lang, "effect {}", "效果 {}", at + 1), named_effect(effect, &names)).hint(
+                match detail.party.and_then(Address::node) {
+                    Some(node) => sentence(&names, &|names| P::named_reason(&effect.why, node, names)),
                     None => String::new(),
-                }),
+                },
+            ),
         );
     }
     Some(Inspection { title: say!(lang, "step {cursor}", "步骤 {cursor}"), fields })
@@ -232,7 +245,19 @@ pub(super) fn tables<P: Portray>(
     for row in tables.iter_mut().flat_map(|table| &mut table.rows) {
         row.faint |= is_down(row.address);
     }
+    name_rows(&mut tables, &Roles::in_cluster(cluster.setup(), lang));
     tables
+}
+
+/// Gives its role name to each row that has only a node's address as its name.
+fn name_rows(tables: &mut [Table], names: &dyn Names) {
+    for row in tables.iter_mut().flat_map(|table| &mut table.rows) {
+        if let Some(node) = row.address.and_then(Address::node)
+            && let Some(name) = names.role(node).filter(|_| row.name == node.to_string())
+        {
+            row.name = name;
+        }
+    }
 }
 
 /// The end of each node's log on disk: what is durable and what is not.

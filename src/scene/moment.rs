@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use super::circle::Circle;
+use super::names::{Roles, phrase};
 use super::picture::Picture;
 use super::recovered::RecoveryCache;
 use super::{Lang, Portray};
@@ -76,10 +77,11 @@ pub(crate) fn picture<P: Portray>(
         })
     };
     if bodies().nth(GISTS_MAX).is_none() {
+        let names = Roles::in_cluster(cluster.setup(), lang);
         let gist = |body: &Body<P>| match body {
             Body::Peer(message) => P::message_gist(message, lang),
             Body::Request { command, .. } => P::command_text(command),
-            Body::Answer { answer, .. } => P::answer_text(answer, lang),
+            Body::Answer { answer, .. } => phrase(&names, &|names| P::named_answer(answer, names)),
         };
         picture.gists = bodies().map(|(id, body)| (id, gist(body))).collect();
     }

@@ -1,38 +1,31 @@
-//! What nodes are called in text: by role (`broker 2`) if they have one, and otherwise by address (`n2`).
+//! A protocol's names for its nodes: by role (`broker 2`) if they have one, and otherwise by address (`n2`).
 
+pub use lamplight_scenario::names::{Names, around, around_both, phrase, sentence};
+pub use lamplight_scenario::role_names::RoleNames;
+
+use super::model::{SpaceTime, Stage};
 use super::{Lang, Portray};
 use crate::protocol::NodeId;
-
-/// The reader's language and the names of the nodes. A [`Lang`] by itself names every node by its address.
-pub trait Names {
-    /// The reader's language.
-    fn lang(&self) -> Lang;
-
-    /// The name of a node.
-    fn of(&self, node: NodeId) -> String;
-}
-
-impl Names for Lang {
-    fn lang(&self) -> Lang {
-        *self
-    }
-
-    fn of(&self, node: NodeId) -> String {
-        node.to_string()
-    }
-}
+use crate::sim::ClusterSetup;
 
 /// Names nodes by [`Portray::role_name`].
 #[derive(Debug)]
 pub struct Roles<'a, P: Portray> {
     options: &'a P::Options,
+    /// The size of the cluster, if it is known.
+    nodes: Option<u16>,
     lang: Lang,
 }
 
 impl<'a, P: Portray> Roles<'a, P> {
-    /// The names in a cluster with these options.
+    /// The names that follow from these options alone.
     pub fn new(options: &'a P::Options, lang: Lang) -> Self {
-        Roles { options, lang }
+        Roles { options, nodes: None, lang }
+    }
+
+    /// The names in a cluster with this setup.
+    pub fn in_cluster(setup: &'a ClusterSetup<P>, lang: Lang) -> Self {
+        Roles { options: &setup.options, nodes: Some(setup.nodes), lang }
     }
 }
 
@@ -42,7 +35,38 @@ impl<P: Portray> Names for Roles<'_, P> {
     }
 
     fn of(&self, node: NodeId) -> String {
-        P::role_name(node, self.options, self.lang)
-            .unwrap_or_else(|| P::name_of(node, self.options, self.lang))
+        self.role(node).unwrap_or_else(|| P::name_of(node, self.options, self.lang))
+    }
+
+    fn role(&self, node: NodeId) -> Option<String> {
+        match self.nodes {
+            Some(nodes) => P::role_name_among(node, nodes, self.options, self.lang),
+            None => P::role_name(node, self.options, self.lang),
+        }
+    }
+}
+
+/// The role names of a cluster of `nodes` nodes.
+pub fn role_names<P: Portray>(nodes: u16, options: &P::Options) -> RoleNames {
+    RoleNames::new(nodes, &|node, lang| P::role_name_among(node, nodes, options, lang))
+}
+
+/// The stage with role names for its parties, for a reader. Programs look parties up by the name that they had.
+pub fn named_stage(mut stage: Stage, roles: &RoleNames, lang: Lang) -> Stage {
+    for party in &mut stage.parties {
+        if let Some(name) = party.address.node().and_then(|node| roles.get(node, lang)) {
+            name.clone_into(&mut party.name);
+        }
+    }
+    stage
+}
+
+/// Gives each lane of a diagram the role name of its node, or else its party's name on the stage.
+pub fn name_lanes(data: &mut SpaceTime, stage: &Stage, roles: &RoleNames, lang: Lang) {
+    lamplight_draw::diagram::name_lanes(data, stage);
+    for lane in &mut data.lanes {
+        if let Some(name) = lane.address.node().and_then(|node| roles.get(node, lang)) {
+            name.clone_into(&mut lane.name);
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Tells the user where an opened run is not the run that was saved.
 
 use super::Lang;
+use super::names::{Roles, sentence};
 use super::portray::Portray;
 use super::telling;
 use crate::sim::Recording;
@@ -61,9 +62,9 @@ pub(super) fn notices<P: Portray>(
 /// Describes the intervention with this step index, and says so if it was skipped.
 pub(super) fn intervention_text<P: Portray>(recording: &Recording<P>, index: u32, lang: Lang) -> String {
     let Some(act) = recording.interventions().get(&index) else { return String::new() };
-    let options = &recording.head().setup().options;
+    let names = Roles::in_cluster(recording.head().setup(), lang);
     match recording.skipped().get(&index) {
-        Some(problem) => telling::skipped_text::<P>(act, problem, options, lang),
-        None => telling::act_text::<P>(act, options, lang),
+        Some(problem) => sentence(&names, &|names| telling::skipped_text::<P>(act, problem, names)),
+        None => telling::named_act::<P>(act, &names),
     }
 }

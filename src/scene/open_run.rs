@@ -18,7 +18,7 @@ use super::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Sentence, SourceSpot, SpaceTime,
     Stage, Table, Tape,
 };
-use super::names::Roles;
+use super::names::{RoleNames, Roles, role_names};
 use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
 use super::workbench::{Action, Ahead, Layouts, Refusal, Selection, Workbench};
@@ -131,8 +131,8 @@ impl<P: Portray> OpenRun<P> {
         recording.map(|recording| Evidence::of(recording, self.history.cursor())).unwrap_or_default()
     }
 
-    fn options(&self) -> &P::Options {
-        &self.history.cluster().setup().options
+    fn names(&self, lang: Lang) -> Roles<'_, P> {
+        Roles::in_cluster(self.history.cluster().setup(), lang)
     }
 
     fn at_cursor(&self) -> Position<'_, P> {
@@ -244,7 +244,7 @@ impl<P: Portray> Position<'_, P> {
         let broken =
             self.recording.and_then(|recording| recording.violations().find(|(step, _)| *step < cursor));
         if let Some((_, violation)) = broken {
-            let names = Roles::<P>::new(&self.cluster.setup().options, lang);
+            let names = Roles::in_cluster(self.cluster.setup(), lang);
             stage.headline = telling::named_violation::<P>(violation, &names);
         }
         stage
@@ -425,10 +425,13 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn act(&mut self, action: Action, lang: Lang) -> Result<(), Refusal> {
-        let act = action.try_map(
-            |command| P::parse_command(&command, lang).map_err(Refusal::Text),
-            |operation| P::parse_operation(&operation, lang).map_err(Refusal::Text),
-        )?;
+        let parse = |action: Action| {
+            action.try_map(
+                |command| P::parse_command(&command, lang).map_err(Refusal::Text),
+                |operation| P::parse_operation(&operation, lang).map_err(Refusal::Text),
+            )
+        };
+        let act = self.role_names().parse(action, &parse)?;
         self.trial = None;
         self.history.act(act)?;
         Ok(())
@@ -498,14 +501,14 @@ impl<P: Portray> Workbench for OpenRun<P> {
             self.refresh_detail();
         }
         let detail = self.detail_of(cursor)?;
-        Some(telling::sentence(&detail, self.options(), lang))
+        Some(telling::named_sentence(&detail, &self.names(lang)))
     }
 
     fn sentences(&self, from: u32, to: u32, lang: Lang) -> Vec<Sentence> {
         let Some(recording) = self.history.recording() else { return Vec::new() };
         let indexes: Vec<u32> = (from.max(1)..=to.min(recording.steps())).map(|cursor| cursor - 1).collect();
         let details = Detail::of_all(recording, &indexes);
-        details.iter().map(|detail| telling::sentence(detail, self.options(), lang)).collect()
+        details.iter().map(|detail| telling::named_sentence(detail, &self.names(lang))).collect()
     }
 
     fn inspect(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
@@ -532,7 +535,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let unknown = unknown.filter(|index| !told.sentences.contains_key(index));
         let unknown: Vec<u32> = unknown.take(steps_max).collect();
         for detail in Detail::of_all(recording, &unknown) {
-            let sentence = telling::sentence(&detail, self.options(), lang);
+            let sentence = telling::named_sentence(&detail, &self.names(lang));
             told.sentences.insert(detail.index, (sentence, telling::source_spots(&detail)));
         }
         let cause = |(index, earlier): &(u32, u32)| {
@@ -581,6 +584,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn vocabulary(&self) -> Vocabulary {
         Vocabulary::of::<P>(self.nodes(), self.clients())
+    }
+
+    fn role_names(&self) -> RoleNames {
+        role_names::<P>(self.nodes(), &self.history.cluster().setup().options)
     }
 
     fn until(&mut self, condition: &Condition, from: u32, steps_max: u32) -> Option<u32> {

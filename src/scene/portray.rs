@@ -239,6 +239,12 @@ pub trait Portray: Presets {
         None
     }
 
+    /// [`Portray::role_name`] in a cluster of `nodes` nodes. Override it if a role depends on the cluster's size.
+    #[doc(hidden)]
+    fn role_name_among(node: NodeId, _nodes: u16, options: &Self::Options, lang: Lang) -> Option<String> {
+        Self::role_name(node, options, lang)
+    }
+
     /// [`Portray::headline_text`] with these names for nodes.
     #[doc(hidden)]
     fn named_headline(headline: &Self::Headline, names: &dyn Names) -> String {

@@ -2,9 +2,8 @@
 
 use super::Lang;
 use super::model::{Cut, Fate, Message, Outline, Party, Pending, Stage, TimerArc, Tone};
-use super::names::Roles;
+use super::names::{Names, Roles, phrase, sentence};
 use super::portray::{Face, Layout, Portray};
-use super::telling::address_name;
 use super::turn;
 use crate::lang::{Units, time};
 use crate::protocol::NodeId;
@@ -40,16 +39,17 @@ pub fn stage<P: Portray>(cluster: &Cluster<P>, lang: Lang) -> Stage {
             (party.x, party.y) = position;
         }
     }
+    let names = Roles::in_cluster(setup, lang);
     let mut messages = traffic(cluster);
     for entry in cluster.queue().iter() {
         // A search among those that are drawn, which stand in the order of their numbers.
         let at = messages.binary_search_by_key(&entry.id, |message| message.id);
         if let Some(message) = at.ok().and_then(|at| messages.get_mut(at)) {
-            message.description = description(cluster, entry, message.fate, lang);
+            message.description = phrase(&names, &|names| description(entry, message.fate, names));
         }
     }
     Stage {
-        headline: P::named_headline(&P::headline(cluster), &Roles::<P>::new(&setup.options, lang)),
+        headline: sentence(&names, &|names| P::named_headline(&P::headline(cluster), names)),
         parties,
         cuts: cuts(cluster),
         quorums: P::quorums(cluster.nodes(), &setup.options),
@@ -195,7 +195,10 @@ fn node_party<P: Portray>(cluster: &Cluster<P>, node: NodeId, lang: Lang) -> Par
             .min_by_key(|(rank, running)| (*rank, running.due_us));
         party.timer = drawn.map(|(_, running)| TimerArc { set_us: running.set_us, due_us: running.due_us });
     }
-    let mut description = format!("{name}, {}", party.role);
+    let mut description = match P::role_name_among(node, setup.nodes, &setup.options, lang) {
+        Some(role_name) => format!("{role_name}: {name}, {}", party.role),
+        None => format!("{name}, {}", party.role),
+    };
     for part in [
         party.figure.as_str(),
         party.badge.as_ref().map_or("", |badge| badge.hint.as_str()),
@@ -212,7 +215,7 @@ fn node_party<P: Portray>(cluster: &Cluster<P>, node: NodeId, lang: Lang) -> Par
 }
 
 /// A time with as many digits as a reader takes in while it grows.
-fn short_time(us: u64, lang: Lang) -> String {
+pub(crate) fn short_time(us: u64, lang: Lang) -> String {
     match us {
         _ if lang.units != Units::Auto => time(us, lang),
         0..1_000_000 => format!("{} ms", us / 1_000),
@@ -276,15 +279,16 @@ pub(super) fn tone_of_code<P: Portray>(code: u8) -> Tone {
 }
 
 /// What a message says, without who says it to whom.
-pub(super) fn body_text<P: Portray>(body: &Body<P>, lang: Lang) -> String {
+pub(super) fn body_text<P: Portray>(body: &Body<P>, names: &dyn Names) -> String {
+    let lang = names.lang();
     match body {
-        Body::Peer(message) => P::message_text(message, lang),
+        Body::Peer(message) => P::named_message(message, names),
         Body::Request { command, .. } => {
             let command = P::command_text(command);
             say!(lang, "request: {command}", "请求：{command}")
         }
         Body::Answer { answer, .. } => {
-            let answer = P::answer_text(answer, lang);
+            let answer = P::named_answer(answer, names);
             say!(lang, "response: {answer}", "响应：{answer}")
         }
     }
@@ -314,12 +318,10 @@ fn message<P: Portray>(cluster: &Cluster<P>, entry: &Entry<Event<P>>) -> Option<
 }
 
 /// A message as a sentence; nothing for what is no message.
-fn description<P: Portray>(cluster: &Cluster<P>, entry: &Entry<Event<P>>, fate: Fate, lang: Lang) -> String {
+fn description<P: Portray>(entry: &Entry<Event<P>>, fate: Fate, names: &dyn Names) -> String {
     let Event::Message(envelope) = &entry.event else { return String::new() };
-    let options = &cluster.setup().options;
-    let (from, to) =
-        (address_name::<P>(envelope.from, options, lang), address_name::<P>(envelope.to, options, lang));
-    let text = body_text(&envelope.body, lang);
+    let (lang, from, to) = (names.lang(), names.party(envelope.from), names.party(envelope.to));
+    let text = body_text(&envelope.body, names);
     let fate = match fate {
         Fate::Flying => "",
         Fate::Lost => word!(lang, ", will be lost", "，将丢失"),
@@ -388,40 +390,37 @@ pub fn pending<P: Portray>(cluster: &Cluster<P>, count: usize, lang: Lang) -> Ve
         .collect();
     due.sort_by(|(a_us, a, _), (b_us, b, _)| (a_us, a).cmp(&(b_us, b)));
     due.truncate(count);
-    due.into_iter().filter_map(|(due_us, id, event)| pending_view(cluster, due_us, id, event, lang)).collect()
+    let names = Roles::in_cluster(cluster.setup(), lang);
+    due.into_iter().filter_map(|(due_us, id, event)| pending_view(due_us, id, event, &names)).collect()
 }
 
 fn pending_view<P: Portray>(
-    cluster: &Cluster<P>,
     due_us: u64,
     id: EventId,
     event: &Event<P>,
-    lang: Lang,
+    names: &dyn Names,
 ) -> Option<Pending> {
-    let options = &cluster.setup().options;
-    let name = |address: Address| address_name::<P>(address, options, lang);
-    let (address, text) = match event {
-        Event::Message(envelope) => {
-            let (from, to) = (name(envelope.from), name(envelope.to));
-            (envelope.to, format!("{from} → {to}: {}", body_text(&envelope.body, lang)))
-        }
-        Event::Timer { node, timer } => {
-            let (who, timer) = (name(Address::Node(*node)), P::timer_name(*timer, lang));
-            (Address::Node(*node), say!(lang, "{who}: {timer} timer", "{who}：{timer}定时器"))
-        }
-        Event::Sync { node, .. } => {
-            let who = name(Address::Node(*node));
-            (Address::Node(*node), say!(lang, "{who}: fsync completes", "{who}：fsync 完成"))
-        }
-        Event::Wake { client, .. } => {
-            let who = name(Address::Client(*client));
-            (Address::Client(*client), say!(lang, "{who} sends a request", "{who} 发送请求"))
-        }
-        Event::Boot(node) => {
-            let who = name(Address::Node(*node));
-            (Address::Node(*node), say!(lang, "{who} starts", "{who} 启动"))
-        }
+    let address = match event {
+        Event::Message(envelope) => envelope.to,
+        Event::Timer { node, .. } | Event::Sync { node, .. } | Event::Boot(node) => Address::Node(*node),
+        Event::Wake { client, .. } => Address::Client(*client),
         Event::Script(_) | Event::Chaos => return None,
     };
+    let text = phrase(names, &|names| {
+        let (lang, who) = (names.lang(), names.party(address));
+        match event {
+            Event::Message(envelope) => {
+                format!("{} → {who}: {}", names.party(envelope.from), body_text(&envelope.body, names))
+            }
+            Event::Timer { timer, .. } => {
+                let timer = P::named_timer(*timer, names);
+                say!(lang, "{who}: {timer} timer", "{who}：{timer}定时器")
+            }
+            Event::Sync { .. } => say!(lang, "{who}: fsync completes", "{who}：fsync 完成"),
+            Event::Wake { .. } => say!(lang, "{who} sends a request", "{who} 发送请求"),
+            Event::Boot(_) => say!(lang, "{who} starts", "{who} 启动"),
+            Event::Script(_) | Event::Chaos => String::new(),
+        }
+    });
     Some(Pending { id, due_us, address, text, message: matches!(event, Event::Message(_)) })
 }

@@ -1,12 +1,12 @@
 //! What happened, in sentences: the part that is the same for every protocol.
 
-use lamplight_scenario::problems::refusal::hindrance_text;
+use lamplight_scenario::problems::refusal::named_hindrance;
 pub use lamplight_scenario::problems::refusal::problem_text;
 
 use super::Lang;
 use super::detail::Detail;
 use super::model::{Sentence, SourceSpot};
-use super::names::{Names, Roles};
+use super::names::{self, Names, Roles};
 use super::portray::{Portray, ViolationOf};
 use crate::lang::{plural, time};
 use crate::protocol::{Effect, EffectBody, Input, NodeId};
@@ -17,10 +17,7 @@ use crate::{say, word};
 
 /// What a party is called.
 pub fn address_name<P: Portray>(address: Address, options: &P::Options, lang: Lang) -> String {
-    match address {
-        Address::Node(node) => Roles::<P>::new(options, lang).of(node),
-        Address::Client(client) => client.to_string(),
-    }
+    Roles::<P>::new(options, lang).party(address)
 }
 
 /// The effect whose reason says best what the step was about.
@@ -31,28 +28,29 @@ pub fn leading_effect<P: Portray>(effects: &[Effect<P>]) -> Option<&Effect<P>> {
 
 /// A step in one sentence.
 pub fn sentence<P: Portray>(detail: &Detail<P>, options: &P::Options, lang: Lang) -> Sentence {
+    named_sentence(detail, &Roles::<P>::new(options, lang))
+}
+
+/// [`sentence`] with these names for nodes.
+pub(crate) fn named_sentence<P: Portray>(detail: &Detail<P>, names: &dyn Names) -> Sentence {
     let leading = leading_effect(&detail.effects);
-    let node = detail.party.and_then(Address::node);
-    let mut text = match (&detail.happening, leading, node) {
-        (Happening::Input { .. } | Happening::Boot, Some(effect), Some(node)) => {
-            P::named_reason(&effect.why, node, &Roles::<P>::new(options, lang))
-        }
-        (Happening::NotPossible { act, problem }, ..) if detail.chosen => {
-            skipped_text::<P>(act, problem, options, lang)
-        }
-        (happening, leading, node) => {
-            let mut text = happening_text::<P>(happening, detail.party, options, lang);
-            if let (Some(effect), Some(node)) = (leading, node) {
-                text.push_str(word!(lang, " ", ""));
-                text.push_str(&P::named_reason(&effect.why, node, &Roles::<P>::new(options, lang)));
+    let text = names::sentence(names, &|names| {
+        let gap = word!(names.lang(), " ", "");
+        let node = detail.party.and_then(Address::node);
+        let reason = leading.zip(node).map(|(effect, node)| P::named_reason(&effect.why, node, names));
+        let text = match (&detail.happening, reason) {
+            (Happening::Input { .. } | Happening::Boot, Some(reason)) => reason,
+            (Happening::NotPossible { act, problem }, _) if detail.chosen => {
+                skipped_text::<P>(act, problem, names)
             }
-            text
+            (happening, None) => plain_happening::<P>(happening, detail.party, names),
+            (happening, Some(reason)) => plain_happening::<P>(happening, detail.party, names) + gap + &reason,
+        };
+        match &detail.violation {
+            Some(violation) => violated(P::named_violation(violation, names), names.lang()) + gap + &text,
+            None => text,
         }
-    };
-    if let Some(violation) = &detail.violation {
-        text =
-            named_violation::<P>(violation, &Roles::<P>::new(options, lang)) + word!(lang, " ", "") + &text;
-    }
+    });
     let source = leading.map(|effect| P::reason_source(&effect.why)).filter(|source| !source.is_empty());
     Sentence {
         step: detail.index + 1,
@@ -73,7 +71,10 @@ pub fn violation_text<P: Portray>(violation: &ViolationOf<P>, lang: Lang) -> Str
 /// [`violation_text`] with these names for nodes.
 #[doc(hidden)]
 pub fn named_violation<P: Portray>(violation: &ViolationOf<P>, names: &dyn Names) -> String {
-    let (lang, (name, facts)) = (names.lang(), P::named_violation(violation, names));
+    names::sentence(names, &|names| violated(P::named_violation(violation, names), names.lang()))
+}
+
+fn violated((name, facts): (String, String), lang: Lang) -> String {
     // A name of several words reads as a part of the sentence unless something holds it together.
     if name.contains(' ') {
         say!(lang, "“{name}” is violated: {facts}", "违反了“{name}”：{facts}")
@@ -102,11 +103,29 @@ pub fn happening_text<P: Portray>(
     options: &P::Options,
     lang: Lang,
 ) -> String {
-    let who = party.map_or_else(String::new, |party| address_name::<P>(party, options, lang));
+    named_happening(happening, party, &Roles::<P>::new(options, lang))
+}
+
+/// [`happening_text`] with these names for nodes.
+pub(crate) fn named_happening<P: Portray>(
+    happening: &Happening<P>,
+    party: Option<Address>,
+    names: &dyn Names,
+) -> String {
+    names::sentence(names, &|names| plain_happening(happening, party, names))
+}
+
+/// Like the other `plain_` functions, this leaves capitals and spacing to the [`names::sentence`] around it.
+fn plain_happening<P: Portray>(
+    happening: &Happening<P>,
+    party: Option<Address>,
+    names: &dyn Names,
+) -> String {
+    let (lang, who) = (names.lang(), party.map_or_else(String::new, |party| names.party(party)));
     match happening {
         Happening::Boot => say!(lang, "{who} starts.", "{who} 启动。"),
         Happening::Input { kind, input } => match (input, kind) {
-            (Some(input), _) => input_text::<P>(input, &who, options, lang),
+            (Some(input), _) => input_text::<P>(input, &who, names),
             (None, InputKind::Message(kind)) => {
                 let kind = P::MESSAGE_KINDS.get(usize::from(*kind)).copied().unwrap_or_default();
                 say!(lang, "{who} receives {kind}.", "{who} 收到 {kind}。")
@@ -114,7 +133,7 @@ pub fn happening_text<P: Portray>(
             (None, _) => say!(lang, "{who} continues.", "{who} 继续运行。"),
         },
         Happening::Ask { command, node, retries, .. } => {
-            let (command, node) = (P::command_text(command), Roles::<P>::new(options, lang).of(*node));
+            let (command, node) = (P::command_text(command), names.of(*node));
             match retries {
                 0 => say!(
                     lang,
@@ -129,8 +148,7 @@ pub fn happening_text<P: Portray>(
             }
         }
         Happening::Answered { command, answer, .. } => {
-            let (command, answer) =
-                (P::command_text(command), P::named_answer(answer, &Roles::<P>::new(options, lang)));
+            let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
             say!(
                 lang,
                 "{who} receives the response to {command}: {answer}.",
@@ -141,7 +159,7 @@ pub fn happening_text<P: Portray>(
             say!(lang, "{who} ignores a stale response.", "{who} 忽略一个过期的响应。")
         }
         Happening::Intervention { act, by } => {
-            let text = act_text::<P>(act, options, lang);
+            let text = plain_act::<P>(act, names);
             match by {
                 Doer::Person => text,
                 Doer::Script => say!(lang, "{text} (Scripted by the scenario.)", "{text}（场景预设）"),
@@ -149,24 +167,22 @@ pub fn happening_text<P: Portray>(
             }
         }
         Happening::NotPossible { act, problem } => {
-            let act = request_text::<P>(act, options, lang);
-            let why = hindrance_text(problem, lang);
+            let act = request_text::<P>(act, names);
+            let why = named_hindrance(problem, names);
             say!(lang, "The scenario skips “{act}”: {why}.", "场景跳过“{act}”：{why}。")
         }
     }
 }
 
-fn input_text<P: Portray>(input: &Input<P>, who: &str, options: &P::Options, lang: Lang) -> String {
+fn input_text<P: Portray>(input: &Input<P>, who: &str, names: &dyn Names) -> String {
+    let lang = names.lang();
     match input {
         Input::Message { from, message } => {
-            let (from, message) = (
-                Roles::<P>::new(options, lang).of(*from),
-                P::named_message(message, &Roles::<P>::new(options, lang)),
-            );
+            let (from, message) = (names.of(*from), P::named_message(message, names));
             say!(lang, "{who} receives “{message}” from {from}.", "{who} 收到 {from} 发来的“{message}”。")
         }
         Input::Timer(timer) => {
-            let timer = P::named_timer(*timer, &Roles::<P>::new(options, lang));
+            let timer = P::named_timer(*timer, names);
             say!(lang, "{who}'s {timer} timer expires.", "{who} 的{timer}定时器到期。")
         }
         Input::Request { client, command, .. } => {
@@ -191,9 +207,20 @@ fn input_text<P: Portray>(input: &Input<P>, who: &str, options: &P::Options, lan
 
 /// An intervention as a sentence.
 pub fn act_text<P: Portray>(act: &InterventionOf<P>, options: &P::Options, lang: Lang) -> String {
+    named_act::<P>(act, &Roles::<P>::new(options, lang))
+}
+
+/// [`act_text`] with these names for nodes.
+#[doc(hidden)]
+pub fn named_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
+    names::sentence(names, &|names| plain_act::<P>(act, names))
+}
+
+fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
     use Intervention as I;
-    let name = |node: &NodeId| Roles::<P>::new(options, lang).of(*node);
-    let party = |address: &Address| address_name::<P>(*address, options, lang);
+    let lang = names.lang();
+    let name = |node: &NodeId| names.of(*node);
+    let party = |address: &Address| names.party(*address);
     match act {
         I::Crash { node, unsent: unsent @ 1.., .. } => {
             let node = name(node);
@@ -422,12 +449,13 @@ fn clock_text(node: &str, skew_us: i64, drift_ppm: i32, lang: Lang) -> String {
 }
 
 /// An intervention that was not applied, as a clause to quote.
-fn request_text<P: Portray>(act: &InterventionOf<P>, options: &P::Options, lang: Lang) -> String {
+fn request_text<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
+    let lang = names.lang();
     match act {
         Intervention::DeliverNow { event } | Intervention::Choose { event } => {
             say!(lang, "Event {} happens now", "事件 {} 立即发生", event.0)
         }
-        other => act_text::<P>(other, options, lang).trim_end_matches(['.', '。']).to_owned(),
+        other => plain_act::<P>(other, names).trim_end_matches(['.', '。']).to_owned(),
     }
 }
 
@@ -435,36 +463,44 @@ fn request_text<P: Portray>(act: &InterventionOf<P>, options: &P::Options, lang:
 pub(crate) fn skipped_text<P: Portray>(
     act: &InterventionOf<P>,
     problem: &Problem,
-    options: &P::Options,
-    lang: Lang,
+    names: &dyn Names,
 ) -> String {
-    let act = request_text::<P>(act, options, lang);
+    let lang = names.lang();
+    let act = request_text::<P>(act, names);
     let why = match problem {
         // Some other event may be pending under that number.
         Problem::NoSuchEvent { .. } => {
             word!(lang, "its original target cannot be found in this run", "在这次运行中找不到它原来的目标")
                 .to_owned()
         }
-        other => hindrance_text(other, lang),
+        other => named_hindrance(other, names),
     };
     say!(lang, "Skipped “{act}”: {why}.", "已跳过“{act}”：{why}。")
 }
 
 /// An effect in short, for the inspector.
 pub fn effect_text<P: Portray>(effect: &Effect<P>, options: &P::Options, lang: Lang) -> String {
-    let name = |node: NodeId| Roles::<P>::new(options, lang).of(node);
+    named_effect(effect, &Roles::<P>::new(options, lang))
+}
+
+/// [`effect_text`] with these names for nodes.
+pub(crate) fn named_effect<P: Portray>(effect: &Effect<P>, names: &dyn Names) -> String {
+    names::phrase(names, &|names| plain_effect(effect, names))
+}
+
+fn plain_effect<P: Portray>(effect: &Effect<P>, names: &dyn Names) -> String {
+    let lang = names.lang();
     match &effect.body {
         EffectBody::Send { to, message } => {
-            let (to, message) = (name(*to), P::named_message(message, &Roles::<P>::new(options, lang)));
+            let (to, message) = (names.of(*to), P::named_message(message, names));
             say!(lang, "sends {message} to {to}", "向 {to} 发送 {message}")
         }
         EffectBody::SetTimer { timer, after_us } => {
-            let (timer, after) =
-                (P::named_timer(*timer, &Roles::<P>::new(options, lang)), time(*after_us, lang));
+            let (timer, after) = (P::named_timer(*timer, names), time(*after_us, lang));
             say!(lang, "sets the {timer} timer to {after}", "设置{timer}定时器：{after}")
         }
         EffectBody::CancelTimer { timer } => {
-            let timer = P::named_timer(*timer, &Roles::<P>::new(options, lang));
+            let timer = P::named_timer(*timer, names);
             say!(lang, "cancels the {timer} timer", "取消{timer}定时器")
         }
         EffectBody::Append { record } => {
@@ -477,7 +513,7 @@ pub fn effect_text<P: Portray>(effect: &Effect<P>, options: &P::Options, lang: L
         }
         EffectBody::Sync { .. } => word!(lang, "calls fsync", "调用 fsync").to_owned(),
         EffectBody::Reply { client, answer, .. } => {
-            let answer = P::named_answer(answer, &Roles::<P>::new(options, lang));
+            let answer = P::named_answer(answer, names);
             say!(lang, "replies to {client}: {answer}", "响应 {client}：{answer}")
         }
         EffectBody::Note => word!(lang, "records a note", "记录说明").to_owned(),

@@ -2,8 +2,9 @@
 
 use super::Lang;
 use super::detail::Detail;
+use super::names::Roles;
 use super::portray::Portray;
-use super::telling::{act_text, sentence};
+use super::telling::{named_act, named_sentence};
 use crate::lang::time;
 use crate::say;
 use crate::sim::cluster::kind_code;
@@ -54,7 +55,8 @@ fn impossible_actions<P: Portray>(recording: &Recording<P>, cluster: &Cluster<P>
     let mut failed = steps.filter(|info| info.kind == kind_code::NOT_POSSIBLE).map(|info| info.index);
     let listed: Vec<u32> = failed.by_ref().take(LISTED_MAX).collect();
     let line = |detail: &Detail<P>| {
-        let (step, text) = (detail.index + 1, sentence(detail, &cluster.setup().options, lang).text);
+        let (step, text) =
+            (detail.index + 1, named_sentence(detail, &Roles::in_cluster(cluster.setup(), lang)).text);
         say!(lang, "not performed at step {step}: {text}", "步骤 {step} 未执行：{text}")
     };
     let mut lines: Vec<String> = Detail::of_all(recording, &listed).iter().map(line).collect();
@@ -87,7 +89,7 @@ fn actions_not_reached<P: Portray>(cluster: &Cluster<P>, lang: Lang) -> Vec<Stri
             let json = short(crate::scenario::json::text_of(&line.act));
             say!(lang, "{json}, counted from the leader", "{json}（从领导者起数）")
         } else {
-            short(act_text::<P>(&line.act, &setup.options, lang))
+            short(named_act::<P>(&line.act, &Roles::in_cluster(setup, lang)))
         };
         lines.push(say!(
             lang,

@@ -19,6 +19,7 @@ use super::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Sentence, SourceSpot, SpaceTime,
     Stage, Table, Tape,
 };
+use super::names::RoleNames;
 // Public because release 5588e95 defined it here.
 #[doc(hidden)]
 pub use super::model::Prompt;
@@ -304,12 +305,18 @@ pub trait Workbench {
     /// The names that a condition over this run can use.
     fn vocabulary(&self) -> Vocabulary;
 
+    /// The role names of its nodes.
+    #[doc(hidden)]
+    fn role_names(&self) -> RoleNames {
+        RoleNames::default()
+    }
+
     /// Reads a condition over this run.
     ///
     /// # Errors
     /// What is wrong with it, and where.
     fn condition(&self, text: &str) -> Result<Condition, ConditionError> {
-        super::condition::parse(text, &self.vocabulary())
+        super::condition::parse_with_roles(text, &self.vocabulary(), &self.role_names())
     }
 
     /// The first cursor position at or after `from` at which a condition holds, among the `steps_max` that follow.

@@ -4,6 +4,7 @@ use crate::lang::{Lang, plural};
 use crate::meter::Meter;
 use crate::narration::number;
 use crate::protocol::NodeId;
+use crate::scene::names::{Names, around, phrase, sentence};
 use crate::scene::telling::listed;
 use crate::sim::cluster::kind_code;
 use crate::sim::network::LATENCY_US_MAX;
@@ -15,28 +16,34 @@ use crate::{say, word};
 /// The seeds that are tried for a crash that keeps only some unsynced writes.
 const TORN_SEEDS: u64 = 32;
 
-fn names(nodes: &[NodeId], lang: Lang) -> String {
-    listed(&nodes.iter().map(NodeId::to_string).collect::<Vec<_>>(), lang)
+fn list(nodes: &[NodeId], names: &dyn Names) -> String {
+    listed(&nodes.iter().map(|node| names.of(*node)).collect::<Vec<_>>(), names.lang())
 }
 
 /// What sets a model apart from the others of its protocol.
 pub(crate) fn title(bounds: &Bounds, lang: Lang) -> String {
-    let (nodes, crashing) = (bounds.nodes, names(&bounds.may_crash, lang));
+    let names = bounds.roles.names(lang);
+    let (nodes, crashing) = (bounds.nodes, list(&bounds.may_crash, &names));
     let mut parts = vec![say!(lang, "{nodes} nodes", "{nodes} 个节点")];
     parts.push(match bounds.crashes {
         0 => say!(lang, "no crash", "不崩溃"),
-        _ => say!(lang, "{crashing} may crash", "{crashing} 可能崩溃"),
+        _ => around(&crashing, lang, &|crashing| say!(lang, "{crashing} may crash", "{crashing} 可能崩溃")),
     });
     parts.extend((!bounds.slow_disks.is_empty()).then(|| say!(lang, "slow fsync", "fsync 较慢")));
-    parts.extend(bounds.timer.map(|(node, _)| say!(lang, "{node} may time out", "{node} 可能超时")));
+    parts.extend(bounds.timer.map(|(node, _)| {
+        phrase(&names, &|names| say!(lang, "{} may time out", "{} 可能超时", names.of(node)))
+    }));
     parts.join(word!(lang, ", ", "，"))
 }
 
 pub(crate) fn sentences(bounds: &Bounds, lang: Lang) -> Vec<String> {
     let Bounds { nodes, crashes, .. } = bounds;
+    let names = bounds.roles.names(lang);
     let mut all = vec![say!(lang, "The cluster has {nodes} nodes.", "集群有 {nodes} 个节点。")];
     all.extend(bounds.requests.iter().map(|(node, command)| {
-        say!(lang, "A client may send “{command}” to {node}.", "客户端可以向 {node} 发送“{command}”。")
+        around(&names.of(*node), lang, &|node| {
+            say!(lang, "A client may send “{command}” to {node}.", "客户端可以向 {node} 发送“{command}”。")
+        })
     }));
     all.push(say!(
         lang,
@@ -45,25 +52,32 @@ pub(crate) fn sentences(bounds: &Bounds, lang: Lang) -> Vec<String> {
     ));
     all.push(match bounds.timer {
         None => say!(lang, "No timer fires.", "所有定时器都不会到期。"),
-        Some((node, timer)) => say!(
-            lang,
-            "{node}'s {timer} timer fires at most once. No other timer fires.",
-            "{node} 的 {timer} 定时器最多到期一次，其他定时器都不会到期。"
-        ),
+        Some((node, timer)) => sentence(&names, &|names| {
+            let node = names.of(node);
+            say!(
+                lang,
+                "{node}'s {timer} timer fires at most once. No other timer fires.",
+                "{node} 的 {timer} 定时器最多到期一次，其他定时器都不会到期。"
+            )
+        }),
     });
-    let (crashing, s) = (names(&bounds.may_crash, lang), plural(*crashes));
+    let (crashing, s) = (list(&bounds.may_crash, &names), plural(*crashes));
     all.push(match crashes {
         0 => say!(lang, "No node crashes.", "没有节点崩溃。"),
-        _ => say!(
-            lang,
-            "Only {crashing} may crash and restart, at most {crashes} time{s}.",
-            "只有 {crashing} 可能崩溃并重启，最多 {crashes} 次。"
-        ),
+        _ => around(&crashing, lang, &|crashing| {
+            say!(
+                lang,
+                "Only {crashing} may crash and restart, at most {crashes} time{s}.",
+                "只有 {crashing} 可能崩溃并重启，最多 {crashes} 次。"
+            )
+        }),
     });
-    let slow = names(&bounds.slow_disks, lang);
+    let slow = list(&bounds.slow_disks, &names);
     all.push(match bounds.slow_disks.is_empty() {
         true => say!(lang, "Every fsync completes at once.", "每次 fsync 都立即完成。"),
-        false => say!(lang, "An fsync may take any time on {slow}.", "{slow} 的 fsync 可能耗时任意长。"),
+        false => around(&slow, lang, &|slow| {
+            say!(lang, "An fsync may take any time on {slow}.", "{slow} 的 fsync 可能耗时任意长。")
+        }),
     });
     let states = number(bounds.states_max);
     all.push(say!(

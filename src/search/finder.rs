@@ -8,6 +8,7 @@ use crate::liveness;
 use crate::meter::Meter;
 use crate::protocol::RuleSet;
 use crate::scene::Condition;
+use crate::scene::condition::parse_with_roles;
 use crate::sim::random::Stream;
 use crate::subject::{Liveness, Run, Setup, Subject, Watching};
 use crate::trial::{Found, Trial};
@@ -23,6 +24,8 @@ const STREAM: u64 = 1 << 41;
 /// A condition to search for, and the smallest cluster in which all its names exist.
 pub(crate) struct Goal {
     pub condition: Condition,
+    /// Whether the text names a node by its role, which other options may give to another node.
+    pub has_role_names: bool,
     pub text: String,
     pub nodes_min: u16,
     pub clients_min: u16,
@@ -44,11 +47,17 @@ impl Space {
         self.goal.as_ref().map(|goal| &goal.condition)
     }
 
-    /// Whether the condition's names exist in this setup.
-    pub(crate) fn admits(&self, setup: &Setup) -> bool {
-        self.goal
-            .as_ref()
-            .is_none_or(|goal| setup.nodes >= goal.nodes_min && setup.clients >= goal.clients_min)
+    /// Whether the condition's names exist in this setup, and stand for the same nodes.
+    pub(crate) fn admits(&self, subject: &dyn Subject, setup: &Setup) -> bool {
+        let Some(goal) = &self.goal else { return true };
+        let means_the_same = || {
+            let vocabulary = subject.vocabulary(setup.nodes, setup.clients);
+            parse_with_roles(&goal.text, &vocabulary, &subject.role_names(setup))
+                .is_ok_and(|again| again == goal.condition)
+        };
+        setup.nodes >= goal.nodes_min
+            && setup.clients >= goal.clients_min
+            && (!goal.has_role_names || means_the_same())
     }
 
     /// A setup without chaos, and its faults if they differ from the setup's own fault model.
@@ -69,7 +78,7 @@ impl Space {
         let (mut setup, faults) = subject.draw(nodes, self.broken, plain, stream);
         (setup.network.loss_ppm, setup.network.duplication_ppm) = (0, 0);
         setup.clients = setup.clients.max(self.goal.as_ref().map_or(0, |goal| goal.clients_min));
-        self.admits(&setup).then_some((setup, Some(faults)))
+        self.admits(subject, &setup).then_some((setup, Some(faults)))
     }
 }
 

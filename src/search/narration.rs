@@ -2,6 +2,7 @@
 
 use crate::lang::{Lang, time};
 use crate::say;
+use crate::scene::names::{Names, phrase, sentence};
 use crate::sim::cluster::kind_code;
 use crate::subject::{Act, Pending, Simulation};
 
@@ -22,14 +23,25 @@ fn shortened(text: String) -> String {
 
 /// An intervention that is about to be applied. Unlike the workbench's sentence, this says what its `event` is.
 pub(crate) fn intervention(sim: &dyn Simulation, act: &Act, event: Option<&Pending>, lang: Lang) -> String {
-    let Some(Pending { id, label, .. }) = event else { return shortened(sim.act_text(act, lang)) };
-    let to = sim.name(label.to, lang);
-    let what = match (label.from, sim.event_text(*id, lang).map(shortened)) {
-        (Some(from), Some(text)) => {
-            let from = sim.name(from, lang);
+    let Some(event) = event else { return shortened(sim.act_text(act, lang)) };
+    let roles = sim.role_names();
+    let names = roles.names(lang);
+    let text = shortened(phrase(&names, &|names| sim.event_text(event.id, names).unwrap_or_default()));
+    let text = sim.event_text(event.id, &lang).map(|_| text.as_str());
+    if event.label.from.is_some() && text.is_none() {
+        return sim.act_text(act, lang);
+    }
+    sentence(&names, &|names| about_event(act, event, text, names))
+}
+
+/// `text` is what a message says, or the name of a timer.
+fn about_event(act: &Act, Pending { label, .. }: &Pending, text: Option<&str>, names: &dyn Names) -> String {
+    let (lang, to) = (names.lang(), names.party(label.to));
+    let what = match (label.from, text) {
+        (Some(from), text) => {
+            let (from, text) = (names.party(from), text.unwrap_or_default());
             say!(lang, "The message “{text}” from {from} to {to}", "{from} 发往 {to} 的消息“{text}”")
         }
-        (Some(_), None) => return sim.act_text(act, lang),
         (None, Some(timer)) => say!(lang, "{to}'s {timer} timer", "{to} 的{timer}定时器"),
         (None, None) if label.kind == kind_code::SYNCED => say!(lang, "{to}'s fsync", "{to} 的 fsync 操作"),
         (None, None) => say!(lang, "{to}'s next request", "{to} 的下一个请求"),

@@ -7,6 +7,7 @@ use crate::lang::Lang;
 use crate::protocol::RuleSet;
 use crate::say;
 use crate::scene::condition;
+use crate::scene::names::RoleNames;
 use crate::scene::scenario::slips;
 use crate::sim::limits::{CLIENTS_MAX, NODES_MAX};
 use crate::sim::random::Stream;
@@ -90,8 +91,12 @@ impl SearchRequest {
         broken.0 |= example.broken(subject.rules()).0;
         let nodes = if base.is_some() || self.nodes.is_some() { example.nodes } else { NODES_MAX };
         let clients = if base.is_some() { example.clients } else { CLIENTS_MAX };
-        let goal =
-            self.condition.as_deref().map(|text| goal(subject, text, nodes, clients, lang)).transpose()?;
+        let roles = subject.role_names(&example);
+        let goal = self
+            .condition
+            .as_deref()
+            .map(|text| goal(subject, text, &roles, nodes, clients, lang))
+            .transpose()?;
         if let Some(goal) = goal.as_ref().filter(|goal| goal.nodes_min > example.nodes) {
             sizes = vec![goal.nodes_min];
         }
@@ -99,10 +104,19 @@ impl SearchRequest {
     }
 }
 
-fn goal(subject: &dyn Subject, text: &str, nodes: u16, clients: u16, lang: Lang) -> Result<Goal, String> {
-    let parse = |nodes, clients| condition::parse(text, &subject.vocabulary(nodes, clients));
+fn goal(
+    subject: &dyn Subject,
+    text: &str,
+    roles: &RoleNames,
+    nodes: u16,
+    clients: u16,
+    lang: Lang,
+) -> Result<Goal, String> {
+    let parse =
+        |nodes, clients| condition::parse_with_roles(text, &subject.vocabulary(nodes, clients), roles);
     Ok(Goal {
-        condition: parse(nodes, clients).map_err(|error| error.text(lang))?,
+        condition: parse(nodes, clients).map_err(|error| error.text_with_roles(roles, lang))?,
+        has_role_names: condition::parse(text, &subject.vocabulary(nodes, clients)).is_err(),
         text: text.trim().replace(['\n', '\r'], " "),
         nodes_min: (1..nodes).find(|fewer| parse(*fewer, clients).is_ok()).unwrap_or(nodes),
         clients_min: (0..clients).find(|fewer| parse(nodes, *fewer).is_ok()).unwrap_or(clients),

@@ -12,6 +12,7 @@ use crate::lang::{Lang, Language};
 use crate::meter::Meter;
 use crate::protocol::{ClientId, NodeId, RuleName, RuleSet};
 use crate::scene::condition::Vocabulary;
+use crate::scene::names::{Names, RoleNames};
 use crate::scene::{Condition, Prompt};
 use crate::sim::network::Network;
 use crate::sim::random::Stream;
@@ -225,13 +226,14 @@ pub(crate) trait Simulation {
 
     fn act_text(&self, act: &Act, lang: Lang) -> String;
     /// A pending message's contents, or a timer's name.
-    fn event_text(&self, event: EventId, lang: Lang) -> Option<String>;
-    fn name(&self, party: Address, lang: Lang) -> String;
+    fn event_text(&self, event: EventId, names: &dyn Names) -> Option<String>;
+    fn role_names(&self) -> RoleNames;
 }
 
 /// The limits of an exhaustive exploration.
 pub(crate) struct Bounds {
     pub nodes: u16,
+    pub roles: RoleNames,
     /// Each request's receiver and text.
     pub requests: Vec<(NodeId, String)>,
     /// The only timer that can fire, and its node.
@@ -271,6 +273,7 @@ pub(crate) trait Subject {
     fn rule_text(&self, rule: &RuleName, lang: Lang) -> &'static str;
     fn examples(&self, lang: Lang) -> Vec<Prompt>;
     fn vocabulary(&self, nodes: u16, clients: u16) -> Vocabulary;
+    fn role_names(&self, setup: &Setup) -> RoleNames;
     /// The name of the guarantee to clients.
     fn history_name(&self, setup: &Setup, lang: Lang) -> Option<&'static str>;
     /// How many steps under faults make a run long enough.

@@ -103,6 +103,11 @@ macro_rules! conformance {
             }
 
             #[test]
+            fn role_names_are_unambiguous() {
+                $crate::narration::role_names_are_unambiguous::<$protocol>();
+            }
+
+            #[test]
             fn every_guard_is_reached() {
                 $crate::rules::every_guard_is_reached::<$protocol>(400);
             }

@@ -5,7 +5,9 @@
 //! node that does not exist.
 
 use lamplight_check::Checkable;
-use lamplight_protocol::EffectBody;
+use lamplight_protocol::{EffectBody, NodeId};
+use lamplight_scene::condition::{Vocabulary, parse, parse_with_roles};
+use lamplight_scene::names::role_names;
 use lamplight_scene::{Lang, Portray};
 use lamplight_sim::{Cluster, Doer, Scratch, Step, Watcher};
 
@@ -96,4 +98,29 @@ pub fn is_true_in<P: Portray + Checkable, H: Reading<P>>(runs: &[Counterexample<
         wrong.extend(faults.map(|fault| format!("{rule}, seed {seed}, {fault}")));
     }
     assert!(wrong.is_empty(), "{}: false narration:\n{}", P::NAME, wrong.join("\n"));
+}
+
+/// In each scenario, a role name exists in both languages, belongs to one node, and means that node in a condition.
+pub fn role_names_are_unambiguous<P: Portray>() {
+    for preset in P::presets() {
+        let (id, setup) = (format!("{}/{}", P::NAME, preset.name), (preset.setup)());
+        let roles = role_names::<P>(setup.nodes, &setup.options);
+        let vocabulary = Vocabulary::of::<P>(setup.nodes, setup.clients);
+        for node in (0..setup.nodes).map(NodeId) {
+            for lang in Lang::ALL {
+                let name = P::role_name_among(node, setup.nodes, &setup.options, lang);
+                assert_eq!(name.as_deref(), roles.get(node, lang), "{id}: {node} has a name in one language");
+                assert!(
+                    name.as_ref().is_none_or(|name| roles.find(name) == Some(node)),
+                    "{id}: {name:?} is not unique"
+                );
+            }
+            let Some(name) = roles.get(node, Lang::En) else { continue };
+            let by_address = parse(&format!("{node} is down"), &vocabulary).unwrap();
+            for typed in [name.to_owned(), name.replace(' ', "").to_uppercase(), name.replace(' ', "-")] {
+                let by_name = parse_with_roles(&format!("{typed} is down"), &vocabulary, &roles);
+                assert_eq!(by_name.as_ref(), Ok(&by_address), "{id}: {typed}");
+            }
+        }
+    }
 }

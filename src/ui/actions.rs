@@ -7,6 +7,7 @@ use super::snapshot::Known;
 use crate::lang::time;
 use crate::protocol::NodeId;
 use crate::scene::model::{Cut, Fate, Party, Stage};
+use crate::scene::names::{around, around_both};
 use crate::scene::{Action, Command, Lang};
 use crate::sim::{Address, DiskOptions, EventId, Intervention, LinkOptions, Unsynced};
 use crate::{say, word};
@@ -41,7 +42,12 @@ pub(crate) fn menu(
                     )]
                 }
             };
-            Some((format!("{} · {}", party.name, party.role), items))
+            let title = if party.role == party.name {
+                party.name.clone()
+            } else {
+                format!("{} · {}", party.name, party.role)
+            };
+            Some((title, items))
         }
         Subject::Message(id) => {
             let message = stage.messages.iter().find(|message| message.id == id)?;
@@ -67,9 +73,15 @@ fn crash_items(stage: &Stage, lang: Lang) -> Vec<Item> {
             } else {
                 format!(" · {}", party.role)
             };
-            Item::new(say!(lang, "Crash {name}{role}", "让 {name} 崩溃{role}"), act(crash))
+            Item::new(
+                around(name, lang, &|name| say!(lang, "Crash {name}{role}", "让 {name} 崩溃{role}")),
+                act(crash),
+            )
         } else {
-            Item::new(say!(lang, "Restart {name}", "重启 {name}"), act(Intervention::Restart { node }))
+            Item::new(
+                around(name, lang, &|name| say!(lang, "Restart {name}", "重启 {name}")),
+                act(Intervention::Restart { node }),
+            )
         })
     };
     stage.parties.iter().filter_map(item).collect()
@@ -210,10 +222,22 @@ fn link_items(link: Cut, stage: &Stage, known: &Known, lang: Lang) -> (String, V
         let cut = |from, to, both_ways| act(Intervention::Cut { from, to, both_ways });
         items.push(Item::new(word!(lang, "Cut both ways", "双向切断"), cut(from, to, true)).harsh());
         items.push(
-            Item::new(say!(lang, "Cut from {} to {}", "切断 {} 到 {}", a, b), cut(from, to, false)).harsh(),
+            Item::new(
+                around_both([&a, &b], lang, &|from, to| {
+                    say!(lang, "Cut from {} to {}", "切断 {} 到 {}", from, to)
+                }),
+                cut(from, to, false),
+            )
+            .harsh(),
         );
         items.push(
-            Item::new(say!(lang, "Cut from {} to {}", "切断 {} 到 {}", b, a), cut(to, from, false)).harsh(),
+            Item::new(
+                around_both([&b, &a], lang, &|from, to| {
+                    say!(lang, "Cut from {} to {}", "切断 {} 到 {}", from, to)
+                }),
+                cut(to, from, false),
+            )
+            .harsh(),
         );
     }
     let network = known.conditions.network;
@@ -221,9 +245,20 @@ fn link_items(link: Cut, stage: &Stage, known: &Known, lang: Lang) -> (String, V
     let slow = LinkOptions { latency_us_min: SLOW_US, ..network };
     let lossy = LinkOptions { loss_ppm: 500_000, ..network };
     items.push(
-        Item::new(say!(lang, "Slow down {} to {}", "增大 {} 到 {} 的延迟", a, b), link(Some(slow))).apart(),
+        Item::new(
+            around_both([&a, &b], lang, &|from, to| {
+                say!(lang, "Slow down {} to {}", "增大 {} 到 {} 的延迟", from, to)
+            }),
+            link(Some(slow)),
+        )
+        .apart(),
     );
-    items.push(Item::new(say!(lang, "Drop 50% from {} to {}", "{} 到 {} 丢包 50%", a, b), link(Some(lossy))));
+    items.push(Item::new(
+        around_both([&a, &b], lang, &|from, to| {
+            say!(lang, "Drop 50% from {} to {}", "{} 到 {} 丢包 50%", from, to)
+        }),
+        link(Some(lossy)),
+    ));
     items.push(Item::new(word!(lang, "Use the network's settings", "使用全网设置"), link(None)));
     (format!("{a} – {b}"), items)
 }

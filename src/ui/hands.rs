@@ -7,6 +7,7 @@ use super::dom;
 use super::icons::{Icon, icon};
 use crate::protocol::NodeId;
 use crate::scene::Command;
+use crate::scene::names::around;
 use crate::sim::{Intervention, Unsynced};
 use crate::{say, word};
 
@@ -17,6 +18,8 @@ pub(crate) struct HandsProps {
     pub ui: Ui,
     /// The node that is chosen, or else the one whose fields are shown.
     pub chosen: Option<NodeId>,
+    /// The name of that node.
+    pub name: String,
     /// Whether that node runs.
     pub is_up: bool,
     /// Whether no connection is cut.
@@ -34,7 +37,7 @@ pub(crate) fn Hands(props: &HandsProps) -> Html {
     let HandsProps { chosen, is_up, is_whole, client, .. } = *props;
     let choose = word!(lang, "Select a node first", "请先选择一个节点");
 
-    let node = chosen.map(|node| node.to_string()).unwrap_or_default();
+    let about_node = |write: &dyn Fn(&str) -> String| around(&props.name, lang, write);
     let button = |what: Icon, label: &'static str, ask: Option<Ask>, title: String| {
         let disabled = ask.is_none();
         let popup = matches!(ask, Some(Ask::Dialog(_))).then_some("dialog");
@@ -53,20 +56,23 @@ pub(crate) fn Hands(props: &HandsProps) -> Html {
             Icon::Crash,
             word!(lang, "Crash", "崩溃"),
             on_node(crash),
-            say!(lang, "Crash {node}; its durable writes survive", "让 {node} 崩溃；已持久化的写入会保留"),
+            about_node(&|node| {
+                say!(lang, "Crash {node}; its durable writes survive", "让 {node} 崩溃；已持久化的写入会保留")
+            }),
         )
     } else {
         (
             Icon::Restart,
             word!(lang, "Restart", "重启"),
             on_node(chosen.map(|node| Intervention::Restart { node })),
-            say!(lang, "Restart {node} from its disk", "重启 {node}，从磁盘恢复状态"),
+            about_node(&|node| say!(lang, "Restart {node} from its disk", "重启 {node}，从磁盘恢复状态")),
         )
     };
     let cut_off = on_node(chosen.map(|node| Intervention::Partition { groups: vec![vec![node]] }));
     let heal = (!is_whole).then_some(Ask::Player(Command::Act(Intervention::Heal)));
     let hint = |text: String| if chosen.is_none() { choose.to_owned() } else { text };
-    let cut_hint = say!(lang, "Isolate {node} from the other nodes", "将 {node} 与其他节点隔离");
+    let cut_hint =
+        about_node(&|node| say!(lang, "Isolate {node} from the other nodes", "将 {node} 与其他节点隔离"));
     let split_hint =
         word!(lang, "Split the nodes into groups that cannot communicate", "把节点分成无法互相通信的几组");
     let heal_hint = if is_whole {

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::stage::px;
 use crate::scene::Lang;
 use crate::scene::model::{Mark, MarkKind};
+use crate::scene::names::around;
 use crate::sim::Address;
 use crate::{say, word};
 
@@ -57,8 +58,12 @@ pub(crate) fn of_marks(
 fn text(mark: &Mark, names: &Names, lang: Lang) -> Option<String> {
     let name = names.iter().find(|(address, _)| Some(*address) == mark.address).map(|(_, name)| name);
     Some(match (mark.kind, name) {
-        (MarkKind::Crash, Some(name)) => say!(lang, "{name} crashes", "{name} 崩溃"),
-        (MarkKind::Restart, Some(name)) => say!(lang, "{name} restarts", "{name} 重启"),
+        (MarkKind::Crash, Some(name)) => {
+            around(name, lang, &|name| say!(lang, "{name} crashes", "{name} 崩溃"))
+        }
+        (MarkKind::Restart, Some(name)) => {
+            around(name, lang, &|name| say!(lang, "{name} restarts", "{name} 重启"))
+        }
         (MarkKind::Network, _) => word!(lang, "network changes", "网络变化").to_owned(),
         (MarkKind::Violation, _) => word!(lang, "violation", "违反不变式").to_owned(),
         _ => return None,

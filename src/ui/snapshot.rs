@@ -13,10 +13,11 @@ use crate::scene::metrics::Metrics;
 use crate::scene::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Pending, Sentence, SourceSpot, Stage, Table, Tape,
 };
+use crate::scene::names::{Names, RoleNames, named_stage};
 use crate::scene::settings::Setting;
 use crate::scene::{Lang, Prompt, Selection};
 use crate::sim::Address;
-use crate::wire::{PanelsWanted, Remote, Why};
+use crate::wire::{Facts, PanelsWanted, Remote, Why};
 
 /// How many pending events are listed.
 const PENDING_SHOWN: u32 = 200;
@@ -121,6 +122,10 @@ pub(crate) struct Snapshot {
     pub stage: Rc<Stage>,
     /// What the stage shows in addition.
     pub annotations: Annotations,
+    /// The role names of the nodes.
+    pub roles: Rc<RoleNames>,
+    /// The run that they are of.
+    roles_of: Rc<Facts>,
     /// The circle of keys, where there is one.
     pub circle: Option<Rc<Circle>>,
     /// What happened in the current step.
@@ -169,7 +174,24 @@ impl Snapshot {
         if let Some(frame) = run.frame(lang).await {
             (self.stage, self.annotations) = (frame.stage, frame.annotations);
         }
+        if !Rc::ptr_eq(&self.roles_of, &run.facts()) {
+            self.roles_of = run.facts();
+            self.roles = Rc::new(run.role_names().await);
+        }
         self.refresh_figures(run);
+    }
+
+    /// The stage with role names for its parties, for menus and dialogs.
+    pub(crate) fn named_stage(&self, lang: Lang) -> Rc<Stage> {
+        if self.roles.is_empty() {
+            return Rc::clone(&self.stage);
+        }
+        Rc::new(named_stage(Stage::clone(&self.stage), &self.roles, lang))
+    }
+
+    /// What a reader calls a party.
+    pub(crate) fn name(&self, address: Address, lang: Lang) -> String {
+        self.roles.names(lang).party(address)
     }
 
     /// The figures alone.

@@ -53,6 +53,8 @@ pub(crate) enum Call {
         other: u32,
         lang: Lang,
     },
+    /// The reply is a [`RoleNames`](crate::scene::names::RoleNames).
+    RoleNames,
 }
 
 impl Call {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lamplight_scenario::json::FileError;
-use lamplight_scenario::problems::refusal::bounds_text;
+use lamplight_scenario::problems::refusal::{bounds_text, named_problem};
 use lamplight_scenario::problems::{cause_text, errors_text};
 use serde::Serialize;
 
@@ -20,7 +20,7 @@ use crate::scene::registry::{self, Progress, Protocol};
 use crate::scene::settings::{self, Setting};
 use crate::scene::source::{self, Rejected, SourceError, Variation};
 use crate::scene::workbench::Layouts;
-use crate::scene::{Command, Lang, Player, Workbench, script, svg};
+use crate::scene::{Command, Lang, Player, Refusal, Workbench, script, svg};
 use crate::sim::Address;
 
 /// More steps than any cluster takes to start.
@@ -102,6 +102,7 @@ impl Host {
                 let change = player.skip_routine(forward);
                 Ok(self.reply(&change))
             }
+            Call::RoleNames => Ok(self.reply(&self.bench()?.role_names())),
             Call::OptionGroups { lang } => Ok(self.reply(&self.bench()?.option_groups(lang))),
             Call::OpenTimed { file, timed, seed, cursor, lang } => {
                 self.forget_opening();
@@ -422,7 +423,10 @@ pub(super) fn apply(player: &mut Player, command: Command, lang: Lang) -> Result
     if let Command::Act(action) = &command {
         bounds_text(action, lang).map_or(Ok(()), Err)?;
     }
-    player.apply(command, lang).map_err(|refusal| refusal.text(lang))
+    player.apply(command, lang).map_err(|refusal| match refusal {
+        Refusal::Text(text) => text,
+        Refusal::Cluster(problem) => named_problem(&problem, &player.bench().role_names().names(lang)),
+    })
 }
 
 fn told(player: &mut Player, with_tape: bool, lang: Lang) -> Told {

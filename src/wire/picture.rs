@@ -6,7 +6,7 @@ use super::host::Host;
 use super::plain::{Why, json};
 use super::reply::Wrong;
 use crate::protocol::NodeId;
-use crate::scene::draw::diagram::{Diagram, Extent, Filter, FlowQuery, Window, initial_rows, name_lanes};
+use crate::scene::draw::diagram::{Diagram, Extent, Filter, FlowQuery, Window, initial_rows};
 use crate::scene::draw::svg::{Theme, document};
 use crate::scene::draw::{DisplayList, Layer, StageLayout, View};
 use crate::scene::ink::escape;
@@ -143,7 +143,7 @@ fn diagram(bench: &dyn Workbench, request: &Request, acting: Option<Address>, la
     let rows = initial_rows(size.1);
     let extent = Extent::Around { time_us: now_us, rows_before: rows, rows_after: rows };
     let mut flow = bench.flow(&FlowQuery::new(extent, request.filter, now_us));
-    name_lanes(&mut flow.data, &bench.stage(lang));
+    crate::scene::names::name_lanes(&mut flow.data, &bench.stage(lang), &bench.role_names(), lang);
     let mut window = Window::default();
     window.present(now_us);
     window.take(flow, size.1);

@@ -13,7 +13,7 @@ use crate::scene::model::{Sentence, Stage};
 use crate::scene::registry::run_script;
 use crate::scene::script::{Expectation, ScriptError};
 use crate::scene::settings::{Setting, SettingValue};
-use crate::scene::{Action, Command, Lang, Selection, svg};
+use crate::scene::{Action, Command, Lang, Selection, condition, svg};
 use crate::sim::Address;
 use crate::sorted::SortedMap;
 
@@ -277,7 +277,7 @@ impl Host {
     /// What is wrong with the condition, or that no run is open.
     pub fn until(&mut self, condition: &str, steps_max: u32, lang: Lang) -> Result<Option<u32>, Why> {
         let bench = self.player().map_err(|wrong| wrong.to_string())?.bench_mut();
-        let condition = bench.condition(condition).map_err(|error| error.text(lang))?;
+        let condition = condition::read(bench, condition, lang)?;
         let next = bench.cursor().saturating_add(1);
         let found = steps_max.checked_sub(1).and_then(|more| bench.until(&condition, next, more));
         found.map(|step| self.seek(step)).transpose()
@@ -289,7 +289,7 @@ impl Host {
     /// What is wrong with the condition, or that no run is open.
     pub fn holds(&mut self, condition: &str, lang: Lang) -> Result<bool, Why> {
         let bench = self.player().map_err(|wrong| wrong.to_string())?.bench_mut();
-        let condition = bench.condition(condition).map_err(|error| error.text(lang))?;
+        let condition = condition::read(bench, condition, lang)?;
         let cursor = bench.cursor();
         Ok(bench.holds_at(&condition, cursor))
     }

@@ -314,6 +314,12 @@ impl Remote {
         self.call(Call::OptionGroups { lang }).await.unwrap_or_default()
     }
 
+    /// The role names of the run's nodes. They stay the same while it is open.
+    #[doc(hidden)]
+    pub async fn role_names(&self) -> crate::scene::names::RoleNames {
+        self.call(Call::RoleNames).await.unwrap_or_default()
+    }
+
     /// Real time went by, in µs.
     pub async fn tick(&self, elapsed_us: u64) -> Change {
         self.get(Request::Tick { elapsed_us }).await

@@ -33,6 +33,7 @@ use std::fmt;
 
 use super::facts::{FactName, FactValue, Verb};
 use crate::protocol::{ClientId, NodeId};
+use crate::role_names::RoleNames;
 
 #[doc(hidden)]
 pub use evaluate::{FactTables, Walk, cluster_facts, holds_at_head, of_every_node, until};
@@ -61,6 +62,8 @@ pub struct Names<'a> {
     pub kinds: &'static [&'static str],
     /// Other names of nodes.
     pub named: &'static [(&'static str, NodeId)],
+    /// The role names of its nodes. Every other name takes precedence.
+    pub roles: &'a RoleNames,
     pub nodes: u16,
     pub clients: u16,
 }

@@ -271,11 +271,36 @@ impl<'t> Parser<'t> {
         }
     }
 
+    /// The node whose role name comes next. Moves to the last word of the name, which may carry a fact if `has_fact`.
+    fn role(&mut self, has_fact: bool) -> Option<NodeId> {
+        let first = self.peek_name()?;
+        let words = std::iter::once(first).chain((1..).map_while(|ahead| self.peek_word(ahead)));
+        let mut is_over = false;
+        let mut words = words
+            .map_while(|word| {
+                let name = word.split_once('.').filter(|_| has_fact).map(|(name, _)| name);
+                (!std::mem::replace(&mut is_over, name.is_some())).then(|| name.unwrap_or(word))
+            })
+            .peekable();
+        if words.peek().is_some_and(|first| self.node_of(first, 0) != Ok(None)) {
+            return None;
+        }
+        let found = self.vocabulary.roles.longest(&mut words);
+        let (node, count) = found.filter(|(node, _)| node.0 < self.vocabulary.nodes)?;
+        self.next += count - 1;
+        Some(node)
+    }
+
+    /// The node that comes next, by any name. Moves to the last word of the name.
+    fn next_node(&mut self, name: &str) -> Read<Option<NodeId>> {
+        Ok(self.node_of(name, self.at())?.or_else(|| self.role(false)))
+    }
+
     fn node(&mut self) -> Read<NodeId> {
         // An article is nothing but polite: `to the coordinator`.
         self.takes("the");
         let Some(name) = self.peek_name() else { return Err(self.unexpected(Wanted::Node)) };
-        let node = self.node_of(name, self.at())?.ok_or_else(|| self.unexpected(Wanted::Node))?;
+        let node = self.next_node(name)?.ok_or_else(|| self.unexpected(Wanted::Node))?;
         self.next += 1;
         Ok(node)
     }
@@ -307,6 +332,7 @@ impl<'t> Parser<'t> {
         } else {
             None
         };
+        let role = if who.is_none() { self.role(true) } else { None };
         let Some(Token { kind: TokenKind::Word | TokenKind::Quoted, text, at }) = self.peek() else {
             let wanted = if who.is_some() { Wanted::Noun } else { Wanted::Claim };
             return Err(self.unexpected(wanted));
@@ -322,7 +348,10 @@ impl<'t> Parser<'t> {
             Some(_) => return Err(self.unexpected(Wanted::Noun)),
             None if is(&["cluster"]) => (Who::One(0), Whom::Cluster),
             None if is(&["majority"]) => (Who::Majority, Whom::Nodes),
-            None => self.party(name, at)?,
+            None => match role {
+                Some(node) => (Who::One(node.0), Whom::Nodes),
+                None => self.party(name, at)?,
+            },
         };
         self.next += 1;
         Ok(Subject { who, of, fact })
@@ -433,12 +462,10 @@ impl<'t> Parser<'t> {
                 _ => None,
             },
             FactKind::Number => number(),
-            FactKind::Nodes if operator == Operator::Has => {
-                self.node_of(text, token.at)?.map(FactValue::Node)
-            }
+            FactKind::Nodes if operator == Operator::Has => self.next_node(text)?.map(FactValue::Node),
             _ if word == "none" => Some(FactValue::None),
             FactKind::Nodes | FactKind::Names => number(),
-            FactKind::Node => self.node_of(text, token.at)?.map(FactValue::Node),
+            FactKind::Node => self.next_node(text)?.map(FactValue::Node),
             FactKind::Ballot => match text.split_once('.') {
                 Some((round, node)) => match round.parse() {
                     Ok(round) => self.node_of(node, token.at)?.map(|node| FactValue::Ballot(round, node)),

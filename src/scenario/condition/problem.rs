@@ -5,6 +5,7 @@ use std::fmt;
 use super::Operator;
 use crate::facts::FactKind;
 use crate::lang::Lang;
+use crate::role_names::RoleNames;
 use crate::{say, word};
 
 /// How much of what somebody has written is said again.
@@ -229,6 +230,33 @@ impl Wanted {
 }
 
 impl ConditionError {
+    /// The role names as a sentence, if one of them could have stood where the error is.
+    pub(crate) fn role_hint(&self, roles: &RoleNames, lang: Lang) -> Option<String> {
+        use ConditionProblem as P;
+        let wants_node = match &self.problem {
+            P::Unexpected { wanted, .. } => {
+                matches!(
+                    wanted,
+                    Wanted::Claim | Wanted::Node | Wanted::Value(FactKind::Node | FactKind::Nodes)
+                )
+            }
+            // `producer 2 is down`, where the only producer has no number.
+            P::UnknownVerb { name, .. } => name.starts_with(|letter: char| letter.is_ascii_digit()),
+            P::NoSuchNode { .. } => true,
+            _ => false,
+        };
+        roles.hint(lang).filter(|_| wants_node)
+    }
+
+    /// [`ConditionError::text`], and the role names if a node is wanted.
+    #[doc(hidden)]
+    pub fn text_with_roles(&self, roles: &RoleNames, lang: Lang) -> String {
+        match self.role_hint(roles, lang) {
+            Some(hint) => say!(lang, "{} {hint}", "{}{hint}", self.text(lang)),
+            None => self.text(lang),
+        }
+    }
+
     /// What is wrong and where, as a sentence.
     pub fn text(&self, lang: Lang) -> String {
         use ConditionProblem as P;

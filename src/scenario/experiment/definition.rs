@@ -78,8 +78,10 @@ pub struct Definition {
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct BlastRadius {
-    /// Empty for all nodes.
+    /// The nodes that are listed by address. If this and `roles` are empty, all nodes.
     pub nodes: Vec<NodeId>,
+    /// The nodes that are listed by role. Only the scenario can tell which they are.
+    pub roles: Vec<String>,
     /// A condition about [`THIS_NODE`].
     pub filter: Option<String>,
     pub max_at_once: usize,
@@ -237,7 +239,7 @@ impl Section<'_> {
 
     fn radius(&self) -> Checked<BlastRadius> {
         let lang = self.lang;
-        let mut nodes = Vec::new();
+        let (mut nodes, mut roles) = (Vec::new(), Vec::new());
         // A list and a string are read alike: `["n1", "n2"]` and `"n1, n2"`.
         if let Some(list) = self.get("nodes") {
             let wrong = || {
@@ -245,12 +247,18 @@ impl Section<'_> {
                     word!(lang, "List nodes by name, such as n1, n2.", "请按名称列出节点，如 n1, n2。");
                 self.error("nodes", text)
             };
-            for name in list.split(['[', ']', '"', ',', ' ', '，', '、']).filter(|name| !name.is_empty()) {
-                let number = name.strip_prefix(['n', 'N']).and_then(whole_number);
-                let index = number.and_then(|number| u16::try_from(number.checked_sub(1)?).ok());
-                nodes.push(NodeId(index.ok_or_else(wrong)?));
+            let address = |name: &str| {
+                let number = whole_number(name.strip_prefix(['n', 'N'])?)?;
+                u16::try_from(number.checked_sub(1)?).ok().map(NodeId)
+            };
+            for item in list.split(['[', ']', '"', ',', '，', '、']).map(str::trim) {
+                match item.split_whitespace().map(address).collect::<Option<Vec<_>>>() {
+                    Some(listed) => nodes.extend(listed),
+                    None if item.starts_with(char::is_alphabetic) => roles.push(item.to_owned()),
+                    None => return Err(wrong()),
+                }
             }
-            if nodes.is_empty() {
+            if nodes.is_empty() && roles.is_empty() {
                 return Err(wrong());
             }
         }
@@ -264,7 +272,7 @@ impl Section<'_> {
             return Err(self.error("where", text));
         }
         let max_at_once = self.number("max_at_once", NODES_MAX.into(), Some(1))? as usize;
-        Ok(BlastRadius { nodes, filter, max_at_once })
+        Ok(BlastRadius { nodes, roles, filter, max_at_once })
     }
 
     fn fault(&self, max_at_once: usize) -> Checked<Fault> {

@@ -1,6 +1,7 @@
 //! Why the cluster refuses an intervention, in the reader's language.
 
 use crate::lang::Lang;
+use crate::names::{Names, sentence};
 use crate::sim::{Intervention, Problem};
 use crate::{say, word};
 
@@ -17,13 +18,20 @@ fn unit(what: &str, lang: Lang) -> &str {
 
 /// Why something could not be done, as the end of a sentence.
 pub fn hindrance_text(problem: &Problem, lang: Lang) -> String {
+    named_hindrance(problem, &lang)
+}
+
+/// [`hindrance_text`] with these names for nodes.
+#[doc(hidden)]
+pub fn named_hindrance(problem: &Problem, names: &dyn Names) -> String {
+    let lang = names.lang();
     match problem {
         Problem::NoSuchParty { address } => say!(lang, "{address} does not exist", "{address} 不存在"),
         Problem::NoSuchEvent { event } => {
             say!(lang, "event {} is not pending", "事件 {} 不在待处理队列中", event.0)
         }
-        Problem::Down { node } => say!(lang, "{node} is not running", "{node} 未在运行"),
-        Problem::Running { node } => say!(lang, "{node} is already running", "{node} 已在运行"),
+        Problem::Down { node } => say!(lang, "{} is not running", "{} 未在运行", names.of(*node)),
+        Problem::Running { node } => say!(lang, "{} is already running", "{} 已在运行", names.of(*node)),
         Problem::OutOfBounds { what, limit } => {
             let [english, chinese] = crate::sim::OutOfBounds::explain(what, *limit);
             say!(lang, "{english}", "{chinese}")
@@ -37,6 +45,17 @@ pub fn hindrance_text(problem: &Problem, lang: Lang) -> String {
 
 /// Why the cluster refuses something, and what to do.
 pub fn problem_text(problem: &Problem, lang: Lang) -> String {
+    named_problem(problem, &lang)
+}
+
+/// [`problem_text`] with these names for nodes.
+#[doc(hidden)]
+pub fn named_problem(problem: &Problem, names: &dyn Names) -> String {
+    sentence(names, &|names| advice(problem, names))
+}
+
+fn advice(problem: &Problem, names: &dyn Names) -> String {
+    let lang = names.lang();
     match problem {
         Problem::NoSuchParty { address } => say!(lang, "{address} does not exist.", "{address} 不存在。"),
         Problem::NoSuchEvent { .. } => word!(
@@ -47,11 +66,17 @@ pub fn problem_text(problem: &Problem, lang: Lang) -> String {
         .to_owned(),
         Problem::Down { node } => say!(
             lang,
-            "{node} is not running. Restart or resume it first.",
-            "{node} 没有在运行。请先重启或恢复它。"
+            "{} is not running. Restart or resume it first.",
+            "{} 没有在运行。请先重启或恢复它。",
+            names.of(*node)
         ),
         Problem::Running { node } => {
-            say!(lang, "{node} is running. Crash or pause it first.", "{node} 正在运行。请先让它崩溃或暂停。")
+            say!(
+                lang,
+                "{} is running. Crash or pause it first.",
+                "{} 正在运行。请先让它崩溃或暂停。",
+                names.of(*node)
+            )
         }
         Problem::OutOfBounds { .. } => say!(lang, "{}.", "{}。", hindrance_text(problem, lang)),
         Problem::Full { what, limit } => say!(

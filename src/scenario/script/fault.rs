@@ -115,7 +115,7 @@ impl<'t> Parser<'_, 't> {
     fn node(&self, words: &mut Words<'t>, named: &mut NamedParties) -> Parsed<NodeId> {
         let start = *words;
         let node = self.party(words)?.and_then(|party| named.add(party).node());
-        node.ok_or_else(|| start.expected(word!(start.lang, "a node", "节点")))
+        node.ok_or_else(|| self.no_party(start, word!(start.lang, "a node", "节点")))
     }
 }
 

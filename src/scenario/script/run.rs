@@ -7,9 +7,11 @@ use super::statement::{Origin, parse};
 use super::words::{Line, raw_lines};
 use crate::condition::Names;
 use crate::lang::{Lang, time};
+use crate::names::sentence;
 use crate::plan::{Action, Halt, HaltCause, Machine, Observation, Party, Plan, STEPS_MAX, Statement};
 use crate::problems::refusal::problem_text;
 use crate::protocol::NodeId;
+use crate::role_names::RoleNames;
 use crate::say;
 use crate::sim::{Address, Problem, limits};
 
@@ -70,12 +72,13 @@ fn run_into<M: AsMut<dyn Machine>>(
     let machine = started.as_mut();
     let (plan, origins) = parse(body, machine, machine.names(), lang)?;
     let outcome = plan.run(machine, lang);
+    let roles = machine.names().roles.clone();
     let origin =
         |statement: usize| origins.get(statement).copied().unwrap_or(Origin { start: first, leader: None });
     (execution.machine, execution.plan) = (Some(started), plan);
     execution.expectations =
         outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();
-    outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement))))
+    outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))
 }
 
 /// How many clients a plan's commands need. Client i sends its first request to node i.
@@ -118,7 +121,7 @@ fn expectation(seen: &Observation, origin: Origin<'_>) -> Expectation {
     Expectation { line, text: text.to_owned(), holds: seen.is_met, step: seen.step, message }
 }
 
-fn error(halt: &Halt, Origin { start: at, leader }: Origin<'_>) -> Box<ScriptError> {
+fn error(halt: &Halt, Origin { start: at, leader }: Origin<'_>, roles: &RoleNames) -> Box<ScriptError> {
     let lang = at.lang;
     let now = moment(halt.step, halt.time_us, lang);
     match &halt.cause {
@@ -143,11 +146,16 @@ fn error(halt: &Halt, Origin { start: at, leader }: Origin<'_>) -> Box<ScriptErr
                 "请修改条件，或用 `within 30s` 延长等待。"
             ),
         ),
-        HaltCause::NoClient(node) => at.with_example("c1 COMMAND").invalid(say!(
-            lang,
-            "No idle client would send its next request to {node}.",
-            "没有空闲客户端会把下一个请求发往 {node}。"
-        )),
+        HaltCause::NoClient(node) => {
+            at.with_example("c1 COMMAND").invalid(sentence(&roles.names(lang), &|names| {
+                let node = names.of(*node);
+                say!(
+                    lang,
+                    "No idle client would send its next request to {node}.",
+                    "没有空闲客户端会把下一个请求发往 {node}。"
+                )
+            }))
+        }
         HaltCause::NoEvent => at.error(
             say!(lang, "No such event has been pending by {now}.", "直到{now}，仍没有这样的待处理事件。"),
             say!(lang, "Check its kind, sender and receiver.", "请检查其类型、发送方和接收方。"),

@@ -4,14 +4,14 @@ use std::cell::Cell;
 
 use super::fault::NamedParties;
 use super::header::KEYWORDS;
-use super::report::Parsed;
+use super::report::{Parsed, ScriptError};
 use super::words::{Line, Words, echo};
 use crate::condition::{self, Condition, ConditionProblem, Names};
 use crate::lang::Lang;
 use crate::plan::{Action, CLIENT_KINDS, Machine, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
 use crate::protocol::{ClientId, NodeId};
 use crate::sim::{Address, EventId, limits};
-use crate::spelling::{same_name, whole_number};
+use crate::spelling::{same_name, unquote, whole_number};
 use crate::{say, word};
 
 /// How long a statement waits unless it says `within`, in µs.
@@ -96,7 +96,11 @@ impl<'t> Parser<'_, 't> {
     /// Reads one statement. After `when …:` and `at …:`, the rest of the line is left for the next call.
     fn statement(&self, words: &mut Words<'t>) -> Parsed<Statement> {
         let start = *words;
-        if let Some(party) = self.party(words)? {
+        let first = words.peek();
+        let is_reserved = KEYWORDS.iter().any(|(keyword, _)| keyword.eq_ignore_ascii_case(first))
+            || VERBS.iter().any(|(verb, _)| same_name(verb, first));
+        let party = if is_reserved { self.addressed_party(words)? } else { self.party(words)? };
+        if let Some(party) = party {
             return self.command(party, words);
         }
         if KEYWORDS.iter().any(|(keyword, _)| words.takes(keyword)) {
@@ -106,7 +110,22 @@ impl<'t> Parser<'_, 't> {
                 say!(start.lang, "Move it above the first action.", "请将它移到第一个操作之前。"),
             ));
         }
-        let index = words.choose(&VERBS.map(|(verb, _)| verb), word!(words.lang, "a statement", "语句"))?;
+        let verbs = VERBS.map(|(verb, _)| verb);
+        let index =
+            words.choose(&verbs, word!(words.lang, "a statement", "语句")).map_err(|error| {
+                match self
+                    .vocabulary
+                    .roles
+                    .hint(start.lang)
+                    .filter(|_| start.nearest(first, &verbs).is_none())
+                {
+                    Some(hint) => {
+                        let verbs = start.suggest(first, &verbs);
+                        start.error(error.message, say!(start.lang, "{verbs} {hint}", "{verbs}{hint}"))
+                    }
+                    None => error,
+                }
+            })?;
         let (verb, example) = VERBS.get(index).copied().unwrap_or_default();
         words.example = example;
         let statement = match verb {
@@ -178,15 +197,40 @@ impl<'t> Parser<'_, 't> {
                 P::UnknownVerb { known, .. } => at.nearest(at.peek(), known),
                 _ => None,
             };
-            match meant {
+            match meant.or_else(|| error.role_hint(self.vocabulary.roles, at.lang)) {
                 Some(meant) => at.error(message, meant),
                 None => at.invalid(message),
             }
         })
     }
 
-    /// Takes the next word if it is a node or a client.
+    /// Takes the next words if they name a node or a client.
     pub(super) fn party(&self, words: &mut Words<'t>) -> Parsed<Option<Party>> {
+        Ok(self.addressed_party(words)?.or_else(|| self.role(words)))
+    }
+
+    /// Takes the next words if they are a role name.
+    fn role(&self, words: &mut Words<'t>) -> Option<Party> {
+        let mut ahead = *words;
+        let (node, count) =
+            self.vocabulary.roles.longest(&mut std::iter::repeat_with(|| unquote(ahead.take())))?;
+        for _ in 0..count {
+            words.take();
+        }
+        Some(Party::Fixed(Address::Node(node)))
+    }
+
+    /// The error for a next word that is not a party. It lists the role names, if there are any.
+    pub(super) fn no_party(&self, at: Words<'t>, wanted: &str) -> Box<ScriptError> {
+        let error = at.expected(wanted);
+        match self.vocabulary.roles.hint(at.lang) {
+            Some(hint) => at.error(error.message, hint),
+            None => error,
+        }
+    }
+
+    /// Takes the next word if it is an address, one of the protocol's fixed names, or `leader`.
+    fn addressed_party(&self, words: &mut Words<'t>) -> Parsed<Option<Party>> {
         let (name, Names { nodes, clients, named, .. }) = (words.peek(), self.vocabulary);
         let checked = |index: u64, count: u16| {
             u16::try_from(index).ok().filter(|index| *index < count).ok_or_else(|| {
@@ -221,7 +265,7 @@ impl<'t> Parser<'_, 't> {
 
     pub(super) fn required_party(&self, words: &mut Words<'t>) -> Parsed<Party> {
         self.party(words)?
-            .ok_or_else(|| words.expected(word!(words.lang, "a node or a client", "节点或客户端")))
+            .ok_or_else(|| self.no_party(*words, word!(words.lang, "a node or a client", "节点或客户端")))
     }
 
     /// What follows the name of a party: an operation for a node, or else a client command.

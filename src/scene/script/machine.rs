@@ -8,13 +8,14 @@ use lamplight_scenario::condition::{Names, holds_at_head};
 use lamplight_scenario::json::FileError;
 use lamplight_scenario::plan::{self, Machine, Pending, Position, STEPS_MAX};
 use lamplight_scenario::problems::errors_text;
-use lamplight_scenario::problems::refusal::{bounds_text, problem_text};
+use lamplight_scenario::problems::refusal::{bounds_text, named_problem};
 use lamplight_scenario::script::Source;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::condition::{self, Condition, Vocabulary};
 use crate::lang::Lang;
+use crate::names::{RoleNames, role_names};
 use crate::open_run::OpenRun;
 use crate::portray::Portray;
 use crate::protocol::{ClientId, NodeId};
@@ -57,25 +58,33 @@ pub(crate) fn schedule<P: Portray>(
     timed: &[Scripted<Action>],
     lang: Lang,
 ) -> Result<(), String> {
+    let roles = role_names::<P>(scenario.setup.nodes, &scenario.setup.options);
     for Scripted { at_us, from_leader, act } in timed {
-        let line =
-            Scripted { at_us: *at_us, from_leader: *from_leader, act: parsed::<P>(act.clone(), lang)? };
+        let line = Scripted {
+            at_us: *at_us,
+            from_leader: *from_leader,
+            act: parsed::<P>(act.clone(), &roles, lang)?,
+        };
         Arc::make_mut(&mut scenario.setup).script.push(line);
         scenario.preset = None;
     }
     Ok(())
 }
 
-fn parsed<P: Portray>(action: Action, lang: Lang) -> Result<InterventionOf<P>, String> {
-    action.try_map(
-        |command| read(&command, lang, P::parse_command),
-        |operation| read(&operation, lang, P::parse_operation),
-    )
+fn parsed<P: Portray>(action: Action, roles: &RoleNames, lang: Lang) -> Result<InterventionOf<P>, String> {
+    let parse = |action: Action| {
+        action.try_map(
+            |command| read(&command, lang, P::parse_command),
+            |operation| read(&operation, lang, P::parse_operation),
+        )
+    };
+    roles.parse(action, &parse)
 }
 
 struct MachineOf<P: Portray> {
     scenario: Scenario<P>,
     vocabulary: Vocabulary,
+    roles: RoleNames,
     recording: Recording<P>,
     /// Follows the recording, to replay its last step for a condition about messages.
     trail: Cluster<P>,
@@ -107,17 +116,18 @@ impl<P: Portray> MachineOf<P> {
     fn new(scenario: Scenario<P>) -> Self {
         let recording = Recording::new(scenario.setup.clone(), scenario.seed);
         let vocabulary = Vocabulary::of::<P>(scenario.setup.nodes, scenario.setup.clients);
-        MachineOf { trail: recording.at(0), scenario, vocabulary, recording, timed: 0 }
+        let roles = role_names::<P>(scenario.setup.nodes, &scenario.setup.options);
+        MachineOf { trail: recording.at(0), scenario, vocabulary, roles, recording, timed: 0 }
     }
 
     fn typed(&self, action: Action, lang: Lang) -> Result<InterventionOf<P>, String> {
-        Ok(renumbered::<P>(parsed::<P>(action, lang)?, self.scenario.setup.nodes, self.timed))
+        Ok(renumbered::<P>(parsed::<P>(action, &self.roles, lang)?, self.scenario.setup.nodes, self.timed))
     }
 
     /// An intervention has the time of the step before it, so an action at a later time has to be part of the setup.
     /// That shifts all event IDs by one and changes nothing else, and the run is recorded again.
     fn act_later(&mut self, act: InterventionOf<P>, at_us: u64, lang: Lang) -> Result<(), String> {
-        let refused = |problem| problem_text(&problem, lang);
+        let refused = |problem| named_problem(&problem, &self.roles.names(lang));
         let mut trial = self.recording.head().clone();
         trial.intervene(&act, Doer::Script, &mut Scratch::default(), &mut ()).map_err(refused)?;
         let mut setup = (*self.scenario.setup).clone();
@@ -145,7 +155,7 @@ impl<P: Portray> MachineOf<P> {
 
 impl<P: Portray> Machine for MachineOf<P> {
     fn names(&self) -> Names<'_> {
-        self.vocabulary.names()
+        self.vocabulary.names(&self.roles)
     }
 
     fn timers(&self) -> &'static [&'static str] {
@@ -189,7 +199,7 @@ impl<P: Portray> Machine for MachineOf<P> {
         if at_us > self.recording.head().now_us() {
             return self.act_later(act, at_us, lang);
         }
-        self.recording.intervene(act).map_err(|problem| problem_text(&problem, lang))
+        self.recording.intervene(act).map_err(|problem| named_problem(&problem, &self.roles.names(lang)))
     }
 
     fn pending(&self, first: u32) -> Vec<Pending> {

@@ -18,6 +18,7 @@ use crate::meter::Meter;
 use crate::protocol::{RuleName, RuleSet};
 use crate::scene::condition::Vocabulary;
 use crate::scene::load::link_of;
+use crate::scene::names::{RoleNames, role_names};
 use crate::scene::property::PropertyKind;
 use crate::scene::scenario::Scenario;
 use crate::scene::scenario::json::value_of;
@@ -48,6 +49,10 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
 
     fn vocabulary(&self, nodes: u16, clients: u16) -> Vocabulary {
         Vocabulary::of::<P>(nodes, clients)
+    }
+
+    fn role_names(&self, setup: &Setup) -> RoleNames {
+        typed_setup::<P>(setup).map(|setup| role_names::<P>(setup.nodes, &setup.options)).unwrap_or_default()
     }
 
     fn history_name(&self, setup: &Setup, lang: Lang) -> Option<&'static str> {

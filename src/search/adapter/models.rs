@@ -8,7 +8,8 @@ use crate::check::explore::{Counterexample, Happening, Model};
 use crate::meter::Meter;
 use crate::protocol::{NodeId, RuleSet};
 use crate::scene::Portray;
-use crate::scene::telling::violation_text;
+use crate::scene::names::{Roles, role_names};
+use crate::scene::telling::named_violation;
 use crate::sim::{ClusterSetup, Intervention};
 use crate::subject::{Bounds, Explored, Move, Text};
 
@@ -23,6 +24,7 @@ pub(super) fn bounds<P: Portray>(model: &Model<P>) -> Bounds {
         |test: fn(NodeId) -> bool| (0..plan.nodes).map(NodeId).filter(|node| test(*node)).collect();
     Bounds {
         nodes: plan.nodes,
+        roles: role_names::<P>(plan.nodes, &plan.options),
         requests: plan
             .requests
             .iter()
@@ -67,11 +69,11 @@ pub(super) async fn explore<P: Checkable + Portray>(
     for (_, client, _, command) in &plan.requests {
         commands.push(erase_act::<P>(&Intervention::Command { client: *client, command: command.clone() }));
     }
-    let counterexample = report.counterexample.as_ref().map(erase);
+    let counterexample = report.counterexample.as_ref().map(|found| erase(found, &setup));
     Some(Explored { setup: erase_setup(&setup), commands, is_complete: report.complete, counterexample })
 }
 
-fn erase<P: Portray>(found: &Counterexample<P>) -> (Vec<(NodeId, Move)>, Text) {
+fn erase<P: Portray>(found: &Counterexample<P>, setup: &ClusterSetup<P>) -> (Vec<(NodeId, Move)>, Text) {
     let mut moves = Vec::new();
     for (at, (node, happening)) in found.steps.iter().enumerate() {
         let action = match happening {
@@ -85,5 +87,5 @@ fn erase<P: Portray>(found: &Counterexample<P>) -> (Vec<(NodeId, Move)>, Text) {
         };
         moves.push((*node, action));
     }
-    (moves, Text::of(&|lang| violation_text::<P>(&found.violation, lang)))
+    (moves, Text::of(&|lang| named_violation::<P>(&found.violation, &Roles::in_cluster(setup, lang))))
 }

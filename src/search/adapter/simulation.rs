@@ -12,6 +12,7 @@ use crate::check::{Checkable, Judgement};
 use crate::lang::Lang;
 use crate::protocol::{ClientId, Disposition, EffectBody, Input, NodeId, Standing};
 use crate::scene::condition::Watch;
+use crate::scene::names::{Names, RoleNames, Roles, role_names};
 use crate::scene::{Portray, telling};
 use crate::sim::cluster::{body_code, kind_code};
 use crate::sim::network::Network;
@@ -123,7 +124,9 @@ impl<P: Checkable + Portray> Observer<'_, P> {
         }
         if let Some(violation) = step.violation {
             let name = Text::of(&|lang| P::violation_text(violation, lang).0);
-            let sentence = Text::of(&|lang| telling::violation_text::<P>(violation, lang));
+            let sentence = Text::of(&|lang| {
+                telling::named_violation::<P>(violation, &Roles::in_cluster(cluster.setup(), lang))
+            });
             return Some(Finding {
                 kind: Kind::Invariant,
                 invariant: Some((name, sentence)),
@@ -349,23 +352,23 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     }
 
     fn act_text(&self, act: &Act, lang: Lang) -> String {
-        let text = |act| telling::act_text::<P>(&act, &self.cluster.setup().options, lang);
+        let text = |act| telling::named_act::<P>(&act, &Roles::in_cluster(self.cluster.setup(), lang));
         typed_act::<P>(act).map(text).unwrap_or_default()
     }
 
-    fn event_text(&self, event: EventId, lang: Lang) -> Option<String> {
+    fn event_text(&self, event: EventId, names: &dyn Names) -> Option<String> {
         Some(match &self.cluster.queue().get(event)?.event {
             Event::Message(sent) => match &sent.body {
-                Body::Peer(message) => P::message_text(message, lang),
+                Body::Peer(message) => P::named_message(message, names),
                 Body::Request { command, .. } => P::command_text(command),
-                Body::Answer { answer, .. } => P::answer_text(answer, lang),
+                Body::Answer { answer, .. } => P::named_answer(answer, names),
             },
-            Event::Timer { timer, .. } => P::timer_name(*timer, lang),
+            Event::Timer { timer, .. } => P::named_timer(*timer, names),
             _ => return None,
         })
     }
 
-    fn name(&self, party: Address, lang: Lang) -> String {
-        telling::address_name::<P>(party, &self.cluster.setup().options, lang)
+    fn role_names(&self) -> RoleNames {
+        role_names::<P>(self.cluster.setup().nodes, &self.cluster.setup().options)
     }
 }

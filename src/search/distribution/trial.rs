@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use super::request::Request;
-use crate::scene::condition::{Vocabulary, Watch, parse};
+use crate::scene::condition::{Vocabulary, Watch, parse_with_roles};
+use crate::scene::names::role_names;
 use crate::scene::{Condition, Portray};
 use crate::sim::{Cluster, ClusterSetup, Problem, Scratch, Step, Watcher};
 
@@ -54,7 +55,11 @@ impl<P: Portray> Watcher<P> for Watches<'_, P> {
 impl<P: Portray> Measure<P> {
     pub(super) fn new(setup: ClusterSetup<P>, request: &Request) -> Result<Self, String> {
         let vocabulary = Vocabulary::of::<P>(setup.nodes, setup.clients);
-        let condition = |text: &str| parse(text, &vocabulary).map_err(|error| error.text(request.lang()));
+        let roles = role_names::<P>(setup.nodes, &setup.options);
+        let condition = |text: &str| {
+            parse_with_roles(text, &vocabulary, &roles)
+                .map_err(|error| error.text_with_roles(&roles, request.lang()))
+        };
         let (from, until) = (request.from.as_deref().map(condition).transpose()?, condition(&request.until)?);
         Ok(Measure { setup: Arc::new(setup), from, until, limit_us: request.limit_us })
     }

@@ -11,6 +11,7 @@ use crate::check::{Checkable, Judgement};
 use crate::lang::Lang;
 use crate::protocol::ClientId;
 use crate::scene::Portray;
+use crate::scene::names::{Roles, phrase, sentence};
 use crate::scene::property::Property;
 use crate::scene::scenario::json::value_of;
 use crate::sim::{Cluster, ClusterSetup, Recording, Step, Watcher};
@@ -79,7 +80,12 @@ impl<P: Checkable + Portray> Watcher<P> for Log<P> {
             self.disk_violation.get_or_insert((number, why));
         }
         if let Some(violation) = step.violation {
-            let [english, chinese] = Lang::ALL.map(|lang| P::violation_text(violation, lang));
+            let [english, chinese] = Lang::ALL.map(|lang| {
+                let facts = sentence(&Roles::in_cluster(cluster.setup(), lang), &|names| {
+                    P::named_violation(violation, names).1
+                });
+                (P::violation_text(violation, lang).0, facts)
+            });
             if !self.violations.iter().any(|(_, [(name, _), _])| *name == english.0) {
                 self.violations.push((number, [english, chinese]));
             }
@@ -137,11 +143,13 @@ impl<P: Checkable + Portray> Observer<P> {
         let (cluster, log, steps) = (&self.cluster, &self.log, self.steps());
         let setup: &ClusterSetup<P> = cluster.setup();
         let history = self.history(steps);
+        let names = Roles::in_cluster(setup, lang);
+        let answer_text = |answer: &P::Answer| phrase(&names, &|names| P::named_answer(answer, names));
         let interval = |operation: &OperationOf<P>| Interval {
             client: operation.client,
             text: P::command_text(&operation.command),
             start: operation.asked,
-            response: operation.answered.as_ref().map(|(step, answer)| (*step, P::answer_text(answer, lang))),
+            response: operation.answered.as_ref().map(|(step, answer)| (*step, answer_text(answer))),
         };
         let operations: Vec<Interval> = history.iter().map(interval).collect();
         let violations = log.violations.iter().map(|(step, texts)| {

@@ -218,7 +218,7 @@ impl<'a> Shrinker<'a> {
                 _ => {}
             }
         }
-        self.space.admits(&plan.setup).then_some(candidate)
+        self.space.admits(self.subject, &plan.setup).then_some(candidate)
     }
 
     /// Runs a candidate, and returns it if it has the target's finding.

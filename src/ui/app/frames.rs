@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::Msg;
 use super::page::{Layout, Page};
 use crate::scene::Command;
+use crate::scene::names::name_lanes;
 use crate::scene::player::{Change, Notice};
 use crate::support::pacing::{Columns, PanelsDue, Part};
 use crate::ui::ask::{Ask, Panel};
@@ -256,8 +257,9 @@ impl Page {
         let Some(run) = &self.run else { return };
         for _ in 0..DIAGRAM_QUERIES_MAX {
             let Some(query) = self.diagram.with(|diagram| diagram.wanted()).flatten() else { return };
-            let Some(flow) = run.flow(query).await else { return };
-            self.diagram.with(|diagram| diagram.take(&query, flow, &self.shot.stage));
+            let Some(mut flow) = run.flow(query).await else { return };
+            name_lanes(&mut flow.data, &self.shot.stage, &self.shot.roles, self.ui.lang);
+            self.diagram.with(|diagram| diagram.take(&query, flow));
             if self.diagram.with(|diagram| diagram.is_stale()) != Some(true) {
                 return;
             }

@@ -64,8 +64,9 @@ impl Page {
         let facts = self.facts();
         let protocol = AttrValue::from(facts.protocol.clone());
         let parties = self.shot.stage.parties.iter();
-        let names =
-            is_watching.then(|| parties.map(|party| (party.address, party.name.clone())).collect::<Names>());
+        let names = is_watching.then(|| {
+            parties.map(|party| (party.address, self.shot.name(party.address, ui.lang))).collect::<Names>()
+        });
         let transport = html! {
             <Transport ui={ui.clone()} figures={self.shot.figures} tape={self.shot.tape.clone()}
                 branches={self.shot.branches.clone()} deeds={self.shot.deeds.len()} motion={self.motion.clone()}
@@ -172,9 +173,10 @@ impl Page {
         };
         let party =
             chosen.and_then(|node| stage.parties.iter().find(|party| party.address == Address::Node(node)));
+        let name = chosen.map(|node| self.shot.name(Address::Node(node), self.ui.lang)).unwrap_or_default();
         let client = (self.facts().clients > 0).then_some(0);
         html! {
-            <Hands ui={self.ui.clone()} {chosen} is_up={party.is_none_or(|party| party.up)}
+            <Hands ui={self.ui.clone()} {chosen} {name} is_up={party.is_none_or(|party| party.up)}
                 is_whole={stage.cuts.is_empty()} {client} manual={self.shot.figures.manual} />
         }
     }
@@ -306,7 +308,7 @@ impl Page {
         let (ui, lang) = (self.ui.clone(), self.ui.lang);
         if let Some((subject, x, y)) = self.menu
             && let Some((title, items)) =
-                actions::menu(subject, &self.shot.stage, &self.shot.known, self.mode, lang)
+                actions::menu(subject, &self.shot.named_stage(lang), &self.shot.known, self.mode, lang)
         {
             return html! { <Menu {ui} {title} {items} {x} {y} /> };
         }
@@ -322,18 +324,23 @@ impl Page {
             Some(Dialog::Settings) => html! { <SettingsDialog {ui} prefs={self.prefs} /> },
             Some(Dialog::Command(client)) => {
                 let receiver = Receiver::Client(ClientId(client));
-                html! { <CommandDialog {ui} {receiver} clients={run.facts().clients} prompts={known.prompts.clone()} {refusal} /> }
+                let name = self.shot.name(Address::Client(ClientId(client)), lang);
+                html! { <CommandDialog {ui} {receiver} {name} clients={run.facts().clients} prompts={known.prompts.clone()} {refusal} /> }
             }
             Some(Dialog::Operation(node)) => {
                 let receiver = Receiver::Node(NodeId(node));
-                html! { <CommandDialog {ui} {receiver} clients={0} prompts={known.prompts.clone()} {refusal} /> }
+                let name = self.shot.name(Address::Node(NodeId(node)), lang);
+                html! { <CommandDialog {ui} {receiver} {name} clients={0} prompts={known.prompts.clone()} {refusal} /> }
             }
-            Some(Dialog::Clock(node)) => html! { <ClockDialog {ui} node={NodeId(node)} {refusal} /> },
+            Some(Dialog::Clock(node)) => {
+                let name = self.shot.name(Address::Node(NodeId(node)), lang);
+                html! { <ClockDialog {ui} node={NodeId(node)} {name} {refusal} /> }
+            }
             Some(Dialog::Links(node)) => {
-                html! { <LinksDialog {ui} node={NodeId(node)} stage={self.shot.stage.clone()} /> }
+                html! { <LinksDialog {ui} node={NodeId(node)} stage={self.shot.named_stage(lang)} /> }
             }
             Some(Dialog::Partition) => {
-                html! { <PartitionDialog {ui} stage={self.shot.stage.clone()} {refusal} /> }
+                html! { <PartitionDialog {ui} stage={self.shot.named_stage(lang)} {refusal} /> }
             }
             Some(Dialog::Conditions) => {
                 html! { <ConditionsDialog {ui} conditions={known.conditions} {refusal} /> }

@@ -10,7 +10,7 @@ use crate::scene::draw::diagram::{
     self as layout, Axes, Filter, Flow, FlowQuery, HEADER_HEIGHT as HEAD, Window,
 };
 use crate::scene::draw::{Item, Paint};
-use crate::scene::model::{Arrow, Cause, Cone, Message, SpaceTime, Stage};
+use crate::scene::model::{Arrow, Cause, Cone, Message, SpaceTime};
 use crate::scene::{Lang, Selection};
 use crate::sim::Address;
 use crate::ui::canvas::{Canvas, Sketch};
@@ -182,8 +182,7 @@ impl Diagram {
     }
 
     /// Takes the answer to a query.
-    pub(crate) fn take(&mut self, query: &FlowQuery, mut flow: Flow, stage: &Stage) {
-        layout::name_lanes(&mut flow.data, stage);
+    pub(crate) fn take(&mut self, query: &FlowQuery, flow: Flow) {
         self.window.take(flow, self.height);
         self.fetched_with = query.filter;
         if self.seeks_request && query.filter == self.filter {

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::{DialogFrame, NumberField, figures, on_submit};
 use crate::protocol::NodeId;
 use crate::scene::Command;
+use crate::scene::names::around;
 use crate::sim::Intervention;
 use crate::ui::ask::Ui;
 use crate::{say, word};
@@ -16,6 +17,8 @@ pub(crate) struct ClockProps {
     pub ui: Ui,
     /// Whose clock.
     pub node: NodeId,
+    /// The name of that node.
+    pub name: String,
     /// Why the last attempt was refused.
     pub refusal: Option<String>,
 }
@@ -42,7 +45,7 @@ pub(crate) fn ClockDialog(props: &ClockProps) -> Html {
         Callback::from(move |text| state.set(text))
     };
     html! {
-        <DialogFrame ui={ui.clone()} title={say!(lang, "{}'s clock", "{} 的时钟", node)}>
+        <DialogFrame ui={ui.clone()} title={around(&props.name, lang, &|name| say!(lang, "{name}'s clock", "{name} 的时钟"))}>
             <form {onsubmit}>
                 <NumberField id="clock-skew" label={word!(lang, "Skew (ahead by)", "偏差（超前）")} unit={word!(lang, "ms", "毫秒")}
                     value={(*skew).clone()} wrong={skew_us.is_none().then(not_a_number)} oninput={set(&skew)} />

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::{DialogFrame, on_submit, value};
 use crate::protocol::{ClientId, NodeId};
+use crate::scene::names::around;
 use crate::scene::{Action, Command, Prompt};
 use crate::sim::Intervention;
 use crate::ui::ask::{Ask, Dialog, Ui};
@@ -34,6 +35,8 @@ pub(crate) struct CommandProps {
     pub ui: Ui,
     /// Whom it is for.
     pub receiver: Receiver,
+    /// The name of the receiver.
+    pub name: String,
     /// How many clients there are to choose from.
     pub clients: u16,
     /// Examples.
@@ -47,10 +50,10 @@ pub(crate) struct CommandProps {
 pub(crate) fn CommandDialog(props: &CommandProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
     let text = use_state(|| props.prompts.first().map(|prompt| prompt.example.clone()).unwrap_or_default());
-    let title = match props.receiver {
-        Receiver::Client(client) => say!(lang, "Send a command from {}", "由 {} 发送命令", client),
-        Receiver::Node(node) => say!(lang, "Send an operator command to {}", "向 {} 发送运维命令", node),
-    };
+    let title = around(&props.name, lang, &|name| match props.receiver {
+        Receiver::Client(_) => say!(lang, "Send a command from {name}", "由 {name} 发送命令"),
+        Receiver::Node(_) => say!(lang, "Send an operator command to {name}", "向 {name} 发送运维命令"),
+    });
     let onsubmit = {
         let (ui, text, receiver) = (ui.clone(), text.clone(), props.receiver);
         on_submit(move || ui.play(Command::Act(receiver.action(text.trim().to_owned()))))

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::DialogFrame;
 use crate::protocol::NodeId;
 use crate::scene::model::{Cut, Party, Stage};
+use crate::scene::names::around_both;
 use crate::scene::{Command, Lang};
 use crate::sim::{Address, Intervention};
 use crate::ui::ask::{Ask, Subject, Ui};
@@ -92,7 +93,7 @@ pub(crate) fn LinksDialog(props: &LinksProps) -> Html {
                 State::Cut => ui.play(cut(me, other, true)),
             }
         });
-        let meaning = state.meaning(&name, &party.name, lang);
+        let meaning = around_both([&name, &party.name], lang, &|me, other| state.meaning(me, other, lang));
         html! {
             <button type="button" class="boxed" aria-pressed={(current == state).to_string()} aria-label={meaning.clone()}
                 title={meaning} {onclick}>{ state.sign() }</button>
@@ -101,7 +102,9 @@ pub(crate) fn LinksDialog(props: &LinksProps) -> Html {
     // The menu that the line on the stage has as well: slow, lossy, as the rest.
     let more = |party: &Party| {
         let (ui, link) = (ui.clone(), Cut { from: me, to: party.address, both_ways: false });
-        let label = say!(lang, "More actions for {} and {}", "{} 与 {} 的更多操作", name, party.name);
+        let label = around_both([&name, &party.name], lang, &|me, other| {
+            say!(lang, "More actions for {me} and {other}", "{me} 与 {other} 的更多操作")
+        });
         let onclick = Callback::from(move |event: MouseEvent| {
             let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
             let place = target.map(|target| target.get_bounding_client_rect());

@@ -16,6 +16,8 @@ struct Template {
     /// Its scenario file.
     file: String,
     topology: Topology,
+    /// The nodes of the blast radius; empty for all.
+    listed: Vec<NodeId>,
 }
 
 impl Experiment {
@@ -55,7 +57,8 @@ impl Experiment {
         let mut parties: Vec<Address> = (0..nodes).map(|node| Address::Node(NodeId(node))).collect();
         parties.extend((0..facts.clients).map(|client| Address::Client(ClientId(client))));
         let topology = Topology { parties, network: engine.conditions().await.network };
-        let template = Template { file: engine.file().await, topology };
+        let listed = self.listed_nodes(probe).await?;
+        let template = Template { file: engine.file().await, topology, listed };
 
         let filter = self.definition.radius.filter.as_ref().map(|filter| about(NodeId(0), filter));
         let conditions = [
@@ -75,7 +78,7 @@ impl Experiment {
 
         // Only the protocol can parse a command. Send it to n1, which starts in step 1.
         probe.open_planned("scenario", &template.file, Default::default(), 0, 1).await?;
-        let listed = &self.definition.radius.nodes;
+        let listed = &template.listed;
         let may_hit_all = listed.is_empty() || (0..nodes).all(|node| listed.contains(&NodeId(node)));
         for (index, fault) in self.definition.faults.iter().enumerate() {
             if matches!(fault.effect, Effect::Partition) && may_hit_all && fault.count >= usize::from(nodes) {
@@ -95,6 +98,24 @@ impl Experiment {
             }
         }
         Ok(template)
+    }
+
+    /// The nodes that the blast radius lists, by address or by role.
+    async fn listed_nodes(&self, probe: &Probe<'_>) -> Result<Vec<NodeId>, Halt> {
+        let (lang, roles) = (probe.lang, probe.engine.role_names().await);
+        let mut listed = self.definition.radius.nodes.clone();
+        for name in &self.definition.radius.roles {
+            listed.push(roles.find(name).ok_or_else(|| {
+                let hint = roles.hint(lang).unwrap_or_default();
+                let text = say!(
+                    lang,
+                    "List nodes by name, such as n1, n2. No node is named “{name:.40}”. {hint}",
+                    "请按名称列出节点，如 n1, n2。没有名为“{name:.40}”的节点。{hint}"
+                );
+                probe.error("blast_radius.nodes", text.trim_end())
+            })?);
+        }
+        Ok(listed)
     }
 
     async fn run_seed(&self, probe: &Probe<'_>, template: &Template, seed: u64) -> Result<Run, Halt> {
@@ -119,7 +140,8 @@ impl Experiment {
             Stop::Limit => Outcome::Limit,
             _ if !probe.holds("", &self.definition.steady_state).await? => Outcome::NoSteadyState,
             _ => {
-                let (targets, most) = (self.targets(probe).await?, self.definition.radius.max_at_once);
+                let (targets, most) =
+                    (self.targets(probe, &template.listed).await?, self.definition.radius.max_at_once);
                 (strikes, run.faults_skipped) =
                     schedule::draw(&self.definition.faults, &targets, most, self.definition.warmup_us, seed);
                 Outcome::NoFault
@@ -163,14 +185,12 @@ impl Experiment {
     }
 
     /// The running nodes that the blast radius allows at the cursor.
-    async fn targets(&self, probe: &Probe<'_>) -> Result<Vec<NodeId>, Halt> {
+    async fn targets(&self, probe: &Probe<'_>, listed: &[NodeId]) -> Result<Vec<NodeId>, Halt> {
         let mut targets = Vec::new();
         let Some(frame) = probe.engine.frame(probe.lang).await else { return Ok(targets) };
         for party in &frame.stage.parties {
             let Some(node) = party.address.node() else { continue };
-            if party.up
-                && (self.definition.radius.nodes.is_empty() || self.definition.radius.nodes.contains(&node))
-            {
+            if party.up && (listed.is_empty() || listed.contains(&node)) {
                 match &self.definition.radius.filter {
                     Some(filter) if !probe.holds("blast_radius.where", &about(node, filter)).await? => {}
                     _ => targets.push(node),

@@ -1,0 +1,159 @@
+//! What nodes are called in text: by role (`broker 2`) if they have one, and otherwise by address (`n2`).
+//!
+//! Text is written as if every name were an address. [`sentence`] and [`phrase`] then fit the role names into it.
+
+use crate::lang::{Lang, Language};
+use crate::protocol::NodeId;
+use crate::sim::Address;
+
+/// The reader's language and the names of the nodes. A [`Lang`] by itself names every node by its address.
+pub trait Names {
+    /// The reader's language.
+    fn lang(&self) -> Lang;
+
+    /// The name of a node, only to be written into text: it may carry invisible delimiters. Compare [`Names::role`] instead.
+    fn of(&self, node: NodeId) -> String {
+        self.role(node).unwrap_or_else(|| node.to_string())
+    }
+
+    /// The role name of a node, if it has one.
+    fn role(&self, _node: NodeId) -> Option<String> {
+        None
+    }
+
+    /// The name of a node or a client.
+    fn party(&self, address: Address) -> String {
+        address.node().map_or_else(|| address.to_string(), |node| self.of(node))
+    }
+}
+
+impl Names for Lang {
+    fn lang(&self) -> Lang {
+        *self
+    }
+}
+
+/// Unicode noncharacters, which are reserved for internal use. They tell a role name from a key or a value that spells one.
+const START: char = '\u{fdd0}';
+const END: char = '\u{fdd1}';
+
+/// Puts each role name between [`START`] and [`END`].
+struct Delimited<'a>(&'a dyn Names);
+
+impl Names for Delimited<'_> {
+    fn lang(&self) -> Lang {
+        self.0.lang()
+    }
+
+    fn of(&self, node: NodeId) -> String {
+        self.0.role(node).map_or_else(|| self.0.of(node), |role| format!("{START}{role}{END}"))
+    }
+
+    fn role(&self, node: NodeId) -> Option<String> {
+        self.0.role(node)
+    }
+}
+
+/// Writes sentences. In English, a role name that starts one is capitalized. In Chinese, names are spaced as in [`phrase`].
+pub fn sentence(names: &dyn Names, write: &dyn Fn(&dyn Names) -> String) -> String {
+    fitted(write(&Delimited(names)), names.lang(), true)
+}
+
+/// Writes text that is not a sentence. In Chinese, a role name is spaced from a Han character only where its own end is a
+/// Latin letter or a digit.
+pub fn phrase(names: &dyn Names, write: &dyn Fn(&dyn Names) -> String) -> String {
+    fitted(write(&Delimited(names)), names.lang(), false)
+}
+
+/// Writes a [`phrase`] around a name that is already known.
+pub fn around(name: &str, lang: Lang, write: &dyn Fn(&str) -> String) -> String {
+    fitted(write(&format!("{START}{name}{END}")), lang, false)
+}
+
+/// The same for two names.
+pub fn around_both(names: [&str; 2], lang: Lang, write: &dyn Fn(&str, &str) -> String) -> String {
+    let [first, second] = names.map(|name| format!("{START}{name}{END}"));
+    fitted(write(&first, &second), lang, false)
+}
+
+fn fitted(text: String, lang: Lang, is_sentence: bool) -> String {
+    if !text.contains([START, END]) {
+        return text;
+    }
+    let mut fitted = String::with_capacity(text.len());
+    let mut delimiters = text.matches([START, END]);
+    let mut name_starts = Vec::new();
+    for part in text.split([START, END]) {
+        let precedes_name = delimiters.next().is_some_and(|delimiter| delimiter.starts_with(START));
+        match lang.language {
+            Language::Zh => push_spaced(&mut fitted, part),
+            Language::En => fitted.push_str(part),
+        }
+        name_starts.extend(precedes_name.then_some(fitted.len()));
+    }
+    if is_sentence && lang.language == Language::En {
+        name_starts.into_iter().for_each(|at| capitalize(&mut fitted, at));
+    }
+    fitted
+}
+
+/// Capitalizes the name at this byte offset, or its article, if that starts a sentence.
+fn capitalize(text: &mut str, name_at: usize) {
+    let before = text.get(..name_at).unwrap_or_default();
+    let before = before.strip_suffix("the ").unwrap_or(before);
+    let (at, starts_sentence) = (before.len(), before.is_empty() || before.ends_with(". "));
+    if let Some(first) = text.get_mut(at..=at).filter(|_| starts_sentence) {
+        first.make_ascii_uppercase();
+    }
+}
+
+/// Joins Chinese text: with no space between two Han characters, and with one between a Han character and Latin text.
+fn push_spaced(text: &mut String, part: &str) {
+    let is_han = |letter: char| matches!(letter, '\u{4e00}'..='\u{9fff}');
+    let (left, right) = (text.trim_end_matches(' '), part.trim_start_matches(' '));
+    let gap = match left.chars().next_back().zip(right.chars().next()) {
+        Some((last, first)) if is_han(last) && is_han(first) => "",
+        Some((last, first)) if is_han(last) && first.is_ascii_alphanumeric() => " ",
+        Some((last, first)) if last.is_ascii_alphanumeric() && is_han(first) => " ",
+        _ => return text.push_str(part),
+    };
+    text.truncate(left.len());
+    text.extend([gap, right]);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::role_names::tests::example;
+    use crate::say;
+
+    fn told(lang: Lang, from: u16, to: u16) -> String {
+        sentence(&example().names(lang), &|names| {
+            let (from, to) = (names.of(NodeId(from)), names.of(NodeId(to)));
+            say!(lang, "{from} writes to {to}. {to} waits.", "{from} 向 {to} 写入。{to} 等待。")
+        })
+    }
+
+    #[test]
+    fn only_a_role_name_is_capitalized_and_only_at_the_start_of_a_sentence() {
+        assert_eq!(told(Lang::En, 1, 3), "Broker 2 writes to database. Database waits.");
+        assert_eq!(told(Lang::En, 9, 1), "n10 writes to broker 2. Broker 2 waits.");
+        let roles = example();
+        let names = roles.names(Lang::En);
+        let key = sentence(&names, &|names| format!("database is a key of {}.", names.of(NodeId(3))));
+        assert_eq!(key, "database is a key of database.");
+        assert_eq!(
+            sentence(&names, &|names| format!("the {} waits.", names.of(NodeId(3)))),
+            "The database waits."
+        );
+        assert_eq!(phrase(&names, &|names| names.of(NodeId(3))), "database");
+    }
+
+    #[test]
+    fn chinese_has_spaces_only_beside_latin_text() {
+        assert_eq!(told(Lang::Zh, 1, 3), "broker 2 向数据库写入。数据库等待。");
+        assert_eq!(told(Lang::Zh, 3, 1), "数据库向 broker 2 写入。broker 2 等待。");
+        let tight = phrase(&example().names(Lang::Zh), &|names| format!("向{}写入", names.of(NodeId(1))));
+        assert_eq!(tight, "向 broker 2 写入");
+    }
+}

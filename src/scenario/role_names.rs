@@ -1,0 +1,189 @@
+//! The role names of one cluster, as data: to show them without the protocol, and to read them where people type a node.
+
+use serde::{Deserialize, Serialize};
+
+use crate::lang::{Lang, Language};
+use crate::names::Names;
+use crate::plan::Action;
+use crate::protocol::NodeId;
+use crate::spelling::same_name;
+use crate::{say, word};
+
+/// The most words of a role name.
+const WORDS_MAX: usize = 4;
+
+/// The role names of a cluster, in both languages. A cluster of equal peers has none.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct RoleNames(Vec<Role>);
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+struct Role {
+    node: NodeId,
+    english: String,
+    chinese: String,
+}
+
+struct InLanguage<'a> {
+    roles: &'a RoleNames,
+    lang: Lang,
+}
+
+impl Names for InLanguage<'_> {
+    fn lang(&self) -> Lang {
+        self.lang
+    }
+
+    fn role(&self, node: NodeId) -> Option<String> {
+        self.roles.get(node, self.lang).map(str::to_owned)
+    }
+}
+
+impl RoleNames {
+    /// Asks for the name of each of `nodes` nodes.
+    pub fn new(nodes: u16, name: &dyn Fn(NodeId, Lang) -> Option<String>) -> RoleNames {
+        let role = |node| Some(Role { node, english: name(node, Lang::En)?, chinese: name(node, Lang::Zh)? });
+        RoleNames((0..nodes).map(NodeId).filter_map(role).collect())
+    }
+
+    /// Whether no node has a role name.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The role name of a node.
+    pub fn get(&self, node: NodeId, lang: Lang) -> Option<&str> {
+        let role = self.0.iter().find(|role| role.node == node)?;
+        Some(match lang.language {
+            Language::En => &role.english,
+            Language::Zh => &role.chinese,
+        })
+    }
+
+    /// The names for text in one language.
+    pub fn names(&self, lang: Lang) -> impl Names + '_ {
+        InLanguage { roles: self, lang }
+    }
+
+    /// The node with this name in either language, ignoring case and word separators: `broker 2`, `Broker2`, `broker-2`.
+    pub fn find(&self, name: &str) -> Option<NodeId> {
+        let is_meant = |role: &&Role| same_name(&role.english, name) || same_name(&role.chinese, name);
+        self.0.iter().find(is_meant).map(|role| role.node)
+    }
+
+    /// The longest name that these words start with: its node, and how many words it has.
+    pub fn longest(&self, words: &mut dyn Iterator<Item = &str>) -> Option<(NodeId, usize)> {
+        let words = words.take(WORDS_MAX).take_while(|word| word.contains(char::is_alphanumeric));
+        let (mut name, mut found) = (String::new(), None);
+        for (count, word) in (1..).zip(words) {
+            name.push_str(word);
+            found = self.find(&name).map(|node| (node, count)).or(found);
+        }
+        found
+    }
+
+    /// Parses an action's command or operation. Protocols read only addresses, so a text that is refused as typed is tried
+    /// again with addresses for its role names.
+    pub fn parse<T, E>(&self, action: Action, parse: &dyn Fn(Action) -> Result<T, E>) -> Result<T, E> {
+        match (self.with_addresses(&action), parse(action)) {
+            (Some(addressed), Err(why)) => parse(addressed).or(Err(why)),
+            (_, parsed) => parsed,
+        }
+    }
+
+    /// A client's command has keys and values, so there a name counts only after `@`.
+    fn with_addresses(&self, action: &Action) -> Option<Action> {
+        Some(match action {
+            Action::Command { client, command } => {
+                Action::Command { client: *client, command: self.addressed(command, &['@'])? }
+            }
+            Action::Operation { node, operation } => {
+                Action::Operation { node: *node, operation: self.addressed(operation, &['@', ' ', ','])? }
+            }
+            _ => return None,
+        })
+    }
+
+    fn addressed(&self, text: &str, before_name: &[char]) -> Option<String> {
+        let (mut addressed, mut rest) = (String::new(), text);
+        while let Some((head, tail)) = rest.find(before_name).and_then(|at| rest.split_at_checked(at + 1)) {
+            addressed.push_str(head);
+            rest = tail;
+            if let Some((node, after)) = self.at_start(tail) {
+                addressed.push_str(&node.to_string());
+                rest = after;
+            }
+        }
+        Some(addressed + rest).filter(|addressed| addressed != text)
+    }
+
+    /// The longest name that a text starts with: its node, and the text after it.
+    fn at_start<'t>(&self, text: &'t str) -> Option<(NodeId, &'t str)> {
+        let is_gap = |letter: char| matches!(letter, ' ' | ',' | ';');
+        let ends = text.match_indices(is_gap).map(|(at, _)| at).chain([text.len()]);
+        let splits = ends.take(WORDS_MAX).filter_map(|end| text.split_at_checked(end));
+        let names = splits.filter(|(name, _)| name.trim() == *name);
+        names.filter_map(|(name, after)| Some((self.find(name)?, after))).last()
+    }
+
+    /// A sentence that lists the names, for an error about an unknown node.
+    pub fn hint(&self, lang: Lang) -> Option<String> {
+        let stem = |role: &Role| role.english.rsplit_once(' ').map(|(stem, _)| stem.to_owned());
+        let series = self.0.chunk_by(|one, next| stem(one).is_some() && stem(one) == stem(next));
+        let mut parts = Vec::new();
+        for roles in series {
+            match roles {
+                [first, _, .., last] => {
+                    parts.push(say!(lang, "`{}` to `{}`", "`{}` 到 `{}`", first.english, last.english));
+                }
+                few => parts.extend(few.iter().map(|role| format!("`{}`", role.english))),
+            }
+        }
+        let list = parts.join(word!(lang, ", ", "、"));
+        (!self.is_empty()).then(|| say!(lang, "Role names: {list}.", "角色名：{list}。"))
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::*;
+    use crate::protocol::ClientId;
+
+    /// `broker 1` to `broker 3`, `database`, `controller` and `controller 2`.
+    pub(crate) fn example() -> RoleNames {
+        RoleNames::new(6, &|NodeId(index), lang| {
+            Some(match index {
+                0..3 => format!("broker {}", index + 1),
+                3 => say!(lang, "database", "数据库"),
+                4 => say!(lang, "controller", "控制器"),
+                _ => say!(lang, "controller 2", "控制器 2"),
+            })
+        })
+    }
+
+    #[test]
+    fn the_longest_name_of_whole_words_is_taken() {
+        let longest = |text: &str| example().longest(&mut text.split(' '));
+        assert_eq!(longest("controller 2 leads"), Some((NodeId(5), 2)));
+        assert_eq!(longest("Controller 22"), Some((NodeId(4), 1)));
+        assert_eq!(longest("BROKER-2 -"), Some((NodeId(1), 1)));
+        assert_eq!(longest("数据库"), Some((NodeId(3), 1)));
+        assert_eq!(longest("broker 12"), None);
+    }
+
+    #[test]
+    fn keys_and_values_of_a_command_stay_text() {
+        let command = |text: &str| Action::Command { client: ClientId(0), command: text.to_owned() };
+        let typed = command("write database@broker 2 database; read x@Broker3");
+        assert_eq!(example().with_addresses(&typed), Some(command("write database@n2 database; read x@n3")));
+        assert_eq!(example().with_addresses(&command("put database broker 2")), None);
+        let operation = |text: &str| Action::Operation { node: NodeId(0), operation: text.to_owned() };
+        assert_eq!(example().with_addresses(&operation("resolve broker 3")), Some(operation("resolve n3")));
+    }
+
+    #[test]
+    fn the_hint_abbreviates_a_series() {
+        let listed = "Role names: `broker 1` to `broker 3`, `database`, `controller`, `controller 2`.";
+        assert_eq!(example().hint(Lang::En).as_deref(), Some(listed));
+        assert_eq!(RoleNames::default().hint(Lang::En), None);
+    }
+}
