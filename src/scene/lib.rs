@@ -25,6 +25,7 @@ pub mod cone;
 pub mod detail;
 pub mod diagram;
 pub mod export;
+mod faults;
 pub mod find;
 mod flow;
 pub mod glossary;

@@ -11,6 +11,7 @@ use super::condition::{self, Condition, Vocabulary};
 use super::detail::Detail;
 use super::draw::diagram::{Flow, FlowQuery};
 use super::facts::Fact;
+use super::faults::FaultLog;
 use super::frame::{Annotations, Frame, Load, Violation};
 use super::metrics::{self, Metrics};
 use super::model::Prompt;
@@ -65,6 +66,9 @@ pub struct OpenRun<P: Portray> {
     /// The circle that was found last, for the branch and cursor that it was found for.
     circle: RefCell<Option<(usize, u32, Rc<Circle>)>>,
     recovered: RecoveryCache<P>,
+    /// The faults of the branch that is shown, and of the one that it is compared with.
+    faults: RefCell<FaultLog>,
+    compared_faults: RefCell<FaultLog>,
     /// The pace of the diagram. It is measured once, so that the diagram keeps its scale.
     row_us: OnceCell<u64>,
 }
@@ -101,6 +105,8 @@ impl<P: Portray> OpenRun<P> {
             told: Told::default(),
             circle: RefCell::default(),
             recovered: RecoveryCache::default(),
+            faults: RefCell::default(),
+            compared_faults: RefCell::default(),
             row_us: OnceCell::new(),
         };
         run.seek(scenario.cursor);
@@ -136,7 +142,12 @@ impl<P: Portray> OpenRun<P> {
     }
 
     fn at_cursor(&self) -> Position<'_, P> {
-        Position { recording: self.history.recording(), cluster: self.history.cluster() }
+        Position {
+            recording: self.history.recording(),
+            cluster: self.history.cluster(),
+            branch: self.history.current(),
+            faults: &self.faults,
+        }
     }
 
     /// The circle on which keys are placed, at the cursor.
@@ -234,6 +245,8 @@ impl<P: Portray> OpenRun<P> {
 struct Position<'a, P: Portray> {
     recording: Option<&'a Recording<P>>,
     cluster: &'a Cluster<P>,
+    branch: usize,
+    faults: &'a RefCell<FaultLog>,
 }
 
 impl<P: Portray> Position<'_, P> {
@@ -270,7 +283,13 @@ impl<P: Portray> Position<'_, P> {
             annotations.load = Load { tiers: P::tiers(cluster, lang), charts: P::charts(cluster, lang) };
         }
         if layouts != Layouts::Network {
-            annotations.picture = super::moment::picture(cluster, circle, recovered, lang).map(Arc::new);
+            let mut picture = super::moment::picture(cluster, circle, recovered, lang);
+            if let (Some(picture), Some(recording), Ok(mut faults)) =
+                (&mut picture, self.recording, self.faults.try_borrow_mut())
+            {
+                picture.faults = faults.labels(recording, self.branch, cluster.steps(), lang);
+            }
+            annotations.picture = picture.map(Arc::new);
         }
         if layouts != Layouts::Picture || annotations.picture.is_none() {
             annotations.quorum_names = super::stage::quorum_names(cluster, lang);
@@ -466,12 +485,13 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let cluster = &recording.at(recording.steps_at(self.now_us()));
         // The run's cache holds the disks of the branch that is shown.
         let recovered = RecoveryCache::default();
-        Some(Position { recording: Some(recording), cluster }.frame(
-            circle,
-            Layouts::Picture,
-            &recovered,
-            lang,
-        ))
+        let position = Position {
+            recording: Some(recording),
+            cluster,
+            branch: branch as usize,
+            faults: &self.compared_faults,
+        };
+        Some(position.frame(circle, Layouts::Picture, &recovered, lang))
     }
 
     fn shows_load(&self) -> bool {
@@ -661,6 +681,9 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn delete(&mut self, branch: u32) -> bool {
+        // A later branch may get its number.
+        self.faults.take();
+        self.compared_faults.take();
         self.history.delete(branch as usize)
     }
 

@@ -12,6 +12,7 @@ mod plan;
 mod player;
 mod rendering;
 mod replay;
+mod role_names;
 mod saved;
 mod script;
 mod settings;

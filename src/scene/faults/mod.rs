@@ -1,0 +1,171 @@
+//! The latest faults and recoveries before the cursor. A picture lists them, because the present does not show its causes.
+
+mod text;
+
+use super::Lang;
+use super::detail::Detail;
+use super::names::{Names, Roles};
+use super::picture::Label;
+use super::portray::Portray;
+use crate::protocol::NodeId;
+use crate::sim::cluster::kind_code;
+use crate::sim::recording::StepInfo;
+use crate::sim::{Address, Happening, Intervention, Recording, Unsynced};
+
+/// How many moments with a fault are listed. Each may cost a replay from a keyframe, once.
+const MOMENTS_MAX: usize = 5;
+
+/// A fault or a recovery.
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Fault {
+    Node(NodeId, Change),
+    Partition(Vec<Vec<NodeId>>),
+    Cut { from: Address, to: Address, both_ways: bool },
+    Mend { from: Address, to: Address },
+    Heal,
+    Drop,
+    Network,
+    Link,
+    Disks,
+}
+
+/// What happened to one node.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Change {
+    Crash,
+    /// A crash that loses all unsynced writes.
+    PowerLoss,
+    Restart,
+    Pause,
+    Resume,
+    LoseDisk,
+    CorruptTail,
+    Clock,
+    Disk,
+}
+
+impl Fault {
+    fn of<C, O>(act: &Intervention<C, O>) -> Option<Fault> {
+        use Intervention as I;
+        Some(match *act {
+            I::Crash { node, unsynced: Unsynced::Lost, .. } => Fault::Node(node, Change::PowerLoss),
+            I::Crash { node, .. } => Fault::Node(node, Change::Crash),
+            I::Restart { node } => Fault::Node(node, Change::Restart),
+            I::Pause { node } => Fault::Node(node, Change::Pause),
+            I::Resume { node } => Fault::Node(node, Change::Resume),
+            I::LoseDisk { node } => Fault::Node(node, Change::LoseDisk),
+            I::CorruptTail { node } => Fault::Node(node, Change::CorruptTail),
+            I::Clock { node, .. } => Fault::Node(node, Change::Clock),
+            I::Disk { node: Some(node), .. } => Fault::Node(node, Change::Disk),
+            I::Disk { node: None, .. } => Fault::Disks,
+            I::Partition { ref groups } => return Fault::partition(groups),
+            I::Cut { from, to, both_ways } => Fault::Cut { from, to, both_ways },
+            I::Mend { from, to } => Fault::Mend { from, to },
+            I::Heal => Fault::Heal,
+            I::Drop { .. } => Fault::Drop,
+            I::Network { .. } => Fault::Network,
+            I::Link { .. } => Fault::Link,
+            _ => return None,
+        })
+    }
+
+    fn partition(groups: &[Vec<NodeId>]) -> Option<Fault> {
+        let groups: Vec<_> = groups.iter().filter(|group| !group.is_empty()).cloned().collect();
+        (!groups.is_empty()).then_some(Fault::Partition(groups))
+    }
+}
+
+/// A step that may be a fault.
+#[derive(Debug)]
+struct Entry {
+    index: u32,
+    time_us: u64,
+    /// A recording keeps only what a person did. What a script or chaos did is known once the step has been run again.
+    is_known: bool,
+    fault: Option<Fault>,
+}
+
+/// The faults of one branch. Each step is looked at once, so a frame costs the same however long the run is.
+#[derive(Debug, Default)]
+pub(crate) struct FaultLog {
+    branch: usize,
+    /// How many steps have been looked at.
+    scanned: u32,
+    entries: Vec<Entry>,
+}
+
+impl FaultLog {
+    /// The latest faults before the cursor, oldest first.
+    pub(crate) fn labels<P: Portray>(
+        &mut self,
+        recording: &Recording<P>,
+        branch: usize,
+        cursor: u32,
+        lang: Lang,
+    ) -> Vec<Label> {
+        let by_person = |index| recording.interventions().get(&index).map(Fault::of);
+        self.scan(branch, cursor, &|index| recording.info(index), &by_person);
+        for detail in Detail::of_all(recording, &self.unknown(cursor)) {
+            if let Happening::Intervention { act, .. } = &detail.happening {
+                self.learn(detail.index, Fault::of(act));
+            }
+        }
+        self.text(cursor, &Roles::in_cluster(recording.head().setup(), lang))
+    }
+
+    fn scan(
+        &mut self,
+        branch: usize,
+        cursor: u32,
+        info: &dyn Fn(u32) -> Option<StepInfo>,
+        by_person: &dyn Fn(u32) -> Option<Option<Fault>>,
+    ) {
+        if self.branch != branch {
+            *self = FaultLog { branch, ..FaultLog::default() };
+        }
+        for StepInfo { index, time_us, party, kind, .. } in (self.scanned..cursor).filter_map(info) {
+            let is_command = matches!(party, Some(Address::Client(_)));
+            if is_command || !(kind_code::CRASH..=kind_code::INTERVENTION).contains(&kind) {
+                continue;
+            }
+            match by_person(index) {
+                Some(None) => {}
+                Some(fault) => self.entries.push(Entry { index, time_us, is_known: true, fault }),
+                None => self.entries.push(Entry { index, time_us, is_known: false, fault: None }),
+            }
+        }
+        self.scanned = self.scanned.max(cursor);
+    }
+
+    /// The entries of each of the last moments before the cursor, oldest first.
+    fn moments(&self, cursor: u32) -> Vec<&[Entry]> {
+        let end = self.entries.partition_point(|entry| entry.index < cursor);
+        let past = self.entries.get(..end).unwrap_or_default();
+        let mut moments: Vec<_> =
+            past.chunk_by(|one, next| one.time_us == next.time_us).rev().take(MOMENTS_MAX).collect();
+        moments.reverse();
+        moments
+    }
+
+    fn unknown(&self, cursor: u32) -> Vec<u32> {
+        let entries = self.moments(cursor).into_iter().flatten();
+        entries.filter(|entry| !entry.is_known).map(|entry| entry.index).collect()
+    }
+
+    fn learn(&mut self, index: u32, fault: Option<Fault>) {
+        let position = self.entries.partition_point(|entry| entry.index < index);
+        if let Some(entry) = self.entries.get_mut(position) {
+            (entry.is_known, entry.fault) = (true, fault);
+        }
+    }
+
+    fn text(&self, cursor: u32, names: &dyn Names) -> Vec<Label> {
+        let mut labels = Vec::new();
+        for moment in self.moments(cursor) {
+            let time_us = moment.first().map_or(0, |entry| entry.time_us);
+            let faults: Vec<&Fault> = moment.iter().filter_map(|entry| entry.fault.as_ref()).collect();
+            labels.extend(text::labels(time_us, &faults, names));
+        }
+        labels.split_off(labels.len().saturating_sub(MOMENTS_MAX))
+    }
+}

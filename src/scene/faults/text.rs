@@ -1,0 +1,197 @@
+//! Faults as short phrases: `2.0 s DataNode 1, 2 and 3 crashed`.
+
+use std::mem::discriminant;
+
+use super::{Change, Fault};
+use crate::lang::plural;
+use crate::names::{Names, around};
+use crate::picture::Label;
+use crate::protocol::NodeId;
+use crate::stage::short_time;
+use crate::telling::listed;
+use crate::{Lang, say, word};
+
+/// More nodes than this are counted instead of named.
+const NAMED_MAX: usize = 5;
+
+/// Simultaneous faults of one kind.
+struct Group<'a> {
+    last: &'a Fault,
+    count: usize,
+    nodes: Vec<NodeId>,
+}
+
+/// One label for each kind of fault that happened at this time.
+pub(super) fn labels(time_us: u64, faults: &[&Fault], names: &dyn Names) -> Vec<Label> {
+    let time = short_time(time_us, names.lang());
+    let label = |group: &Group<'_>| {
+        let (text, short) = (group.text(names), group.short(names.lang()));
+        let short = short.filter(|short| short.len() < text.len()).map(|short| format!("{time} {short}"));
+        Label { text: format!("{time} {text}"), short }
+    };
+    groups(faults).iter().map(label).collect()
+}
+
+/// Merges faults of one kind, but keeps the order of what happened to each node, and to the network.
+fn groups<'a>(faults: &[&'a Fault]) -> Vec<Group<'a>> {
+    let mut groups: Vec<Group<'a>> = Vec::new();
+    for &fault in faults {
+        let node = fault.node();
+        let is_in_the_way = |group: &Group<'_>| match node {
+            Some(node) => group.nodes.contains(&node),
+            None => group.nodes.is_empty(),
+        };
+        let nearest = groups.iter_mut().rev().find(|group| group.last.is_like(fault) || is_in_the_way(group));
+        match nearest.filter(|group| group.last.is_like(fault)) {
+            Some(group) => {
+                group.count += usize::from(group.last != fault || *fault == Fault::Drop);
+                group.last = fault;
+                if let Some(node) = node.filter(|node| !group.nodes.contains(node)) {
+                    group.nodes.push(node);
+                }
+            }
+            None => groups.push(Group { last: fault, count: 1, nodes: node.into_iter().collect() }),
+        }
+    }
+    groups
+}
+
+impl Fault {
+    fn node(&self) -> Option<NodeId> {
+        if let Fault::Node(node, _) = self { Some(*node) } else { None }
+    }
+
+    fn is_like(&self, other: &Fault) -> bool {
+        match (self, other) {
+            (Fault::Node(_, one), Fault::Node(_, other)) => one == other,
+            _ => discriminant(self) == discriminant(other),
+        }
+    }
+}
+
+impl Group<'_> {
+    fn text(&self, names: &dyn Names) -> String {
+        let (lang, count, s) = (names.lang(), self.count, plural(self.count));
+        match self.last {
+            Fault::Node(_, change) => around(&list(&self.nodes, names), lang, &|who| change.text(who, lang)),
+            Fault::Partition(groups) => match groups.as_slice() {
+                [group] => {
+                    around(&list(group, names), lang, &|who| say!(lang, "{who} isolated", "{who} 被隔离"))
+                }
+                groups => {
+                    let sides: Vec<String> = groups.iter().map(|group| list(group, names)).collect();
+                    say!(lang, "partition: {}", "分区：{}", sides.join(" | "))
+                }
+            },
+            Fault::Cut { from, to, both_ways } if count == 1 => {
+                let (from, to, arrow) =
+                    (names.party(*from), names.party(*to), if *both_ways { "–" } else { "→" });
+                say!(lang, "link {from} {arrow} {to} cut", "链路切断：{from} {arrow} {to}")
+            }
+            Fault::Mend { from, to } if count == 1 => {
+                let (from, to) = (names.party(*from), names.party(*to));
+                say!(lang, "link {from} – {to} restored", "链路恢复：{from} – {to}")
+            }
+            Fault::Cut { .. } => say!(lang, "{count} links cut", "{count} 条链路被切断"),
+            Fault::Mend { .. } => say!(lang, "{count} links restored", "{count} 条链路恢复"),
+            Fault::Heal => say!(lang, "network healed", "网络恢复"),
+            Fault::Drop => say!(lang, "{count} message{s} dropped", "{count} 条消息被丢弃"),
+            Fault::Network => say!(lang, "network conditions changed", "网络条件改变"),
+            Fault::Link => say!(lang, "link conditions changed", "链路条件改变"),
+            Fault::Disks => say!(lang, "fsync time changed", "fsync 耗时改变"),
+        }
+    }
+
+    /// The same without names.
+    fn short(&self, lang: Lang) -> Option<String> {
+        Some(match self.last {
+            Fault::Node(_, change) if self.nodes.len() > 1 => {
+                around(&counted(self.nodes.len(), lang), lang, &|who| change.text(who, lang))
+            }
+            Fault::Partition(_) => say!(lang, "partition", "网络分区"),
+            Fault::Cut { .. } if self.count == 1 => say!(lang, "link cut", "链路切断"),
+            Fault::Mend { .. } if self.count == 1 => say!(lang, "link restored", "链路恢复"),
+            _ => return None,
+        })
+    }
+}
+
+impl Change {
+    fn text(self, who: &str, lang: Lang) -> String {
+        match self {
+            Change::Crash => say!(lang, "{who} crashed", "{who} 崩溃"),
+            Change::PowerLoss => say!(lang, "{who} lost power", "{who} 断电"),
+            Change::Restart => say!(lang, "{who} restarted", "{who} 重启"),
+            Change::Pause => say!(lang, "{who} paused", "{who} 暂停"),
+            Change::Resume => say!(lang, "{who} resumed", "{who} 恢复运行"),
+            Change::LoseDisk => say!(lang, "disk of {who} lost", "{who} 的磁盘丢失"),
+            Change::CorruptTail => say!(lang, "log of {who} corrupted", "{who} 的日志损坏"),
+            Change::Clock => say!(lang, "clock of {who} changed", "{who} 的时钟改变"),
+            Change::Disk => say!(lang, "fsync time of {who} changed", "{who} 的 fsync 耗时改变"),
+        }
+    }
+}
+
+fn counted(nodes: usize, lang: Lang) -> String {
+    say!(lang, "{nodes} nodes", "{nodes} 个节点")
+}
+
+/// Nodes as a list that names a shared role once: `NameNode, DataNode 1 and 2`.
+fn list(nodes: &[NodeId], names: &dyn Names) -> String {
+    let lang = names.lang();
+    if nodes.len() > NAMED_MAX {
+        return counted(nodes.len(), lang);
+    }
+    let mut nodes = nodes.to_vec();
+    nodes.sort_unstable();
+    let (mut parts, mut previous) = (Vec::new(), None);
+    for name in nodes.into_iter().map(|node| names.of(node)) {
+        let series = name.rsplit_once(' ').filter(|(_, number)| number.len() <= 2);
+        parts.push(match series {
+            Some((role, number)) if previous.as_deref() == Some(role) => number.to_owned(),
+            _ => name.clone(),
+        });
+        previous = series.map(|(role, _)| role.to_owned());
+    }
+    match parts.split_last() {
+        Some((last, rest)) if !rest.is_empty() => listed(rest, lang) + word!(lang, " and ", "、") + last,
+        _ => parts.concat(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::names::RoleNames;
+
+    fn texts(faults: &[Fault], lang: Lang) -> Vec<String> {
+        let roles = RoleNames::new(9, &|NodeId(index), lang| {
+            Some(if index == 0 { say!(lang, "database", "数据库") } else { format!("DataNode {index}") })
+        });
+        let labels = labels(2_000_000, &faults.iter().collect::<Vec<_>>(), &roles.names(lang));
+        labels.into_iter().map(|label| label.text).collect()
+    }
+
+    fn each(change: Change, nodes: &[u16]) -> Vec<Fault> {
+        nodes.iter().map(|node| Fault::Node(NodeId(*node), change)).collect()
+    }
+
+    #[test]
+    fn simultaneous_faults_of_one_kind_share_a_phrase() {
+        let crashes = each(Change::Crash, &[3, 1, 2]);
+        assert_eq!(texts(&crashes, Lang::En), ["2.0 s DataNode 1, 2 and 3 crashed"]);
+        assert_eq!(texts(&crashes, Lang::Zh), ["2.0 s DataNode 1、2、3 崩溃"]);
+        assert_eq!(texts(&each(Change::Crash, &[0]), Lang::Zh), ["2.0 s 数据库崩溃"]);
+        assert_eq!(texts(&each(Change::Pause, &[1, 2, 3, 4, 5, 6]), Lang::Zh), ["2.0 s 6 个节点暂停"]);
+        assert_eq!(texts(&[Fault::Drop, Fault::Drop], Lang::En), ["2.0 s 2 messages dropped"]);
+    }
+
+    #[test]
+    fn merging_keeps_the_order_of_what_happened_to_a_node() {
+        let bounce = |node| [each(Change::Crash, &[node]), each(Change::Restart, &[node])].concat();
+        let both = texts(&[bounce(1), bounce(2)].concat(), Lang::En);
+        assert_eq!(both, ["2.0 s DataNode 1 and 2 crashed", "2.0 s DataNode 1 and 2 restarted"]);
+        let again = texts(&[bounce(1), each(Change::Crash, &[1])].concat(), Lang::En);
+        assert_eq!(again.last().unwrap(), "2.0 s DataNode 1 crashed");
+    }
+}
