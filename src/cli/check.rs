@@ -102,8 +102,8 @@ where
     Line { name: P::NAME, check: check_one::<P> }
 }
 
-/// All protocols that can be checked.
-static PROTOCOLS: &[Line] = &crate::families::each_protocol!(line);
+/// All protocols that can be checked. A static would be compiled into the unit tests too, with every protocol's checker.
+const PROTOCOLS: &[Line] = &crate::families::each_protocol!(line);
 
 /// Checks what the arguments name.
 ///

@@ -70,7 +70,7 @@ const fn line<P: Portray>() -> (&'static str, Start) {
     (P::NAME, Distribution::start::<P>)
 }
 
-static PROTOCOLS: &[(&str, Start)] = &each_protocol!(line);
+const PROTOCOLS: &[(&str, Start)] = &each_protocol!(line);
 
 fn sides(args: &DistributionArgs) -> Vec<Value> {
     let common: Map<String, Value> =

@@ -39,7 +39,7 @@ const fn line<P: Checkable + Portray>() -> (&'static str, Start) {
     (P::NAME, Job::shrink::<P>)
 }
 
-static PROTOCOLS: &[(&str, Start)] = &crate::families::each_protocol!(line);
+const PROTOCOLS: &[(&str, Start)] = &crate::families::each_protocol!(line);
 
 /// Shrinks a link until the job ends. After Ctrl-C, it ends with the smallest run so far.
 fn shrink(protocol: &str, link: &str, budget: u64, lang: Lang) -> Result<JobProgress, CliError> {

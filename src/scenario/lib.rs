@@ -53,6 +53,7 @@ mod scanner;
 pub mod schema;
 #[doc(hidden)]
 pub mod script;
+mod shared_readers;
 pub mod slips;
 pub mod spelling;
 pub mod text;
