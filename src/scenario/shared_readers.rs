@@ -11,7 +11,8 @@ type Common = (Intervention<Value, Value>, ClientOptions);
 
 /// The two ways in which [`crate::json`] reads a setup: from text, and from a value.
 fn is_readable(text: &str, value: &Value) -> bool {
-    serde_json::from_str::<Common>(text).is_ok() && serde_path_to_error::deserialize::<_, Common>(value).is_ok()
+    serde_json::from_str::<Common>(text).is_ok()
+        && serde_path_to_error::deserialize::<_, Common>(value).is_ok()
 }
 
 // A static is compiled even if nothing uses it. The linker discards it.

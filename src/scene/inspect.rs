@@ -245,19 +245,7 @@ pub(super) fn tables<P: Portray>(
     for row in tables.iter_mut().flat_map(|table| &mut table.rows) {
         row.faint |= is_down(row.address);
     }
-    name_rows(&mut tables, &Roles::in_cluster(cluster.setup(), lang));
     tables
-}
-
-/// Gives its role name to each row that has only a node's address as its name.
-fn name_rows(tables: &mut [Table], names: &dyn Names) {
-    for row in tables.iter_mut().flat_map(|table| &mut table.rows) {
-        if let Some(node) = row.address.and_then(Address::node)
-            && let Some(name) = names.role(node).filter(|_| row.name == node.to_string())
-        {
-            row.name = name;
-        }
-    }
 }
 
 /// The end of each node's log on disk: what is durable and what is not.

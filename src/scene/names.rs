@@ -3,10 +3,10 @@
 pub use lamplight_scenario::names::{Names, around, around_both, phrase, sentence};
 pub use lamplight_scenario::role_names::RoleNames;
 
-use super::model::{SpaceTime, Stage};
+use super::model::{SpaceTime, Stage, Table};
 use super::{Lang, Portray};
 use crate::protocol::NodeId;
-use crate::sim::ClusterSetup;
+use crate::sim::{Address, ClusterSetup};
 
 /// Names nodes by [`Portray::role_name`].
 #[derive(Debug)]
@@ -59,6 +59,17 @@ pub fn named_stage(mut stage: Stage, roles: &RoleNames, lang: Lang) -> Stage {
         }
     }
     stage
+}
+
+/// The tables with role names for the rows that are named after a node, for a reader. Programs look rows up by address.
+pub fn named_tables(mut tables: Vec<Table>, roles: &RoleNames, lang: Lang) -> Vec<Table> {
+    for row in tables.iter_mut().flat_map(|table| &mut table.rows) {
+        let node = row.address.and_then(Address::node).filter(|node| row.name == node.to_string());
+        if let Some(name) = node.and_then(|node| roles.get(node, lang)) {
+            name.clone_into(&mut row.name);
+        }
+    }
+    tables
 }
 
 /// Gives each lane of a diagram the role name of its node, or else its party's name on the stage.

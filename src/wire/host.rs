@@ -15,6 +15,7 @@ use super::reply::{
 use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::draw::{Frame, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
+use crate::scene::names::named_tables;
 use crate::scene::player::Change;
 use crate::scene::registry::{self, Progress, Protocol};
 use crate::scene::settings::{self, Setting};
@@ -379,7 +380,8 @@ impl Host {
         Ok(Panels {
             circle: circle.map(|circle| self.placements.write(&circle)),
             story: story.iter().map(|(from, to)| bench.sentences(*from, *to, *lang)).collect(),
-            tables: table.map(|shown| bench.tables(shown as usize, *lang)),
+            tables: table
+                .map(|shown| named_tables(bench.tables(shown as usize, *lang), &bench.role_names(), *lang)),
             pending: pending.map(|count| bench.pending(count as usize, *lang)),
             inspected: inspect
                 .iter()

@@ -10,6 +10,7 @@ use crate::scene::draw::diagram::{Diagram, Extent, Filter, FlowQuery, Window, in
 use crate::scene::draw::svg::{Theme, document};
 use crate::scene::draw::{DisplayList, Layer, StageLayout, View};
 use crate::scene::ink::escape;
+use crate::scene::names::{name_lanes, named_tables};
 use crate::scene::{Lang, Selection, Workbench};
 use crate::sim::{Address, EventId};
 
@@ -86,7 +87,7 @@ impl Host {
             Picture::Diagram => json(&diagram(bench, &request, acting, lang)),
             Picture::Table => {
                 let position = request.table.into();
-                json(&bench.tables(position, lang).get(position))
+                json(&named_tables(bench.tables(position, lang), &bench.role_names(), lang).get(position))
             }
             Picture::Key => {
                 let position = bench.circle().and_then(|circle| {
@@ -143,7 +144,7 @@ fn diagram(bench: &dyn Workbench, request: &Request, acting: Option<Address>, la
     let rows = initial_rows(size.1);
     let extent = Extent::Around { time_us: now_us, rows_before: rows, rows_after: rows };
     let mut flow = bench.flow(&FlowQuery::new(extent, request.filter, now_us));
-    crate::scene::names::name_lanes(&mut flow.data, &bench.stage(lang), &bench.role_names(), lang);
+    name_lanes(&mut flow.data, &bench.stage(lang), &bench.role_names(), lang);
     let mut window = Window::default();
     window.present(now_us);
     window.take(flow, size.1);

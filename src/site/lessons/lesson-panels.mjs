@@ -50,7 +50,9 @@ export async function resolvePanel(cluster, panel) {
   if (position < 0) throw new Error(`Unknown panel "${name}". Use stage, diagram, node:n1, key:NAME, ${names.join(", ")}`);
   /** @type {Table} */
   const table = JSON.parse(await cluster.draw({ picture: "table", table: position }));
-  return { view: `table:${position + 1}${filtered(table.rows.map((row) => row.name))}`, title: table.title };
+  // Lessons name a node by its address, and its row may have a role name.
+  const rows = table.rows.flatMap(({ name, address }) => (address && "node" in address ? [name, `n${address.node + 1}`] : [name]));
+  return { view: `table:${position + 1}${filtered(rows)}`, title: table.title };
 }
 
 /**
