@@ -185,9 +185,8 @@ impl Portray for Cache {
         load::sliders(cluster, lang)
     }
 
-    /// Only the cluster's size tells a cache node from the database, and the options do not have it.
-    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
-        (node.0 < options.apps).then(|| roles::name(node, options.apps + 2, options, lang))
+    fn role_name_among(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Option<String> {
+        Some(roles::name(node, nodes, options, lang))
     }
 
     fn face(kind: u8) -> Face {

@@ -41,7 +41,8 @@ impl Names for InSentence<'_> {
 
     fn of(&self, node: NodeId) -> String {
         let (given, lang) = (self.0.of(node), self.lang());
-        let needs_article = lang.language == Language::En && given == name(COORDINATOR, lang);
+        let needs_article =
+            lang.language == Language::En && node == COORDINATOR && self.0.role(node).is_some();
         if needs_article { format!("the {given}") } else { given }
     }
 }

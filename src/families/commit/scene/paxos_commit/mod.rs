@@ -28,7 +28,7 @@ use super::{commands, option_labels};
 use crate::protocol::paxos_commit::{
     Message, PaxosCommit, PaxosCommitOptions, Reason, Record, Timer, Violation,
 };
-use crate::protocol::{Answer, COORDINATOR, Command, Duty, OperatorRequest, TwoPhaseCommit};
+use crate::protocol::{Answer, Command, Duty, OperatorRequest, TwoPhaseCommit};
 
 impl Portray for PaxosCommit {
     type Headline = PaxosCommitHeadline;
@@ -113,9 +113,8 @@ impl Portray for PaxosCommit {
         Some(votes::grid(cluster, lang))
     }
 
-    /// Only the cluster's size tells the other acceptors from the banks, and the options do not have it.
-    fn role_name(node: NodeId, options: &PaxosCommitOptions, lang: Lang) -> Option<String> {
-        (node == COORDINATOR || options.faults == 0).then(|| roles::name(node, 1, options, lang))
+    fn role_name_among(node: NodeId, nodes: u16, options: &PaxosCommitOptions, lang: Lang) -> Option<String> {
+        Some(roles::name(node, nodes, options, lang))
     }
 
     fn face(kind: u8) -> Face {
