@@ -114,11 +114,12 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
 }
 
 /// The name of an invariant, as it is printed.
+/// Traces, check reports and scripts contain these names, so they cannot change.
 fn invariant_text(name: &'static str, lang: Lang) -> String {
     match name {
-        "AC1" => word!(lang, "Atomicity", "原子性"),
-        "AC2" => word!(lang, "Decisions are final", "决定不可撤销"),
-        "AC3" => word!(lang, "Commit only if all vote yes", "全体赞成才提交"),
+        "AC1" => word!(lang, "All decide alike (AC1)", "决定一致（AC1）"),
+        "AC2" => word!(lang, "What is decided stays decided (AC2)", "决定不可撤销（AC2）"),
+        "AC3" => word!(lang, "Commit only if all vote yes (AC3)", "全体赞成才提交（AC3）"),
         "isolation" => word!(lang, "Isolation", "隔离性"),
         "durability" => word!(lang, "Durability", "持久性"),
         "one outcome" => word!(lang, "One outcome for one request", "请求结果唯一"),

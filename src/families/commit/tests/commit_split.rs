@@ -69,7 +69,7 @@ fn the_search_finds_the_split_decision_and_its_shortest_run() {
         .unwrap();
     let sentence = run.sentence(run.cursor(), Lang::En).unwrap().text;
     assert!(
-        sentence.starts_with("Atomicity is violated"),
+        sentence.starts_with("“All decide alike (AC1)” is violated"),
         "the link opens the run at its violation: {sentence}"
     );
     for split in &splits {

@@ -13,7 +13,7 @@ use crate::scene::causes::outcome_text;
 fn invariants(lang: Lang) -> [Property; 5] {
     [
         Property::invariant(
-            word!(lang, "Atomicity", "原子性"),
+            word!(lang, "Consistency", "一致性"),
             word!(
                 lang,
                 "No two decisions on a transaction differ, whether a leader or a participant makes them.",
@@ -65,14 +65,14 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
 
 pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
     let lang = names.lang();
-    let [atomicity, validity, agreement, durability, isolation] = invariants(lang);
+    let [consistency, validity, agreement, durability, isolation] = invariants(lang);
     let (property, facts) = match *violation {
         Violation::Consistency { t, first, outcome, second } => {
             let first = names.of(first);
             let second = names.of(second);
             let (one, other) = (outcome_text(outcome, lang), outcome_text(outcome.opposite(), lang));
             (
-                atomicity,
+                consistency,
                 say!(
                     lang,
                     "{first} decided to {one} {t}, but {second} later decided to {other} it.",
