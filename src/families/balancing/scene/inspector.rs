@@ -155,7 +155,7 @@ pub(super) fn tables(nodes: &[Option<Balancing>], options: &Options, lang: Lang)
     let node = |id: NodeId| nodes.get(id.index())?.as_ref();
     let balancers = || options.balancers().map(NodeId);
     let row = |id: NodeId, cells| Row {
-        name: roles::name(id, options, lang),
+        name: id.to_string(),
         address: Some(Address::Node(id)),
         faint: node(id).is_none(),
         key: None,

@@ -235,7 +235,7 @@ pub(super) fn logs(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
         .map(NodeId)
         .zip(nodes)
         .map(|(id, node)| Row {
-            name: roles::name(id, lang),
+            name: id.to_string(),
             address: Some(Address::Node(id)),
             faint: node.is_none(),
             key: None,
@@ -281,7 +281,7 @@ pub(super) fn writes(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
         };
         let figure = |write: Write, tone: Tone| cell(count(write).to_string(), tone, true, "");
         Row {
-            name: roles::name(id, lang),
+            name: id.to_string(),
             address: Some(Address::Node(id)),
             faint: node.is_none(),
             key: None,

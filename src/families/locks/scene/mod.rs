@@ -288,7 +288,7 @@ impl Portray for Locks {
             };
             let cells = [roles::list(queue.first().copied(), "", &names), last]
                 .map(|text| (!text.is_empty()).then(|| cell(text, Tone::Member, String::new())));
-            let (name, address) = (names.of(id), Some(Address::Node(id)));
+            let (name, address) = (id.to_string(), Some(Address::Node(id)));
             Row { name, address, faint: server.is_none(), key: None, is_current: false, cells: cells.into() }
         };
         let last = if options.uses_redis() {

@@ -88,7 +88,7 @@ pub(super) fn accounts(nodes: &[Option<PaxosCommit>], names: &dyn Names) -> Tabl
     let sites = || nodes.iter().flatten().filter(|node| node.id != COORDINATOR);
     let width = sites().map(|node| keys(node).take(ACCOUNTS_MAX).count()).max().unwrap_or(0);
     let rows = sites().map(|node| Row {
-        name: names.of(node.id),
+        name: node.id.to_string(),
         address: Some(Address::Node(node.id)),
         faint: false,
         key: None,
