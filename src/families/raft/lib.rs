@@ -11,6 +11,9 @@ mod compat;
 // Every family keeps its rules in `protocol/`, but in the module `protocol` the released names denote the older types.
 #[path = "protocol/mod.rs"]
 pub mod group;
+#[cfg(feature = "member-narration")]
+#[doc(hidden)]
+pub mod member_narration;
 #[cfg(feature = "scene")]
 pub mod scenario;
 #[cfg(feature = "scene")]

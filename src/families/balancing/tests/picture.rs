@@ -16,7 +16,8 @@ fn picture(scenario: &str, condition: &str) -> String {
 #[test]
 fn a_retry_storm_shows_its_trigger_and_why_it_lasts() {
     let picture = picture("balancing/retry-storm", "time >= 12s and cluster.goodput = 0");
-    let facts = ["spike", "The spike is over, but retries go on", "Queue waits exceed the timeout", "100% fail"];
+    let facts =
+        ["spike", "The spike is over, but retries go on", "Queue waits exceed the timeout", "100% fail"];
     for fact in facts {
         assert!(picture.contains(fact), "{fact}");
     }

@@ -1,8 +1,5 @@
 //! How the locks are drawn and narrated.
 
-// The queue's controllers and etcd run the same Raft group.
-#[path = "../../queue/scene/embedded_raft.rs"]
-mod embedded_raft;
 mod embedded_zab;
 mod facts;
 mod messages;

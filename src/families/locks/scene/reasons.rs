@@ -7,7 +7,7 @@ use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 use lamplight_zab::protocol::Reason as Zab;
 
-use super::{embedded_raft, embedded_zab};
+use super::embedded_zab;
 use crate::protocol::Reason as R;
 use crate::protocol::etcd::Call;
 
@@ -273,7 +273,7 @@ pub(super) fn text(why: &R, node: NodeId, names: &dyn Names) -> String {
                 " 发现 {owner} 的租约已过期，提议撤销它。"
             )
         }
-        R::Raft(reason) => format!("{node} {}", embedded_raft::predicate(&reason, names)),
+        R::Raft(reason) => format!("{node} {}", lamplight_raft::member_narration::predicate(&reason, names)),
 
         R::CreatesZnode => it!(" asks for an ephemeral sequential znode.", " 请求创建临时顺序 znode。"),
         R::ListsZnodes => it!(

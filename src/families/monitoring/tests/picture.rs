@@ -18,9 +18,7 @@ fn frame(scenario: &str, condition: &str) -> Frame {
 fn a_crashed_prometheus_is_not_shown_at_work() {
     let frame = frame("monitoring/watchdog", "cluster.pages = 1");
     let picture = format!("{:?}", frame.annotations.picture);
-    for fact in
-        ["Prometheus down", "3 servers slow", "HighLatency: unknown", "paged: Prometheus is silent"]
-    {
+    for fact in ["Prometheus down", "3 servers slow", "HighLatency: unknown", "paged: Prometheus is silent"] {
         assert!(picture.contains(fact), "{fact}");
     }
     assert!(!format!("{frame:?}").contains("\"no alert\""));

@@ -1,6 +1,5 @@
 //! How the queue is drawn and narrated.
 
-mod embedded_raft;
 mod facts;
 mod messages;
 mod picture;

@@ -264,7 +264,7 @@ pub(super) fn text(why: &R, node: NodeId, names: &dyn Names) -> String {
             it!("seeks to offset {offset} of p{partition}.", "定位到 p{partition} 的位移 {offset}。")
         }
         R::HasNothingToSeek => it!("has no partition that waits for a seek.", "没有等待 seek 的分区。"),
-        R::Raft(reason) => super::embedded_raft::predicate(&reason, names),
+        R::Raft(reason) => lamplight_raft::member_narration::predicate(&reason, names),
     };
     format!("{} {predicate}", names.of(node))
 }

@@ -1,14 +1,13 @@
 //! What a machine does as a member of a Raft group inside a larger system.
-//!
-//! The locks compile this file too, for etcd, so it must not use anything of the queue.
 
-use lamplight_raft::group::Reason;
-use lamplight_raft::protocol::Reason as B;
 use lamplight_scene::names::Names;
 use lamplight_scene::say;
 
+use crate::group::Reason;
+use crate::protocol::Reason as B;
+
 /// The sentence without its subject.
-pub(super) fn predicate(why: &Reason, names: &dyn Names) -> String {
+pub fn predicate(why: &Reason, names: &dyn Names) -> String {
     let lang = names.lang();
     // The variables in brackets are nodes.
     macro_rules! it {
