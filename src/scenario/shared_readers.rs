@@ -15,5 +15,5 @@ fn is_readable(text: &str, value: &Value) -> bool {
         && serde_path_to_error::deserialize::<_, Common>(value).is_ok()
 }
 
-// A static is compiled even if nothing uses it. The linker discards it.
-static _INSTANTIATE: fn(&str, &Value) -> bool = is_readable;
+#[allow(dead_code, reason = "a static is compiled even if nothing uses it, and the linker discards it")]
+static INSTANTIATE: fn(&str, &Value) -> bool = is_readable;

@@ -112,7 +112,11 @@ fn tile(moment: &Moment, key: Key) -> Tile {
     match holding {
         Holding::Lease => Tile::new(word!(lang, "lease", "租约"), Fill::Outlined, Tone::Member),
         Holding::Current => Tile::new(text, Fill::Filled, Tone::Good),
-        Holding::Dirty => Tile::new(text, Fill::Outlined, Tone::Contender),
+        Holding::Dirty => Tile::new(
+            label!(lang, "{text} unsaved", "{text} 未写回", "{text}", "{text}"),
+            Fill::Outlined,
+            Tone::Contender,
+        ),
         Holding::Stale => Tile::new(
             label!(lang, "{text} stale", "{text} 陈旧", "{text}", "{text}"),
             Fill::Filled,

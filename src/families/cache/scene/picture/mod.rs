@@ -11,7 +11,7 @@ use std::ops::Range;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Glyph, Label, Lane, Lanes, Part, Picture, Symbol};
+use lamplight_scene::picture::{Block, Fill, Glyph, Label, Lane, Lanes, Part, Picture, Symbol};
 use lamplight_scene::word;
 
 use super::load::has_load;
@@ -33,6 +33,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     if !is_loaded || cache_ids(moment).len() == 1 && moment.options().keys == 1 {
         let meaning = word!(lang, "value (version)", "值（版本）");
         picture = picture.explain(Symbol::Sample("7 (v2)".to_owned()), meaning);
+        picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "current", "最新"));
     }
     if is_loaded {
         picture = picture

@@ -23,7 +23,8 @@ fn sample(view: &View, server: NodeId, round: &Round, earlier: &[&Round]) -> Til
     let lang = view.lang;
     let Some(count) = round.metrics(server).map(|metrics| metrics.requests()) else {
         let hint = word!(lang, "The scrape failed: up = 0.", "抓取失败：up = 0。");
-        return Tile::new(Label::or("up=0", "×"), Fill::Outlined, Tone::Bad).hint(hint);
+        return Tile::new(Label::or(word!(lang, "failed", "失败"), "×"), Fill::Outlined, Tone::Bad)
+            .hint(hint);
     };
     if view.subject == Subject::Latency {
         let mean_ms = || {
@@ -78,13 +79,13 @@ fn scrapes(view: &View) -> Lanes {
     let title = if view.cluster.node(PROMETHEUS).is_none() {
         say!(lang, "scrapes nothing while it is down", "宕机期间不抓取")
     } else if view.subject == Subject::Latency && has(Fill::Outlined) {
-        say!(lang, "latency in ms (up=0: no reply)", "延迟，单位 ms（up=0 为失败）")
+        say!(lang, "latency in ms, or a failed scrape", "延迟（ms），或抓取失败")
     } else if view.subject == Subject::Latency {
         say!(lang, "latency at each scrape, in ms", "每次抓取到的延迟（ms）")
     } else if has(Fill::Solid) {
         say!(lang, "scraped counters (↓ reset)", "抓取到的计数（↓ 为重置）")
     } else if has(Fill::Outlined) {
-        say!(lang, "scraped counters (up=0: failed)", "抓取到的计数（up=0 为失败）")
+        say!(lang, "counters, or a failed scrape", "抓取到的计数，或抓取失败")
     } else {
         say!(
             lang,

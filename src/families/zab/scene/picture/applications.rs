@@ -22,7 +22,10 @@ pub(super) fn cards(ensemble: &Ensemble<'_>, is_wide: bool) -> Vec<Block> {
     };
     let mut cards: Vec<Card> = ids.iter().take(shown).map(|id| card(ensemble, *id, is_wide)).collect();
     if let more @ 1.. = ids.len() - shown {
-        let title = say!(ensemble.lang, "{more} more apps", "另 {more} 个应用");
+        let title = Label::or(
+            say!(ensemble.lang, "{more} more apps", "另 {more} 个应用"),
+            say!(ensemble.lang, "{more} more", "另 {more} 个"),
+        );
         cards.push(Card::new(ids.iter().skip(shown).map(|id| Address::Node(*id)), title));
     }
     cards.into_iter().map(|card| card.style(CardStyle::Supporting).block()).collect()
