@@ -103,12 +103,12 @@ fn a_blast_radius_lists_nodes_by_role() {
 fn a_picture_lists_the_faults_before_the_cursor_in_its_own_branch() {
     let body = "at 100ms: crash broker 1\ncrash broker 2\nat 200ms: partition producer\nat 300ms: heal";
     let mut queue = run(QUEUE, body);
-    let all = ["100 ms broker 1 and 2 crashed", "200 ms producer isolated", "300 ms network healed"];
+    let all = ["broker 1 and 2 crashed at 100 ms", "producer isolated at 200 ms", "network healed at 300 ms"];
     assert_eq!(faults(&*queue, Lang::En), all);
-    assert_eq!(faults(&*queue, Lang::Zh)[1], "200 ms 生产者被隔离");
+    assert_eq!(faults(&*queue, Lang::Zh)[1], "生产者被隔离（200 ms）");
     queue.seek(queue.cursor_at(100_000));
     assert_eq!(faults(&*queue, Lang::En), all[..1]);
     queue.act(Action::Restart { node: NodeId(0) }, Lang::En).unwrap();
     queue.seek(queue.cursor() + 200);
-    assert_eq!(faults(&*queue, Lang::En), [all[0], "100 ms broker 1 restarted"]);
+    assert_eq!(faults(&*queue, Lang::En), [all[0], "broker 1 restarted at 100 ms"]);
 }

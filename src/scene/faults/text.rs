@@ -1,4 +1,4 @@
-//! Faults as short phrases: `2.0 s DataNode 1, 2 and 3 crashed`.
+//! Faults as short phrases: `DataNode 1, 2 and 3 crashed at 2.0 s`.
 
 use std::mem::discriminant;
 
@@ -21,13 +21,13 @@ struct Group<'a> {
     nodes: Vec<NodeId>,
 }
 
-/// One label for each kind of fault that happened at this time.
+/// One label for each kind of fault that happened at this time. Its short form leaves the time out.
 pub(super) fn labels(time_us: u64, faults: &[&Fault], names: &dyn Names) -> Vec<Label> {
     let time = short_time(time_us, names.lang());
     let label = |group: &Group<'_>| {
         let (text, short) = (group.text(names), group.short(names.lang()));
-        let short = short.filter(|short| short.len() < text.len()).map(|short| format!("{time} {short}"));
-        Label { text: format!("{time} {text}"), short }
+        let short = short.filter(|short| short.len() < text.len()).unwrap_or_else(|| text.clone());
+        Label::or(say!(names.lang(), "{text} at {time}", "{text}（{time}）"), short)
     };
     groups(faults).iter().map(label).collect()
 }
@@ -179,19 +179,19 @@ mod tests {
     #[test]
     fn simultaneous_faults_of_one_kind_share_a_phrase() {
         let crashes = each(Change::Crash, &[3, 1, 2]);
-        assert_eq!(texts(&crashes, Lang::En), ["2.0 s DataNode 1, 2 and 3 crashed"]);
-        assert_eq!(texts(&crashes, Lang::Zh), ["2.0 s DataNode 1、2、3 崩溃"]);
-        assert_eq!(texts(&each(Change::Crash, &[0]), Lang::Zh), ["2.0 s 数据库崩溃"]);
-        assert_eq!(texts(&each(Change::Pause, &[1, 2, 3, 4, 5, 6]), Lang::Zh), ["2.0 s 6 个节点暂停"]);
-        assert_eq!(texts(&[Fault::Drop, Fault::Drop], Lang::En), ["2.0 s 2 messages dropped"]);
+        assert_eq!(texts(&crashes, Lang::En), ["DataNode 1, 2 and 3 crashed at 2.0 s"]);
+        assert_eq!(texts(&crashes, Lang::Zh), ["DataNode 1、2、3 崩溃（2.0 s）"]);
+        assert_eq!(texts(&each(Change::Crash, &[0]), Lang::Zh), ["数据库崩溃（2.0 s）"]);
+        assert_eq!(texts(&each(Change::Pause, &[1, 2, 3, 4, 5, 6]), Lang::Zh), ["6 个节点暂停（2.0 s）"]);
+        assert_eq!(texts(&[Fault::Drop, Fault::Drop], Lang::En), ["2 messages dropped at 2.0 s"]);
     }
 
     #[test]
     fn merging_keeps_the_order_of_what_happened_to_a_node() {
         let bounce = |node| [each(Change::Crash, &[node]), each(Change::Restart, &[node])].concat();
         let both = texts(&[bounce(1), bounce(2)].concat(), Lang::En);
-        assert_eq!(both, ["2.0 s DataNode 1 and 2 crashed", "2.0 s DataNode 1 and 2 restarted"]);
+        assert_eq!(both, ["DataNode 1 and 2 crashed at 2.0 s", "DataNode 1 and 2 restarted at 2.0 s"]);
         let again = texts(&[bounce(1), each(Change::Crash, &[1])].concat(), Lang::En);
-        assert_eq!(again.last().unwrap(), "2.0 s DataNode 1 crashed");
+        assert_eq!(again.last().unwrap(), "DataNode 1 crashed at 2.0 s");
     }
 }
