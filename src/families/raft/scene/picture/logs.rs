@@ -37,7 +37,7 @@ pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Lanes {
     }
     Lanes {
         title: Label::default(),
-        axis: word!(lang, "log index", "日志索引").into(),
+        axis: word!(lang, "Raft log", "Raft 日志").into(),
         columns: window.headers(),
         focus: Some(window.columns_through(longest.min(focus + 2)).saturating_sub(1)),
         rows,
@@ -94,7 +94,7 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
     if subject.is_leader() {
         let text = match commit {
             0 => say!(lang, "{id} has committed nothing yet", "{id} 尚未提交任何条目"),
-            _ => say!(lang, "{id} has committed up to {commit}", "{id} 已提交至 {commit}"),
+            _ => say!(lang, "{id} has committed up to entry {commit}", "{id} 已提交至条目 {commit}"),
         };
         draw(commit, Tone::Good, text, say!(lang, "commit line", "提交线"));
     } else {
@@ -183,7 +183,7 @@ fn against_leader(now: &Situation<'_>, node: &Server, leader: &Server) -> (Strin
         return (say!(lang, "conflicts with {}", "与 {} 冲突", leader.id()), Tone::Bad);
     }
     if needs_snapshot(leader, node) {
-        return (say!(lang, "needs a snapshot", "需要快照"), Tone::Bad);
+        return (say!(lang, "needs a snapshot", "需要快照"), Tone::Contender);
     }
     let text = match node.id() {
         id if !configuration.members().contains(id) => say!(lang, "not a member", "不是成员"),
@@ -214,7 +214,7 @@ fn against_candidate(now: &Situation<'_>, node: &Server, candidate: &Server) -> 
     if votes.granted.contains(node.id()) {
         (say!(lang, "{log} log: granted", "日志{log}：同意"), Tone::Plain)
     } else if refused.contains(node.id()) && end(node) > end(candidate) {
-        (say!(lang, "{log} log: refused", "日志{log}：拒绝"), Tone::Bad)
+        (say!(lang, "{log} log: refused", "日志{log}：拒绝"), Tone::Contender)
     } else {
         (say!(lang, "{log} log", "日志{log}"), Tone::Plain)
     }

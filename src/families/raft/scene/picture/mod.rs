@@ -47,7 +47,7 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
 
     let unknown = Label::or(
         say!(lang, "not known to be committed", "尚不知是否已提交"),
-        say!(lang, "not yet", "尚未提交"),
+        say!(lang, "pending", "待确认"),
     );
     let picture = Picture::new(Block::either(wide, narrow))
         .explain(

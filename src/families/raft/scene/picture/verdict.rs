@@ -71,13 +71,13 @@ fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)>
     let (voters, own) = (few(now, voters), few(now, leader.configuration().voters));
     let text = say!(
         lang,
-        "Safe: to commit its change of voters, {old} needs {needed} of the {which} voters ({voters}), but reaches {reached}. {id} leads with the voters in its own log ({own}).",
+        "Safe: to commit its change of voters, {old} needs {needed} of the {which} voters ({voters}), but reaches {reached} of them. {id} leads with the voters in its log ({own}).",
         "安全：{old} 提交成员变更需要{which}配置（{voters}）中的 {needed} 个，但只连通 {reached} 个。{id} 按自己日志中的配置（{own}）领导。"
     );
     let short = say!(
         lang,
-        "Safe: {old} cannot commit. It needs {needed} {which} voters ({voters}), and reaches {reached}.",
-        "安全：{old} 无法提交。它需要{which}配置（{voters}）中的 {needed} 个，只连通 {reached} 个。"
+        "Safe: {old} cannot change voters. It needs {needed} {which} voters ({voters}), and reaches {reached}.",
+        "安全：{old} 无法变更成员：需要{which}配置（{voters}）中的 {needed} 个，只连通 {reached} 个。"
     );
     Some((Label::or(text, short), Tone::Good))
 }
