@@ -60,12 +60,12 @@ pub(super) fn in_one_color(mut lanes: Lanes) -> Lanes {
 /// stages and another for narrow ones; see [`in_one_color`].
 pub(super) fn with_key(root: Block, filled: Label, outlined: &str, lang: Lang) -> Picture {
     let ballot = Label::or(
-        word!(lang, "ballot: round 2, by n1", "提案编号：n1 的第 2 轮"),
-        word!(lang, "n1's ballot 2", "n1 的编号 2"),
+        word!(lang, "a ballot: round.proposer", "提案编号：轮次.提议者"),
+        word!(lang, "round.proposer", "轮次.提议者"),
     );
     let colored = say!(lang, "{}; color: proposer", "{}；颜色表示提议者", filled.text);
     Picture::new(root)
-        .explain(Symbol::Corner("2.n1".to_owned()), ballot)
+        .explain(Symbol::Corner("1.n1".to_owned()), ballot)
         .explain(Symbol::Tile(Fill::Filled, Tone::Era(0)), Label::or(colored, ""))
         .explain(Symbol::Tile(Fill::Filled, Tone::Member), Label::or("", filled.short.unwrap_or(filled.text)))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), Label::or(outlined, ""))
@@ -159,11 +159,7 @@ pub(super) fn quorum_note(quorums: Quorums, acceptors: u16, lang: Lang) -> Optio
                 "Deliberate bug: phase 1 needs {phase_1} of {acceptors} acceptors and phase 2 needs {phase_2}, so the quorums need not overlap.",
                 "故意引入的缺陷：{acceptors} 个接受者中，阶段一的 {phase_1} 个与阶段二的 {phase_2} 个可能不相交。"
             ),
-            say!(
-                lang,
-                "Bug: quorums of {phase_1} and {phase_2} of {acceptors} need not overlap.",
-                "缺陷：{acceptors} 个中的 {phase_1} 个与 {phase_2} 个可能不相交。"
-            ),
+            say!(lang, "Bug: quorums are too small to always overlap.", "缺陷：法定人数太小，可能不相交。"),
             Tone::Bad,
         ));
     }

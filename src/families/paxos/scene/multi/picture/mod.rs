@@ -158,7 +158,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         | Message::Canvass { ballot }
         | Message::WouldPromise { ballot } => say!(lang, "ballot {ballot}", "编号 {ballot}"),
         Message::Promise { reports, .. } => match &**reports {
-            [] => say!(lang, "no values", "没有值"),
+            [] => say!(lang, "empty report", "报告为空"),
             [report] => say!(lang, "reports slot {}", "报告槽位 {}", report.slot),
             reports => say!(lang, "reports {} slots", "报告 {} 个槽位", reports.len()),
         },

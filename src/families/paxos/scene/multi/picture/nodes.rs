@@ -31,8 +31,11 @@ pub(super) fn lanes(log: &Log, window: RangeInclusive<Slot>) -> Lanes {
 pub(super) fn chosen(log: &Log, window: RangeInclusive<Slot>) -> Lanes {
     let lang = log.lang;
     let note = match log.applied {
-        last if last > *window.end() => say!(lang, "continues to slot {last}", "延续至槽位 {last}"),
-        _ => say!(lang, "the Multi-Paxos log", "Multi-Paxos 日志"),
+        last if last > *window.end() => Label::or(
+            say!(lang, "Multi-Paxos log, to {last}", "Multi-Paxos 日志，至 {last}"),
+            say!(lang, "continues to slot {last}", "延续至槽位 {last}"),
+        ),
+        _ => say!(lang, "the Multi-Paxos log", "Multi-Paxos 日志").into(),
     };
     let tiles = window.map(|slot| Some(chosen_tile(log, slot))).collect();
     let row = Lane::new(None, word!(lang, "chosen", "已选定"), tiles).note(note, Tone::Plain);

@@ -279,8 +279,8 @@ fn progress(log: &Log) -> Note {
         ),
         say!(
             lang,
-            "A command is chosen when {needed} of {all} accept it.",
-            "{all} 个中有 {needed} 个接受，命令即被选定。"
+            "Multi-Paxos: {needed} of {all} must accept a command.",
+            "Multi-Paxos：命令需 {all} 个中的 {needed} 个接受。"
         ),
         Tone::Plain,
     )

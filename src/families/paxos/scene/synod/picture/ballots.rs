@@ -35,7 +35,8 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
     });
     let vote = |id: NodeId| {
         if ballot.is_some() && decree.forgotten(id) == ballot {
-            return vote(id, VoteState::No, Label::or(word!(lang, "forgot it later", "承诺后遗忘"), ""));
+            // The promise still counted toward the quorum. The node's row shows the harm.
+            return vote(id, VoteState::Yes, Label::or(word!(lang, "forgot it later", "承诺后遗忘"), ""));
         }
         if received.is_none() && late.contains(id) {
             return vote(id, VoteState::Pending, reply_in_flight(lang));

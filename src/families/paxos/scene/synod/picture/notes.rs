@@ -41,11 +41,7 @@ pub(super) fn verdict(decree: &Decree) -> Note {
             "Paxos chose {value}: a quorum ({by}) {first}accepted it in ballot {ballot}.",
             "Paxos 已选定 {value}：法定人数（{by}）{first}在编号 {ballot} 下接受了它。"
         ),
-        say!(
-            lang,
-            "{value} was {first}chosen in ballot {ballot}.",
-            "{value} {first}在编号 {ballot} 下被选定。"
-        ),
+        say!(lang, "Paxos chose {value} in ballot {ballot}.", "Paxos 在编号 {ballot} 下选定 {value}。"),
         if is_safe { Tone::Good } else { Tone::Plain },
     )
 }
@@ -80,6 +76,14 @@ pub(super) fn cause(decree: &Decree) -> Note {
             return Note::new(short, Tone::Plain);
         }
         let text = say!(lang, "{short} Proposers are acceptors too.", "{short}提议者同时也是接受者。");
+        if all == 1 || all < moment.cluster.setup().nodes {
+            return Note::or(text, short, Tone::Plain);
+        }
+        let short = say!(
+            lang,
+            "All {all} are acceptors; each phase needs {needed}.",
+            "{all} 个节点都是接受者，每阶段需 {needed} 个。"
+        );
         Note::or(text, short, Tone::Plain)
     })
 }
