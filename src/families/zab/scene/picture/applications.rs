@@ -89,7 +89,7 @@ fn request(ensemble: &Ensemble<'_>, id: NodeId, application: &Application) -> Op
     let done = last?;
     let command = protocol::Label::from(&done.request);
     let result = match &done.result {
-        Ok(Reply::Data { data, .. }) if data.is_empty() => say!(lang, "found", "已找到"),
+        Ok(Reply::Data { data, .. }) if data.is_empty() => say!(lang, "existed", "当时存在"),
         Ok(Reply::Data { data, .. }) => format!("“{data}”"),
         result => commands::result_text(result, lang),
     };

@@ -6,7 +6,7 @@ use lamplight_scene::Lang;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, Roles};
 
-use crate::protocol::{Label, Phase, Server, SessionId, State, Zab, Zxid};
+use crate::protocol::{Label, Phase, Server, State, Zab, Zxid};
 use crate::scene::headline;
 
 /// How many recent transactions are compared and drawn.
@@ -119,12 +119,6 @@ impl<'a> Ensemble<'a> {
             .iter()
             .filter_map(|id| self.server(*id))
             .any(|server| self.flaw(server, zxid) == Some(Flaw::Missing))
-    }
-
-    /// The running application that has this session.
-    pub(super) fn owner(&self, session: SessionId) -> Option<NodeId> {
-        let session_of = |id: NodeId| self.moment.cluster.node(id)?.application()?.session().id();
-        self.moment.node_ids().find(|id| session_of(*id) == Some(session))
     }
 
     /// The most harmful flaw in a server's recent history.

@@ -3,12 +3,12 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Tile};
-use lamplight_scene::{say, word};
+use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
 use super::ensemble::{Ensemble, Flaw, lacks};
 use super::phases::role;
-use crate::protocol::{Change, Phase, Server, SessionId, State, Zxid};
+use crate::protocol::{Change, Phase, Server, State, Zxid};
 use crate::scene::headline;
 use crate::scene::inspector::txn_cell;
 
@@ -23,7 +23,7 @@ pub(super) fn detailed(ensemble: &Ensemble<'_>) -> Lanes {
         for (tile, zxid) in row.tiles.iter_mut().zip(&ensemble.zxids) {
             let Some(tile) = tile.as_mut().filter(|tile| tile.fill != Fill::Bare) else { continue };
             let (kind, object) =
-                summary(ensemble, *zxid, log.and_then(|log| log.get(*zxid)).map(|txn| &txn.change));
+                summary(log.and_then(|log| log.get(*zxid)).map(|txn| &txn.change), ensemble.lang);
             (tile.corner, tile.text) = (kind.to_owned(), object);
         }
     }
@@ -34,18 +34,12 @@ pub(super) fn detailed(ensemble: &Ensemble<'_>) -> Lanes {
 }
 
 /// What a transaction does, as its kind and its object. `None` stands for one that is only in a snapshot.
-fn summary(ensemble: &Ensemble<'_>, zxid: Zxid, change: Option<&Change>) -> (&'static str, Label) {
-    let lang = ensemble.lang;
+fn summary(change: Option<&Change>, lang: Lang) -> (&'static str, Label) {
     let session = word!(lang, "session", "会话");
     match change {
         None => ("", word!(lang, "snapshot", "快照").into()),
-        Some(Change::CreateSession) => {
-            let owner = ensemble.owner(SessionId(zxid)).map(|id| ensemble.name(id));
-            (session, owner.unwrap_or_else(|| say!(lang, "opened", "建立")).into())
-        }
-        Some(Change::CloseSession(SessionId(opened))) => {
-            (session, Label::or(say!(lang, "{opened} ended", "{opened} 结束"), word!(lang, "ended", "结束")))
-        }
+        Some(Change::CreateSession) => (session, word!(lang, "opened", "建立").into()),
+        Some(Change::CloseSession(_)) => (session, word!(lang, "closed", "关闭").into()),
         Some(Change::Create { path, .. }) => ("create", Label::from(&**path)),
         Some(Change::Delete { path }) => ("delete", Label::from(&**path)),
         Some(Change::SetData { path, data, .. }) => ("set", Label::or(format!("{path} = “{data}”"), &**path)),
@@ -142,7 +136,7 @@ fn note(ensemble: &Ensemble<'_>, id: NodeId, server: &Server) -> (Label, Tone) {
                 say!(lang, "must drop {zxid}", "须截断 {zxid}"),
             ),
         };
-        return (Label::or(text, short), Tone::Bad);
+        return (Label::or(text, short), if flaw == Flaw::Surplus { Tone::Contender } else { Tone::Bad });
     }
     let is_held = |zxid: &&Zxid| server.log().is_some_and(|log| log.get(**zxid).is_some());
     if let Some(zxid) = ensemble.zxids.iter().filter(is_held).find(|zxid| ensemble.is_missed(**zxid)) {

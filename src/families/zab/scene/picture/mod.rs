@@ -30,14 +30,14 @@ pub(super) fn of(moment: &Moment<'_, Zab>) -> Picture {
     let verdict = Text::new(verdict).tone(tone).bold();
     let not_yet = Label::or(
         say!(lang, "not known to be committed", "尚不知是否已提交"),
-        say!(lang, "not yet", "尚未提交"),
+        say!(lang, "pending", "待确认"),
     );
     let picture = Picture::new(Block::either(wide(ensemble, verdict.clone()), narrow(ensemble, verdict)))
         .explain(
-            Symbol::Sample("2:1".to_owned()),
+            Symbol::Sample("1:1".to_owned()),
             Label::or(
-                word!(lang, "zxid: epoch 2, transaction 1", "zxid：纪元 2 的第 1 个事务"),
-                word!(lang, "epoch:count", "纪元:序号"),
+                word!(lang, "transaction ID, epoch:counter", "事务 ID，纪元:序号"),
+                word!(lang, "transaction ID", "事务 ID"),
             ),
         )
         .explain(
