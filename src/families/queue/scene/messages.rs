@@ -161,7 +161,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             of(commit.partition, say!(lang, "offset {}", "位移 {}", commit.offset))
         }
         Message::Raft(message) => say!(lang, "term {}", "任期 {}", message.term()),
-        Message::Metadata(metadata) => say!(lang, "version {}", "版本 {}", metadata.version),
+        Message::Metadata(_) => say!(lang, "who leads", "谁是领导者"),
         Message::BrokerRegistration(_)
         | Message::BrokerHeartbeat(..)
         | Message::MetadataRequest

@@ -92,6 +92,11 @@ fn diverges(shown: &Shown<'_>, replica: &Replica, offset: u64) -> bool {
     shown.leader().is_some_and(|leader| leader.log.get(offset) != replica.log.get(offset))
 }
 
+/// Whether a record in view differs from the leader's.
+pub(super) fn has_diverged(shown: &Shown<'_>, replica: &Replica) -> bool {
+    shown.offsets().any(|offset| replica.log.get(offset).is_some() && diverges(shown, replica, offset))
+}
+
 enum Misplacement {
     Duplicate(Item),
     Late { item: Item, after: Item },
@@ -128,9 +133,7 @@ fn status(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
         (word!(lang, "starting", "启动中"), Tone::Plain)
     } else if shown.state.leader == Some(node) {
         (word!(lang, "elected", "已当选"), Tone::Good)
-    } else if shown.state.isr.contains(node)
-        && shown.offsets().any(|offset| replica.log.get(offset).is_some() && diverges(shown, replica, offset))
-    {
+    } else if shown.state.isr.contains(node) && has_diverged(shown, replica) {
         let text = word!(lang, "counts as in sync", "被当作同步");
         return (Label::or(text, word!(lang, "follower", "跟随者")), Tone::Bad);
     } else if shown.state.isr.contains(node) {

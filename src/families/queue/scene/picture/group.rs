@@ -188,7 +188,8 @@ fn fetched(shown: &Shown<'_>, consumer: Option<&Consumer>) -> Lanes {
     if tiles.is_empty() && consumer.is_some() {
         tiles.push(Some(Tile::new(Label::or(word!(lang, "none", "无"), "–"), Fill::Bare, Tone::Plain)));
     }
-    let rows = vec![Lane::new(None, word!(lang, "to do", "待处理"), tiles)];
+    let name = if consumer.is_some() { word!(lang, "to do", "待处理") } else { "" };
+    let rows = vec![Lane::new(None, name, tiles)];
     Lanes { rows, focus: Some(0), name_width: 46, tile_width: 22, ..Lanes::default() }
 }
 

@@ -65,7 +65,7 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
             Symbol::Pointer(PointerShape::Line, Tone::Plain),
             Label::or(
                 word!(lang, "high watermark: committed up to here", "高水位：此前的已提交"),
-                word!(lang, "high watermark", "高水位"),
+                word!(lang, "committed up to here", "此前的已提交"),
             ),
         )
         .explain(

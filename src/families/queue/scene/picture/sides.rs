@@ -9,6 +9,7 @@ use lamplight_scene::picture::{Block, Card, CardStyle, Label, Tally, Text, Vote,
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
+use super::brokers::has_diverged;
 use super::partition::Shown;
 use super::{Width, lines, listed};
 use crate::protocol::{Acks, Item, Queue, Role};
@@ -43,7 +44,10 @@ pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
         Acks::One => "acks = 1",
         Acks::All => "acks = all",
     };
-    let setting = Label::or(say!(lang, "{acks}: {awaited}", "{acks}：{awaited}"), acks);
+    let setting = match options.acks {
+        Acks::All => acks.into(),
+        Acks::Zero | Acks::One => Label::or(say!(lang, "{acks}: {awaited}", "{acks}：{awaited}"), acks),
+    };
     let producers: Vec<_> = options
         .producer_nodes()
         .filter_map(|node| match shown.cluster.node(NodeId(node)) {
@@ -147,6 +151,10 @@ pub(super) fn in_sync_replicas(shown: &Shown<'_>) -> Option<Block> {
     let (options, lang) = (shown.options, shown.lang);
     let vote = |node: NodeId| {
         let (state, note) = match shown.state.isr.contains(node) {
+            // It counts toward the minimum, but a check mark would suggest that its log is good.
+            true if shown.replica(node).is_some_and(|replica| has_diverged(shown, replica)) => {
+                (VoteState::Pending, word!(lang, "log differs", "日志不一致"))
+            }
             true => (VoteState::Yes, word!(lang, "in sync", "同步")),
             false => (VoteState::Silent, word!(lang, "out of sync", "未同步")),
         };
@@ -165,7 +173,10 @@ pub(super) fn in_sync_replicas(shown: &Shown<'_>) -> Option<Block> {
         votes: options.replicas(shown.number).map(vote).collect(),
         needed,
         threshold: Label::or(
-            say!(lang, "at least {needed} required", "至少需要 {needed} 个"),
+            match options.break_rules.commit_below_min_isr {
+                true => say!(lang, "should be at least {needed}", "应至少有 {needed} 个"),
+                false => say!(lang, "a commit needs {needed}", "提交需要 {needed} 个"),
+            },
             say!(lang, "min. {needed}", "至少 {needed}"),
         ),
         tone: Tone::Good,
