@@ -43,6 +43,10 @@ fn a_pause_loses_an_update_unless_the_storage_checks_tokens() {
 fn the_worker_whose_key_was_overwritten_is_shown_as_the_victim() {
     assert_states::<Locks>(
         "locks/check-then-set",
-        &["Lost update: worker 1 overwrote worker 2", "unaware that worker 1 stole its lock"],
+        &[
+            "Lost update: worker 1 overwrote worker 2",
+            "unaware that worker 1 stole its lock",
+            "holds a stolen lock",
+        ],
     );
 }

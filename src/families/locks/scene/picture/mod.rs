@@ -8,7 +8,6 @@ mod verdict;
 mod workers;
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Card, CardStyle, Fill, Label, Part, Picture, Symbol, Text};
@@ -108,7 +107,7 @@ fn clients(moment: &Moment<'_, Locks>) -> Card {
     let (lang, clients) = (moment.lang, moment.cluster.clients());
     let status = match clients.iter().filter(|client| client.outstanding.is_some()).count() {
         0 => say!(lang, "idle", "空闲"),
-        waiting => say!(lang, "{waiting} request{}", "{waiting} 个请求{:.0}", plural(waiting)),
+        waiting => say!(lang, "{waiting} waiting", "{waiting} 个在等"),
     };
     Card::new(clients.iter().map(|client| Address::Client(client.id)), word!(lang, "clients", "客户端"))
         .status(Label::from(status), Tone::Plain)

@@ -9,8 +9,8 @@ use lamplight_sim::Address;
 
 use super::lines;
 use super::loss::Loss;
-use crate::protocol::Locks;
 use crate::protocol::worker::{Phase, Worker};
+use crate::protocol::{Locks, Service};
 use crate::scene::{facts, roles, token_text};
 
 pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
@@ -18,6 +18,10 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
     let worker = moment.cluster.node(id).and_then(Locks::worker);
     let label = |text, short| Label::or(text, short);
     let (belief, tone) = match (monitor.believers.contains(id), monitor.holder == Some(id)) {
+        (true, true) if has_stolen(moment, id) => (
+            label(word!(lang, "holds a stolen lock", "持有抢来的锁"), word!(lang, "stolen lock", "抢走了锁")),
+            Tone::Bad,
+        ),
         (true, true) => {
             (label(word!(lang, "holds the lock", "持有锁"), word!(lang, "holder", "持有锁")), Tone::Good)
         }
@@ -59,6 +63,13 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
         .with(lines([Text::new(belief).tone(tone).bold()]))
 }
 
+/// Whether it overwrote the key of a worker that still believes it holds the lock.
+fn has_stolen(moment: &Moment<'_, Locks>, id: NodeId) -> bool {
+    let monitor = moment.cluster.monitor();
+    let loss = |other| Loss::latest(other, &monitor.history, moment.options());
+    monitor.believers.iter().any(|other| loss(other) == Some(Loss::Overwritten(id)))
+}
+
 /// Says how the worker lost its lock, so that it does not look like the culprit when it is the victim.
 fn false_belief(moment: &Moment<'_, Locks>, id: NodeId) -> Label {
     let (lang, options) = (moment.lang, moment.options());
@@ -74,6 +85,10 @@ fn false_belief(moment: &Moment<'_, Locks>, id: NodeId) -> Label {
         Some(Loss::ReleasedEarly) => (
             say!(lang, "works although it has unlocked", "已经解锁，却仍在工作"),
             word!(lang, "works unlocked", "无锁工作"),
+        ),
+        Some(Loss::Other) if options.service == Service::Redlock => (
+            say!(lang, "unaware that it lost its majority", "不知道自己已失去多数"),
+            word!(lang, "lost its majority", "已失去多数"),
         ),
         Some(Loss::Other) | None => (
             say!(lang, "wrongly believes it holds the lock", "误以为自己持有锁"),
