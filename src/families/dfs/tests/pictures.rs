@@ -25,7 +25,11 @@ fn hdfs_shows_lost_bytes_and_missing_replicas() {
         &["A replica lacks acknowledged bytes", "DataNode 1 → 3 → 4"],
         sound,
     );
-    assert_says::<Hdfs>("hdfs/power-cut", &["1 acknowledged byte lost in a crash"], sound);
+    assert_says::<Hdfs>(
+        "hdfs/power-cut",
+        &["1 acknowledged byte lost in a crash", "b1 has only 2 of 3 acknowledged bytes"],
+        sound,
+    );
     assert_says::<Hdfs>(
         "hdfs/rack-lost",
         &["b1 is under-replicated: 2 of 3", "b2: knows of only 2", sound],

@@ -62,8 +62,8 @@ impl Set {
         if file.health == Health::Split {
             let label = label!(
                 lang,
-                "Split brain: each brick missed a write that another accepted, so no copy can be trusted",
-                "脑裂：每个砖块都错过了别的砖块接受的写入，因此没有可信的副本",
+                "Split brain: each brick missed a write that another accepted, so self-heal has no copy to trust",
+                "脑裂：每个砖块都错过了别的砖块接受的写入，因此自愈没有可信的副本可用",
                 "Split brain: each copy missed a write",
                 "脑裂：每个副本都错过了写入"
             );

@@ -44,19 +44,16 @@ pub(super) fn picture(moment: &Moment) -> Picture {
                 "写入未完成"
             ),
         )
-        .explain(
-            Symbol::Tile(Fill::Filled, Tone::Bad),
-            label!(
-                lang,
-                "outdated, or blamed for missing a write",
-                "已过时，或被指责错过了写入",
-                "outdated or blamed",
-                "过时或被指责"
-            ),
-        )
+        .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "outdated or blamed", "过时或被指责"))
         .explain(
             Symbol::Sample(say!(lang, "blames", "指责")),
-            word!(lang, "says it missed a write", "称对方错过写入"),
+            label!(
+                lang,
+                "says that the other missed a write",
+                "称对方错过写入",
+                "the other missed a write",
+                "称对方错过写入"
+            ),
         )
 }
 

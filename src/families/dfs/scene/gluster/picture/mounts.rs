@@ -48,7 +48,12 @@ pub(super) fn narrow(moment: &Moment, sets: &[Set]) -> Block {
 fn summary(moment: &Moment) -> Block {
     let (lang, count) = (moment.lang, moment.options().mounts);
     let busy = ids(moment).filter(|node| transaction(moment, *node).is_some()).count();
-    let failed = ids(moment).map(|node| result(moment, node)).find(|note| note.tone == Tone::Bad);
+    let has_failed = |node: &NodeId| {
+        let finished = moment.cluster.monitor().finished.get(node);
+        finished.is_some_and(|finished| matches!(finished.answer, Answer::Failed(_)))
+    };
+    let harm = ids(moment).map(|node| result(moment, node)).find(|note| note.tone == Tone::Bad);
+    let failed = harm.or_else(|| ids(moment).find(has_failed).map(|node| result(moment, node)));
     let status = failed.unwrap_or_else(|| Note::new(say!(lang, "{busy} busy", "{busy} 个忙碌"), Tone::Plain));
     let card = Card::new(ids(moment).map(Address::Node), say!(lang, "mounts: {count}", "{count} 个挂载点"));
     Block::row(vec![card.status(status.label, status.tone).block(), healer(moment)]).gaps(8, 0)
@@ -93,7 +98,7 @@ fn result(moment: &Moment, node: NodeId) -> Note {
     let (label, tone) = match (answer, goal) {
         (Answer::Failed(error), _) => {
             let cause = match error {
-                Error::NoQuorum => word!(lang, "quorum not met", "不足法定人数"),
+                Error::NoQuorum => word!(lang, "too few bricks", "砖块不足"),
                 Error::NoSource => word!(lang, "no trusted copy", "没有可信副本"),
                 Error::SplitBrain => word!(lang, "split brain", "脑裂"),
                 Error::Refused | Error::Invalid => word!(lang, "refused", "被拒绝"),
@@ -108,7 +113,9 @@ fn result(moment: &Moment, node: NodeId) -> Note {
                 ),
                 _ => label!(lang, "read failed: {cause}", "读取失败：{cause}", "read failed", "读取失败"),
             };
-            (label, Tone::Bad)
+            // Refusing such a write is what keeps the copies consistent.
+            let is_safeguard = matches!((goal, error), (Goal::Write(_), Error::NoQuorum | Error::NoSource));
+            (label, if is_safeguard { Tone::Plain } else { Tone::Bad })
         }
         (Answer::Data(text), _) if is_stale => (
             label!(lang, "read “{text}”: outdated", "读到“{text}”：已过时", "stale read", "读到旧值"),
@@ -143,12 +150,12 @@ fn reach(moment: &Moment, node: NodeId) -> Note {
     let (count, total) = (all.clone().filter(|brick| reaches(moment, node, *brick)).count(), all.len());
     let label = label!(
         moment.lang,
-        "now reaches {count} of {total} bricks",
+        "reaches {count} of {total} bricks",
         "目前可达 {count}/{total} 个砖块",
         "reaches {count} of {total}",
         "可达 {count}/{total}"
     );
-    Note::new(label, if count < total { Tone::Bad } else { Tone::Plain })
+    Note::new(label, if count == 0 { Tone::Bad } else { Tone::Plain })
 }
 
 fn tally(moment: &Moment, node: NodeId, set: &Set) -> Tally {
@@ -176,13 +183,7 @@ fn tally(moment: &Moment, node: NodeId, set: &Set) -> Tally {
         title: Label::default(),
         votes: set.bricks.iter().map(vote).collect(),
         needed: 2,
-        threshold: label!(
-            lang,
-            "a write needs 2 in reach",
-            "写入至少需要 2 个可达的砖块",
-            "needs 2",
-            "需要 2 个"
-        ),
+        threshold: label!(lang, "a write needs 2", "写入需要 2 个", "needs 2", "需要 2 个"),
         tone: Tone::Member,
     }
 }

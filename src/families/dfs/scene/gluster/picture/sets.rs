@@ -174,10 +174,7 @@ fn status(moment: &Moment, file: Option<&File>, node: NodeId) -> Note {
     } else if file.sources.contains(node) {
         Note::new(word!(lang, "trusted", "可信"), Tone::Good)
     } else if moment.options().is_arbiter(node) {
-        Note::new(
-            label!(lang, "keeps only the changelog", "只保存变更日志", "arbiter", "仲裁砖块"),
-            Tone::Plain,
-        )
+        Note::new(label!(lang, "only breaks ties", "只负责裁决", "arbiter", "仲裁砖块"), Tone::Plain)
     } else {
         Note::empty()
     }

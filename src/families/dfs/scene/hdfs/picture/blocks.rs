@@ -16,7 +16,7 @@ pub(super) struct Shown {
     pub(super) stamp: Option<u32>,
     pub(super) acknowledged: usize,
     /// It also counts acknowledged bytes that the namespace has dropped.
-    expected: usize,
+    pub(super) expected: usize,
     /// The good replicas that the NameNode knows, if it is running and the block is complete.
     pub(super) holders: Option<usize>,
 }

@@ -42,7 +42,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     picture
         .explain(
             Symbol::Sample("b1".to_owned()),
-            label!(lang, "block (stamp: its version)", "块（世代戳即其版本）", "block", "块"),
+            label!(lang, "block (stamp: its version)", "块（世代戳即其版本）", "HDFS block", "HDFS 块"),
         )
         .explain(
             Symbol::Tile(Fill::Outlined, Tone::Good),
@@ -82,8 +82,8 @@ fn verdict(moment: &Moment, blocks: &Blocks) -> Note {
                 lang,
                 "{text} in a crash: hflush writes to memory, not to disk",
                 "崩溃导致{text}：hflush 只写入内存，不落盘",
-                "A crash lost {lost} byte{s} not yet on disk",
-                "崩溃丢失了 {lost} 个未落盘的字节"
+                "A crash lost {lost} acknowledged byte{s}",
+                "崩溃丢失了 {lost} 个已确认的字节"
             )
         } else {
             label!(

@@ -82,7 +82,7 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
     };
     let is_open = inode.under_construction().is_some_and(|open| open.id == id);
     let length = inode.blocks.iter().find(|other| other.id == id)?.length;
-    let existing = usable_replicas(moment, block);
+    let (existing, expected) = (usable_replicas(moment, block), block.expected);
     let (label, tone) = match block.holders {
         _ if is_open && matches!(inode.lease, Lease::Recovering(_)) => (
             label!(
@@ -130,8 +130,8 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
                 lang,
                 "block {id}: knows of only {count} of the {existing} live replicas",
                 "块 {id}：实有 {existing} 个副本，它只知道 {count} 个",
-                "{id}: knows of only {count}",
-                "{id}：只知道 {count} 个"
+                "{id}: knows {count} of {existing}",
+                "{id}：只知道 {count}/{existing}"
             ),
             Tone::Plain,
         ),
@@ -154,6 +154,16 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
                 "{id}：{count}/{wanted} 个副本"
             ),
             Tone::Plain,
+        ),
+        Some(_) if usize::from(length) < expected => (
+            label!(
+                lang,
+                "block {id} has only {length} of {expected} acknowledged bytes",
+                "块 {id}：已确认 {expected} 个字节，只剩 {length} 个",
+                "{id}: {length} of {expected} bytes",
+                "{id}：{length}/{expected} 个字节"
+            ),
+            Tone::Bad,
         ),
         Some(count) => (
             label!(

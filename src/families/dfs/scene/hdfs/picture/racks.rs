@@ -209,8 +209,8 @@ fn status(moment: &Moment, blocks: &Blocks, node: NodeId) -> Note {
                     lang,
                     "short, yet stamp {stamp}",
                     "不完整，世代戳却是 {stamp}",
-                    "stamp {stamp}",
-                    "世代戳 {stamp}"
+                    "looks current",
+                    "看似最新"
                 ),
                 Tone::Bad,
             )

@@ -122,7 +122,7 @@ fn pipeline(moment: &Moment, node: NodeId) -> Option<Note> {
     let nodes = &writer(moment, node)?.stream.as_ref()?.pipeline;
     let [route, short] = [" → ", "→"].map(|arrow| data_nodes(moment, nodes.iter().copied(), arrow));
     let short = if nodes.len() <= 3 {
-        say!(moment.lang, "pipeline {short}", "流水线 {short}")
+        say!(moment.lang, "DataNode {short}", "DataNode {short}")
     } else {
         say!(moment.lang, "pipeline of {}", "{} 节点流水线", nodes.len())
     };
