@@ -25,7 +25,7 @@ fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
 fn two_phase_commit_shows_why_it_blocks_or_aborts() {
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/everyone-in-doubt",
-        &["t1.1 is blocked", "t1.2 waits for t1.1", "unknown here"],
+        &["t1.1 is blocked", "t1.2 waits for t1.1", "unknown to n1"],
     );
     assert_states::<TwoPhaseCommit>("two-phase-commit/no-vote", &["t1.1 aborts", "No from bank A"]);
     assert_states::<TwoPhaseCommit>(

@@ -88,9 +88,15 @@ fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId
             from == site && matches!(message, Message::Vote { transaction, .. } if *transaction == focus.t)
         })
     };
+    let unknown = || {
+        Label::or(
+            say!(lang, "unknown to {COORDINATOR}", "{COORDINATOR} 不知道"),
+            word!(lang, "unknown", "未知"),
+        )
+    };
     let missing: Label = match (received, focus.agreed(site)) {
         (Some(Vote::No(_)), _) | (_, Some(false)) if is_counted => {
-            return Tile::new(word!(lang, "voted no", "反对"), Fill::Solid, Tone::Bad);
+            return Tile::new(word!(lang, "voted no", "反对"), Fill::Solid, Tone::Plain);
         }
         (_, Some(true)) if is_counted => {
             let text = match is_read_only {
@@ -100,9 +106,7 @@ fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId
             return Tile::new(text, Fill::Solid, Tone::Good);
         }
         (_, None) => word!(lang, "no vote", "未投票").into(),
-        _ if moment.cluster.node(COORDINATOR).is_none() => {
-            Label::or(word!(lang, "unknown here", "此处未知"), word!(lang, "unknown", "未知"))
-        }
+        _ if moment.cluster.node(COORDINATOR).is_none() => unknown(),
         _ if focus.aborted.contains(COORDINATOR) => {
             Label::or(word!(lang, "no longer needed", "已不再需要"), word!(lang, "unneeded", "不再需要"))
         }
@@ -110,7 +114,7 @@ fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId
         _ if focus.book.is_some_and(|book| book.phase == Phase::Voting) => {
             Label::or(word!(lang, "not received", "未收到"), word!(lang, "missing", "未收到"))
         }
-        _ => Label::or(word!(lang, "unknown here", "此处未知"), word!(lang, "unknown", "未知")),
+        _ => unknown(),
     };
     Tile::new(missing, Fill::Bare, Tone::Plain)
 }

@@ -51,7 +51,7 @@ pub(super) fn tail<V: Staged>(
             let presumption = V::settings(moment.options()).presumption;
             let text = match id {
                 COORDINATOR if has_aborted && presumption == Presumption::Abort => {
-                    word!(lang, "no record = abort", "无记录即中止")
+                    word!(lang, "abort needs no log", "中止无需记录")
                 }
                 COORDINATOR => word!(lang, "no decision logged", "未记录决定"),
                 _ => word!(lang, "no vote logged", "未记录投票"),

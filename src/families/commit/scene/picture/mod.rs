@@ -49,5 +49,4 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     Picture::new(Block::either(wide.gaps(0, 56), narrow))
         .explain(Symbol::Tile(Fill::Filled, Tone::Plain), word!(lang, "logged on disk", "日志已落盘"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "not on disk yet", "尚未落盘"))
-        .explain(Symbol::Sample("t1.1".to_owned()), word!(lang, "transaction", "事务"))
 }

@@ -66,7 +66,7 @@ fn doubt<V: Staged>(
             true => word!(lang, "its pre-commit is in flight", "给它的预提交仍在途"),
             false => word!(lang, "voted yes; no pre-commit", "已投赞成票，未收到预提交"),
         };
-        Label::or(text, word!(lang, "uncertain", "不确定"))
+        Label::or(text, word!(lang, "voted yes", "已投赞成票"))
     } else {
         let now_us = moment.cluster.host(id)?.process_us(moment.cluster.now_us());
         let time = time(now_us.saturating_sub(since_us), lang);

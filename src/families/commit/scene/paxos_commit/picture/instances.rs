@@ -27,8 +27,9 @@ pub(super) enum Form {
     NarrowTable,
 }
 
+/// A no is not red, because an abort that everyone agrees on is a correct outcome.
 fn vote_tone(is_prepared: bool) -> Tone {
-    if is_prepared { Tone::Good } else { Tone::Bad }
+    if is_prepared { Tone::Good } else { Tone::Plain }
 }
 
 pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {

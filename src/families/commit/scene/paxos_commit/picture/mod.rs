@@ -49,14 +49,14 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     let narrow = Block::column(vec![machines, verdict.block(2)]).gaps(0, 6);
     Picture::new(Block::either(wide, narrow))
         .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "yes, chosen", "赞成，已选定"))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "no, chosen", "反对，已选定"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Plain), word!(lang, "no, chosen", "反对，已选定"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "only accepted", "仅被接受"))
         .explain(
             Symbol::Corner("1".to_owned()),
             Label::or(
                 word!(
                     lang,
-                    "ballot: 0 is the bank's, then leaders retry",
+                    "ballot (attempt): 0 by bank, 1+ by leader",
                     "提案编号：0 属于银行，其后是领导者的重试"
                 ),
                 word!(lang, "ballot (attempt)", "提案编号"),

@@ -75,8 +75,8 @@ pub(super) fn verdict(moment: &Moment<'_, PaxosCommit>) -> Verdict {
         (Outcome::Abort, Some(site)) if was_missing(site) => {
             say!(
                 lang,
-                "A leader found no vote from {}, so it had Aborted (no) chosen instead.",
-                "领导者没有找到{} 的投票，于是让这张票选定为 Aborted（反对）。",
+                "A leader found no vote from {}, so it proposed Aborted (no) in its place.",
+                "领导者没有找到{} 的投票，于是代为提议 Aborted（反对）。",
                 name(moment, site)
             )
         }
