@@ -18,9 +18,10 @@ pub(super) fn block(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
     let (algorithm, lang) = (moment.options().algorithm, moment.lang);
     let rule = match algorithm {
         Algorithm::Modulo => {
-            word!(lang, "bucket = hash(key) mod number of nodes", "桶号 = 键的哈希值 mod 节点数")
+            let rule = word!(lang, "bucket = hash(key) mod number of nodes", "桶号 = 键的哈希值 mod 节点数");
+            Label::or(say!(lang, "Modulo hashing: {rule}", "取模哈希：{rule}"), rule)
         }
-        _ => algorithm_text(algorithm, lang),
+        _ => algorithm_text(algorithm, lang).into(),
     };
     let figure = moment.circle.map(|circle| circle.figure(lang));
     let (large, lines) = figure.map(|figure| (figure.large, figure.lines)).unwrap_or_default();

@@ -93,9 +93,14 @@ pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], no
         };
         Lane::new(None, &*place.key, nodes.iter().map(tile).collect())
     };
+    let followed = keys.first().map_or("", |place| &*place.key);
     Lanes {
         title: Label::or(
-            word!(lang, "The copies of each key; the ring shows the first", "各个键的副本；环上是第一个键"),
+            say!(
+                lang,
+                "Copies of each key (ring: {followed}; messages: any key)",
+                "各个键的副本（环：{followed}；消息：所有键）"
+            ),
             word!(lang, "The copies of each key", "各个键的副本"),
         ),
         columns: nodes.iter().map(NodeId::to_string).collect(),

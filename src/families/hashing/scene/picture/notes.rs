@@ -27,8 +27,8 @@ impl Walk<'_> {
             ),
             say!(
                 lang,
-                "N={replicas} copies; writes need W={write_quorum}, reads R={read_quorum}",
-                "N={replicas} 个副本，写需 W={write_quorum} 个，读需 R={read_quorum} 个"
+                "Dynamo: N={replicas} copies, write W={write_quorum}, read R={read_quorum}",
+                "Dynamo：N={replicas} 个副本，写 W={write_quorum}，读 R={read_quorum}"
             ),
         );
         let mut texts =
@@ -64,7 +64,7 @@ impl Walk<'_> {
         }));
         let reading = word!(
             lang,
-            "For example, [n1: 2] includes the writes through n1 up to its second.",
+            "Example: [n1: 2] includes n1's first two writes.",
             "例如 [n1: 2] 涵盖经 n1 的前两次写入。"
         );
         texts.insert(

@@ -50,7 +50,7 @@ pub(super) fn progress(walk: &Walk<'_>) -> Text {
     }
     let kind = if writes { word!(lang, "write", "写入") } else { word!(lang, "read", "读取") };
     let (count, asked) = (responses().count(), request.slots.len());
-    Text::new(match request.is_answered() {
+    let text = match request.is_answered() {
         true => say!(
             lang,
             "{node} completed a {kind}; {count} of {asked} responded",
@@ -61,7 +61,9 @@ pub(super) fn progress(walk: &Walk<'_>) -> Text {
             "{node} coordinates a {kind}; {count} of {asked} responded",
             "{node} 正在协调{kind}；{count} / {asked} 已响应"
         ),
-    })
+    };
+    // The messages on the ring may be for other keys.
+    Text::new(Label::or(say!(lang, "Key {}: {text}", "键 {}：{text}", walk.place.key), text))
 }
 
 /// One card for all clients. Only a request for the key at `place` is spelled out.
@@ -74,7 +76,7 @@ pub(super) fn clients(moment: &Moment<'_, Dynamo>, place: &Place) -> Option<Bloc
             format!("{id}: {}", command_text(command)),
             say!(lang, "{id} is waiting", "{id} 在等待"),
         ),
-        (None, 0) => word!(lang, "no open request", "没有未完成的请求").into(),
+        (None, 0) => word!(lang, "none is waiting", "都没有在等待").into(),
         (None, count) => say!(lang, "{count} waiting on other keys", "{count} 个在等待其他键").into(),
     };
     let card =

@@ -227,10 +227,10 @@ fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
     let scale = match placed.has_change() {
         true => say!(
             lang,
-            ", before → after (bar: after, tile ≈ {unit})",
+            ", before → after (bar: after, ≈{unit} per tile)",
             "，变更前 → 后（条形为变更后，每格约 {unit} 个）"
         ),
-        false => say!(lang, " (tile ≈ {unit})", "（每格约 {unit} 个）"),
+        false => say!(lang, " (≈{unit} per tile)", "（每格约 {unit} 个）"),
     };
     match options.settings().virtual_nodes {
         Some(count) => Label::or(
@@ -239,7 +239,7 @@ fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
         ),
         None => Label::or(
             format!("{counted}{scale}"),
-            say!(lang, "{counted} (tile ≈ {unit})", "{counted}（每格约 {unit}）"),
+            say!(lang, "{counted} (≈{unit} per tile)", "{counted}（每格约 {unit}）"),
         ),
     }
 }

@@ -117,7 +117,7 @@ impl Walk<'_> {
             (Some(rank), _) if copies.is_behind(node) && held.is_some() => (
                 Label::or(
                     say!(lang, "replica {rank}: stale", "副本 {rank}：过时"),
-                    say!(lang, "{rank}: stale", "{rank}：过时"),
+                    word!(lang, "stale", "过时"),
                 ),
                 Tone::Bad,
             ),
