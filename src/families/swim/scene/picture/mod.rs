@@ -146,14 +146,17 @@ pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Contender),
             Label::or(
-                word!(lang, "not counted: it is slow or paused", "不计为误报：它缓慢或暂停"),
-                word!(lang, "really slow", "确实慢"),
+                word!(lang, "not dead, but slow or paused", "没有死亡，只是缓慢或暂停"),
+                word!(lang, "only slow", "只是慢"),
             ),
         )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Bad), word!(lang, "outdated", "已过时"))
         .explain(
             Symbol::Timer,
-            Label::or(word!(lang, "next send or timeout", "下次发送或超时"), word!(lang, "timer", "计时器")),
+            Label::or(
+                word!(lang, "next send or timeout", "下次发送或超时"),
+                word!(lang, "next action", "下次动作"),
+            ),
         );
     match group.options.detector {
         Detector::Heartbeat => picture,
@@ -166,7 +169,7 @@ pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
                 Label::or("", word!(lang, "suspect", "可疑")),
             )
             .explain(
-                Symbol::Sample("#1".to_owned()),
+                Symbol::Sample("#N".to_owned()),
                 Label::or(
                     word!(lang, "incarnation: version of “I am alive”", "化身编号：“我还活着”的版本"),
                     word!(lang, "version", "版本"),

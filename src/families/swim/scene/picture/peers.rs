@@ -1,7 +1,6 @@
-//! The peers on their ring, each with its current probe or its false alarms.
+//! The peers on their ring, each with its current probe.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Label, Peer};
 use lamplight_scene::say;
@@ -23,17 +22,12 @@ fn peer(group: &Group, &Subject { id, truth, .. }: &Subject) -> Peer {
     };
     let target = node.and_then(Swim::probe_target).filter(is_member);
     let awaits_direct_ack = group.cluster.host(id).is_some_and(|host| host.timer(Timer::Ack).is_some());
-    let wronged =
-        group.subjects.iter().filter(|it| it.truth == Truth::Up && it.dead_for.contains(id)).count();
     let (tag, tag_tone) = match (target, node.map_or(0, Swim::health)) {
         (_, health @ 1..) if truth == Truth::Slow => {
             (say!(lang, "probes {}× less often", "探测周期 ×{}", health + 1), Tone::Contender)
         }
         (Some(target), _) if !awaits_direct_ack => {
             (say!(lang, "no Ack from {target}", "未收到 {target} 的 Ack"), Tone::Contender)
-        }
-        _ if wronged > 0 => {
-            (say!(lang, "{wronged} false alarm{}", "{wronged} 个误报{:.0}", plural(wronged)), Tone::Bad)
         }
         _ => (String::new(), Tone::Plain),
     };
