@@ -47,10 +47,10 @@ fn card(moment: &Moment, group: Range<u16>, is_loaded: bool) -> Block {
         let waiting: usize = running.map(|app| app.in_flight()).sum();
         let status = label!(
             lang,
-            "{rate} requests/s, {waiting} waiting",
-            "每秒 {rate} 个请求，{waiting} 个在等",
-            "{rate} requests/s",
-            "每秒 {rate} 个请求"
+            "~{rate} requests/s, {waiting} waiting",
+            "每秒约 {rate} 个请求，{waiting} 个在等",
+            "~{rate} requests/s",
+            "约 {rate} 请求/秒"
         );
         return card.status(status, Tone::Plain).block();
     }

@@ -61,7 +61,7 @@ fn card(moment: &Moment, group: Range<u16>) -> Card {
                 lang,
                 "{moved} of {keys} keys unused",
                 "{keys} 个键中 {moved} 个闲置",
-                "{moved} idle",
+                "{moved} moved",
                 "闲置 {moved}"
             ),
             Tone::Contender,

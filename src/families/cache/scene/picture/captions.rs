@@ -48,8 +48,8 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
                 lang,
                 "Overload: the apps now look for {moved} cached keys on other nodes, and miss",
                 "过载：应用改到其他节点查找 {moved} 个已缓存的键，因此未命中",
-                "Overload: apps seek {moved} keys elsewhere",
-                "过载：应用改到别处查找 {moved} 个键"
+                "Overload: {moved} keys map to other caches",
+                "过载：{moved} 个键改映射到其他缓存"
             ),
             Tone::Bad,
         )

@@ -66,13 +66,14 @@ pub(super) fn with_queue(moment: &Moment, is_wide: bool) -> Block {
     serving.resize(if is_wide { usize::from(options.slots).min(SLOTS_SHOWN) } else { 0 }, None);
     let waiting = station.iter().flat_map(|station| station.queue()).map(glyph).collect();
     let queue = Queue { waiting, capacity: options.queue_capacity, serving, ..Queue::default() };
-    card(moment).with(queue).with(waste(moment).unwrap_or_else(|| Text::new(""))).block()
+    card(moment).with(queue).with(waste(moment, is_wide).unwrap_or_else(|| Text::new(""))).block()
 }
 
-/// Says so if most of the queries are for one row, or for rows that do not exist.
-fn waste(moment: &Moment) -> Option<Text> {
+/// Says so if most of the queries are for one row, or for rows that do not exist. It counts only those that the
+/// card draws.
+fn waste(moment: &Moment, is_wide: bool) -> Option<Text> {
     let (lang, database) = (moment.lang, running(moment)?);
-    let jobs = database.station.slots().iter().flatten().chain(database.station.queue());
+    let jobs = database.station.slots().iter().flatten().filter(|_| is_wide).chain(database.station.queue());
     let read =
         |job: &Job<(NodeId, Message)>| if let Message::Read(_, key) = job.work.1 { Some(key) } else { None };
     let (all, mut keys) = (jobs.clone().count(), Vec::from_iter(jobs.filter_map(read)));

@@ -31,8 +31,9 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     ];
     let mut picture = Picture::new(Block::column(column).gaps(0, 2));
     if !is_loaded || cache_ids(moment).len() == 1 && moment.options().keys == 1 {
-        let meaning = word!(lang, "value (version)", "值（版本）");
-        picture = picture.explain(Symbol::Sample("7 (v2)".to_owned()), meaning);
+        let meaning = word!(lang, "version of the value", "值的版本");
+        picture = picture
+            .explain(Symbol::Sample("vN".to_owned()), Label::or(meaning, word!(lang, "version", "版本")));
         picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "current", "最新"));
     }
     if is_loaded {

@@ -75,6 +75,7 @@ pub(super) fn all(moment: &Moment) -> [Block; 2] {
         "250 ms 平均值"
     );
     let mut reads = plot(moment, word!(lang, "Reads per second", "每秒读取数"), subtitle, series);
+    reads.unit = "/s".to_owned();
     let query_us =
         options.query_us * u64::from(station.map_or(100, |station| station.slowdown_percent())) / 100;
     let capacity = (u64::from(options.slots) * 1_000_000 / query_us.max(1)) as i64;
@@ -85,7 +86,7 @@ pub(super) fn all(moment: &Moment) -> [Block; 2] {
     lengths.push((now_us, Some(station.map_or(0, |station| station.queue().len() as i64))));
     let series = vec![Series::new(word!(lang, "waiting", "排队"), Tone::Member, lengths)];
     let mut queue = plot(moment, word!(lang, "Database queue", "数据库队列"), Label::default(), series);
-    let label = say!(lang, "limit", "上限");
+    let label = say!(lang, "full at", "上限");
     queue.thresholds.push(Threshold { value: options.queue_capacity.into(), label, tone: Tone::Bad });
 
     if !is_about_latency(moment) {
