@@ -12,17 +12,16 @@ pub(super) fn explain(view: &View, picture: Picture) -> Picture {
     let mut picture = picture
         .explain(mark(Tone::Member), word!(lang, "first try", "首次尝试"))
         .explain(mark(Tone::Contender), word!(lang, "retry", "重试"));
-    let mut abandoned = word!(lang, "timed out", "已超时");
     if view.options.hedge_us > 0 {
         let meaning = word!(lang, "hedge: a second copy", "对冲：第二份请求");
         picture = picture.explain(mark(Tone::Leader), Label::or(meaning, word!(lang, "hedge", "对冲")));
-        abandoned = word!(lang, "abandoned", "已放弃");
     }
+    let abandoned = servers::abandoned(view);
     let wasted = say!(lang, "{abandoned}, but still served", "{abandoned}，但仍会被处理");
-    let free = word!(lang, "free", "空位");
+    let free = Label::or(word!(lang, "room in the queue", "队列空位"), word!(lang, "room", "队列空位"));
     picture
         .explain(mark(Tone::Bad), Label::or(wasted, abandoned))
         .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), free)
-        .explain(Symbol::Worker, Label::or(word!(lang, "in service", "处理中"), ""))
-        .explain(Symbol::Sample("#7".to_owned()), Label::or(word!(lang, "request number", "请求编号"), ""))
+        .explain(Symbol::Worker, Label::or(word!(lang, "serving slot", "处理槽位"), ""))
+        .explain(Symbol::Sample("#N".to_owned()), Label::or(word!(lang, "request number", "请求编号"), ""))
 }

@@ -66,7 +66,8 @@ fn clients(view: &View, is_wide: bool) -> Card {
         Some(100) if servers::is_any_backed_up(view) => Text::new(Label::or(
             word!(lang, "waits are long", "等待很久"),
             word!(lang, "long waits", "等待很久"),
-        )),
+        ))
+        .tone(Tone::Bad),
         Some(100) => Text::new(word!(lang, "none fail", "没有失败")).tone(Tone::Good),
         Some(percent) => Text::new(say!(lang, "{}% fail", "{}% 失败", 100 - percent)).tone(Tone::Bad),
     };

@@ -130,7 +130,7 @@ fn latency(view: &View) -> Plot {
     };
     let mut series = vec![
         Series::new(
-            word!(lang, "queue wait", "平均排队"),
+            word!(lang, "mean wait", "平均排队"),
             Tone::Contender,
             seconds(now_us).map(|at_us| (at_us, wait_ms(at_us))),
         )
@@ -176,7 +176,7 @@ fn latency(view: &View) -> Plot {
     let slow_ms = servers::slow_service_ms(view).filter(|_| view.options.hedge_us > 0);
     let label = say!(lang, "slow server", "慢服务器");
     plot.thresholds.extend(slow_ms.map(|value| Threshold { value, label, tone: Tone::Bad }));
-    let subtitle = Label::or(what, word!(lang, "in ms", "单位 ms"));
+    let subtitle = Label::or(what, "");
     Plot { title: title.into(), subtitle, unit: " ms".to_owned(), ..plot }
 }
 

@@ -34,6 +34,15 @@ pub(super) fn glyph(tone: Tone) -> Glyph {
     }
 }
 
+/// The word for an attempt whose result nobody awaits. With hedges, a timeout is not the only cause.
+pub(super) fn abandoned(view: &View) -> &'static str {
+    if view.options.hedge_us > 0 {
+        word!(view.lang, "abandoned", "已放弃")
+    } else {
+        word!(view.lang, "timed out", "已超时")
+    }
+}
+
 /// How long a restarted server's warm-up still lasts.
 fn cold_us(view: &View, node: NodeId, server: &Server) -> u64 {
     let now_us = view.cluster.host(node).map_or(0, |host| host.process_us(view.cluster.now_us()));
@@ -171,9 +180,9 @@ fn treatment(view: &View, node: NodeId, is_harmful: bool, is_wide: bool) -> Text
     let queued = station.into_iter().flat_map(|station| station.queue());
     let wasted = queued.filter(|job| charts::tone(job, view.cluster) == Tone::Bad).count();
     if wasted > 1 && !is_harmful {
-        let long = say!(lang, "{wasted} will be served too late", "{wasted} 个处理完也已太迟");
-        return Text::new(Label::or(long, say!(lang, "{wasted} too late", "{wasted} 个已太迟")))
-            .tone(Tone::Bad);
+        let how = abandoned(view);
+        let long = say!(lang, "{wasted} already {how}", "{wasted} 个{how}，仍在排队");
+        return Text::new(Label::or(long, say!(lang, "{wasted} {how}", "{wasted} 个{how}"))).tone(Tone::Bad);
     }
     // A narrow card has no boxes for its slots, and with several of them its queue stays empty.
     if let Some(station) = station.filter(|_| !is_wide && view.options.slots > 1) {
