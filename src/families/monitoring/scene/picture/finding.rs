@@ -155,8 +155,8 @@ fn delay(view: &View) -> Option<String> {
     let pending = seconds(paged_us.checked_sub(began_us)?).checked_sub(noticing).filter(|it| *it > 0)?;
     Some(say!(
         view.lang,
-        "{noticing} s to notice, then {pending} s pending",
-        "{noticing} 秒后才发现，又待定了 {pending} 秒"
+        "{noticing} s to notice, then the alert waited {pending} s",
+        "{noticing} 秒后才发现，告警又等了 {pending} 秒"
     ))
 }
 

@@ -58,7 +58,7 @@ pub(super) fn timeline(view: &View) -> Block {
     let mut pages = row(view, word!(lang, "on call", "值班"), |_| None);
     let page = |at_us| {
         let hint = say!(lang, "The on-call engineer is paged.", "呼叫值班工程师。");
-        TimelineMark::new(at_us, say!(lang, "paged", "已呼叫"), hint, Tone::Bad)
+        TimelineMark::new(at_us, say!(lang, "paged", "已呼叫"), hint, Tone::Leader)
     };
     pages.marks = view.pages().map(page).collect();
     let mut timeline = Timeline::default();

@@ -111,7 +111,7 @@ fn rule(view: &View, rule: &AlertRule, state: Option<State>) -> Text {
     let setting = match (rule.keep_firing_for_us, rule.for_us) {
         _ if rule.expr == "up == 0" => say!(lang, " (for failed scrapes)", "（抓取失败时触发）"),
         (0, 0) => String::new(),
-        (0, for_us) => say!(lang, " (must hold {})", "（持续 {} 后触发）", duration(for_us)),
+        (0, for_us) => say!(lang, " (needs {} in a row)", "（持续 {} 后触发）", duration(for_us)),
         (keep_us, _) => say!(lang, " (keeps firing {})", "（多保持 {}）", duration(keep_us)),
     };
     let long = say!(lang, "{name}: {text}{setting}", "{name}：{text}{setting}");
@@ -182,7 +182,7 @@ fn pager(view: &View) -> Card {
         (true, _) => Label::or(pages, say!(lang, "pages: {}", "呼叫：{}", view.history.pages)),
         (false, true) => Label::or(
             word!(lang, "watchdog: pages if Prometheus is silent", "看门狗：Prometheus 无消息时呼叫"),
-            word!(lang, "is a watchdog", "兼任看门狗"),
+            word!(lang, "notices silence", "能发现静默"),
         ),
         (false, false) => Label::or(
             word!(lang, "no watchdog checks on Prometheus", "没有看门狗监视 Prometheus"),
