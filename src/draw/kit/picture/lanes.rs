@@ -35,7 +35,7 @@ pub struct Lanes {
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Lane {
-    /// Whose row it is. The row is marked when that machine takes a step, and muted while it is down.
+    /// Whose row it is. The row is marked when that machine takes a step or is selected, and muted while it is down.
     pub address: Option<Address>,
     pub name: Label,
     /// Shown below the name where the row is high enough.
@@ -55,6 +55,9 @@ pub struct Lane {
     pub labels_pointers: bool,
     /// Separates a summary row from the rows above.
     pub rule_above: bool,
+    /// Lets a table's row be selected and focused as its machine. Set it only if the machine has no card in the picture.
+    #[serde(default)]
+    pub is_selectable: bool,
 }
 
 impl Lane {
@@ -71,6 +74,7 @@ impl Lane {
             pointers: Vec::new(),
             labels_pointers: false,
             rule_above: false,
+            is_selectable: false,
         }
     }
 

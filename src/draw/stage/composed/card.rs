@@ -5,12 +5,13 @@ use super::partition::{side_box, side_ink};
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font, whole};
 use crate::area::Area;
-use crate::kit::picture::{Card, CardStyle, Label};
+use crate::kit::picture::{Card, CardStyle, Label, Lane};
 use crate::list::{Anchor, Item, Shape};
 use crate::model::{Party, Tone};
 use crate::palette::Paint;
 use crate::sim::Address;
 use crate::stage::glyphs;
+use crate::view::View;
 use crate::{Selection, word};
 
 pub(super) const CORNER: f64 = 9.0;
@@ -189,18 +190,47 @@ pub(super) fn machine(
         sheet.has_side_tags |= tag.is_some();
         items.extend(tag);
     }
+    sheet.push(target(view, party, description, items));
+}
+
+/// Draws a table's row with an outline while its machine is selected or highlighted.
+pub(super) fn row(sheet: &mut Sheet<'_>, lane: &Lane, area: Area, contents: impl FnOnce(&mut Sheet<'_>)) {
+    let Some(party) = sole_party(sheet, lane.address.as_slice()) else { return contents(sheet) };
+    let (view, address) = (sheet.view, party.address);
+    let is_outlined =
+        view.selection == Some(Selection::Party(address)) || view.highlighted.contains(&address);
+    let has_target = sheet.rows.iter().any(|(known, _)| *known == address)
+        || sheet.machines.iter().any(|machine| machine.addresses == [address]);
+    let outline = if is_outlined { area.item().stroke(Paint::Ink, 2.0) } else { area.item() };
+    if !lane.is_selectable || has_target || sheet.is_inside {
+        contents(sheet);
+        return sheet.items.extend(is_outlined.then(|| outline.class("outline")));
+    }
+    let outside = std::mem::take(&mut sheet.items);
+    sheet.push(area.item().key("body").class("body"));
+    contents(sheet);
+    sheet.push(outline.key("ring").class("ring"));
+    let items = std::mem::replace(&mut sheet.items, outside);
+    sheet.rows.push((address, area));
+    sheet.push(target(view, party, party.description.clone(), items));
+}
+
+/// Groups what is drawn of a machine into one selectable item.
+fn target(view: &View, party: &Party, description: String, items: Vec<Item>) -> Item {
+    let selection = Selection::Party(party.address);
+    let is_selected = view.selection == Some(selection);
     let flags = [
         (party.address.node().is_none(), "is-client"),
-        (is_down, "is-down"),
-        (is_paused, "is-paused"),
+        (!party.up, "is-down"),
+        (party.paused, "is-paused"),
         (is_selected, "is-selected"),
-        (is_acting, "is-here"),
-        (is_pointed, "is-pointed"),
+        (view.acting == Some(party.address), "is-here"),
+        (view.highlighted.contains(&party.address), "is-pointed"),
     ];
     let label = spoken(&description, &items);
     let group =
         Item::group(items).key(party.address.to_string()).class(glyphs::class("party", party.tone, &flags));
-    sheet.push(group.target(Selection::Party(party.address), label, is_selected).tooltip(description));
+    group.target(selection, label, is_selected).tooltip(description)
 }
 
 /// An accessible name: the description, followed by the visible text that it lacks (WCAG 2.5.3, Label in Name).

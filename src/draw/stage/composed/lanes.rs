@@ -65,6 +65,8 @@ fn row_extent(lanes: &Lanes, lane: &Lane, width: f64) -> Extent {
         (true, true) => Extent::new(56.0, 76.0),
         (true, false) => Extent::new(46.0, 76.0),
         (false, true) => Extent::new(42.0, 54.0),
+        // The least size of a target (WCAG 2.5.8).
+        (false, false) if lane.is_selectable => Extent::new(24.0, 42.0),
         (false, false) => Extent::new(22.0, 42.0),
     };
     own + Extent::fixed(
@@ -262,7 +264,9 @@ fn row(sheet: &mut Sheet<'_>, lanes: &Lanes, lane: &Lane, columns: &Columns, str
     sheet.is_down |= card::sole_party(sheet, addresses).is_some_and(|party| !party.up);
     let inner = Rect::new(columns.left, strip.y, columns.right - columns.left, strip.height);
     let padding = if lane.on_disk > 0 { (strip.height - 21.0) / 4.0 } else { strip.height / 12.0 };
-    contents(sheet, lane, columns, inner.inset(0.0, padding.clamp(0.0, 3.0)), Header::Table, stacked);
+    card::row(sheet, lane, strip.inset(-4.0, 0.0).area(6.0), |sheet| {
+        contents(sheet, lane, columns, inner.inset(0.0, padding.clamp(0.0, 3.0)), Header::Table, stacked);
+    });
     sheet.is_down = was_down;
 }
 

@@ -70,6 +70,7 @@ pub(super) struct Composed {
     pub size: Point,
     pub keys: Option<HashRing>,
     machines: Vec<Machine>,
+    rows: Vec<(Address, Area)>,
     routes: Routes,
     zones: Vec<Item>,
     cuts: Vec<CutLink>,
@@ -146,6 +147,7 @@ impl Composed {
             size: (width, key_top + key_height),
             keys: sheet.keys.map(|keys| HashRing { room: (width, key_top), ..keys }),
             machines: take(&mut sheet.machines),
+            rows: take(&mut sheet.rows),
             routes: Routes::new(
                 (width, key_top),
                 take(&mut sheet.obstacles),
@@ -191,6 +193,7 @@ impl Composed {
         self.machines
             .iter()
             .flat_map(|machine| machine.addresses.iter().map(|address| (*address, machine.area)))
+            .chain(self.rows.iter().copied())
     }
 
     /// The layers, back to front. Arrows and dots pass behind the parts, so they never hide a label.

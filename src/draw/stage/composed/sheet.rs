@@ -48,6 +48,8 @@ pub(super) struct Sheet<'a> {
     pub items: Vec<Item>,
     pub timers: Vec<Item>,
     pub machines: Vec<Machine>,
+    /// The table rows that stand for a machine. Messages do not go to them.
+    pub rows: Vec<(Address, Area)>,
     /// What messages go around.
     pub obstacles: Vec<Area>,
     pub stacks: Vec<Stack>,
@@ -73,6 +75,7 @@ impl<'a> Sheet<'a> {
             items: Vec::new(),
             timers: Vec::new(),
             machines: Vec::new(),
+            rows: Vec::new(),
             obstacles: Vec::new(),
             stacks: Vec::new(),
             keys: None,

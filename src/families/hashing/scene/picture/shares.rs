@@ -284,6 +284,8 @@ fn narrow(moment: &Moment<'_, Dynamo>, mut lanes: Lanes) -> Block {
     });
     // The line about a broken rule takes the place of a row.
     shorten(moment, &mut lanes, NARROW_ROWS_MAX - usize::from(moment.options().break_rules.any()));
+    // The nodes appear nowhere else in this arrangement.
+    lanes.rows.iter_mut().for_each(|row| row.is_selectable = row.address.is_some());
     let lanes = Lanes { name_width: 104, tile_width: 7, ..lanes };
     Block::column(vec![lanes.block(), remark.unwrap_or_else(|| Text::new("")).block()]).gaps(0, 2)
 }
