@@ -3,7 +3,7 @@
 //! It has a line of its own above the key and the rest of the key's last row, so it never moves the picture.
 
 use super::Composed;
-use super::cuts::broken_line;
+use super::cuts::{CutLink, broken_line};
 use super::key::{self, ENDS, Entry, ROW, SYMBOL};
 use super::messages::{lost_arrow, plain_arrow};
 use super::partition::side_box;
@@ -14,6 +14,7 @@ use crate::list::{Anchor, Item};
 use crate::model::{Fate, Tone};
 use crate::palette::Paint;
 use crate::path::Path;
+use crate::sim::Address;
 use crate::stage::glyphs;
 use crate::{Lang, say, word};
 
@@ -54,7 +55,7 @@ impl Composed {
             && (self.wires.is_empty() || self.wires.iter().any(|wire| wire.is(Fate::Lost)));
         let (mut items, after_key) = key::draw(sheet, &self.picture, width, has_lost);
         let mut strips = Strips { own_line: Rect::new(0.0, 0.0, width, ROW), after_key };
-        let mut entries = self.entries_of_faults(sheet);
+        let mut entries = self.entries_of_faults(sheet, width);
         entries.extend((has_lost && !key::lists_lost(width)).then(|| key::lost(lang)));
         let missing = self.missing_pill(lang).map(|text| {
             let is_lost = self.wires.first().is_some_and(|wire| wire.is(Fate::Lost));
@@ -63,30 +64,30 @@ impl Composed {
         });
         let faults = &self.picture.faults;
         let kept = earlier(faults, 1, true, lang).map_or(0.0, |text| TEXT.width(&text) + GAP);
+        let for_entries: f64 = entries.iter().map(|entry| entry.least_width() + GAP).sum();
+        items.extend(banner(sheet, &mut strips, for_entries, kept));
         // On a narrow stage, a long entry would leave no room for the others.
-        let for_all = if width < super::MEDIUM_MIN { width } else { kept };
+        let for_all = if width < super::MEDIUM_MIN { width } else { kept + for_entries };
         items.extend(
             entries.into_iter().chain(missing).filter_map(|entry| strips.entry(entry, (for_all, 0.0))),
         );
-        items.extend(banner(sheet, &mut strips, kept));
-        if !self.picture.links.is_empty() {
-            let symbol = Item::path(Path::through(ENDS)).stroke(Paint::Edge, 1.4);
-            items.extend(strips.entry(
-                Entry::new("mesh", symbol, SYMBOL, word!(lang, "data path", "数据路径")),
-                (kept, kept),
-            ));
-        }
+        // More faults are better than their times.
         let counts = (1..=faults.len().min(6)).rev().flat_map(|count| [(count, false), (count, true)]);
         let mut texts = counts.filter_map(|(count, is_short)| earlier(faults, count, is_short, lang));
         if let Some(text) = texts.find(|text| TEXT.width(text) <= strips.own_line.width) {
             let place = strips.own_line.take_left(TEXT.width(&text) + GAP);
             items.push(line((place.x, place.center().1), text, TEXT, Anchor::Start).class("faults"));
         }
+        if !self.picture.links.is_empty() {
+            let symbol = Item::path(Path::through(ENDS)).stroke(Paint::Edge, 1.4);
+            let entry = Entry::new("mesh", symbol, SYMBOL, word!(lang, "data path", "数据路径"));
+            items.extend(strips.entry(entry, (0.0, 0.0)));
+        }
         items.extend(self.undrawn(sheet, &mut strips));
         items
     }
 
-    fn entries_of_faults(&self, sheet: &Sheet<'_>) -> Vec<Entry> {
+    fn entries_of_faults(&self, sheet: &Sheet<'_>, width: f64) -> Vec<Entry> {
         let (lang, mut entries) = (sheet.view.lang, Vec::new());
         if sheet.has_side_tags {
             let half = |(side, x)| side_box(Rect::around((x, 0.0), 8.0, 10.0).item(3.0), side);
@@ -103,11 +104,21 @@ impl Composed {
         }
         if !self.cuts.is_empty() {
             let name = word!(lang, "cut link", "链路切断");
-            let ends = self.cuts.iter().map(|link| {
-                format!("{}{}{}", link.cut.from, if link.cut.both_ways { "–" } else { "→" }, link.cut.to)
-            });
+            let list = |name_of: &dyn Fn(Address) -> String| {
+                let ends = self.cuts.iter().map(|CutLink { cut, .. }| {
+                    format!(
+                        "{}{}{}",
+                        name_of(cut.from),
+                        if cut.both_ways { "–" } else { "→" },
+                        name_of(cut.to)
+                    )
+                });
+                ends.collect::<Vec<_>>().join(", ")
+            };
+            let names = Some(list(&|at| self.name_of(at))).filter(|names| TEXT.width(names) <= width / 3.0);
+            let ends = names.unwrap_or_else(|| list(&|at| at.to_string()));
             let meaning = match self.cuts.len() {
-                ..=3 => Label::or(format!("{name} {}", ends.collect::<Vec<_>>().join(", ")), name),
+                ..=3 => Label::or(format!("{name} {ends}"), name),
                 _ => name.into(),
             };
             entries.push(Entry::new("cut", Item::group(broken_line(&ENDS)), SYMBOL, meaning));
@@ -147,18 +158,28 @@ fn earlier(faults: &[Label], count: usize, is_short: bool, lang: Lang) -> Option
     Some(say!(lang, "Earlier: {list}", "此前：{list}"))
 }
 
-/// Names the violation or hazard. The headline does so too, so this gives way to the latest fault.
-fn banner(sheet: &Sheet<'_>, strips: &mut Strips, kept: f64) -> Option<Item> {
+/// Names the violation or hazard, in a form that leaves room for the entries and the latest fault. A violation is named
+/// even if none does, because the red frame needs words.
+fn banner(sheet: &Sheet<'_>, strips: &mut Strips, for_entries: f64, for_fault: f64) -> Option<Item> {
     let (lang, annotations) = (sheet.view.lang, &sheet.frame.annotations);
-    let (texts, tone, class) = match (annotations.violated(), annotations.hazard()) {
+    let kept = for_entries + for_fault;
+    let (forms, tone, class) = match (annotations.violated(), annotations.hazard()) {
         (Some(name), _) => {
-            let long = say!(lang, "Property “{name}” violated", "违反了性质“{name}”");
-            (vec![long, word!(lang, "Property violated", "违反了性质").to_owned()], Tone::Bad, "violation")
+            let forms = vec![
+                (say!(lang, "Property “{name}” violated", "违反了性质“{name}”"), kept),
+                (say!(lang, "Property violated", "违反了性质"), kept),
+                (say!(lang, "Violation", "违反性质"), 0.0),
+            ];
+            (forms, Tone::Bad, "violation")
         }
-        (None, hazard) => (vec![say!(lang, "Hazard: {}", "隐患：{}", hazard?)], Tone::Leader, "hazard"),
+        (None, hazard) => {
+            let long = say!(lang, "Hazard: {}", "隐患：{}", hazard?);
+            (vec![(long, kept), (say!(lang, "Hazard", "隐患"), kept)], Tone::Leader, "hazard")
+        }
     };
-    let (place, text) =
-        texts.into_iter().find_map(|text| Some((strips.take(BOLD.width(&text) + 12.0, kept)?, text)))?;
+    let (place, text) = forms
+        .into_iter()
+        .find_map(|(text, kept)| Some((strips.take(BOLD.width(&text) + 12.0, kept)?, text)))?;
     let text = line(place.center(), text, BOLD, Anchor::Middle).fill(Paint::on(tone));
     Some(Item::group(vec![place.item(5.0).fill(Paint::solid(tone)), text]).class(class))
 }

@@ -1,4 +1,4 @@
-//! The key below a picture. Its entries keep their places during a run; those whose marks are absent have a faint symbol.
+//! The key below a picture. Its entries keep their places during a run; those whose marks are absent are faint.
 
 use super::containers::shown;
 use super::messages::{arrowhead, disc, lost_arrow, plain_arrow};
@@ -22,6 +22,8 @@ pub(super) const ENDS: [Point; 2] = [(-9.0, 0.0), (9.0, 0.0)];
 const TILE_HEIGHT: f64 = 13.0;
 const ERA_WIDTH: f64 = 19.0;
 const ABSENT_OPACITY: f64 = 0.35;
+/// Muted text keeps a contrast of 4.5:1 on the background.
+const ABSENT_TEXT_OPACITY: f64 = 0.92;
 
 pub(super) struct Entry {
     /// Names a mark that the layout adds. It is empty for those of the family.
@@ -30,6 +32,7 @@ pub(super) struct Entry {
     symbol: Item,
     symbol_width: f64,
     pub meaning: Label,
+    is_present: bool,
 }
 
 impl Entry {
@@ -39,21 +42,30 @@ impl Entry {
         symbol_width: f64,
         meaning: impl Into<Label>,
     ) -> Entry {
-        Entry { class, symbol, symbol_width, meaning: meaning.into() }
+        Entry { class, symbol, symbol_width, meaning: meaning.into(), is_present: true }
     }
 
     fn present(self, is_present: bool) -> Entry {
-        if is_present { self } else { Entry { symbol: faint(self.symbol), ..self } }
+        if is_present { self } else { Entry { symbol: faint(self.symbol), is_present, ..self } }
     }
 
     pub(super) fn width_with(&self, text: &str) -> f64 {
         self.symbol_width + 4.0 + TEXT.width(text)
     }
 
+    pub(super) fn least_width(&self) -> f64 {
+        self.width_with(self.meaning.short.as_ref().unwrap_or(&self.meaning.text))
+    }
+
     /// The entry with one form of its meaning, from the middle of its left edge.
     pub(super) fn item(self, text: String, (x, y): Point) -> Item {
         let half = self.symbol_width / 2.0;
-        let label = line((half + 4.0, 0.0), text, TEXT, Anchor::Start).fill(Paint::Muted);
+        let label = line((half + 4.0, 0.0), text, TEXT, Anchor::Start);
+        let label = if self.is_present {
+            label.fill(Paint::Ink)
+        } else {
+            label.fill(Paint::Muted).opacity(ABSENT_TEXT_OPACITY)
+        };
         Item::group(vec![self.symbol.class(self.class), label]).class("entry").at((x + half, y))
     }
 }

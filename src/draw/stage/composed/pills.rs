@@ -8,6 +8,7 @@ use super::routes::{intersects, legs, length, midway, point_at};
 use super::sheet::{BOLD, TEXT, line};
 use super::wires::{Branch, Wire};
 use crate::area::Area;
+use crate::kit::picture::Label;
 use crate::list::{Anchor, Item};
 use crate::model::{Fate, Message, Tone};
 use crate::palette::Paint;
@@ -19,7 +20,7 @@ use crate::{Lang, Selection, say, word};
 const HEIGHT: f64 = 18.0;
 const GIST_WIDTH_MAX: f64 = 210.0;
 /// Where the names of its machines are wider, a pill uses their addresses.
-const NAMES_WIDTH_MAX: f64 = 150.0;
+const NAMES_WIDTH_MAX: f64 = 240.0;
 /// Where a pill is tried along a route.
 const PLACES: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 /// A pill is tried on its wire, and then on each side of it.
@@ -28,8 +29,13 @@ const SIDES: [Point; 5] = [(0.0, 0.0), (-1.0, 0.0), (1.0, 0.0), (0.0, -1.0), (0.
 const TIE: f64 = 7.0;
 /// The labels of a ring of keys are this far outside it.
 const KEYS_RIM: f64 = 34.0;
-/// What it costs to cover an empty part of a card, and another wire. Each shorter text costs [`SHORTER_COST`].
-const CARD_COST: u8 = 2;
+/// A pill that is closer to the edge of the stage looks cut off.
+const EDGE_GAP: f64 = 5.0;
+/// What it costs to cover an empty part of its sender's or receiver's card, of another card, and another wire, and to be
+/// at the edge. Each shorter text costs [`SHORTER_COST`].
+const OWN_CARD_COST: u8 = 3;
+const OTHER_CARD_COST: u8 = 5;
+const EDGE_COST: u8 = 3;
 const WIRE_COST: u8 = 2;
 const SHORTER_COST: u8 = 3;
 
@@ -79,36 +85,35 @@ impl Composed {
     }
 
     /// What the most important wire's pill would say, if it has none.
-    pub(super) fn missing_pill(&self, lang: Lang) -> Option<String> {
+    pub(super) fn missing_pill(&self, lang: Lang) -> Option<Label> {
         let wire = self.wires.first().filter(|wire| !wire.has_pill)?;
-        Some(format!("{} {}", name(wire.first()?, lang), course(wire, lang, |at| at.to_string())))
+        let name = name(wire.first()?, lang);
+        let (names, addresses) =
+            (course(wire, lang, |at| self.name_of(at)), course(wire, lang, |at| at.to_string()));
+        Some(Label::or(format!("{name} {names}"), format!("{name} {addresses}")))
     }
 
     /// What may follow the name on a pill, the most informative first.
     fn notes(&self, wire: &Wire, message: &Message, lang: Lang) -> Vec<String> {
-        let gist = match message.fate {
-            // Half a field would mislead, and the tooltip has all of it.
-            Fate::Flying => Some(self.gist(message)).filter(|gist| TEXT.width(gist) <= GIST_WIDTH_MAX),
-            Fate::Lost => Some(word!(lang, "lost", "丢失")),
-            Fate::Held => Some(word!(lang, "held", "已扣留")),
-        };
+        // Half a field would mislead, and the tooltip has all of it.
+        let gist = Some(self.gist(message))
+            .filter(|gist| message.fate == Fate::Flying && TEXT.width(gist) <= GIST_WIDTH_MAX);
         let gist = gist.unwrap_or_default();
         let is_obvious = matches!(wire.branches.as_slice(), [branch] if branch.route.len() == 2);
         let addresses = course(wire, lang, |at| at.to_string());
         let names = Some(course(wire, lang, |at| self.name_of(at)));
         let names = names.filter(|names| TEXT.width(names) <= NAMES_WIDTH_MAX).unwrap_or(addresses.clone());
-        let with_gist =
-            |course: &str| if gist.is_empty() { course.to_owned() } else { format!("{gist} · {course}") };
+        let with_gist = |course: &str| format!("{gist} · {course}");
         let mut notes = match message.fate {
             Fate::Flying if is_obvious => vec![gist.to_owned(), String::new()],
-            Fate::Flying => vec![with_gist(&names), with_gist(&addresses), addresses, String::new()],
-            _ => vec![with_gist(&names), with_gist(&addresses), gist.to_owned()],
+            _ if gist.is_empty() => vec![names, addresses, String::new()],
+            _ => vec![with_gist(&names), with_gist(&addresses), names, addresses, String::new()],
         };
         notes.dedup();
         notes
     }
 
-    fn name_of(&self, address: Address) -> String {
+    pub(super) fn name_of(&self, address: Address) -> String {
         let machine = self.machines.iter().find(|machine| machine.addresses.contains(&address));
         let (name, address) = (machine.and_then(|machine| machine.name.clone()), address.to_string());
         name.filter(|name| !name.contains(&address)).unwrap_or(address)
@@ -126,6 +131,10 @@ impl Composed {
         let others: Vec<(Point, Point)> = others.flat_map(|branch| legs(&branch.route)).collect();
         let anchors: Vec<Point> =
             wire.branches.iter().take(3).flat_map(|branch| anchors(&branch.route, &around.cards)).collect();
+        let card_cost = |card: &Area| {
+            let is_own = wire.branches.iter().any(|branch| [branch.from, branch.to].contains(card));
+            if is_own { OWN_CARD_COST } else { OTHER_CARD_COST }
+        };
         let mut best: Option<(u8, String, Spot)> = None;
         for (least, note) in (0..).step_by(SHORTER_COST.into()).zip(self.notes(wire, message, lang)) {
             let width = BOLD.width(&name(message, lang)) + 14.0;
@@ -138,10 +147,14 @@ impl Composed {
                 if !spot.area.is_within(around.room) {
                     continue;
                 }
-                let is_on_card = around.cards.iter().any(|card| card.gap(spot.area) < 1.0);
+                let covered = around.cards.iter().filter(|card| card.gap(spot.area) < 1.0);
+                let is_at_edge = !spot.area.grown(EDGE_GAP).is_within(around.room);
                 let is_on_wire =
                     others.iter().any(|(a, b)| intersects(Rect::of(spot.area.grown(2.0)), *a, *b));
-                let cost = least + u8::from(is_on_card) * CARD_COST + u8::from(is_on_wire) * WIRE_COST;
+                let cost = least
+                    + covered.map(card_cost).max().unwrap_or(0)
+                    + u8::from(is_at_edge) * EDGE_COST
+                    + u8::from(is_on_wire) * WIRE_COST;
                 if cost < limit && around.contents.iter().all(|other| other.gap(spot.area) >= 1.0) {
                     best = Some((cost, note.clone(), spot));
                 }
@@ -163,8 +176,18 @@ fn collect_contents(item: &Item, contents: &mut Vec<Area>) {
     contents.extend(Area::placed(item).filter(|_| item.style.fill.is_some() && item.class != "body"));
 }
 
-/// Some released kinds are identifiers, such as `still_following`.
+/// The fate comes first, where it cannot be read as a part of the kind.
 fn name(message: &Message, lang: Lang) -> String {
+    let kind = kind(message, lang);
+    match message.fate {
+        Fate::Flying => kind,
+        Fate::Lost => say!(lang, "lost: {kind}", "丢失：{kind}"),
+        Fate::Held => say!(lang, "held: {kind}", "已扣留：{kind}"),
+    }
+}
+
+/// Some released kinds are identifiers, such as `still_following`.
+fn kind(message: &Message, lang: Lang) -> String {
     if is_client_response(message) {
         word!(lang, "Response", "响应").to_owned()
     } else if message.from.node().is_none() && message.kind == "Request" {
@@ -182,7 +205,11 @@ fn course(wire: &Wire, lang: Lang, name: impl Fn(Address) -> String) -> String {
         ends.dedup();
         match ends.len() {
             count @ 5.. => say!(lang, "{count} others", "其他 {count} 个"),
-            _ => ends.into_iter().map(&name).collect::<Vec<_>>().join(","),
+            _ => {
+                let mut names: Vec<String> = ends.into_iter().map(&name).collect();
+                names.dedup();
+                names.join(if names.iter().any(|name| name.contains(' ')) { ", " } else { "," })
+            }
         }
     };
     format!("{}→{}", list(|message| message.from), list(|message| message.to))

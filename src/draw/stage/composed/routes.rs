@@ -14,6 +14,11 @@ pub(super) const GUTTER: f64 = 17.0;
 /// How close a route may come to the edge of the stage, and to a box in a narrow passage.
 const EDGE: f64 = 2.5;
 const SQUEEZE: f64 = 5.0;
+/// What a route in a margin or a gutter keeps from the edge if it can, so that its marks clear the frame of a violation.
+const MARGIN_EDGE: f64 = 5.0;
+const GUTTER_EDGE: f64 = 8.0;
+/// The tracks of a narrow gutter start this close to the rows.
+const CLEARANCE_MIN: f64 = 9.5;
 /// A shorter last leg has no room for an arrowhead, and a shorter arrow has none for its shaft.
 const LEG_MIN: f64 = 8.9;
 const ARROW_MIN: f64 = 20.0;
@@ -128,7 +133,10 @@ impl Routes {
         if stack.is_loose && are_neighbors {
             return None;
         }
-        let (x, start, end) = ((a.x - track.clearance()).max(EDGE), track.port(a), track.port(b));
+        let outer = (a.x - Track::Outer.clearance()).max(GUTTER_EDGE);
+        let inner = within(outer + 2.0 * PITCH, a.x - CLEARANCE, a.x - CLEARANCE_MIN);
+        let (x, start, end) =
+            (track.pick([inner, f64::midpoint(inner, outer), outer]), track.port(a), track.port(b));
         let points = vec![(a.x, start), (x, start), (x, end), (b.x, end)];
         Some(Route { is_clear: self.crossings(&points, from, to) == 0, points })
     }
@@ -233,7 +241,10 @@ fn facing(a: Rect, b: Rect, track: Track) -> Vec<Vec<Point>> {
 fn channels(boxes: impl Iterator<Item = Rect> + Clone, limit: f64, track: Track) -> Vec<f64> {
     let beside = |by: f64| boxes.clone().flat_map(move |rect| [rect.x - by, rect.right() + by]);
     // A margin has room for one route, so the tracks try different ones.
-    let margins = track.pick([vec![EDGE, limit - EDGE], vec![limit - EDGE], vec![EDGE]]);
+    let reach = || beside(LEG_MIN + 0.1);
+    let near = within(reach().fold(limit, f64::min), EDGE, MARGIN_EDGE);
+    let far = within(reach().fold(0.0, f64::max), limit - MARGIN_EDGE, limit - EDGE);
+    let margins = track.pick([vec![near, far], vec![far], vec![near]]);
     let mut places: Vec<f64> = Vec::new();
     for place in beside(track.clearance()).chain(margins).chain(beside(SQUEEZE)) {
         if (EDGE..=limit - EDGE).contains(&place) && places.iter().all(|known| (known - place).abs() > 2.0) {
