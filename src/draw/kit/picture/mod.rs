@@ -33,7 +33,7 @@ pub struct Picture {
     pub links: Vec<(Address, Address)>,
     /// The key field of each message in flight.
     pub gists: Vec<(EventId, String)>,
-    /// The faults so far, oldest first, such as `1.2 s broker 1 crashed`. The latest that fit are shown above the key.
+    /// The faults so far, oldest first, such as `broker 1 crashed at 1.2 s`. The latest that fit are shown above the key.
     #[serde(default)]
     pub faults: Vec<Label>,
 }

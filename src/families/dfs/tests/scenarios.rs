@@ -34,7 +34,7 @@ fn extended(scenario: &str, setup: serde_json::Value, script: &[(u64, &str)]) ->
 fn each_fix_ends_well() {
     for (scenario, read, end) in [
         ("hdfs/pipeline", "“abc”", "3 nodes.state = finalized"),
-        ("hdfs/middle-node-dies", "drops n5", "cluster.copies = 1 and n4.stamp = 1002"),
+        ("hdfs/middle-node-dies", "drops DataNode 3", "cluster.copies = 1 and n4.stamp = 1002"),
         ("hdfs/stale-replica", "“abc”", "cluster.copies = 1 and no node.stamp = 1001"),
         ("hdfs/writer-vanishes", "“abx”", "n1.stamp = 1003"),
         ("hdfs/rack-lost", "“abcdef”", "cluster.copies = 2 and n1.under_replicated = 0 and n1.live = 3"),
@@ -42,10 +42,18 @@ fn each_fix_ends_well() {
         ("hdfs/power-cut-hsync", "“abc”", "n1.length = 3 and cluster.lost = 0"),
         ("hdfs/bit-rot", "“abc”", "cluster.copies = 1 and 3 nodes.replicas = 1"),
         ("hdfs/safe-mode", "in safe mode", "n1.stamp = 1002 and cluster.copies = 0 and answers = 3"),
-        ("hdfs/replace-datanode", "adds n4", "n4.state = finalized and n4.length = 3 and cluster.copies = 1"),
+        (
+            "hdfs/replace-datanode",
+            "adds DataNode 2",
+            "n4.state = finalized and n4.length = 3 and cluster.copies = 1",
+        ),
         ("hdfs/close-without-sync", "waiting to be recovered", "cluster.lost = 3 and n1.missing = 1"),
         ("hdfs/hsync-before-close", "“abc”", "answers = 3 and cluster.lost = 0"),
-        ("gluster/blocking-locks", "n4 queues n2's request", "3 nodes.content = dog and answers = 2"),
+        (
+            "gluster/blocking-locks",
+            "Brick 1 queues mount 2's request",
+            "3 nodes.content = dog and answers = 2",
+        ),
         (
             "gluster/placement",
             "returns “one”",
