@@ -112,3 +112,23 @@ fn a_picture_lists_the_faults_before_the_cursor_in_its_own_branch() {
     queue.seek(queue.cursor() + 200);
     assert_eq!(faults(&*queue, Lang::En), [all[0], "broker 1 restarted at 100 ms"]);
 }
+
+#[test]
+fn the_list_of_faults_names_every_side_and_shows_where_it_is_cut() {
+    let sides = run(CACHE, "at 20ms: partition app 1 | app 2");
+    assert_eq!(faults(&*sides, Lang::En), ["partition: app 1 | app 2 | cache and database at 20 ms"]);
+    let many = faults(&*run(CACHE, &"wait 1ms\npause n1\nwait 1ms\nresume n1\n".repeat(3)), Lang::En);
+    assert_eq!((many.len(), many[0].as_str()), (6, "…"), "{many:?}");
+}
+
+#[test]
+fn scripted_steps_that_are_not_faults_do_not_displace_a_fault() {
+    let crash = json!({"at_us": 10_000, "act": {"crash": {"node": 0}}});
+    let others = (2..14).map(|at| json!({"at_us": at * 10_000, "act": {"workload": {"workload": null}}}));
+    let script: Vec<_> = [crash].into_iter().chain(others).collect();
+    let file = json!({"format": 1, "protocol": "raft", "setup": {"script": script}}).to_string();
+    let mut raft = lamplight::scene::open(&file).map_err(|error| error.cause).unwrap();
+    raft.seek(100);
+    assert!(raft.now_us() > 140_000);
+    assert_eq!(faults(&*raft, Lang::En), ["n1 crashed at 10 ms"]);
+}

@@ -14,6 +14,8 @@ use crate::sim::{Address, Happening, Intervention, Recording, Unsynced};
 
 /// How many moments with a fault are listed. Each may cost a replay from a keyframe, once.
 const MOMENTS_MAX: usize = 5;
+/// How often a frame looks further back because the moments that it replayed had no fault, such as delays by chaos.
+const ROUNDS_MAX: usize = 8;
 
 /// A fault or a recovery.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -45,7 +47,7 @@ enum Change {
 }
 
 impl Fault {
-    fn of<C, O>(act: &Intervention<C, O>) -> Option<Fault> {
+    fn of<C, O>(act: &Intervention<C, O>, nodes: u16) -> Option<Fault> {
         use Intervention as I;
         Some(match *act {
             I::Crash { node, unsynced: Unsynced::Lost, .. } => Fault::Node(node, Change::PowerLoss),
@@ -58,7 +60,7 @@ impl Fault {
             I::Clock { node, .. } => Fault::Node(node, Change::Clock),
             I::Disk { node: Some(node), .. } => Fault::Node(node, Change::Disk),
             I::Disk { node: None, .. } => Fault::Disks,
-            I::Partition { ref groups } => return Fault::partition(groups),
+            I::Partition { ref groups } => return Fault::partition(groups, nodes),
             I::Cut { from, to, both_ways } => Fault::Cut { from, to, both_ways },
             I::Mend { from, to } => Fault::Mend { from, to },
             I::Heal => Fault::Heal,
@@ -69,8 +71,14 @@ impl Fault {
         })
     }
 
-    fn partition(groups: &[Vec<NodeId>]) -> Option<Fault> {
-        let groups: Vec<_> = groups.iter().filter(|group| !group.is_empty()).cloned().collect();
+    fn partition(groups: &[Vec<NodeId>], nodes: u16) -> Option<Fault> {
+        let mut groups: Vec<_> = groups.iter().filter(|group| !group.is_empty()).cloned().collect();
+        // The nodes that are in no group form one more. A single group reads as "isolated", which implies them.
+        let others: Vec<_> =
+            (0..nodes).map(NodeId).filter(|node| !groups.iter().any(|group| group.contains(node))).collect();
+        if groups.len() > 1 && !others.is_empty() {
+            groups.push(others);
+        }
         (!groups.is_empty()).then_some(Fault::Partition(groups))
     }
 }
@@ -80,8 +88,7 @@ impl Fault {
 struct Entry {
     index: u32,
     time_us: u64,
-    /// A recording keeps only what a person did. What a script or chaos did is known once the step has been run again.
-    is_known: bool,
+    /// A recording keeps only what a person did. What a script or chaos did is `None` until the step has been run again.
     fault: Option<Fault>,
 }
 
@@ -103,14 +110,23 @@ impl FaultLog {
         cursor: u32,
         lang: Lang,
     ) -> Vec<Label> {
-        let by_person = |index| recording.interventions().get(&index).map(Fault::of);
+        let setup = recording.head().setup();
+        let by_person = |index| recording.interventions().get(&index).map(|act| Fault::of(act, setup.nodes));
         self.scan(branch, cursor, &|index| recording.info(index), &by_person);
-        for detail in Detail::of_all(recording, &self.unknown(cursor)) {
-            if let Happening::Intervention { act, .. } = &detail.happening {
-                self.learn(detail.index, Fault::of(act));
+        for _ in 0..ROUNDS_MAX {
+            let unknown = self.unknown(cursor);
+            if unknown.is_empty() {
+                break;
+            }
+            for detail in Detail::of_all(recording, &unknown) {
+                let fault = match &detail.happening {
+                    Happening::Intervention { act, .. } => Fault::of(act, setup.nodes),
+                    _ => None,
+                };
+                self.learn(detail.index, fault);
             }
         }
-        self.text(cursor, &Roles::in_cluster(recording.head().setup(), lang))
+        self.text(cursor, &Roles::in_cluster(setup, lang))
     }
 
     fn scan(
@@ -130,8 +146,7 @@ impl FaultLog {
             }
             match by_person(index) {
                 Some(None) => {}
-                Some(fault) => self.entries.push(Entry { index, time_us, is_known: true, fault }),
-                None => self.entries.push(Entry { index, time_us, is_known: false, fault: None }),
+                fault => self.entries.push(Entry { index, time_us, fault: fault.flatten() }),
             }
         }
         self.scanned = self.scanned.max(cursor);
@@ -149,23 +164,29 @@ impl FaultLog {
 
     fn unknown(&self, cursor: u32) -> Vec<u32> {
         let entries = self.moments(cursor).into_iter().flatten();
-        entries.filter(|entry| !entry.is_known).map(|entry| entry.index).collect()
+        entries.filter(|entry| entry.fault.is_none()).map(|entry| entry.index).collect()
     }
 
     fn learn(&mut self, index: u32, fault: Option<Fault>) {
-        let position = self.entries.partition_point(|entry| entry.index < index);
-        if let Some(entry) = self.entries.get_mut(position) {
-            (entry.is_known, entry.fault) = (true, fault);
+        let Ok(position) = self.entries.binary_search_by_key(&index, |entry| entry.index) else { return };
+        match self.entries.get_mut(position) {
+            Some(entry) if fault.is_some() => entry.fault = fault,
+            _ => drop(self.entries.remove(position)),
         }
     }
 
     fn text(&self, cursor: u32, names: &dyn Names) -> Vec<Label> {
-        let mut labels = Vec::new();
-        for moment in self.moments(cursor) {
+        let (mut labels, moments) = (Vec::new(), self.moments(cursor));
+        for moment in &moments {
             let time_us = moment.first().map_or(0, |entry| entry.time_us);
             let faults: Vec<&Fault> = moment.iter().filter_map(|entry| entry.fault.as_ref()).collect();
             labels.extend(text::labels(time_us, &faults, names));
         }
-        labels.split_off(labels.len().saturating_sub(MOMENTS_MAX))
+        let oldest = moments.first().and_then(|moment| moment.first());
+        let has_older =
+            oldest.zip(self.entries.first()).is_some_and(|(oldest, first)| first.index < oldest.index);
+        let latest = labels.split_off(labels.len().saturating_sub(MOMENTS_MAX));
+        let is_cut = !latest.is_empty() && (has_older || !labels.is_empty());
+        is_cut.then(|| "…".into()).into_iter().chain(latest).collect()
     }
 }
