@@ -66,6 +66,8 @@ pub struct OpenRun<P: Portray> {
     /// The circle that was found last, for the branch and cursor that it was found for.
     circle: RefCell<Option<(usize, u32, Rc<Circle>)>>,
     recovered: RecoveryCache<P>,
+    /// The same for the branch that Compare shows.
+    compared_recovered: RecoveryCache<P>,
     /// The faults of the branch that is shown, and of the one that it is compared with.
     faults: RefCell<FaultLog>,
     compared_faults: RefCell<FaultLog>,
@@ -105,6 +107,7 @@ impl<P: Portray> OpenRun<P> {
             told: Told::default(),
             circle: RefCell::default(),
             recovered: RecoveryCache::default(),
+            compared_recovered: RecoveryCache::default(),
             faults: RefCell::default(),
             compared_faults: RefCell::default(),
             row_us: OnceCell::new(),
@@ -483,15 +486,13 @@ impl<P: Portray> Workbench for OpenRun<P> {
     fn branch_frame(&self, branch: u32, circle: Option<&Circle>, lang: Lang) -> Option<Frame> {
         let recording = &self.history.branches().get(branch as usize)?.recording;
         let cluster = &recording.at(recording.steps_at(self.now_us()));
-        // The run's cache holds the disks of the branch that is shown.
-        let recovered = RecoveryCache::default();
         let position = Position {
             recording: Some(recording),
             cluster,
             branch: branch as usize,
             faults: &self.compared_faults,
         };
-        Some(position.frame(circle, Layouts::Picture, &recovered, lang))
+        Some(position.frame(circle, Layouts::Picture, &self.compared_recovered, lang))
     }
 
     fn shows_load(&self) -> bool {
