@@ -46,9 +46,13 @@ impl<P: Portray> Names for Roles<'_, P> {
     }
 }
 
-/// The role names of a cluster of `nodes` nodes.
+/// The role names of a cluster of `nodes` nodes. A [`Portray::name_of`] that is not the address counts as one.
 pub fn role_names<P: Portray>(nodes: u16, options: &P::Options) -> RoleNames {
-    RoleNames::new(nodes, &|node, lang| P::role_name_among(node, nodes, options, lang))
+    let own_name =
+        |node, lang| Some(P::name_of(node, options, lang)).filter(|name| *name != node.to_string());
+    RoleNames::new(nodes, &|node, lang| {
+        P::role_name_among(node, nodes, options, lang).or_else(|| own_name(node, lang))
+    })
 }
 
 /// The stage with role names for its parties, for a reader. Programs look parties up by the name that they had.

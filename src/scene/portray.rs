@@ -233,7 +233,7 @@ pub trait Portray: Presets {
     }
 
     /// A node's name by role, as it reads inside a sentence: `broker 2`, `database`. No two nodes have the same one, and
-    /// equal peers have none. Scripts and conditions accept the English name.
+    /// equal peers have none. Scripts and conditions accept it in either language.
     #[doc(hidden)]
     fn role_name(_node: NodeId, _options: &Self::Options, _lang: Lang) -> Option<String> {
         None

@@ -196,8 +196,8 @@ fn node_party<P: Portray>(cluster: &Cluster<P>, node: NodeId, lang: Lang) -> Par
         party.timer = drawn.map(|(_, running)| TimerArc { set_us: running.set_us, due_us: running.due_us });
     }
     let mut description = match P::role_name_among(node, setup.nodes, &setup.options, lang) {
-        Some(role_name) => format!("{role_name}: {name}, {}", party.role),
-        None => format!("{name}, {}", party.role),
+        Some(role_name) if role_name != party.role => format!("{role_name}: {name}, {}", party.role),
+        _ => format!("{name}, {}", party.role),
     };
     for part in [
         party.figure.as_str(),
