@@ -5,7 +5,17 @@ import { html } from "./dom.ts";
 /** A shorter drag, in pixels, is a click. */
 const LENGTH_MIN = 40;
 
-/** Calls `partition` with the nodes on one side of each line that has nodes on both. Returns a function that stops listening. */
+/** Where each node is drawn: in a card of its own, or else in one that it shares. */
+function places(stage: HTMLElement): Map<number, DOMRect> {
+  const found = new Map<number, DOMRect>();
+  for (const body of [...stage.querySelectorAll(".card > .body"), ...stage.querySelectorAll(".party > .body")]) {
+    const addresses = body.parentElement?.dataset.key?.split(" ") ?? [];
+    for (const address of addresses.filter((name) => /^n\d+$/.test(name))) found.set(Number(address.slice(1)) - 1, body.getBoundingClientRect());
+  }
+  return found;
+}
+
+/** Calls `partition` with the nodes on the smaller side of each line that has nodes on both. Returns a function that stops listening. */
 export function watchPartitionLine(stage: HTMLElement, partition: (nodes: number[]) => void): () => void {
   const line = html("div", { className: "knife" });
   const listening = new AbortController();
@@ -35,12 +45,14 @@ export function watchPartitionLine(stage: HTMLElement, partition: (nodes: number
     const start = line.isConnected ? from : undefined;
     end();
     if (!start) return;
-    const bodies = [...stage.querySelectorAll(".party:not(.is-client) > .body")];
-    const side = bodies.filter((body) => {
-      const { x, y, width, height } = body.getBoundingClientRect();
-      return (clientX - start.x) * (y + height / 2 - start.y) > (clientY - start.y) * (x + width / 2 - start.x);
-    });
-    if (side.length && side.length < bodies.length) partition(side.map((body) => Number(body.parentElement?.dataset.key?.slice(1)) - 1));
+    const sides: [number[], number[]] = [[], []];
+    for (const [node, { x, y, width, height }] of places(stage)) {
+      const isLeft = (clientX - start.x) * (y + height / 2 - start.y) > (clientY - start.y) * (x + width / 2 - start.x);
+      sides[isLeft ? 0 : 1].push(node);
+    }
+    // Nodes that the picture leaves out stay with the larger side.
+    const smaller = sides[1].length < sides[0].length ? sides[1] : sides[0];
+    if (smaller.length) partition(smaller.sort((one, other) => one - other));
   });
   on("pointercancel", end);
   return () => {

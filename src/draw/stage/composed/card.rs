@@ -178,7 +178,11 @@ pub(super) fn machine(
         let name = name.filter(|name| name.parse::<u16>().is_err() && !name.ends_with('…')).cloned();
         sheet.machines.push(Machine { addresses: addresses.to_vec(), area, name });
     }
-    let Some(party) = party else { return sheet.push(Item::group(items).class("card")) };
+    let Some(party) = party else {
+        // The widget reads from the key which machines a partition line puts on each side.
+        let key: Vec<String> = addresses.iter().map(Address::to_string).collect();
+        return sheet.push(Item::group(items).key(key.join(" ")).class("card"));
+    };
     let name = name.filter(|name| !party.description.contains(*name));
     let description =
         name.map_or_else(|| party.description.clone(), |name| format!("{name}: {}", party.description));
