@@ -30,14 +30,13 @@ const INTERVENTIONS: u32 = 8;
 const STEPS_MAX: u32 = 6_000;
 /// The steps at which the largest cluster is checked.
 const LARGEST_STEPS: [u32; 2] = [150, 600];
-/// The template for new families does not ship, so it needs no picture.
-const TEMPLATE: &str = "counter";
 
 /// The defects of a protocol's picture, each with the first place where it appears.
 pub fn defects_of<P: Portray>() -> Vec<String> {
     let (among, mut inspection) = ([line::<P>()], Inspection::default());
     let open = |id: &str| open_among(&among, id, None).map_err(|error| error.cause).unwrap();
-    if P::NAME == TEMPLATE {
+    // A picture is optional. The root crate tests that each protocol that ships has one.
+    if open(P::POINTS[0].0).frame(Lang::En).annotations.picture.is_none() {
         return Vec::new();
     }
     for (seed, (id, point)) in (0..).zip(P::POINTS) {

@@ -191,3 +191,11 @@ fn markup_in_a_label_stays_text() {
     let svg = lamplight_scene::svg::draw(&stage, None);
     assert!(svg.contains("&lt;b&gt;") && !svg.contains("<b>"));
 }
+
+#[test]
+fn every_protocol_that_ships_has_a_picture() {
+    for protocol in lamplight::scene::registry::PROTOCOLS {
+        let run = lamplight::scene::open(&protocol.scenarios(Lang::En)[0].id).ok().unwrap();
+        assert!(run.frame(Lang::En).annotations.picture.is_some(), "{}", protocol.name);
+    }
+}
