@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::lang::{Lang, Language};
 use crate::names::Names;
-use crate::plan::Action;
 use crate::protocol::NodeId;
 use crate::spelling::same_name;
 use crate::{say, word};
@@ -81,29 +80,8 @@ impl RoleNames {
         found
     }
 
-    /// Parses an action's command or operation. Protocols read only addresses, so a text that is refused as typed is tried
-    /// again with addresses for its role names.
-    pub fn parse<T, E>(&self, action: Action, parse: &dyn Fn(Action) -> Result<T, E>) -> Result<T, E> {
-        match (self.with_addresses(&action), parse(action)) {
-            (Some(addressed), Err(why)) => parse(addressed).or(Err(why)),
-            (_, parsed) => parsed,
-        }
-    }
-
-    /// A client's command has keys and values, so there a name counts only after `@`.
-    fn with_addresses(&self, action: &Action) -> Option<Action> {
-        Some(match action {
-            Action::Command { client, command } => {
-                Action::Command { client: *client, command: self.addressed(command, &['@'])? }
-            }
-            Action::Operation { node, operation } => {
-                Action::Operation { node: *node, operation: self.addressed(operation, &['@', ' ', ','])? }
-            }
-            _ => return None,
-        })
-    }
-
-    fn addressed(&self, text: &str, before_name: &[char]) -> Option<String> {
+    /// The text with an address for each name that follows one of these characters. `None` if it has no such name.
+    pub(crate) fn addressed(&self, text: &str, before_name: &[char]) -> Option<String> {
         let (mut addressed, mut rest) = (String::new(), text);
         while let Some((head, tail)) = rest.find(before_name).and_then(|at| rest.split_at_checked(at + 1)) {
             addressed.push_str(head);
@@ -146,7 +124,6 @@ impl RoleNames {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use crate::protocol::ClientId;
 
     /// `broker 1` to `broker 3`, `database`, `controller` and `controller 2`.
     pub(crate) fn example() -> RoleNames {
@@ -168,16 +145,6 @@ pub(crate) mod tests {
         assert_eq!(longest("BROKER-2 -"), Some((NodeId(1), 1)));
         assert_eq!(longest("数据库"), Some((NodeId(3), 1)));
         assert_eq!(longest("broker 12"), None);
-    }
-
-    #[test]
-    fn keys_and_values_of_a_command_stay_text() {
-        let command = |text: &str| Action::Command { client: ClientId(0), command: text.to_owned() };
-        let typed = command("write database@broker 2 database; read x@Broker3");
-        assert_eq!(example().with_addresses(&typed), Some(command("write database@n2 database; read x@n3")));
-        assert_eq!(example().with_addresses(&command("put database broker 2")), None);
-        let operation = |text: &str| Action::Operation { node: NodeId(0), operation: text.to_owned() };
-        assert_eq!(example().with_addresses(&operation("resolve broker 3")), Some(operation("resolve n3")));
     }
 
     #[test]

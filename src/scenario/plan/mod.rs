@@ -8,6 +8,7 @@
 
 mod events;
 mod machine;
+mod role_input;
 mod run;
 mod saved;
 
