@@ -79,7 +79,7 @@ impl Composed {
             items.push(line((place.x, place.center().1), text, TEXT, Anchor::Start).class("faults"));
         }
         if !self.picture.links.is_empty() {
-            let symbol = Item::path(Path::through(ENDS)).stroke(Paint::Edge, 1.4);
+            let symbol = Item::path(Path::through(ENDS)).stroke(Paint::Lane, 2.0);
             let entry = Entry::new("mesh", symbol, SYMBOL, word!(lang, "data path", "数据路径"));
             items.extend(strips.entry(entry, (0.0, 0.0)));
         }

@@ -185,7 +185,7 @@ impl Composed {
                 path.polyline(self.routes.between(ends.0, ends.1, Track::Inner).points);
             }
         }
-        Item::path(path).class("mesh").stroke(Paint::Edge, 1.4)
+        Item::path(path).class("mesh").stroke(Paint::Lane, 2.0)
     }
 
     /// Where each machine is.
