@@ -80,8 +80,10 @@ async fn a_crash_is_drawn_recorded_and_undone_by_stepping_back() {
     for scenario in first_scenarios() {
         let (page, mut reference) = mount(&scenario).await;
         let tooltip = page.click("Crash").await;
-        let node =
-            (0..reference.nodes()).map(NodeId).find(|node| tooltip.contains(&node.to_string())).unwrap();
+        let roles = reference.role_names();
+        let name = |node| roles.get(node, Lang::En).map_or_else(|| NodeId::to_string(&node), str::to_owned);
+        let is_named = |node: &NodeId| tooltip.contains(&format!("Crash {};", name(*node)));
+        let node = (0..reference.nodes()).map(NodeId).find(is_named).unwrap();
         reference.act(Intervention::Crash { node, unsynced: Unsynced::Torn, unsent: 0 }, Lang::En).unwrap();
         expect_step(&page, &mut *reference, START + 1).await;
         assert_eq!(page.all(".party.is-down").len(), 1, "{scenario}");

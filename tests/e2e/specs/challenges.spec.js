@@ -55,7 +55,7 @@ async function click(page, text) {
     const control = figure(page).getByRole("button", { name: new RegExp(`^${verb} ${names[0]}\\b`, "i") });
     const drawn = figure(page).locator(`.party[data-key="${names[0]}"]`);
     // A picture leaves some machines out, and the list has them all.
-    if (!(await control.count())) await ((await drawn.count()) ? drawn.locator(".name").first().click() : figure(page).getByLabel("Select a node").selectOption(names[0]));
+    if (!(await control.count())) await ((await drawn.count()) ? drawn.locator("text").first().click() : figure(page).getByLabel("Select a node").selectOption(names[0]));
     await control.click();
   }
   expect((await stateOf(page)).place.step, text).toBeGreaterThan(before.place.step);

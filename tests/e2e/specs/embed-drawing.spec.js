@@ -111,7 +111,11 @@ test("a paused node is marked, and a crashed node shows its durable log", async 
   await expect(party(widget, "n2").locator(".body")).toHaveCSS("stroke-dasharray", "none");
   await widget.evaluate((element) => element.intervene({ crash: { node: 2 } }));
   await expect(party(widget, "n3")).toHaveAccessibleName(/^n3, crashed/);
-  await expect(widget.locator(".stage").getByText("crashed; log on disk")).toBeVisible();
+  // Each of the five logs still has its entry, and the bar that says that it is on disk.
+  await expect(widget.locator('.stage [data-key="parties"] .tile')).toHaveCount(5);
+  await expect(widget.locator('.stage [data-key="parties"] .on-disk')).toHaveCount(5);
+  await widget.evaluate((element) => element.setAttribute("drawing", "network"));
+  await expect(party(widget, "n3").locator(".log-cell").first()).toBeVisible();
 });
 
 test("a low stage shows the network, with locks and unsynced writes, unless the author asks for the picture", async ({ embed }) => {
