@@ -28,8 +28,11 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
     let gravest = [State::Dead, State::Suspect, State::Left, State::Alive]
         .into_iter()
         .find_map(|state| message.updates.iter().find(|update| update.belief.state == state));
-    let more = if message.updates.len() > 1 { ", …" } else { "" };
-    gravest.map(|it| format!("{} {}{more}", it.node, words::state(it.belief.state, lang))).unwrap_or_default()
+    let claim = |node, state| match state {
+        State::Left => say!(lang, "“{node} has left”", "“{node} 已退出”"),
+        _ => say!(lang, "“{node} is {}”", "“{node} {}”", words::state(state, lang)),
+    };
+    gravest.map(|it| claim(it.node, it.belief.state)).unwrap_or_default()
 }
 
 pub(super) fn text(message: &Message, lang: Lang) -> String {

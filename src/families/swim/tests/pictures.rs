@@ -23,5 +23,8 @@ fn a_detected_crash_is_shown_as_known_to_all() {
 
 #[test]
 fn a_false_alarm_is_shown_with_its_cause() {
-    assert_shows("swim/slow-node", &["3 healthy nodes are wrongly listed as dead", "n1 is slow"]);
+    assert_shows(
+        "swim/slow-node",
+        &["3 healthy nodes are wrongly listed as dead", "n1 is slow", "thinks n2, n3, n5 are dead"],
+    );
 }

@@ -41,7 +41,7 @@ fn row(group: &Group, id: NodeId) -> Lane {
 /// How a belief compares with the truth.
 fn style(state: State, truth: Truth) -> (Fill, Tone) {
     match (state, truth.is_gone()) {
-        (State::Suspect, _) => (Fill::Outlined, Tone::Leader),
+        (State::Suspect, _) => (Fill::Filled, Tone::Leader),
         (State::Alive, false) => (Fill::Filled, Tone::Good),
         (State::Dead | State::Left, true) => (Fill::Filled, Tone::Absent),
         (State::Dead, false) if truth == Truth::Up => (Fill::Solid, Tone::Bad),
@@ -58,17 +58,13 @@ fn tile(group: &Group, id: NodeId, subject: &Subject) -> Option<Tile> {
     let state = if of == id { word!(lang, "itself", "自身") } else { words::state(belief.state, lang) };
     let clock_us = group.cluster.host(id)?.process_us(group.cluster.now_us());
     let phi = node.phi(of, clock_us, group.options).filter(|_| of != id && belief.state == State::Alive);
-    let text = match (phi, belief.incarnation) {
-        (Some(phi), _) => {
+    let text = match phi {
+        Some(phi) => {
             let tenths = ((phi * 10.0) as u32).min(9_999);
             Label::or(format!("φ {}.{}", tenths / 10, tenths % 10), format!("φ{}", tenths / 10))
         }
-        (None, 0) if belief.state == State::Suspect => Label::or(state, word!(lang, "dead?", "可疑")),
-        (None, 0) => state.into(),
-        (None, number) if belief.state == State::Suspect => {
-            Label::or(format!("{state} #{number}"), word!(lang, "dead?", "可疑"))
-        }
-        (None, number) => Label::or(format!("{state} #{number}"), state),
+        None if belief.state == State::Suspect => Label::or(state, word!(lang, "dead?", "可疑")),
+        None => state.into(),
     };
     if of == id {
         return Some(Tile::new(text, Fill::Bare, Tone::Plain));

@@ -125,8 +125,7 @@ pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
     let (group, lang) = (Group::of(moment), moment.lang);
     let peers = Block::from(Part::Peers(peers::all(&group)));
     let (verdict, cause) = (notes::verdict(&group).block(), notes::cause(&group).block());
-    let detector = notes::bug(&group)
-        .map_or_else(|| Text::new(notes::detector(&group)).block().aside(), |bug| bug.block().secondary());
+    let detector = notes::bug(&group).unwrap_or_else(|| Text::new(notes::detector(&group))).block();
     let notes = Block::column(vec![verdict, cause.secondary(), detector]);
     let matrix = |rows: u16| beliefs::matrix(&group, rows);
     let beliefs =
@@ -143,37 +142,17 @@ pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
                 word!(lang, "false alarm", "误报"),
             ),
         )
-        .explain(
-            Symbol::Tile(Fill::Filled, Tone::Contender),
-            Label::or(
-                word!(lang, "not dead, but slow or paused", "没有死亡，只是缓慢或暂停"),
-                word!(lang, "only slow", "只是慢"),
-            ),
-        )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Bad), word!(lang, "outdated", "已过时"))
         .explain(
             Symbol::Timer,
             Label::or(
-                word!(lang, "next send or timeout", "下次发送或超时"),
-                word!(lang, "next action", "下次动作"),
+                word!(lang, "time left until its next send or timeout", "距下次发送或超时的时间"),
+                word!(lang, "countdown", "倒计时"),
             ),
         );
-    match group.options.detector {
-        Detector::Heartbeat => picture,
-        Detector::Phi => {
-            picture.explain(Symbol::Sample("φ".to_owned()), word!(lang, "suspicion level", "怀疑程度"))
-        }
-        Detector::Swim | Detector::Lifeguard => picture
-            .explain(
-                Symbol::Tile(Fill::Outlined, Tone::Leader),
-                Label::or("", word!(lang, "suspect", "可疑")),
-            )
-            .explain(
-                Symbol::Sample("#N".to_owned()),
-                Label::or(
-                    word!(lang, "incarnation: version of “I am alive”", "化身编号：“我还活着”的版本"),
-                    word!(lang, "version", "版本"),
-                ),
-            ),
+    if group.options.detector == Detector::Phi {
+        picture.explain(Symbol::Sample("φ".to_owned()), word!(lang, "suspicion level", "怀疑程度"))
+    } else {
+        picture
     }
 }

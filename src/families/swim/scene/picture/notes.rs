@@ -39,7 +39,19 @@ fn comparison(group: &Group) -> Text {
             "{count} healthy nodes are wrongly listed as dead.",
             "{count} 个健康节点被误记为死亡。"
         );
-        return Text::new(text).tone(Tone::Bad).bold();
+        let slow = group.subjects.iter().find(|it| it.truth == Truth::Slow && !it.dead_for.is_empty());
+        let long = slow.map_or_else(
+            || text.clone(),
+            |it| {
+                say!(
+                    lang,
+                    "{text} So is {}, which is only slow.",
+                    "{text}只是缓慢的 {} 也被记为死亡。",
+                    it.id
+                )
+            },
+        );
+        return note(long, text, Tone::Bad).bold();
     }
     let Subject { id, truth, alive_for, suspected_by, dead_for } = *subject;
     let all = group.observers.len() - u16::from(group.observers.contains(id));
@@ -186,7 +198,11 @@ fn lasting_split(group: &Group) -> Option<Text> {
     }
     let mut past = cluster.setup().script.iter().filter(|scripted| scripted.at_us < cluster.now_us());
     let text = if past.any(|scripted| matches!(scripted.act, Intervention::Partition { .. })) {
-        say!(lang, "An earlier network partition has healed.", "先前的网络分区已经恢复。")
+        say!(
+            lang,
+            "The partition is over, but its false alarms remain.",
+            "网络分区已经恢复，误报却依然存在。"
+        )
     } else {
         say!(lang, "No link is cut now.", "现在网络是连通的。")
     };
