@@ -67,11 +67,8 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Response(_, Outcome::Failed(why)) | Message::Result(_, Outcome::Failed(why)) => {
             failure(why, lang).to_owned()
         }
-        Message::Request(request, _) | Message::Response(request, _) => name(request),
-        Message::Attempt(attempt, ..) | Message::Result(attempt, _) | Message::Cancel(attempt) => {
-            name(attempt.request)
-        }
-        Message::Check(_) => String::new(),
+        Message::Response(..) | Message::Result(..) => say!(lang, "success", "成功"),
+        Message::Request(..) | Message::Attempt(..) | Message::Cancel(_) | Message::Check(_) => String::new(),
         Message::Health { is_ready, .. } => {
             if is_ready {
                 say!(lang, "check passed", "检查通过")

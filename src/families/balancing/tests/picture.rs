@@ -33,7 +33,10 @@ fn a_crashed_server_is_shown_as_skipped_only_once_the_balancer_knows() {
 
 #[test]
 fn herding_is_charted_as_uneven_queues() {
-    assert!(picture("balancing/herding", "time >= 6s").contains("Stale load reports, uneven queues"));
+    let picture = picture("balancing/herding", "time >= 6s");
+    for fact in ["Stale load reports, uneven queues", "picked server 5", "last load report: 0"] {
+        assert!(picture.contains(fact), "{fact}");
+    }
 }
 
 #[test]

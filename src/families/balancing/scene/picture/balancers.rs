@@ -6,7 +6,7 @@ use lamplight_scene::picture::{Block, Card, Figure, Fill, Label, Lane, Lanes, Te
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{View, duration};
+use super::{View, duration, servers};
 use crate::protocol::balancer::Balancer;
 use crate::protocol::balancer::breaker::Breaker;
 use crate::protocol::{Balancing, Policy};
@@ -102,16 +102,47 @@ fn picks(view: &View, node: NodeId) -> Lanes {
     }
 }
 
-/// What adds to the first attempts, if the options allow anything to.
-fn repeats(view: &View) -> Option<Text> {
-    let (lang, metrics) = (view.lang, view.cluster.monitor().metrics());
-    if view.options.hedge_us > 0 {
-        return Some(
-            Text::new(say!(lang, "hedges sent: {}", "已对冲 {} 次", metrics.hedges)).tone(Tone::Leader),
-        );
+/// A line from each of several balancers to each server would be a tangle, so those show only their last pick.
+pub(super) fn linked_servers(view: &View, node: NodeId) -> Vec<NodeId> {
+    if view.options.balancers == 1 {
+        return view.servers().collect();
     }
-    let text = say!(lang, "retries sent: {}", "已重试 {} 次", metrics.retries);
-    (view.options.retries > 0).then(|| Text::new(text).tone(Tone::Contender))
+    balancer(view, node).and_then(|it| it.picks.back().copied()).into_iter().collect()
+}
+
+/// A balancer's last pick, how often it has repeated it, and the load that this server last reported to it.
+fn last_pick(view: &View, node: NodeId) -> Block {
+    let (lang, state) = (view.lang, balancer(view, node));
+    let describe = |state: &Balancer| {
+        let last = *state.picks.back()?;
+        let picked = Text::new(say!(lang, "picked {}", "选中{}", view.name(last))).bold();
+        let same = state.picks.iter().rev().take(PICKS_SHOWN).take_while(|it| **it == last).count();
+        let repeated = match same {
+            ..=1 => Text::new(""),
+            PICKS_SHOWN => Text::new(say!(lang, "{same}+ times in a row", "连续至少 {same} 次"))
+                .tone(if servers::is_any_backed_up(view) { Tone::Bad } else { Tone::Plain }),
+            _ => Text::new(say!(lang, "{same} times in a row", "连续 {same} 次")),
+        };
+        let peer = state.pool.peers.iter().find(|peer| peer.id == last).filter(|_| view.options.load_reports);
+        let report =
+            peer.map(|it| say!(lang, "last load report: {}", "上次报告的负载：{}", it.reported_load));
+        Some([picked, repeated, Text::new(report.unwrap_or_default())])
+    };
+    let lines = state.and_then(describe).unwrap_or_else(|| ["", "", ""].map(Text::new));
+    Block::column(lines.map(Text::block).into()).gaps(0, 0)
+}
+
+/// What adds to the first attempts, if the options allow anything to. A retry can belong to a request from before the
+/// window of the rates, so attempts can exceed requests times the allowed tries.
+fn repeats(view: &View) -> Option<Text> {
+    let lang = view.lang;
+    let text = match (view.options.hedge_us, view.options.retries) {
+        (0, 0) => return None,
+        (0, _) => word!(lang, "including retries of earlier requests", "包括对较早请求的重试"),
+        (_, 0) => word!(lang, "including second copies (hedges)", "包括第二份请求（对冲）"),
+        _ => word!(lang, "including retries and hedges", "包括重试和对冲"),
+    };
+    Some(Text::new(text).lines(2).tone(Tone::Contender))
 }
 
 /// Numbers with two digits need wider tiles.
@@ -141,21 +172,22 @@ pub(super) fn narrow(view: &View) -> Card {
 pub(super) fn wide(view: &View) -> Block {
     let (lang, count) = (view.lang, view.balancers().len());
     if (2..=CARDS_MAX).contains(&count) {
-        let card = |node| Card::new([Address::Node(node)], view.name(node)).with(picks(view, node)).block();
+        let card =
+            |node| Card::new([Address::Node(node)], view.name(node)).with(last_pick(view, node)).block();
         let heading =
             Block::column(vec![Text::new(policy(view)).bold().block(), note(view).block()]).gaps(0, 0);
         return Block::column([heading].into_iter().chain(view.balancers().map(card)).collect()).gaps(0, 6);
     }
     let unit = Label::or(word!(lang, "attempts/s", "尝试/秒"), "/s");
-    let card = shared_card(view)
-        .with(Figure::new(view.rate(view.recent.attempts), unit, Tone::Contender))
+    let mut card =
+        shared_card(view).with(Figure::new(view.rate(view.recent.attempts), unit, Tone::Contender));
+    let repeats = repeats(view);
+    // Retries and hedges break the policy's order, so the picks would mislead.
+    let picker = view.balancers().next().filter(|_| count == 1 && repeats.is_none());
+    card.body.extend(repeats.map(Text::block));
+    card = card
         .with(Text::new(say!(lang, "timeout {}", "超时 {}", duration(view.settings.timeout_us))))
         .with(note(view));
-    // Retries and hedges break the policy's order, so the picks would mislead.
-    match (repeats(view), view.balancers().next()) {
-        (Some(repeats), _) => card.with(repeats),
-        (None, Some(node)) if count == 1 => card.with(picks(view, node)),
-        _ => card,
-    }
-    .block()
+    card.body.extend(picker.map(|node| picks(view, node).block()));
+    card.block()
 }

@@ -17,11 +17,10 @@ pub(super) fn explain(view: &View, picture: Picture) -> Picture {
         picture = picture.explain(mark(Tone::Leader), Label::or(meaning, word!(lang, "hedge", "对冲")));
     }
     let abandoned = servers::abandoned(view);
-    let wasted = say!(lang, "{abandoned}, but still served", "{abandoned}，但仍会被处理");
+    let wasted = say!(lang, "{abandoned}: work on it is wasted", "{abandoned}：处理它是白费力气");
     let free = Label::or(word!(lang, "room in the queue", "队列空位"), word!(lang, "room", "队列空位"));
     picture
         .explain(mark(Tone::Bad), Label::or(wasted, abandoned))
         .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), free)
-        .explain(Symbol::Worker, Label::or(word!(lang, "serving slot", "处理槽位"), ""))
-        .explain(Symbol::Sample("#N".to_owned()), Label::or(word!(lang, "request number", "请求编号"), ""))
+        .explain(Symbol::Worker, Label::or(word!(lang, "being served", "处理中"), ""))
 }

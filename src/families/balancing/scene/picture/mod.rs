@@ -106,9 +106,10 @@ pub(super) fn picture(cluster: &Cluster<Balancing>, lang: Lang) -> Picture {
 
     let [first, second] = plots::plots(view);
     let mut picture = Picture::new(Block::either(wide(view, first.clone(), second), narrow(view, first)));
-    for balancer in view.balancers().map(Address::Node) {
-        picture =
-            picture.link(Address::Node(SOURCE), [balancer]).link(balancer, view.servers().map(Address::Node));
+    for balancer in view.balancers() {
+        let servers = balancers::linked_servers(view, balancer).into_iter().map(Address::Node);
+        let balancer = Address::Node(balancer);
+        picture = picture.link(Address::Node(SOURCE), [balancer]).link(balancer, servers);
     }
     key::explain(view, picture)
 }

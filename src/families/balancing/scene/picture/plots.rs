@@ -111,8 +111,8 @@ fn rates(view: &View) -> Plot {
     Plot {
         title: title.into(),
         subtitle: Label::or(
-            word!(lang, "per second, over the last 2 s", "每秒数量，取最近 2 秒"),
-            word!(lang, "per second", "每秒"),
+            word!(lang, "2 s average; a success counts when it finishes", "2 秒平均值；成功在完成时才计入"),
+            word!(lang, "2 s average", "2 秒平均值"),
         ),
         unit: "/s".to_owned(),
         ..plot(view, series, Threshold { value: capacity as i64, label, tone: Tone::Plain })
@@ -128,16 +128,6 @@ fn latency(view: &View) -> Plot {
         let begun: u64 = window(&metrics.begun, at_us).sum();
         window(&metrics.waited_us, at_us).sum::<u64>().checked_div(begun * 1_000).map(|ms| ms as i64)
     };
-    let mut series = vec![
-        Series::new(
-            word!(lang, "mean wait", "平均排队"),
-            Tone::Contender,
-            seconds(now_us).map(|at_us| (at_us, wait_ms(at_us))),
-        )
-        .dashed(),
-        line(word!(lang, "slowest 1%:", "最慢 1%："), Tone::Plain, &metrics.p99_ms),
-        line(word!(lang, "median", "中位数"), Tone::Member, &metrics.p50_ms),
-    ];
     let timeout_ms = (view.settings.timeout_us / 1_000) as i64;
     let spread = metrics
         .p99_ms
@@ -145,11 +135,17 @@ fn latency(view: &View) -> Plot {
         .zip(metrics.p50_ms.latest(now_us))
         .and_then(|(p99, p50)| p99.checked_div(p50));
     let p99_ms = metrics.p99_ms.latest(now_us);
-    // Without a success there are no percentiles, and only the wait explains why.
-    let is_wait_only = p99_ms.is_none() && wait_ms(now_us) > Some(timeout_ms);
-    if is_wait_only {
-        series.truncate(1);
-    }
+    // The percentiles cover only successes, which are few or none once waits exceed the timeout.
+    let is_wait_only = wait_ms(now_us) > Some(timeout_ms);
+    let series = if is_wait_only {
+        let waits = seconds(now_us).map(|at_us| (at_us, wait_ms(at_us)));
+        vec![Series::new(word!(lang, "mean wait", "平均排队"), Tone::Bad, waits)]
+    } else {
+        vec![
+            line(word!(lang, "slowest 1%:", "最慢 1%："), Tone::Plain, &metrics.p99_ms),
+            line(word!(lang, "median", "中位数"), Tone::Member, &metrics.p50_ms),
+        ]
+    };
     let beaten_ms = servers::slow_service_ms(view).filter(|slow_ms| {
         metrics.hedges > 0
             && view.recent.attempts > view.recent.offered
@@ -157,7 +153,7 @@ fn latency(view: &View) -> Plot {
             && p99_ms.is_some_and(|ms| ms < *slow_ms)
     });
     let title = match (spread, beaten_ms) {
-        _ if wait_ms(now_us) > Some(timeout_ms) => {
+        _ if is_wait_only => {
             say!(lang, "Queue waits exceed the timeout", "排队时间超过超时时间")
         }
         (_, Some(ms)) => say!(lang, "Hedges beat the slow server's {ms} ms", "对冲快于慢服务器的 {ms} ms"),
@@ -168,9 +164,9 @@ fn latency(view: &View) -> Plot {
     };
     let threshold = Threshold { value: timeout_ms, label: say!(lang, "timeout", "超时"), tone: Tone::Bad };
     let what = if is_wait_only {
-        word!(lang, "mean wait, in ms", "平均等待（ms）")
+        word!(lang, "time in a server's queue, in ms", "在服务器队列中的时间（ms）")
     } else {
-        word!(lang, "response time, in ms", "响应时间（ms）")
+        word!(lang, "response time of successful requests, in ms", "成功请求的响应时间（ms）")
     };
     let mut plot = plot(view, series, threshold);
     let slow_ms = servers::slow_service_ms(view).filter(|_| view.options.hedge_us > 0);

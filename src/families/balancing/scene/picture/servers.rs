@@ -123,6 +123,10 @@ fn backlog(view: &View, node: NodeId) -> (Label, Tone) {
             Tone::Bad,
         );
     }
+    if queued == 0 {
+        let label = Label::or(word!(lang, "queue empty", "队列为空"), word!(lang, "no queue", "队列为空"));
+        return (label, Tone::Plain);
+    }
     let tone = if queued * 3 > room { Tone::Bad } else { Tone::Plain };
     (
         Label::or(
