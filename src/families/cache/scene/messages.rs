@@ -105,7 +105,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Invalidate(_, ref keys) => match keys.as_slice() {
             [] => String::new(),
             [key] => key.to_string(),
-            [key, ..] => format!("{key}, …"),
+            [key, rest @ ..] => say!(lang, "{key} and {} more", "{key} 及另外 {} 个", rest.len()),
         },
         Message::Rows(_, ref rows) => say!(lang, "rows: {}", "{} 行", rows.len()),
         _ => String::new(),

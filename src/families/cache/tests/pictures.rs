@@ -27,6 +27,7 @@ fn a_stale_entry_is_marked_beside_the_databases_row() {
 
 #[test]
 fn a_stampede_counts_the_reads_that_the_database_has_not_served_yet() {
-    let present = ["Database reads: 15 received, 0 served.", "14 duplicate queries for k1", "k1 expired"];
+    let present =
+        ["Database reads: 15 received, 0 served.", "12 queries wait for the same key", "k1 expired"];
     assert_says("cache/stampede", &present, "No query rejected");
 }

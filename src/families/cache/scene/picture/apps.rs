@@ -43,12 +43,11 @@ fn card(moment: &Moment, group: Range<u16>, is_loaded: bool) -> Block {
         _ => None,
     });
     if is_loaded {
-        let rate: u32 = running.clone().map(|app| u32::from(app.settings.rate)).sum();
-        let waiting: usize = running.map(|app| app.in_flight()).sum();
+        let rate: u32 = running.map(|app| u32::from(app.settings.rate)).sum();
         let status = label!(
             lang,
-            "~{rate} requests/s, {waiting} waiting",
-            "每秒约 {rate} 个请求，{waiting} 个在等",
+            "{rate} requests/s on average",
+            "平均每秒 {rate} 个请求",
             "~{rate} requests/s",
             "约 {rate} 请求/秒"
         );

@@ -3,17 +3,23 @@
 use std::ops::Range;
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::lang::{plural, time};
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Card, Figure, Fill, Label, Lane, Text, Tile};
-use lamplight_scene::word;
+use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::{Moment, cache_ids, groups, name, table, worst_copy};
 use crate::protocol::history::Holding;
 use crate::protocol::{Cache, Key, Role};
 use crate::scene::entries::count;
+use crate::scene::load::has_load;
 use crate::scene::messages::row_text;
+
+/// Whole milliseconds, or tenths of a second.
+fn duration(us: u64) -> String {
+    if us < 1_000_000 { format!("{} ms", us / 1_000) } else { format!("{} s", (us / 100_000) as f64 / 10.0) }
+}
 
 fn card(moment: &Moment, group: Range<u16>) -> Card {
     let (lang, all, monitor) = (moment.lang, cache_ids(moment), moment.cluster.monitor());
@@ -59,12 +65,12 @@ fn card(moment: &Moment, group: Range<u16>) -> Card {
         (
             label!(
                 lang,
-                "{moved} of {keys} keys unused",
-                "{keys} 个键中 {moved} 个闲置",
-                "{moved} moved",
-                "闲置 {moved}"
+                "{moved} of {keys} keys stray",
+                "{keys} 个键中 {moved} 个错位",
+                "{moved} stray",
+                "错位 {moved}"
             ),
-            Tone::Contender,
+            Tone::Bad,
         )
     } else {
         (
@@ -108,7 +114,12 @@ fn tile(moment: &Moment, key: Key) -> Tile {
     let Some((holding, _, node)) = worst_copy(moment, key) else {
         return Tile::new(word!(lang, "not cached", "未缓存"), Fill::Bare, Tone::Plain);
     };
-    let text = node.row(key).map(|row| row_text(row, lang)).unwrap_or_default();
+    // Under load, the database's row is not shown, so there is nothing to compare a value with.
+    let text = if has_load(moment.cluster) {
+        say!(lang, "cached", "已缓存")
+    } else {
+        node.row(key).map(|row| row_text(row, lang)).unwrap_or_default()
+    };
     match holding {
         Holding::Lease => Tile::new(word!(lang, "lease", "租约"), Fill::Outlined, Tone::Member),
         Holding::Current => Tile::new(text, Fill::Filled, Tone::Good),
@@ -130,7 +141,7 @@ fn remark(moment: &Moment, key: Key) -> Option<Text> {
     let lang = moment.lang;
     let Some((holding, id, node)) = worst_copy(moment, key) else {
         let ago =
-            time(moment.cluster.now_us().saturating_sub(moment.cluster.monitor().history.expired_us?), lang);
+            duration(moment.cluster.now_us().saturating_sub(moment.cluster.monitor().history.expired_us?));
         let label = label!(
             lang,
             "{key} expired {ago} ago",
@@ -138,7 +149,7 @@ fn remark(moment: &Moment, key: Key) -> Option<Text> {
             "{key} has expired",
             "{key} 已过期"
         );
-        return Some(Text::new(label).tone(Tone::Contender));
+        return Some(Text::new(label).bold());
     };
     let (label, tone) = match (holding, remaining_us(moment, id, node, key)) {
         (Holding::Lease, _) => (
@@ -162,10 +173,11 @@ fn remark(moment: &Moment, key: Key) -> Option<Text> {
             Tone::Contender,
         ),
         (_, None) => {
-            (label!(lang, "{key} never expires", "{key} 永不过期", "never expires", "永不过期"), Tone::Plain)
+            let tone = if holding == Holding::Stale { Tone::Bad } else { Tone::Plain };
+            (label!(lang, "{key} never expires", "{key} 永不过期", "never expires", "永不过期"), tone)
         }
         (_, Some(left_us)) => {
-            let left = time(left_us, lang);
+            let left = duration(left_us);
             (
                 label!(
                     lang,

@@ -22,7 +22,7 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
     let (refused, expired) = (statistics.refused_sets, statistics.expiries);
     let is_rejecting =
         statistics.last_rejection_us.is_some_and(|at_us| at_us + RECENT_US > moment.cluster.now_us());
-    let expiries = if expired > 0 {
+    let expiries = if expired > 0 && moment.options().keys > 1 {
         say!(lang, " · keys expired: {expired}", " · 键过期 {expired} 次")
     } else {
         String::new()
@@ -46,10 +46,10 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
         (
             label!(
                 lang,
-                "Overload: the apps now look for {moved} cached keys on other nodes, and miss",
-                "过载：应用改到其他节点查找 {moved} 个已缓存的键，因此未命中",
-                "Overload: {moved} keys map to other caches",
-                "过载：{moved} 个键改映射到其他缓存"
+                "Overload: {moved} cached keys are stray, because the apps now look for them on other nodes",
+                "过载：{moved} 个已缓存的键错位，因为应用改到其他节点查找它们",
+                "{moved} stray keys: apps look on other nodes",
+                "{moved} 个键错位：应用改到其他节点查找"
             ),
             Tone::Bad,
         )
@@ -163,7 +163,10 @@ pub(super) fn settings(moment: &Moment) -> Text {
     let misses = match (options.leases, options.single_flight) {
         (true, _) => word!(lang, "leases (one reader refills a key)", "租约（一个键只许一方回填）"),
         (false, true) => word!(lang, "single flight (misses share a query)", "请求合并（共用一个查询）"),
-        (false, false) => word!(lang, "no leases (any reader refills)", "无租约（任何读取者都可回填）"),
+        (false, false) if super::has_load(moment.cluster) => {
+            word!(lang, "every miss queries the database", "每次未命中都查询数据库")
+        }
+        (false, false) => word!(lang, "any reader may refill a key", "任何读取者都可回填"),
     };
     let has_writes = options.write_percent > 0 || !super::has_load(moment.cluster);
     // The most unusual come first, because a narrow stage shows at most two.

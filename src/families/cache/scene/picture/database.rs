@@ -66,17 +66,16 @@ pub(super) fn with_queue(moment: &Moment, is_wide: bool) -> Block {
     serving.resize(if is_wide { usize::from(options.slots).min(SLOTS_SHOWN) } else { 0 }, None);
     let waiting = station.iter().flat_map(|station| station.queue()).map(glyph).collect();
     let queue = Queue { waiting, capacity: options.queue_capacity, serving, ..Queue::default() };
-    card(moment).with(queue).with(waste(moment, is_wide).unwrap_or_else(|| Text::new(""))).block()
+    card(moment).with(queue).with(waste(moment).unwrap_or_else(|| Text::new(""))).block()
 }
 
-/// Says so if most of the queries are for one row, or for rows that do not exist. It counts only those that the
-/// card draws.
-fn waste(moment: &Moment, is_wide: bool) -> Option<Text> {
+/// Says so if most of the waiting queries are for one row, or for rows that do not exist.
+fn waste(moment: &Moment) -> Option<Text> {
     let (lang, database) = (moment.lang, running(moment)?);
-    let jobs = database.station.slots().iter().flatten().filter(|_| is_wide).chain(database.station.queue());
+    let jobs = database.station.queue().iter();
     let read =
         |job: &Job<(NodeId, Message)>| if let Message::Read(_, key) = job.work.1 { Some(key) } else { None };
-    let (all, mut keys) = (jobs.clone().count(), Vec::from_iter(jobs.filter_map(read)));
+    let (all, mut keys) = (jobs.len(), Vec::from_iter(jobs.filter_map(read)));
     keys.sort_unstable();
     let missing = keys.iter().filter(|key| !database.row(**key).exists()).count();
     let longest = keys.chunk_by(|a, b| a == b).max_by_key(|run| run.len())?;
@@ -85,16 +84,16 @@ fn waste(moment: &Moment, is_wide: bool) -> Option<Text> {
     let label = if is_most(missing) {
         label!(
             lang,
-            "{missing} queries are for rows that do not exist",
-            "{missing} 个查询读取不存在的行",
+            "{missing} wait for rows that do not exist",
+            "{missing} 个排队的查询读取不存在的行",
             "{missing} for absent rows",
             "{missing} 个读不存在的行"
         )
     } else if is_most(same) {
         label!(
             lang,
-            "{same} duplicate queries for {key}",
-            "{same} 个查询都在读取 {key}",
+            "{same} queries wait for the same key, {key}",
+            "{same} 个排队的查询都要读取 {key}",
             "{same} reads of {key}",
             "{same} 个都读 {key}"
         )

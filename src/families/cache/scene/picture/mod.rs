@@ -24,24 +24,31 @@ type Moment<'a> = lamplight_scene::moment::Moment<'a, Cache>;
 pub(super) fn picture(moment: &Moment) -> Picture {
     let (lang, is_loaded) = (moment.lang, has_load(moment.cluster));
     let stage = if is_loaded { under_load(moment) } else { story(moment) };
-    let column = vec![
-        stage,
-        captions::verdict(moment, is_loaded).bold().centered().block(),
-        captions::settings(moment).centered().block().aside(),
-    ];
+    let settings = captions::settings(moment).centered().block();
+    // Only this line says how keys are placed, which decides what the ejection of a node costs.
+    let settings = if moment.options().eject_us > 0 { settings } else { settings.aside() };
+    let column = vec![stage, captions::verdict(moment, is_loaded).bold().centered().block(), settings];
     let mut picture = Picture::new(Block::column(column).gaps(0, 2));
-    if !is_loaded || cache_ids(moment).len() == 1 && moment.options().keys == 1 {
+    if !is_loaded {
         let meaning = word!(lang, "version of the value", "值的版本");
         picture = picture
             .explain(Symbol::Sample("vN".to_owned()), Label::or(meaning, word!(lang, "version", "版本")));
         picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "current", "最新"));
-    }
-    if is_loaded {
+    } else {
         picture = picture
-            .explain(Symbol::Glyph(Glyph::Dot, Tone::Member), word!(lang, "read", "读取"))
-            .explain(Symbol::Glyph(Glyph::Diamond, Tone::Contender), word!(lang, "write", "写入"))
+            .explain(
+                Symbol::Glyph(Glyph::Dot, Tone::Member),
+                Label::or(word!(lang, "read query", "读查询"), word!(lang, "read", "读取")),
+            )
+            .explain(
+                Symbol::Glyph(Glyph::Diamond, Tone::Contender),
+                Label::or(word!(lang, "write query", "写查询"), word!(lang, "write", "写入")),
+            )
             .explain(Symbol::Worker, Label::or(word!(lang, "being served", "处理中"), ""))
-            .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), word!(lang, "free", "空位"));
+            .explain(
+                Symbol::Glyph(Glyph::Speck, Tone::Plain),
+                Label::or(word!(lang, "room in the queue", "队列空位"), word!(lang, "room", "空位")),
+            );
     }
     picture
 }
@@ -63,7 +70,8 @@ fn story(moment: &Moment) -> Block {
         Block::column(vec![top, centered(space().width(116), stores.clone().gaps(50, 0))]).gaps(0, 48),
         Block::column(vec![Block::row(apps), stores.gaps(2, 0)]).gaps(0, 36),
     );
-    Block::column(vec![machines, timeline::block(moment).secondary()])
+    let history = Block::either(timeline::block(moment, true), timeline::block(moment, false));
+    Block::column(vec![machines, history.secondary()])
 }
 
 fn under_load(moment: &Moment) -> Block {

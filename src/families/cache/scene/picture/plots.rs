@@ -71,8 +71,8 @@ pub(super) fn all(moment: &Moment) -> [Block; 2] {
         lang,
         "averaged over the last 250 ms",
         "最近 250 ms 的平均值",
-        "250 ms average",
-        "250 ms 平均值"
+        "over the last 250 ms",
+        "最近 250 ms"
     );
     let mut reads = plot(moment, word!(lang, "Reads per second", "每秒读取数"), subtitle, series);
     reads.unit = "/s".to_owned();

@@ -66,7 +66,16 @@ fn kinds(moment: &Moment) -> Vec<(Holding, BarKind)> {
     kinds
 }
 
-pub(super) fn block(moment: &Moment) -> Block {
+/// On a wide stage, marks stand between the rows, so each below the first row says whose it is.
+fn attributed(text: String, place: Place, lang: Lang) -> String {
+    match place {
+        Place::Database => text,
+        Place::Cache => say!(lang, "cache: {text}", "缓存：{text}"),
+        Place::Apps => say!(lang, "app: {text}", "应用：{text}"),
+    }
+}
+
+pub(super) fn block(moment: &Moment, is_wide: bool) -> Block {
     let (lang, now_us, monitor) = (moment.lang, moment.cluster.now_us(), moment.cluster.monitor());
     let (history, kinds) = (&monitor.history, kinds(moment));
     let from_us = history.since_us.max(now_us.saturating_sub(WINDOW_US));
@@ -78,7 +87,14 @@ pub(super) fn block(moment: &Moment) -> Block {
             if let Event::Committed(row) = event {
                 committed = row.version;
             }
+            // A narrow row has little room, and without write-behind the commit already marks a write.
+            let is_implied = matches!(event, Event::Finished(Outcome::Wrote(_)))
+                && moment.options().mode != Mode::WriteBehind;
+            if is_implied && !is_wide {
+                continue;
+            }
             let (at, text, tone) = describe(event, committed, lang);
+            let text = if is_wide { attributed(text, at, lang) } else { text };
             row.marks.extend((at == place).then(|| TimelineMark::new(at_us, text.clone(), text, tone)));
         }
         row
