@@ -33,7 +33,7 @@ pub(super) fn timer_name(timer: Timer, lang: Lang) -> &'static str {
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match message {
-        Message::Request(request) => say!(lang, "no. {request}", "第 {request} 个"),
+        Message::Request(_) => String::new(),
         Message::Response(_, status) => say!(lang, "status {status}", "状态码 {status}"),
         Message::Scrape(_) => say!(lang, "get metrics", "读取指标"),
         Message::BulkAck(_) => say!(lang, "lines stored", "日志已存储"),

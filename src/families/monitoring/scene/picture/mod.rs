@@ -9,7 +9,7 @@ mod watchers;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Fill, Glyph, Label, Picture, Symbol};
+use lamplight_scene::picture::{Block, Glyph, Label, Picture, Symbol};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::{Address, Cluster};
 
@@ -94,20 +94,16 @@ fn view(cluster: &Cluster<Monitoring>, lang: Lang) -> View<'_> {
 }
 
 pub(super) fn fault_periods(cluster: &Cluster<Monitoring>, lang: Lang) -> Vec<(u64, u64, Tone, String)> {
-    plot::faults(&View { from_us: 0, ..view(cluster, lang) })
+    plot::faults(&View { from_us: 0, ..view(cluster, lang) }, |_| true)
 }
 
 pub(super) fn picture(cluster: &Cluster<Monitoring>, lang: Lang) -> Picture {
     let view = &view(cluster, lang);
 
-    let mut picture = Picture::new(Block::either(wide(view), narrow(view)))
+    let picture = Picture::new(Block::either(wide(view), narrow(view)))
         .link(Address::Node(SOURCE), view.servers().map(Address::Node))
         .link(view.watcher(), view.servers().map(Address::Node))
         .link(Address::Node(PROMETHEUS), [Address::Node(PAGER)]);
-    if view.subject == Subject::Latency {
-        let meaning = word!(lang, "above the threshold", "高于阈值");
-        picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Bad), Label::or(meaning, ""));
-    }
     if view.subject != Subject::Logs {
         return picture;
     }

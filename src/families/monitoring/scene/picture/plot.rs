@@ -1,5 +1,6 @@
 //! The chart of what really happened (dashed) and what monitoring reported (solid).
 
+use lamplight_protocol::NodeId;
 use lamplight_protocol::gauges::Gauge;
 use lamplight_scene::chart::{Chart, Series};
 use lamplight_scene::model::Tone;
@@ -7,21 +8,24 @@ use lamplight_scene::picture::{Label, Plot, Threshold};
 use lamplight_scene::{say, word};
 
 use super::{Subject, View, timeline};
-use crate::protocol::Name;
+use crate::protocol::alerts::State;
 use crate::protocol::episodes::{Condition, Episode};
 use crate::protocol::history::Seen;
 use crate::protocol::ledger::INTERVAL_US;
 use crate::protocol::options::FIRST_SERVER;
 use crate::protocol::promql::Expr;
+use crate::protocol::{Name, PROMETHEUS};
 use crate::scene::charts::{self, MILLIONTHS_MAX, WINDOW_US};
+use crate::scene::facts;
 
 /// How many Latin characters fit across the narrowest chart.
 const NARROW_LABEL_WIDTH: usize = 28;
 
-/// The faults on the time axis. Servers that had the same fault at the same time share a period.
-pub(super) fn faults(view: &View) -> Vec<(u64, u64, Tone, String)> {
+/// The faults of some nodes on the time axis. Servers that had the same fault at the same time share a period.
+pub(super) fn faults(view: &View, includes: fn(NodeId) -> bool) -> Vec<(u64, u64, Tone, String)> {
     let (lang, episodes, now_us) = (view.lang, &view.history.episodes, view.cluster.now_us());
     let all = episodes.finished.iter().copied().chain(episodes.open.iter().map(|episode| (*episode, now_us)));
+    let all = all.filter(|(episode, _)| includes(episode.node));
     let mut groups: Vec<(Episode, u64, usize)> = Vec::new();
     for (episode, to_us) in all.filter(|(episode, to_us)| *to_us > view.from_us.max(episode.from_us)) {
         let key = |it: &Episode| (it.condition, it.from_us, it.node.0.min(FIRST_SERVER));
@@ -132,7 +136,7 @@ fn latency(view: &View) -> Plot {
     if charts::shows_tail(view.options, history) {
         series.push(real(
             view,
-            word!(lang, "real max", "实际最大"),
+            word!(lang, "real 1 s max", "实际每秒最大"),
             Tone::Leader,
             &history.max_latency_us,
             1_000,
@@ -140,7 +144,7 @@ fn latency(view: &View) -> Plot {
     }
     series.push(real(
         view,
-        word!(lang, "real mean", "实际平均"),
+        word!(lang, "real 1 s mean", "实际每秒平均"),
         Tone::Member,
         &history.mean_latency_us,
         1_000,
@@ -199,7 +203,7 @@ fn logs(view: &View) -> Plot {
     Plot::new(Chart::new(title, now_us, WINDOW_US, vec![written, stored]))
 }
 
-/// `shows_alerts` also shades alerts and failed scrapes, for where no timeline shows them.
+/// `shows_alerts` also shades firing alerts and failed scrapes, for where no timeline shows them.
 pub(super) fn plot(view: &View, shows_alerts: bool) -> Plot {
     let mut plot = match view.subject {
         Subject::Traffic => traffic(view),
@@ -207,15 +211,18 @@ pub(super) fn plot(view: &View, shows_alerts: bool) -> Plot {
         Subject::Rule => rule(view),
         Subject::Logs => logs(view),
     };
-    plot.chart.periods = faults(view);
+    // Overlapping gray periods cannot be told apart. The gaps in Prometheus's line show its own troubles, and the
+    // timeline names them.
+    plot.chart.periods = faults(view, |node| node != PROMETHEUS);
     if shows_alerts {
-        plot.chart.periods.extend(charts::periods(
-            view.history,
-            view.from_us,
-            view.cluster.now_us(),
-            view.lang,
-        ));
-        plot.chart.periods.extend(timeline::failures(view));
+        if plot.chart.periods.is_empty() {
+            plot.chart.periods = faults(view, |node| node == PROMETHEUS);
+            plot.chart.periods.extend(timeline::failures(view));
+        }
+        // A pending alert starts under the label of its fault, so its period would be an unexplained color.
+        let alerts = charts::periods(view.history, view.from_us, view.cluster.now_us(), view.lang);
+        let (_, _, firing) = facts::state(State::Firing, view.lang);
+        plot.chart.periods.extend(alerts.into_iter().filter(|(_, _, tone, _)| *tone == firing));
     }
     plot.chart.periods.sort_by_key(|(from_us, ..)| *from_us);
     let room = if shows_alerts { NARROW_LABEL_WIDTH } else { 2 * NARROW_LABEL_WIDTH };

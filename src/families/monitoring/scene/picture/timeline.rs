@@ -5,7 +5,8 @@ use lamplight_scene::picture::{Block, Label, Part};
 use lamplight_scene::timeline::{BarKind, BarStyle, Timeline, TimelineMark, TimelineRow};
 use lamplight_scene::{say, word};
 
-use super::View;
+use super::{View, plot};
+use crate::protocol::PROMETHEUS;
 use crate::protocol::alerts::State;
 use crate::protocol::episodes::Condition;
 use crate::protocol::history::Seen;
@@ -13,8 +14,8 @@ use crate::protocol::history::Seen;
 /// Positions in [`Timeline::kinds`].
 const SCRAPED: u8 = 0;
 const FAILED: u8 = 1;
-const PENDING: u8 = 2;
-const FIRING: u8 = 3;
+const FIRING: u8 = 2;
+const PENDING: u8 = 3;
 
 /// A bar for each run of evaluations of one kind.
 fn row(view: &View, name: &str, kind: fn(&Seen) -> Option<u8>) -> TimelineRow {
@@ -63,12 +64,16 @@ pub(super) fn timeline(view: &View) -> Block {
     pages.marks = view.pages().map(page).collect();
     let mut timeline = Timeline::default();
     (timeline.from_us, timeline.to_us) = (view.from_us, view.to_us);
+    let (rules, firing) = (&view.options.alerts, word!(lang, "firing", "触发中"));
     timeline.kinds = vec![
-        kind(word!(lang, "metrics scraped (read)", "已抓取（读取）指标"), BarStyle::Solid, Tone::Contender),
-        kind(word!(lang, "scrape failed", "抓取失败"), BarStyle::Hatched, Tone::Bad),
-        kind(word!(lang, "pending: waits to fire", "待定：等待触发"), BarStyle::Outlined, Tone::Leader),
-        kind(word!(lang, "firing", "触发中"), BarStyle::Solid, Tone::Bad),
+        kind(word!(lang, "last scrape succeeded", "上次抓取成功"), BarStyle::Solid, Tone::Contender),
+        kind(word!(lang, "last scrape failed", "上次抓取失败"), BarStyle::Hatched, Tone::Bad),
     ];
+    timeline.kinds.extend((!rules.is_empty()).then(|| kind(firing, BarStyle::Solid, Tone::Bad)));
+    if rules.iter().any(|rule| rule.for_us > 0) {
+        let pending = word!(lang, "pending: waits to fire", "待定：等待触发");
+        timeline.kinds.push(kind(pending, BarStyle::Outlined, Tone::Leader));
+    }
     let mut scrapes = row(view, word!(lang, "scrapes", "抓取"), |seen| {
         Some(if seen.failed? == 0 { SCRAPED } else { FAILED })
     });
@@ -82,14 +87,24 @@ pub(super) fn timeline(view: &View) -> Block {
     };
     scrapes.marks =
         failed(view).filter(|(from_us, to_us)| is_network_fault(view, *from_us, *to_us)).map(cause).collect();
-    timeline.rows = vec![
-        scrapes,
-        row(view, word!(lang, "alert", "告警"), |seen| match seen.state {
-            State::Inactive => None,
-            State::Pending => Some(PENDING),
-            State::Firing => Some(FIRING),
-        }),
-        pages,
-    ];
+    let outage = |(from_us, to_us, _, text): (u64, u64, Tone, String)| {
+        TimelineMark::new(from_us.midpoint(to_us), text.clone(), text, Tone::Bad)
+    };
+    scrapes.marks.extend(plot::faults(view, |node| node == PROMETHEUS).into_iter().map(outage));
+    scrapes.marks.sort_by_key(|mark| mark.at_us);
+    let mut alert = row(view, word!(lang, "alert", "告警"), |seen| match seen.state {
+        State::Inactive => None,
+        State::Pending => Some(PENDING),
+        State::Firing => Some(FIRING),
+    });
+    // The bar of an alert that has just begun to fire is too short to see.
+    let newest =
+        alert.bars.last().filter(|(kind, _, to_us)| *kind == FIRING && *to_us == view.cluster.now_us());
+    alert.marks.extend(
+        newest.map(|(.., to_us)| TimelineMark::new(*to_us, firing.to_owned(), firing.to_owned(), Tone::Bad)),
+    );
+    timeline.rows = vec![scrapes];
+    timeline.rows.extend((!rules.is_empty()).then_some(alert));
+    timeline.rows.extend((!rules.is_empty() || view.options.watchdog).then_some(pages));
     Part::Timeline(Label::default(), timeline).into()
 }

@@ -8,7 +8,6 @@ use lamplight_sim::Address;
 
 use super::{Subject, View, duration, servers};
 use crate::protocol::alerts::State;
-use crate::protocol::metrics::{COUNT, SUM};
 use crate::protocol::{AlertRule, INDEX, Monitoring, Name, PAGER, PROMETHEUS, Role, Round};
 use crate::scene::{facts, names};
 
@@ -17,8 +16,7 @@ const RULES_SHOWN: usize = 2;
 /// The length of a name and a state that fit the narrowest card.
 const RULE_BYTES_MAX: usize = 20;
 
-/// A server's request counter in one round of scrapes, marked if it has fallen since the previous sample. Where latency
-/// is the subject, it is the mean latency since that sample instead.
+/// A server's request counter in one round of scrapes, marked if it has fallen since the previous sample.
 fn sample(view: &View, server: NodeId, round: &Round, earlier: &[&Round]) -> Tile {
     let lang = view.lang;
     let Some(count) = round.metrics(server).map(|metrics| metrics.requests()) else {
@@ -26,25 +24,6 @@ fn sample(view: &View, server: NodeId, round: &Round, earlier: &[&Round]) -> Til
         return Tile::new(Label::or(word!(lang, "failed", "失败"), "×"), Fill::Outlined, Tone::Bad)
             .hint(hint);
     };
-    if view.subject == Subject::Latency {
-        let mean_ms = || {
-            let (now, before) = (round.metrics(server)?, earlier.last()?.metrics(server)?);
-            let added = |column| now.get(column).checked_sub(before.get(column));
-            Some(added(SUM)?.checked_div(added(COUNT)?)? / 1_000)
-        };
-        let text = |ms: u64| Label::or(ms.to_string(), format!("{} s", ms / 1_000));
-        let Some(ms) = mean_ms() else {
-            let hint = word!(
-                lang,
-                "A mean needs two samples in a row, and a request between them.",
-                "计算平均值需要连续两个样本，且其间有请求。"
-            );
-            return Tile::new(Label::or(word!(lang, "n/a", "无"), "–"), Fill::Bare, Tone::Plain).hint(hint);
-        };
-        let [_, threshold_us] = view.history.thresholds;
-        let is_high = threshold_us.is_some_and(|us| ms as i64 * 1_000 > us);
-        return Tile::new(text(ms), Fill::Filled, if is_high { Tone::Bad } else { Tone::Plain });
-    }
     let text = Label::or(count.to_string(), format!("{}k", count / 1_000));
     if earlier.iter().rev().find_map(|it| it.metrics(server)).is_some_and(|it| it.requests() > count) {
         return Tile::new(format!("↓{count}"), Fill::Solid, Tone::Leader).hint(word!(
@@ -78,10 +57,6 @@ fn scrapes(view: &View) -> Lanes {
     let has = |fill| rows.iter().flat_map(|row| &row.tiles).flatten().any(|tile| tile.fill == fill);
     let title = if view.cluster.node(PROMETHEUS).is_none() {
         say!(lang, "scrapes nothing while it is down", "宕机期间不抓取")
-    } else if view.subject == Subject::Latency && has(Fill::Outlined) {
-        say!(lang, "latency in ms, or a failed scrape", "延迟（ms），或抓取失败")
-    } else if view.subject == Subject::Latency {
-        say!(lang, "latency at each scrape, in ms", "每次抓取到的延迟（ms）")
     } else if has(Fill::Solid) {
         say!(lang, "scraped counters (↓ reset)", "抓取到的计数（↓ 为重置）")
     } else if has(Fill::Outlined) {
@@ -104,14 +79,38 @@ fn scrapes(view: &View) -> Lanes {
     }
 }
 
+/// What Prometheus does, as an introduction to its rules.
+fn duty(view: &View) -> Text {
+    let (lang, every) = (view.lang, duration(view.options.scrape_interval_us));
+    let text = if view.is_running(PROMETHEUS) {
+        say!(
+            lang,
+            "Scrapes (reads) the servers' metrics every {every}, and checks its alert rules:",
+            "每 {every} 抓取（读取）服务器的指标，并检查告警规则："
+        )
+    } else {
+        say!(
+            lang,
+            "It reads no metrics now, and checks none of its alert rules:",
+            "现在不读取指标，也不检查告警规则："
+        )
+    };
+    let short = word!(lang, "Alert rules:", "告警规则：");
+    Text::new(Label::or(text, short)).lines(2)
+}
+
 fn rule(view: &View, rule: &AlertRule, state: Option<State>) -> Text {
     let (lang, name) = (view.lang, &rule.alert);
     let (_, text, tone) = facts::state(state.unwrap_or_default(), lang);
     let text = if state.is_some() { text } else { word!(lang, "unknown", "未知") };
     let setting = match (rule.keep_firing_for_us, rule.for_us) {
-        _ if rule.expr == "up == 0" => say!(lang, " (for failed scrapes)", "（抓取失败时触发）"),
+        _ if state.is_none() => String::new(),
+        _ if rule.expr == "up == 0" => say!(lang, " (if a scrape fails)", "（抓取失败时触发）"),
         (0, 0) => String::new(),
-        (0, for_us) => say!(lang, " (needs {} in a row)", "（持续 {} 后触发）", duration(for_us)),
+        (0, for_us) if state == Some(State::Firing) => {
+            say!(lang, " (after {} pending)", "（已待定 {}）", duration(for_us))
+        }
+        (0, for_us) => say!(lang, " (fires after {})", "（持续 {} 后触发）", duration(for_us)),
         (keep_us, _) => say!(lang, " (keeps firing {})", "（多保持 {}）", duration(keep_us)),
     };
     let long = say!(lang, "{name}: {text}{setting}", "{name}：{text}{setting}");
@@ -136,7 +135,7 @@ fn prometheus(view: &View, is_wide: bool) -> Card {
     card = match reached {
         Some((up, all)) => {
             let status = Label::or(
-                say!(lang, "{up} of {all} up now", "当前 {up}/{all} 可达"),
+                say!(lang, "reaches {up} of {all} servers", "{up}/{all} 个服务器可达"),
                 say!(lang, "{up} of {all} up", "{up}/{all} 可达"),
             );
             card.status(status, if up < all { Tone::Bad } else { Tone::Plain })
@@ -144,7 +143,9 @@ fn prometheus(view: &View, is_wide: bool) -> Card {
         None => card.status(word!(lang, "no samples", "没有样本"), Tone::Plain),
     };
     if is_wide {
-        card = card.with(scrapes(view));
+        // Counters say nothing about latency, which the chart shows.
+        card =
+            if view.subject == Subject::Latency { card.with(duty(view)) } else { card.with(scrapes(view)) };
     }
     let state = |it: &AlertRule| node.map(|node| node.alerts.state(Name::new(&it.alert)));
     let mut rules: Vec<_> = view.options.alerts.iter().map(|it| (it, state(it))).collect();
@@ -181,8 +182,8 @@ fn pager(view: &View) -> Card {
     let figure = match (view.is_running(PROMETHEUS), view.options.watchdog) {
         (true, _) => Label::or(pages, say!(lang, "pages: {}", "呼叫：{}", view.history.pages)),
         (false, true) => Label::or(
-            word!(lang, "watchdog: pages if Prometheus is silent", "看门狗：Prometheus 无消息时呼叫"),
-            word!(lang, "notices silence", "能发现静默"),
+            word!(lang, "its watchdog notices a silent Prometheus", "其看门狗能发现 Prometheus 无消息"),
+            word!(lang, "has watchdog", "带有看门狗"),
         ),
         (false, false) => Label::or(
             word!(lang, "no watchdog checks on Prometheus", "没有看门狗监视 Prometheus"),
