@@ -44,6 +44,12 @@ fn a_stale_read_is_shown_with_its_cause() {
 }
 
 #[test]
+fn a_replaced_leader_is_not_red_while_every_rule_holds() {
+    assert_states("raft/figure-10", &["old leader", "1×"]);
+    assert!(!picture_at_point("raft/figure-10").contains("tone: Bad"));
+}
+
+#[test]
 fn a_blocked_change_of_voters_names_the_majority_that_it_lacks() {
     assert_states("raft/figure-10", &["It needs 2 old voters (n1 n2 n3), and reaches 1"]);
 }

@@ -96,7 +96,7 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
             0 => say!(lang, "{id} has committed nothing yet", "{id} 尚未提交任何条目"),
             _ => say!(lang, "{id} has committed up to entry {commit}", "{id} 已提交至条目 {commit}"),
         };
-        draw(commit, Tone::Good, text, say!(lang, "commit line", "提交线"));
+        draw(commit, Tone::Good, text, say!(lang, "{id}'s commit", "{id} 的提交线"));
     } else {
         let text = say!(lang, "{id}'s log ends here", "{id} 的日志到此为止");
         draw(log.last_index(), Tone::Contender, text, say!(lang, "{id} ends", "{id} 的末尾"));
@@ -147,9 +147,15 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool) -> Opti
         || now.moment.cluster.monitor().commitment(index).is_some_and(|(term, _)| term == entry.term);
     let is_committed = index <= node.commit_index() || (is_down && was_committed());
     let fill = if is_committed { Fill::Filled } else { Fill::Outlined };
-    let tone = if conflicts(now, index, entry.term) { Tone::Bad } else { Tone::Era(entry.term) };
+    let term = entry.term.to_string();
+    // The cross tells a conflict from a term of a similar color.
+    let (text, tone) = if conflicts(now, index, entry.term) {
+        (Label::or(format!("{term}×"), term), now.outdated_tone())
+    } else {
+        (term.into(), Tone::Era(entry.term))
+    };
     let hint = entry_hint(index, entry.term, &entry.payload, is_committed, now.lang);
-    Some(Tile::new(entry.term.to_string(), fill, tone).hint(hint))
+    Some(Tile::new(text, fill, tone).hint(hint))
 }
 
 fn note(now: &Situation<'_>, node: &Server) -> (String, Tone) {
@@ -162,7 +168,7 @@ fn note(now: &Situation<'_>, node: &Server) -> (String, Tone) {
             (say!(lang, "crashed; log on disk", "已崩溃；日志在磁盘上"), Tone::Plain)
         }
         Some(subject) if subject.id() == node.id() => match now.lost_entry() {
-            Some((index, _)) => (say!(lang, "lacks committed {index}", "缺少已提交的 {index}"), Tone::Bad),
+            Some((index, _)) => (say!(lang, "lacks entry {index}", "缺少条目 {index}"), Tone::Bad),
             None if node.is_leader() => (say!(lang, "the leader", "领导者"), Tone::Leader),
             None => (say!(lang, "seeks election", "正在竞选"), Tone::Contender),
         },
@@ -180,7 +186,7 @@ fn against_leader(now: &Situation<'_>, node: &Server, leader: &Server) -> (Strin
         return (say!(lang, "entry {index} changes voters", "条目 {index}：成员变更"), Tone::Contender);
     }
     if conflicts(now, last, term) && last > 0 {
-        return (say!(lang, "conflicts with {}", "与 {} 冲突", leader.id()), Tone::Bad);
+        return (say!(lang, "conflicts with {}", "与 {} 冲突", leader.id()), now.outdated_tone());
     }
     if needs_snapshot(leader, node) {
         return (say!(lang, "needs a snapshot", "需要快照"), Tone::Contender);
@@ -189,7 +195,8 @@ fn against_leader(now: &Situation<'_>, node: &Server, leader: &Server) -> (Strin
         id if !configuration.members().contains(id) => say!(lang, "not a member", "不是成员"),
         id if !configuration.is_voter(id) => say!(lang, "learner: no vote", "学习者：不投票"),
         _ if term > leader.term() => say!(lang, "has a later term", "有更晚的任期"),
-        _ if behind > 0 => say!(lang, "{behind} behind", "落后 {behind} 条"),
+        _ if behind == 1 => say!(lang, "1 entry behind", "落后 1 条"),
+        _ if behind > 1 => say!(lang, "{behind} entries behind", "落后 {behind} 条"),
         _ if node.durable_index() < last => {
             say!(lang, "{} not on disk yet", "{} 条尚未落盘", last - node.durable_index())
         }

@@ -60,10 +60,10 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
         )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), unknown)
         .explain(
-            Symbol::Tile(Fill::Outlined, Tone::Bad),
+            Symbol::Tile(Fill::Outlined, now.outdated_tone()),
             Label::or(
-                word!(lang, "differs from the leader", "与领导者不同"),
-                word!(lang, "conflict", "冲突"),
+                word!(lang, "× differs from the leader", "× 与领导者不同"),
+                word!(lang, "× conflict", "× 冲突"),
             ),
         )
         .explain(Symbol::Disk, word!(lang, "on disk", "已落盘"));

@@ -42,6 +42,9 @@ fn role(now: &Situation<'_>, node: &Server) -> (Label, Tone) {
         );
     }
     match (node.role(), membership::nonvoting_role(node, lang)) {
+        (Role::Leader, _) if now.is_deposed(node) => {
+            (Label::or(word!(lang, "old leader", "旧领导者"), text), Tone::Leader)
+        }
         (Role::Leader, _) => (text.into(), Tone::Leader),
         (Role::Candidate, _) => (text.into(), Tone::Contender),
         (Role::PreCandidate, _) => (Label::or(text, word!(lang, "pre-vote", "预投票")), Tone::Contender),
@@ -67,7 +70,7 @@ fn tag(now: &Situation<'_>, node: &Server) -> Option<(String, Tone)> {
         });
     }
     if now.is_deposed(node) {
-        return Some((say!(lang, "replaced, but unaware", "已被取代，尚不知情"), Tone::Bad));
+        return Some((say!(lang, "replaced, but unaware", "已被取代，尚不知情"), now.outdated_tone()));
     }
     if let Some(to) = node.transferring_to() {
         return Some((say!(lang, "handing over to {to}", "正移交给 {to}"), Tone::Leader));

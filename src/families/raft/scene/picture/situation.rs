@@ -2,6 +2,7 @@
 
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::{Lang, word};
 use lamplight_sim::Address;
@@ -43,6 +44,11 @@ impl<'a> Situation<'a> {
     /// Whether this node acts as leader although a later term has one.
     pub(super) fn is_deposed(&self, node: &Server) -> bool {
         node.is_leader() && self.leader().is_some_and(|leader| leader.term() > node.term())
+    }
+
+    /// The color of a replaced leader and its leftover entries. Raft repairs them, so they are red only if a rule is broken.
+    pub(super) fn outdated_tone(&self) -> Tone {
+        if self.moment.options().break_rules.any() { Tone::Bad } else { Tone::Contender }
     }
 
     /// Whether messages between the two are lost in either direction.

@@ -71,8 +71,8 @@ fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)>
     let (voters, own) = (few(now, voters), few(now, leader.configuration().voters));
     let text = say!(
         lang,
-        "Safe: to commit its change of voters, {old} needs {needed} of the {which} voters ({voters}), but reaches {reached} of them. {id} leads with the voters in its log ({own}).",
-        "安全：{old} 提交成员变更需要{which}配置（{voters}）中的 {needed} 个，但只连通 {reached} 个。{id} 按自己日志中的配置（{own}）领导。"
+        "Safe: {old} cannot change the voters. It needs {needed} of the {which} ones ({voters}), and reaches {reached}. {id} reaches a majority of its voters ({own}).",
+        "安全：{old} 无法变更成员：需要{which}配置（{voters}）中的 {needed} 个，只连通 {reached} 个。{id} 连通自己配置（{own}）的多数派。"
     );
     let short = say!(
         lang,
@@ -411,7 +411,7 @@ fn replication(now: &Situation<'_>, leader: &Server) -> Verdict {
     let text = if is_inherited && !now.moment.options().break_rules.commit_earlier_term {
         say!(
             lang,
-            "{id} leads term {term}. It can commit the older entry {next} only with an entry of term {term}.",
+            "{id} leads term {term}. Entry {next} is older, so it commits only with an entry of term {term}.",
             "{id} 领导任期 {term}。较早任期的条目 {next} 只能随任期 {term} 的条目一起提交。"
         )
     } else if leader.is_ready() {
