@@ -40,7 +40,8 @@ impl Note {
     }
 
     pub(super) fn text(self) -> Text {
-        Text::new(self.label).tone(self.tone)
+        // Plum marks a contender beside its name. On a sentence, it would be a color without a meaning.
+        Text::new(self.label).tone(if self.tone == Tone::Contender { Tone::Plain } else { self.tone })
     }
 }
 
@@ -58,10 +59,10 @@ pub(super) fn in_one_color(mut lanes: Lanes) -> Lanes {
 
 /// A picture with its key. `filled` and `outlined` say what such tiles mean. Each has one entry for wide
 /// stages and another for narrow ones; see [`in_one_color`].
-pub(super) fn with_key(root: Block, filled: Label, outlined: &str, lang: Lang) -> Picture {
+pub(super) fn with_key(root: Block, system: &str, filled: Label, outlined: &str, lang: Lang) -> Picture {
     let ballot = Label::or(
-        word!(lang, "a ballot: round.proposer", "提案编号：轮次.提议者"),
-        word!(lang, "round.proposer", "轮次.提议者"),
+        word!(lang, "ballot: round 1, proposer n1", "提案编号：第 1 轮，提议者 n1"),
+        say!(lang, "{system} ballot", "{system} 编号"),
     );
     let colored = say!(lang, "{}; color: proposer", "{}；颜色表示提议者", filled.text);
     Picture::new(root)
@@ -159,7 +160,11 @@ pub(super) fn quorum_note(quorums: Quorums, acceptors: u16, lang: Lang) -> Optio
                 "Deliberate bug: phase 1 needs {phase_1} of {acceptors} acceptors and phase 2 needs {phase_2}, so the quorums need not overlap.",
                 "故意引入的缺陷：{acceptors} 个接受者中，阶段一的 {phase_1} 个与阶段二的 {phase_2} 个可能不相交。"
             ),
-            say!(lang, "Bug: quorums are too small to always overlap.", "缺陷：法定人数太小，可能不相交。"),
+            say!(
+                lang,
+                "Bug: quorums of {phase_1} and {phase_2} may not overlap.",
+                "缺陷：法定人数 {phase_1} 与 {phase_2} 可能不相交。"
+            ),
             Tone::Bad,
         ));
     }

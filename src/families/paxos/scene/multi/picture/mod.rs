@@ -147,7 +147,7 @@ pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
     let narrow =
         Block::column(vec![in_one_color(lanes).block(), chosen.aside(), notes.secondary()]).gaps(0, 2);
     let known = Label::or(word!(lang, "known to be chosen", "已知选定"), word!(lang, "chosen", "已选定"));
-    with_key(Block::either(wide, narrow), known, word!(lang, "accepted", "已接受"), lang)
+    with_key(Block::either(wide, narrow), "Multi-Paxos", known, word!(lang, "accepted", "已接受"), lang)
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
@@ -157,14 +157,16 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         | Message::StillFollowing { ballot, .. }
         | Message::Canvass { ballot }
         | Message::WouldPromise { ballot } => say!(lang, "ballot {ballot}", "编号 {ballot}"),
-        Message::Promise { reports, .. } => match &**reports {
-            [] => say!(lang, "empty report", "报告为空"),
+        Message::Promise { reports, trimmed, .. } => match &**reports {
+            [] if *trimmed > 0 => say!(lang, "chosen to slot {trimmed}", "已选定至槽位 {trimmed}"),
+            [] => say!(lang, "nothing new", "没有新内容"),
             [report] => say!(lang, "reports slot {}", "报告槽位 {}", report.slot),
             reports => say!(lang, "reports {} slots", "报告 {} 个槽位", reports.len()),
         },
-        Message::Accept { slot, .. } | Message::Accepted { slot, .. } | Message::Decision { slot, .. } => {
-            say!(lang, "slot {slot}", "槽位 {slot}")
+        Message::Accept { slot, value, .. } | Message::Decision { slot, value } => {
+            say!(lang, "slot {slot}: {}", "槽位 {slot}：{}", short_text(value, lang))
         }
+        Message::Accepted { slot, .. } => say!(lang, "slot {slot}", "槽位 {slot}"),
         Message::Refused { promised, .. } => say!(lang, "promised {promised}", "已承诺 {promised}"),
         Message::CatchUp { from: first } | Message::Decisions { first, .. } => {
             say!(lang, "from slot {first}", "自槽位 {first}")

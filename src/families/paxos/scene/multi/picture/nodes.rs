@@ -32,7 +32,7 @@ pub(super) fn chosen(log: &Log, window: RangeInclusive<Slot>) -> Lanes {
     let lang = log.lang;
     let note = match log.applied {
         last if last > *window.end() => Label::or(
-            say!(lang, "Multi-Paxos log, to {last}", "Multi-Paxos 日志，至 {last}"),
+            say!(lang, "the Multi-Paxos log continues to slot {last}", "Multi-Paxos 日志延续至槽位 {last}"),
             say!(lang, "continues to slot {last}", "延续至槽位 {last}"),
         ),
         _ => say!(lang, "the Multi-Paxos log", "Multi-Paxos 日志").into(),
@@ -117,18 +117,25 @@ fn note(log: &Log, id: NodeId, node: &MultiPaxos) -> Option<Note> {
     let is_leader = matches!(node.role(), Role::Leading(_));
     let needed = if is_leader { log.quorums.phase_2 } else { log.quorums.phase_1 };
     let reached = reachable(cluster, id, log.acceptors).len();
+    let is_safe = !log.moment.options().break_rules.any() && log.quorums.intersect(log.acceptors.len());
     Some(if let Some(note) = stuck(reached, needed, lang) {
         note
     } else if let Some(higher) = log.ballot.filter(|highest| *highest > ballot) {
         Note::or(
             say!(lang, "ballot {ballot}, unaware of {higher}", "编号 {ballot}，尚不知道 {higher}"),
             say!(lang, "old ballot {ballot}", "旧编号 {ballot}"),
-            Tone::Bad,
+            if is_safe { Tone::Contender } else { Tone::Bad },
         )
     } else if is_leader && log.missed().is_some() {
         Note::new(say!(lang, "missed chosen slots", "漏掉了已选定的槽位"), Tone::Bad)
     } else if is_leader {
         Note::new(say!(lang, "ballot {ballot}", "编号 {ballot}"), Tone::Leader)
+    } else if matches!(node.role(), Role::Recording { .. }) {
+        Note::or(
+            say!(lang, "saves ballot {ballot} before sending it", "发送前先保存编号 {ballot}"),
+            say!(lang, "saves ballot {ballot}", "保存编号 {ballot}"),
+            Tone::Contender,
+        )
     } else {
         Note::new(say!(lang, "prepares {ballot}", "准备 {ballot}"), Tone::Contender)
     })
@@ -138,13 +145,13 @@ fn follower_note(log: &Log, id: NodeId, node: &MultiPaxos) -> Option<Note> {
     let lang = log.lang;
     let leader = log.leader.map(|leader| leader.ballot.node);
     if let Some(leader) = leader.filter(|it| reachable(log.moment.cluster, id, NodeSet::of(*it)).is_empty()) {
-        return Some(Note::new(say!(lang, "cut off from {leader}", "与 {leader} 不连通"), Tone::Bad));
+        return Some(Note::new(say!(lang, "cut off from {leader}", "与 {leader} 不连通"), Tone::Plain));
     }
     let lag = log.applied.saturating_sub(node.applied());
     if lag >= LAG_MIN {
         let (own, all) = (node.applied(), log.applied);
         let text = say!(lang, "applied {own} of {all} slots", "已应用 {own}/{all} 个槽位");
-        return Some(Note::new(text, Tone::Contender));
+        return Some(Note::new(text, Tone::Plain));
     }
     if node.canvass().is_some() {
         return Some(Note::new(say!(lang, "asks if it could win", "询问能否当选"), Tone::Contender));

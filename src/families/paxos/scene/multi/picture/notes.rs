@@ -176,8 +176,8 @@ fn rivalry(log: &Log) -> Option<Note> {
         Note::or(
             say!(
                 lang,
-                "{rivals} compete: the higher ballot wins. Commands may wait, but chosen values are safe.",
-                "{rivals} 在竞争：编号高者胜出。命令可能等待，但已选定的值不受影响。"
+                "{rivals} compete: the higher ballot (round, then node) wins. Chosen values are safe.",
+                "{rivals} 在竞争：编号（先比轮次，再比节点）高者胜出。已选定的值不受影响。"
             ),
             say!(lang, "{rivals} compete: delay, but no data loss.", "{rivals} 在竞争：有延迟，不丢数据。"),
             Tone::Contender,

@@ -54,7 +54,7 @@ pub(super) fn phase_1(log: &Log) -> Tally {
                 Some(Role::Preparing(preparing)) => votes(log, Some(ballot), preparing.promised_by),
                 _ => given_promises(log, ballot),
             };
-            let title = say!(lang, "Phase 1: promises for {ballot}", "阶段一：对 {ballot} 的承诺");
+            let title = say!(lang, "Phase 1: promises to {}", "阶段一：对 {} 的承诺", ballot.node);
             (Label::or(title, short), votes)
         }
         (None, None) => (short.into(), votes(log, None, NodeSet::EMPTY)),
@@ -79,7 +79,7 @@ pub(super) fn phase_2(log: &Log) -> Tally {
     let (title, votes) = match current {
         Some((ballot, slot, by)) => {
             let title = Label::or(
-                say!(lang, "Phase 2: slot {slot} under {ballot}", "阶段二：编号 {ballot} 的槽位 {slot}"),
+                say!(lang, "Phase 2: {}'s slot {slot}", "阶段二：{} 的槽位 {slot}", ballot.node),
                 say!(lang, "Slot {slot}", "槽位 {slot}"),
             );
             let mut votes = votes(log, Some(ballot), by);

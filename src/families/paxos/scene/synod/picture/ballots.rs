@@ -67,13 +67,9 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
 pub(super) fn phase_2(decree: &Decree) -> Tally {
     let lang = decree.lang;
     let proposal = decree.highest().and_then(|ballot| decree.proposal(ballot));
-    let replying = proposal.map_or(NodeSet::EMPTY, |(proposal, _)| {
-        decree.replying(proposal.ballot, |it| matches!(it, Message::Accepted(own) if own == proposal))
-    });
     // A value is chosen when the acceptors accept it, whether or not the proposer has heard.
     let vote = |id: NodeId| match proposal {
         None => vote(id, VoteState::Silent, ""),
-        Some(_) if replying.contains(id) => vote(id, VoteState::Yes, reply_in_flight(lang)),
         Some((_, by)) if by.contains(id) => vote(id, VoteState::Yes, ""),
         Some(_) => missing(decree, id),
     };
@@ -137,7 +133,13 @@ fn history_row(decree: &Decree, ballot: Ballot) -> Lane {
     let count = by.len();
     let note = if count >= needed {
         let tone = if decree.also_chosen.is_some() { Tone::Bad } else { Tone::Good };
-        Note::new(say!(lang, "quorum: chosen", "达到法定人数：选定"), tone)
+        let is_repeat = decree.chosen.is_some_and(|first| first.ballot < ballot && *first.value == *value);
+        let text = if is_repeat {
+            word!(lang, "chosen again", "再次选定")
+        } else {
+            word!(lang, "quorum: chosen", "达到法定人数：选定")
+        };
+        Note::new(text, tone)
     } else if decree.acceptors.iter().filter(is_open).count() < usize::from(needed) {
         Note::or(
             say!(lang, "lost to a higher ballot", "被更高的编号抢占"),
@@ -146,7 +148,7 @@ fn history_row(decree: &Decree, ballot: Ballot) -> Lane {
         )
     } else if decree.moment.cluster.node(ballot.node).is_none_or(|it| it.proposer().ballot() != Some(ballot))
     {
-        Note::new(say!(lang, "abandoned", "已放弃"), Tone::Contender)
+        Note::new(say!(lang, "abandoned", "已放弃"), Tone::Plain)
     } else if decree.proposal(ballot).is_none() {
         Note::new(say!(lang, "no proposal yet", "尚未提议"), Tone::Plain)
     } else {

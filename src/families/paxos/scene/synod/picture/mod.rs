@@ -129,7 +129,7 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let panel = Block::column(vec![notes.secondary(), Block::column(phases).aside()]);
     let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![in_one_color(nodes).block(), panel]).gaps(36, 0);
     let (chosen, not_chosen) = (word!(lang, "chosen", "已选定"), word!(lang, "not chosen", "未选定"));
-    with_key(Block::either(wide.gaps(32, 0), narrow), chosen.into(), not_chosen, lang)
+    with_key(Block::either(wide.gaps(32, 0), narrow), "Paxos", chosen.into(), not_chosen, lang)
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {

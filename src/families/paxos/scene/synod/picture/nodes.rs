@@ -47,13 +47,13 @@ fn row(decree: &Decree, id: NodeId) -> Lane {
     Lane::new(
         Some(Address::Node(id)),
         id.to_string(),
-        node.map(|node| tiles(decree, node)).unwrap_or_default(),
+        node.map(|node| tiles(decree, id, node)).unwrap_or_default(),
     )
     .status(role, Tone::Member)
     .note(note.label, note.tone)
 }
 
-fn tiles(decree: &Decree, node: &Synod) -> Vec<Option<Tile>> {
+fn tiles(decree: &Decree, id: NodeId, node: &Synod) -> Vec<Option<Tile>> {
     let lang = decree.lang;
     let is = |chosen: Option<&Proposal>, value: &str| chosen.is_some_and(|chosen| *chosen.value == *value);
     let promised = node.acceptor().promised.map(|ballot| {
@@ -63,6 +63,9 @@ fn tiles(decree: &Decree, node: &Synod) -> Vec<Option<Tile>> {
             "拒绝低于 {ballot} 的一切提案"
         ))
     });
+    let forgotten =
+        || decree.forgotten(id).map(|_| Tile::new(word!(lang, "forgot", "已遗忘"), Fill::Solid, Tone::Bad));
+    let promised = promised.or_else(forgotten);
     let accepted = node.acceptor().accepted.as_ref().map(|held| {
         let is_chosen = is(decree.chosen, &held.value) || is(decree.also_chosen, &held.value);
         Tile::new(
@@ -115,11 +118,6 @@ fn proposer_note(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
     let reached = reachable(decree.moment.cluster, id, decree.acceptors).len();
     let stuck = |needed: u16| stuck(reached, needed, lang);
     Some(match &node.proposer().phase {
-        Phase::Idle if wish.is_none() && node.chosen().is_none() => {
-            let proposers = decree.moment.options().proposers(decree.moment.cluster.setup().nodes);
-            let text = say!(lang, "nothing to propose", "没有要提议的值");
-            return proposers.contains(id).then(|| Note::new(text, Tone::Plain));
-        }
         Phase::Idle => return overruled(decree, id, node),
         Phase::BackingOff => with_wish(say!(lang, "waits to retry", "等待重试"), Tone::Contender),
         Phase::Recording { ballot } => {
@@ -131,12 +129,9 @@ fn proposer_note(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
             let value = quoted(&proposal.value);
             let doing = say!(lang, "proposes {value}", "提议 {value}");
             if wish.as_ref() == Some(&value) {
-                let (heard, needed) = (accepted_by.len(), decree.quorums.phase_2);
-                let text = say!(
-                    lang,
-                    "{doing}; has {heard} of {needed} replies",
-                    "{doing}；收到 {heard}/{needed} 个响应"
-                );
+                let heard = accepted_by.len();
+                let text =
+                    say!(lang, "{doing}; heard from {heard} so far", "{doing}；目前收到 {heard} 个响应");
                 Note::or(text, doing, Tone::Leader)
             } else {
                 with_wish(doing, Tone::Leader)
@@ -155,7 +150,7 @@ fn overruled(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
     Some(Note::or(
         say!(decree.lang, "asked for {wanted}, but gets {learned}", "客户端想要 {wanted}，得到 {learned}"),
         say!(decree.lang, "asked for {wanted}", "客户端想要 {wanted}"),
-        Tone::Contender,
+        Tone::Plain,
     ))
 }
 

@@ -41,7 +41,11 @@ pub(super) fn verdict(decree: &Decree) -> Note {
             "Paxos chose {value}: a quorum ({by}) {first}accepted it in ballot {ballot}.",
             "Paxos 已选定 {value}：法定人数（{by}）{first}在编号 {ballot} 下接受了它。"
         ),
-        say!(lang, "Paxos chose {value} in ballot {ballot}.", "Paxos 在编号 {ballot} 下选定 {value}。"),
+        if is_repeated {
+            say!(lang, "Paxos chose {value}, first in {ballot}.", "Paxos 最初在 {ballot} 下选定 {value}。")
+        } else {
+            say!(lang, "Paxos chose {value} in ballot {ballot}.", "Paxos 在编号 {ballot} 下选定 {value}。")
+        },
         if is_safe { Tone::Good } else { Tone::Plain },
     )
 }
