@@ -54,9 +54,12 @@ fn connection(ensemble: &Ensemble<'_>, application: &Application) -> (Label, Ton
             let short = say!(lang, "at {server}", "连到 {server}");
             (Label::or(say!(lang, "at old leader {server}", "连到旧领导者 {server}"), short), Tone::Bad)
         }
-        (Some(server), _) => (
+        (Some(server), id) => (
             Label::or(
-                say!(lang, "session at {server}", "会话在 {server}"),
+                match id {
+                    Some(id) => say!(lang, "session {id} at {server}", "会话 {id} 在 {server}"),
+                    None => say!(lang, "session at {server}", "会话在 {server}"),
+                },
                 say!(lang, "at {server}", "连到 {server}"),
             ),
             Tone::Plain,
@@ -89,7 +92,10 @@ fn request(ensemble: &Ensemble<'_>, id: NodeId, application: &Application) -> Op
     let done = last?;
     let command = protocol::Label::from(&done.request);
     let result = match &done.result {
-        Ok(Reply::Data { data, .. }) if data.is_empty() => say!(lang, "existed", "当时存在"),
+        Ok(Reply::Data { data, .. }) if data.is_empty() => {
+            let text = say!(lang, "last request: {command}", "上次请求：{command}");
+            return Some(Text::new(Label::or(text, word!(lang, "request done", "请求已完成"))));
+        }
         Ok(Reply::Data { data, .. }) => format!("“{data}”"),
         result => commands::result_text(result, lang),
     };
@@ -110,7 +116,7 @@ fn watch(application: &Application, lang: Lang) -> Option<Text> {
     let text = say!(lang, "was notified: {event}", "收到通知：{event}");
     let short =
         if event.len() <= SHORT_EVENT_BYTES { event } else { say!(lang, "was notified", "收到通知") };
-    Some(Text::new(Label::or(text, short)).tone(Tone::Contender))
+    Some(Text::new(Label::or(text, short)).tone(Tone::Member))
 }
 
 pub(super) fn event_text(event: &WatchEvent, lang: Lang) -> String {

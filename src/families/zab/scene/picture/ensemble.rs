@@ -3,9 +3,11 @@
 use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::Lang;
+use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, Roles};
 
+use super::system;
 use crate::protocol::{Label, Phase, Server, State, Zab, Zxid};
 use crate::scene::headline;
 
@@ -87,6 +89,11 @@ impl<'a> Ensemble<'a> {
     pub(super) fn is_deposed(&self, server: &Server) -> bool {
         server.is_established_leader()
             && self.authority().is_some_and(|(_, leader)| leader.current_epoch() > server.current_epoch())
+    }
+
+    /// Synchronization removes a surplus transaction, so it is red only if a rule is broken.
+    pub(super) fn surplus_tone(&self) -> Tone {
+        if system::bug(self.moment.options(), self.lang).is_some() { Tone::Bad } else { Tone::Contender }
     }
 
     /// What a transaction does, if a server that is drawn still has it.

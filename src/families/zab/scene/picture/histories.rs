@@ -16,36 +16,54 @@ use crate::scene::inspector::txn_cell;
 const COLUMNS_MIN: usize = 6;
 
 /// The servers' cards, whose tiles say what each transaction does. The zxids head the columns.
-pub(super) fn detailed(ensemble: &Ensemble<'_>) -> Lanes {
-    let mut lanes = lanes(ensemble, true);
+pub(super) fn detailed(ensemble: &Ensemble<'_>, is_wide: bool) -> Lanes {
+    let (mut lanes, lang) = (lanes(ensemble, true), ensemble.lang);
     for (row, id) in lanes.rows.iter_mut().zip(&ensemble.shown) {
-        let log = ensemble.server(*id).and_then(Server::log);
+        let Some(server) = ensemble.server(*id) else { continue };
         for (tile, zxid) in row.tiles.iter_mut().zip(&ensemble.zxids) {
-            let Some(tile) = tile.as_mut().filter(|tile| tile.fill != Fill::Bare) else { continue };
-            let (kind, object) =
-                summary(log.and_then(|log| log.get(*zxid)).map(|txn| &txn.change), ensemble.lang);
-            (tile.corner, tile.text) = (kind.to_owned(), object);
+            let Some(tile) = tile.as_mut().filter(|_| !lacks(server, *zxid)) else { continue };
+            let change = server.log().and_then(|log| log.get(*zxid)).map(|txn| &txn.change);
+            let (verb, object) = summary(change, lang);
+            if is_wide || verb.is_empty() {
+                (tile.corner, tile.text) = (verb.to_owned(), object);
+            } else {
+                tile.text = on_one_line(change, verb, object);
+            }
         }
     }
     // The blank keeps the headers' line while the history is empty.
     let header = |column| ensemble.zxids.get(column).map_or_else(|| " ".to_owned(), Zxid::to_string);
     let columns = (0..lanes.columns.len()).map(header).collect();
-    Lanes { axis: "zxid".into(), columns, tile_width: 64, ..lanes }
+    let (axis, tile_width) = if is_wide { (word!(lang, "transaction", "事务"), 64) } else { ("ID", 72) };
+    Lanes { axis: axis.into(), columns, tile_width, ..lanes }
 }
 
-/// What a transaction does, as its kind and its object. `None` stands for one that is only in a snapshot.
+/// What a transaction does, as a verb and its object. `None` stands for one that is only in a snapshot.
 fn summary(change: Option<&Change>, lang: Lang) -> (&'static str, Label) {
     let session = word!(lang, "session", "会话");
     match change {
         None => ("", word!(lang, "snapshot", "快照").into()),
-        Some(Change::CreateSession) => (session, word!(lang, "opened", "建立").into()),
-        Some(Change::CloseSession(_)) => (session, word!(lang, "closed", "关闭").into()),
+        Some(Change::CreateSession) => (word!(lang, "open", "建立"), session.into()),
+        Some(Change::CloseSession(id)) => {
+            (word!(lang, "end", "结束"), Label::or(format!("{session} {id}"), session))
+        }
         Some(Change::Create { path, .. }) => ("create", Label::from(&**path)),
         Some(Change::Delete { path }) => ("delete", Label::from(&**path)),
         Some(Change::SetData { path, data, .. }) => ("set", Label::or(format!("{path} = “{data}”"), &**path)),
         Some(Change::Sync) => ("", "sync".into()),
         Some(Change::Error(_)) => ("", word!(lang, "failed", "失败").into()),
     }
+}
+
+/// A low tile has no room for a corner, so the verb joins the text, or else a sign for it does.
+fn on_one_line(change: Option<&Change>, verb: &str, object: Label) -> Label {
+    let sign = match change {
+        Some(Change::CreateSession | Change::Create { .. }) => "+",
+        Some(Change::CloseSession(_) | Change::Delete { .. }) => "−",
+        _ => "",
+    };
+    let object = object.short.unwrap_or(object.text);
+    Label::or(format!("{verb} {object}"), format!("{sign}{object}"))
 }
 
 /// With `machines`, each row is the server's card.
@@ -96,7 +114,7 @@ fn tile(ensemble: &Ensemble<'_>, id: NodeId, server: &Server, zxid: Zxid) -> Opt
     if flaw == Some(Flaw::Missing) {
         let text = Label::or(word!(lang, "missing", "缺失"), word!(lang, "gap", "缺失"));
         let hint = say!(lang, "{zxid} was committed, but is not here", "{zxid} 已提交，但这里没有");
-        return Some(Tile::new(text, Fill::Bare, Tone::Bad).hint(hint));
+        return Some(Tile::new(text, Fill::Solid, Tone::Bad).hint(hint));
     }
     let era = Tone::Era(zxid.epoch.into());
     if zxid <= log.base() {
@@ -113,7 +131,12 @@ fn tile(ensemble: &Ensemble<'_>, id: NodeId, server: &Server, zxid: Zxid) -> Opt
     // A disk does not record commits, so a crashed server's log shows what the ensemble has committed.
     let is_committed = cell.settled || (!ensemble.is_up(id) && ensemble.is_committed(zxid));
     let fill = if is_committed && flaw.is_none() { Fill::Filled } else { Fill::Outlined };
-    Some(Tile::new(cell.text, fill, if flaw.is_some() { Tone::Bad } else { era }).hint(cell.hint))
+    let tone = match flaw {
+        None => era,
+        Some(Flaw::Surplus) => ensemble.surplus_tone(),
+        Some(_) => Tone::Bad,
+    };
+    Some(Tile::new(cell.text, fill, tone).hint(cell.hint))
 }
 
 fn note(ensemble: &Ensemble<'_>, id: NodeId, server: &Server) -> (Label, Tone) {
@@ -136,7 +159,10 @@ fn note(ensemble: &Ensemble<'_>, id: NodeId, server: &Server) -> (Label, Tone) {
                 say!(lang, "must drop {zxid}", "须截断 {zxid}"),
             ),
         };
-        return (Label::or(text, short), if flaw == Flaw::Surplus { Tone::Contender } else { Tone::Bad });
+        return (
+            Label::or(text, short),
+            if flaw == Flaw::Surplus { ensemble.surplus_tone() } else { Tone::Bad },
+        );
     }
     let is_held = |zxid: &&Zxid| server.log().is_some_and(|log| log.get(**zxid).is_some());
     if let Some(zxid) = ensemble.zxids.iter().filter(is_held).find(|zxid| ensemble.is_missed(**zxid)) {
@@ -158,10 +184,12 @@ fn note(ensemble: &Ensemble<'_>, id: NodeId, server: &Server) -> (Label, Tone) {
         }
         _ if is_writing => (say!(lang, "writing to disk", "正在写盘"), Tone::Plain),
         Some(State::Following) if server.phase() == Some(Phase::Synchronization) => {
-            (say!(lang, "awaits commit", "等待提交"), Tone::Plain)
+            (say!(lang, "commits not yet known", "尚不知提交进度"), Tone::Plain)
         }
         Some(State::Following) if behind => (say!(lang, "behind", "落后"), Tone::Plain),
-        Some(State::Following) => (say!(lang, "follows {}", "跟随 {}", vote.leader), Tone::Plain),
+        Some(State::Following) if ensemble.leader.is_none_or(|(leader, _)| leader != vote.leader) => {
+            (say!(lang, "follows {}", "跟随 {}", vote.leader), Tone::Plain)
+        }
         _ => return (short.into(), Tone::Plain),
     };
     (Label::or(say!(lang, "{short}, {remark}", "{short}，{remark}"), short), tone)

@@ -49,7 +49,7 @@ pub(super) fn of(moment: &Moment<'_, Zab>) -> Picture {
         )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), not_yet)
         .explain(
-            Symbol::Tile(Fill::Outlined, Tone::Bad),
+            Symbol::Tile(Fill::Outlined, ensemble.surplus_tone()),
             Label::or(word!(lang, "not in the leader's history", "不在领导者的历史中"), ""),
         );
     if ensemble.size() > NARROW_ROWS_MAX {
@@ -76,7 +76,9 @@ fn tree(ensemble: &Ensemble<'_>) -> TreeView {
 fn wide(ensemble: &Ensemble<'_>, verdict: Text) -> Block {
     let applications = Block::column(applications::cards(ensemble, true)).gaps(12, 12).weight(2);
     let (servers, side) = if ensemble.size() <= WIDE_ROWS_MAX {
-        (histories::detailed(ensemble).block(), phases::steps(ensemble).block())
+        let title = Text::new(word!(ensemble.lang, "Each server's phase", "各服务器所处的阶段")).bold();
+        let steps = Block::column(vec![title.block(), phases::steps(ensemble).block()]).gaps(8, 2);
+        (histories::detailed(ensemble, true).block(), steps)
     } else {
         (Part::Peers(phases::peers(ensemble)).into(), histories::lanes(ensemble, false).block())
     };
@@ -96,7 +98,7 @@ fn narrow(ensemble: &Ensemble<'_>, verdict: Text) -> Block {
     let (machines, state) = if ensemble.size() <= NARROW_ROWS_MAX {
         let details = vec![phases::steps(ensemble).block(), Part::Tree(tree(ensemble)).into()];
         (
-            Block::column(vec![histories::detailed(ensemble).block(), applications]).gaps(8, 24),
+            Block::column(vec![histories::detailed(ensemble, false).block(), applications]).gaps(8, 24),
             vec![verdict.secondary(), system.secondary(), Block::column(details).gaps(8, 12).aside()],
         )
     } else {

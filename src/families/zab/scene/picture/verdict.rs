@@ -174,8 +174,8 @@ fn closed_session(ensemble: &Ensemble<'_>, leader: &Server, session: SessionId) 
     let (lang, opened) = (ensemble.lang, session.0);
     let general = say!(
         lang,
-        "The session opened at {opened} has ended, and its ephemeral znodes with it.",
-        "{opened} 建立的会话已结束，随会话存亡的临时 znode 随之删除。"
+        "Session {opened} has ended, and its ephemeral znodes with it.",
+        "会话 {opened} 已结束，随会话存亡的临时 znode 随之删除。"
     );
     let gone = ensemble.zxids.iter().find_map(|zxid| match &leader.log()?.get(*zxid)?.change {
         Change::Create { path, owner, .. }
@@ -188,8 +188,8 @@ fn closed_session(ensemble: &Ensemble<'_>, leader: &Server, session: SessionId) 
     let Some(path) = gone else { return general.into() };
     let text = say!(
         lang,
-        "The session opened at {opened} has ended. Its ephemeral (temporary) {path} is gone.",
-        "{opened} 建立的会话已结束。它的 {path} 已删除：临时 znode 随会话存亡。"
+        "Session {opened} has ended, so its ephemeral (temporary) {path} is deleted.",
+        "会话 {opened} 已结束。它的 {path} 已删除：临时 znode 随会话存亡。"
     );
     Label::or(text, general)
 }
