@@ -25,9 +25,12 @@ fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
 fn two_phase_commit_shows_why_it_blocks_or_aborts() {
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/everyone-in-doubt",
-        &["t1.1 is blocked", "t1.2 waits for t1.1", "unknown to n1"],
+        &["t1.1 is blocked", "another transaction, t1.2, waits for t1.1", "not known here"],
     );
-    assert_states::<TwoPhaseCommit>("two-phase-commit/no-vote", &["t1.1 aborts", "No from bank A"]);
+    assert_states::<TwoPhaseCommit>(
+        "two-phase-commit/no-vote",
+        &["t1.1 aborts", "bank A voted no because", "reply: aborted"],
+    );
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/abort-told-early",
         &["Two-phase commit", "Deliberate bug", "heard that bank C aborted"],
@@ -39,7 +42,7 @@ fn three_phase_commit_shows_what_each_side_of_a_partition_decides() {
     assert_states::<ThreePhaseCommit>(
         "three-phase-commit/partition",
         &[
-            "atomicity violated",
+            "both committed and aborted",
             "Partition.",
             "reached bank B in time, so it took over as backup coordinator and aborted",
             "The coordinator took silence for a crash and committed",

@@ -22,12 +22,12 @@ pub(super) fn card<V: Staged>(
     let status = match (moment.cluster.node(COORDINATOR).map(Node::duty), focus) {
         (Some(Duty::Out(_)), _) => say!(lang, "quarantined", "已停用"),
         (Some(Duty::Starting), _) => say!(lang, "starting", "启动中"),
-        (_, Some(Focus { t, book: Some(book), .. })) if book.phase == Phase::Working => {
-            say!(lang, "{t} executing", "{t} 执行中")
+        (_, Some(Focus { book: Some(book), .. })) if book.phase == Phase::Working => {
+            say!(lang, "executing", "执行中")
         }
-        (_, Some(Focus { t, book: Some(book), .. })) => format!("{t} {}", phase_text(book, lang)),
+        (_, Some(Focus { book: Some(book), .. })) => phase_text(book, lang),
         (_, Some(focus @ Focus { t, .. })) => match focus.decision_of(COORDINATOR) {
-            Some(outcome) => format!("{t} {}", parts::ended(outcome, focus.is_split(), lang).0),
+            Some(outcome) => parts::ended(outcome, focus.is_split(), lang).0.to_owned(),
             None => say!(lang, "not tracking {t}", "未跟踪 {t}"),
         },
         (_, None) => say!(lang, "idle", "空闲"),
@@ -39,7 +39,7 @@ pub(super) fn card<V: Staged>(
         && focus.is_some_and(|focus| focus.aborted.contains(COORDINATOR));
     let body = vec![
         votes(moment, focus).block(),
-        log::tail(moment, COORDINATOR, if is_wide { 3 } else { 2 }, has_aborted),
+        log::tail(moment, focus.map(|focus| focus.t), COORDINATOR, if is_wide { 3 } else { 2 }, has_aborted),
     ];
     Card::new([Address::Node(COORDINATOR)], roles::name(COORDINATOR, lang))
         .status(status, tone)
@@ -48,9 +48,15 @@ pub(super) fn card<V: Staged>(
 
 fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Lanes {
     let lang = moment.lang;
-    let protocol = match V::settings(moment.options()).asks_outcomes {
-        true => word!(lang, "Three-phase commit", "三阶段提交"),
-        false => word!(lang, "Two-phase commit", "两阶段提交"),
+    let title = match V::settings(moment.options()).asks_outcomes {
+        true => Label::or(
+            word!(lang, "Three-phase commit: vote, pre-commit, commit", "三阶段提交：投票、预提交、提交"),
+            word!(lang, "Three-phase commit: needs all yes", "三阶段提交：须全票赞成"),
+        ),
+        false => Label::or(
+            word!(lang, "Two-phase commit: every bank must vote yes", "两阶段提交：须所有银行投赞成票"),
+            word!(lang, "Two-phase commit: needs all yes", "两阶段提交：须全票赞成"),
+        ),
     };
     let mut sites = focus.map(|focus| focus.account.participants.clone()).unwrap_or_default();
     sites.sort_unstable();
@@ -61,10 +67,7 @@ fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> 
         columns.push("–".to_owned());
     }
     Lanes {
-        title: Label::or(
-            say!(lang, "{protocol}: every bank must vote yes", "{protocol}：须所有银行投赞成票"),
-            say!(lang, "{protocol}: needs all yes", "{protocol}：须全票赞成"),
-        ),
+        title,
         columns,
         focus: Some(0),
         rows: vec![Lane::new(None, word!(lang, "vote", "投票"), tiles.collect())],
@@ -88,12 +91,7 @@ fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId
             from == site && matches!(message, Message::Vote { transaction, .. } if *transaction == focus.t)
         })
     };
-    let unknown = || {
-        Label::or(
-            say!(lang, "unknown to {COORDINATOR}", "{COORDINATOR} 不知道"),
-            word!(lang, "unknown", "未知"),
-        )
-    };
+    let unknown = || Label::or(word!(lang, "not known here", "此处未知"), word!(lang, "unknown", "未知"));
     let missing: Label = match (received, focus.agreed(site)) {
         (Some(Vote::No(_)), _) | (_, Some(false)) if is_counted => {
             return Tile::new(word!(lang, "voted no", "反对"), Fill::Solid, Tone::Plain);

@@ -6,7 +6,7 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Tile};
 use lamplight_scene::{Lang, word};
 
-use crate::protocol::{COORDINATOR, Node, Presumption, Record, Write};
+use crate::protocol::{COORDINATOR, Node, Presumption, Record, TransactionId, Write};
 use crate::scenario::Staged;
 use crate::scene::records;
 
@@ -26,8 +26,10 @@ fn kind(record: &Record, lang: Lang) -> Option<&'static str> {
 }
 
 /// A row of `most` tiles. A single tile has no row header. `has_aborted` explains a coordinator's empty log.
+/// Only records of other transactions than `focus` name theirs.
 pub(super) fn tail<V: Staged>(
     moment: &Moment<'_, Node<V>>,
+    focus: Option<TransactionId>,
     id: NodeId,
     most: usize,
     has_aborted: bool,
@@ -44,14 +46,18 @@ pub(super) fn tail<V: Staged>(
         for (at, entry, kind) in shown.iter().skip(shown.len().saturating_sub(most)) {
             let is_durable = is_down || *at < log.durable();
             let fill = if is_durable { Fill::Filled } else { Fill::Outlined };
-            let tile = Tile::new(Label::or(records::text(&entry.record, lang), *kind), fill, Tone::Plain);
+            let text = match entry.record.transaction() == focus {
+                true => Label::from(*kind),
+                false => Label::or(records::text(&entry.record, lang), *kind),
+            };
+            let tile = Tile::new(text, fill, Tone::Plain);
             tiles.push(Some(tile.hint(records::hint(&entry.record, entry.write, is_durable, lang))));
         }
         if tiles.is_empty() && first == 0 {
             let presumption = V::settings(moment.options()).presumption;
             let text = match id {
                 COORDINATOR if has_aborted && presumption == Presumption::Abort => {
-                    word!(lang, "abort needs no log", "中止无需记录")
+                    word!(lang, "empty means abort", "无记录即中止")
                 }
                 COORDINATOR => word!(lang, "no decision logged", "未记录决定"),
                 _ => word!(lang, "no vote logged", "未记录投票"),

@@ -36,12 +36,12 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     };
     let banks = |is_wide| {
         let most = if is_wide { WIDE_CARDS } else { NARROW_CARDS };
-        let card = |site| participant::card(moment, focus, site, is_wide);
+        let card = |site| participant::card(moment, focus, site, is_wide, verdict.tone);
         Block::row(parts::bank_cards(moment, &sites, most, &card, &is_in_doubt))
     };
     let coordinator = |is_wide| coordinator::card(moment, focus, is_wide).block();
     let top =
-        vec![clients::card(moment, 3).width(130), coordinator(true).weight(6), verdict.panel(lang).weight(5)];
+        vec![clients::card(moment, 3).width(130), coordinator(true).weight(6), verdict.block(6).weight(5)];
     let gap_x = if sites.len() <= NARROW_CARDS { 130 } else { 30 };
     let wide = Block::column(vec![Block::row(top).gaps(80, 8), banks(true).gaps(gap_x, 8)]);
     let machines = Block::column(vec![coordinator(false), banks(false).gaps(6, 8)]).gaps(0, 36);

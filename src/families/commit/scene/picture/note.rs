@@ -1,8 +1,8 @@
 //! The note that gives a transaction's outcome, in the pictures of all three protocols.
 
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Card, CardStyle, Label, Text};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::picture::{Block, Label, Text};
+use lamplight_scene::{Lang, say};
 
 use super::parts::lines;
 use crate::protocol::{Outcome, TransactionId};
@@ -26,7 +26,7 @@ impl Verdict {
 
     pub(crate) fn violated(t: TransactionId, reason: impl Into<Label>, lang: Lang) -> Verdict {
         Verdict::new(
-            titled(say!(lang, "{t}: atomicity violated", "{t}：原子性被破坏"), lang),
+            titled(say!(lang, "{t} both committed and aborted", "{t} 既提交又中止"), lang),
             Tone::Bad,
             reason,
         )
@@ -38,11 +38,18 @@ impl Verdict {
         reason: impl Into<Label>,
         lang: Lang,
     ) -> Verdict {
-        let (title, tone) = match outcome {
-            Outcome::Commit => (say!(lang, "{t} commits", "{t} 提交"), Tone::Good),
-            Outcome::Abort => (say!(lang, "{t} aborts", "{t} 中止"), Tone::Plain),
-        };
-        Verdict::new(titled(title, lang), tone, reason)
+        match outcome {
+            Outcome::Commit => {
+                Verdict::new(titled(say!(lang, "{t} commits", "{t} 提交"), lang), Tone::Good, reason)
+            }
+            Outcome::Abort => {
+                let title = Label::or(
+                    say!(lang, "Transaction {t} aborts: no money moved", "事务 {t} 中止：钱没有转出"),
+                    say!(lang, "{t} aborts", "{t} 中止"),
+                );
+                Verdict::new(title, Tone::Plain, reason)
+            }
+        }
     }
 
     pub(crate) fn undecided(t: TransactionId, reason: impl Into<Label>, lang: Lang) -> Verdict {
@@ -55,13 +62,6 @@ impl Verdict {
 
     pub(crate) fn block(&self, reason_lines: u8) -> Block {
         lines(vec![Text::new(self.title.clone()).bold().tone(self.tone), self.reason(reason_lines)])
-    }
-
-    /// For a panel of its own.
-    pub(crate) fn panel(&self, lang: Lang) -> Block {
-        let status = Some(self.title.clone());
-        let card = Card { status, tone: self.tone, ..Card::new([], word!(lang, "outcome", "结果")) };
-        card.style(CardStyle::Zone).with(self.reason(5)).block()
     }
 
     fn reason(&self, lines: u8) -> Text {

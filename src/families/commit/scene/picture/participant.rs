@@ -16,13 +16,15 @@ use crate::scenario::Staged;
 use crate::scene::view::View;
 use crate::scene::{roles, state_text};
 
+/// A wait for a lock is red only if `verdict`, the tone of the outcome, is.
 pub(super) fn card<V: Staged>(
     moment: &Moment<'_, Node<V>>,
     focus: Option<&Focus<'_>>,
     id: NodeId,
     is_wide: bool,
+    verdict: Tone,
 ) -> Card {
-    let lang = moment.lang;
+    let (lang, in_focus) = (moment.lang, focus.map(|focus| focus.t));
     let running = moment.cluster.node(id).map(View::from);
     let branch = running.and_then(|node| {
         let own = node.site?.branches().find(|(t, _)| focus.is_some_and(|focus| focus.t == *t));
@@ -36,9 +38,10 @@ pub(super) fn card<V: Staged>(
         .filter(|focus| branch.is_none_or(|(t, _)| t == focus.t) && focus.account.participants.contains(&id));
     let mut lines = vec![progress(moment, about_focus, id, doubt)];
     lines.extend(
-        site.and_then(|site| account(site, is_wide, lang)).unwrap_or_else(|| ["", "", ""].map(Text::new)),
+        site.and_then(|site| account(site, in_focus, is_wide, verdict, lang))
+            .unwrap_or_else(|| ["", "", ""].map(Text::new)),
     );
-    let log = log::tail(moment, id, if is_wide { 2 } else { 1 }, false);
+    let log = log::tail(moment, in_focus, id, if is_wide { 2 } else { 1 }, false);
     Card::new([Address::Node(id)], roles::bank(id, lang))
         .status(status, tone)
         .with(Block::column(vec![parts::lines(lines), log]).gaps(0, 2))
@@ -162,11 +165,17 @@ fn status(
         (.., Some((t, None))) => (t, (word!(lang, "read-only", "只读"), Tone::Plain)),
         (.., None) => return (word!(lang, "idle", "空闲").into(), Tone::Plain),
     };
-    (parts::state_label(t, state), tone)
+    (parts::state_label(t, focus.map(|focus| focus.t), state), tone)
 }
 
 /// The balance, the lock's holder and its first waiter.
-fn account(site: &Site, is_wide: bool, lang: Lang) -> Option<[Text; 3]> {
+fn account(
+    site: &Site,
+    focus: Option<TransactionId>,
+    is_wide: bool,
+    verdict: Tone,
+    lang: Lang,
+) -> Option<[Text; 3]> {
     let ledger = Ledger::of(site.store(), site.locks())?;
     let (name, value) = (ledger.name(), ledger.value);
     let holder = ledger.holder().and_then(|holder| site.branches().find(|(t, _)| *t == holder));
@@ -178,10 +187,15 @@ fn account(site: &Site, is_wide: bool, lang: Lang) -> Option<[Text; 3]> {
             Text::new(""),
         ]);
     };
+    let waiter = ledger.lock.and_then(|lock| lock.waiters.front());
+    let is_obvious = focus == Some(holder) && waiter.is_none();
     let balance = match branch.undo.iter().find(|(key, _)| key == ledger.key) {
         Some((_, before)) => {
             let before = before.value;
             let text = match is_wide {
+                true if focus == Some(holder) => {
+                    say!(lang, "{name}: {before} → {value} on commit", "{name}：{before} → {value}（若提交）")
+                }
                 true => say!(
                     lang,
                     "{name}: {before} → {value} if {holder} commits",
@@ -193,18 +207,24 @@ fn account(site: &Site, is_wide: bool, lang: Lang) -> Option<[Text; 3]> {
         }
         None => Label::or(format!("{name}: {value}"), value.to_string()),
     };
-    let lock = Label::or(
-        say!(lang, "{name} locked by {holder}", "{name} 被 {holder} 锁住"),
-        say!(lang, "{name} locked", "{name} 已锁"),
-    );
-    let waits =
-        ledger.lock.and_then(|lock| lock.waiters.front()).map_or_else(Label::default, |(waiter, _)| {
-            // A holder that upgrades its lock waits for the other holders.
-            let blocker = site.locks().waits_for(*waiter).first().copied().unwrap_or(holder);
-            Label::or(
-                say!(lang, "transaction {waiter} waits for {blocker}", "事务 {waiter} 等待 {blocker}"),
-                say!(lang, "{waiter} waits", "{waiter} 等待"),
-            )
-        });
-    Some([Text::new(balance).bold(), Text::new(lock), Text::new(waits).tone(Tone::Bad)])
+    let locked = say!(lang, "{name} locked", "{name} 已锁");
+    let lock = match is_obvious {
+        true => locked.into(),
+        false => Label::or(say!(lang, "{name} locked by {holder}", "{name} 被 {holder} 锁住"), locked),
+    };
+    let waits = waiter.map_or_else(Label::default, |(waiter, _)| {
+        // A holder that upgrades its lock waits for the other holders.
+        let blocker = site.locks().waits_for(*waiter).first().copied().unwrap_or(holder);
+        let text = match focus == Some(*waiter) {
+            true => say!(lang, "{waiter} waits for {blocker}", "{waiter} 等待 {blocker}"),
+            false => say!(
+                lang,
+                "another transaction, {waiter}, waits for {blocker}",
+                "另一个事务 {waiter} 等待 {blocker}"
+            ),
+        };
+        Label::or(text, say!(lang, "{waiter} waits", "{waiter} 等待"))
+    });
+    let tone = if verdict == Tone::Bad { Tone::Bad } else { Tone::Plain };
+    Some([Text::new(balance).bold(), Text::new(lock), Text::new(waits).tone(tone)])
 }

@@ -42,9 +42,9 @@ pub(crate) fn quarantined(lang: Lang) -> Label {
     Label::or(word!(lang, "quarantined", "已停用"), word!(lang, "bad disk", "已停用"))
 }
 
-/// A state, which names its transaction where there is room.
-pub(crate) fn state_label(t: TransactionId, state: &str) -> Label {
-    Label::or(format!("{t} {state}"), state)
+/// The verdict names the transaction in focus, so a state names only another one, where there is room.
+pub(crate) fn state_label(t: TransactionId, focus: Option<TransactionId>, state: &str) -> Label {
+    if focus == Some(t) { state.into() } else { Label::or(format!("{t} {state}"), state) }
 }
 
 /// At most `most` cards. The last one summarizes the banks that do not fit.

@@ -145,16 +145,22 @@ fn decided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang
     let cause = focus.abort_cause(cluster).filter(|_| focus.committed.is_empty());
     let refused = focus.account.participants.iter().find(|site| focus.agreed(**site) == Some(false));
     let banks = deciders.without(NodeSet::of(COORDINATOR));
+    let outcome = if focus.committed.is_empty() { Outcome::Abort } else { Outcome::Commit };
+    let backup = focus
+        .origin(outcome)
+        .map_or_else(|| say!(lang, "a bank", "一家银行"), |site| roles::bank(site, lang));
     let why = match (cause, refused) {
         (Some(AbortCause::VotedNo { site, why }), _) => {
             let (bank, why) = (roles::bank(site, lang), causes::no_vote_text(why, lang));
-            say!(lang, "No from {bank}: {why}.", "{bank} 反对：{why}。")
+            say!(lang, "Cause: {bank} voted no because {why}.", "原因：{bank} 投了反对票，因为{why}。")
         }
         (Some(AbortCause::GaveUp { site, .. }), _) => {
             say!(lang, "Cause: {} gave up before voting.", "原因：{} 在投票前放弃。", roles::bank(site, lang))
         }
         (Some(cause), _) => say!(lang, "Cause: {}.", "原因：{}。", causes::abort_text(cause, &ByRole(lang))),
-        (None, Some(site)) => say!(lang, "No from {}.", "{} 投了反对票。", roles::bank(*site, lang)),
+        (None, Some(site)) => {
+            say!(lang, "Cause: {} voted no.", "原因：{} 投了反对票。", roles::bank(*site, lang))
+        }
         // The monitor counts a decision once it is durable or announced.
         _ if is_by_backup
             && focus.committed.is_empty()
@@ -163,21 +169,21 @@ fn decided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang
         {
             say!(
                 lang,
-                "A backup coordinator took over and saw no pre-commit. It logs its abort before it tells others.",
-                "备份协调者接管，没有发现预提交。它先记录中止，再通知其他银行。"
+                "As backup, {backup} saw no pre-commit. It saves its abort, then tells the others.",
+                "{backup} 接管后没有发现预提交。它先记录中止，再通知其他银行。"
             )
         }
         _ if !is_coordinating(cluster) && !deciders.contains(COORDINATOR) => {
             match (is_by_backup, focus.committed.is_empty()) {
                 (true, true) => say!(
                     lang,
-                    "After a timeout, a backup coordinator took over and found no pre-commit.",
-                    "超时后备份协调者接管，没有发现预提交。"
+                    "After a timeout, {backup} took over and found no pre-commit.",
+                    "超时后{backup} 接管，没有发现预提交。"
                 ),
                 (true, false) => say!(
                     lang,
-                    "After a timeout, a backup coordinator took over and found a pre-commit.",
-                    "超时后备份协调者接管，发现了预提交。"
+                    "After a timeout, {backup} took over and found a pre-commit.",
+                    "超时后{backup} 接管，发现了预提交。"
                 ),
                 (false, _) => say!(
                     lang,

@@ -41,31 +41,28 @@ pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
     let per_instance = |tile: &dyn Fn(&Watch, NodeId) -> Option<Tile>| -> Vec<Option<Tile>> {
         watch.iter().flat_map(|watch| watch.txn.participants.iter().map(|site| tile(watch, site))).collect()
     };
+    let nothing = || Some(Tile::new(word!(lang, "nothing", "无"), Fill::Bare, Tone::Plain));
     let mut rows = Vec::new();
     for id in acceptors.iter() {
-        let tiles = per_instance(&|watch, site| vote(moment, watch, id, site, has_ballots));
+        let tiles = per_instance(&|watch, site| vote(moment, watch, id, site, has_ballots).or_else(nothing));
         let (status, tone) = if is_narrow { ("", Tone::Plain) } else { status(moment, watch, id) };
         let (note, note_tone) = note(moment, watch, id);
         let lane = Lane::new(Some(Address::Node(id)), name(moment, id), tiles);
         rows.push(lane.status(status, tone).note(Label::or(note, ""), note_tone));
     }
-    let counts = per_instance(&|watch, site| {
-        let count = watch.support(site);
-        Some(Tile::new(say!(lang, "{count} of {}", "{count} / {}", acceptors.len()), Fill::Bare, Tone::Plain))
-    });
     let rule = say!(lang, "needs {quorum} of {} acceptors", "需要 {quorum} / {} 个接受者", acceptors.len());
     let rule = Label::or(rule, say!(lang, "needs {quorum}", "需要 {quorum} 个"));
-    let counts = Lane::new(None, word!(lang, "accepted by", "接受者数"), counts);
     let chosen = per_instance(&|watch, site| {
         Some(match watch.chosen(site, quorum).next() {
             Some((_, is_prepared)) => Tile::new(vote_name(is_prepared), Fill::Solid, vote_tone(is_prepared)),
-            None => Tile::new(word!(lang, "not yet", "尚未"), Fill::Bare, Tone::Plain),
+            None => {
+                let count = say!(lang, "not yet: {} of {quorum}", "尚未：{} / {quorum}", watch.support(site));
+                Tile::new(Label::or(count, word!(lang, "not yet", "尚未")), Fill::Bare, Tone::Plain)
+            }
         })
     });
     let chosen = Lane::new(None, word!(lang, "chosen", "已选定"), chosen).note(rule, Tone::Plain);
-    let summary =
-        if !is_narrow && acceptors.len() <= NARROW_BALLOTS_MAX { vec![counts, chosen] } else { vec![chosen] };
-    rows.extend(summary.into_iter().enumerate().map(|(at, lane)| Lane { rule_above: at == 0, ..lane }));
+    rows.push(Lane { rule_above: true, ..chosen });
     let header = |site| match name(moment, site) {
         bank if is_narrow => bank,
         bank => say!(lang, "{bank}'s vote", "{bank} 的票"),
@@ -119,9 +116,9 @@ fn vote(
     let is_chosen =
         watch.chosen(site, moment.options().quorum()).any(|chosen| chosen == (ballot, is_prepared));
     if !instances.settled.contains(site) {
-        let text = word!(moment.lang, "arrived, not accepted", "已到达，尚未接受");
+        let text = word!(moment.lang, "received, not saved", "已收到，尚未落盘");
         return Some(Tile::new(
-            Label::or(text, word!(moment.lang, "pending", "待接受")),
+            Label::or(text, word!(moment.lang, "unsaved", "未落盘")),
             Fill::Bare,
             Tone::Plain,
         ));
@@ -198,11 +195,12 @@ fn note(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -> 
         let (status, tone) = bank_status(moment, node);
         return (say!(lang, "also a bank: {}", "兼作银行：{}", status.text), tone);
     }
-    let note = match node.acceptor.transactions.get(&t).map(|instances| instances.promised.round) {
-        None if watch.decision.is_some_and(|_| watch.txn.participants == watch.ended) => String::new(),
-        None => say!(lang, "has no votes", "没有投票"),
-        Some(0) => String::new(),
-        Some(round) => say!(lang, "promised: no ballot below {round}", "承诺拒绝低于 {round} 的提案"),
-    };
-    (note, Tone::Plain)
+    // A vote in the promised ballot shows the promise already.
+    let promised = node.acceptor.transactions.get(&t).filter(|instances| {
+        instances.promised.round > 0 && instances.votes.iter().all(|vote| vote.ballot != instances.promised)
+    });
+    let note = promised.map(|instances| {
+        say!(lang, "will refuse ballots below {}", "将拒绝低于 {} 的提案", instances.promised.round)
+    });
+    (note.unwrap_or_default(), Tone::Plain)
 }

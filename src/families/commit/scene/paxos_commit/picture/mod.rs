@@ -42,26 +42,17 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     };
     let verdict = bug::disclose::<PaxosCommit>(verdict::verdict(moment), &moment.options().break_rules, lang);
     let left = Block::column(banks().into_iter().chain([clients::card(moment, 1).secondary()]).collect());
-    let right =
-        Block::column(vec![grid(if is_separate { Form::Cards } else { Form::Table }), verdict.block(1)]);
+    let right = Block::column(vec![
+        grid(if is_separate { Form::Cards } else { Form::Table }),
+        verdict.block(if is_separate { 2 } else { 1 }),
+    ]);
     let wide = Block::row(vec![left.gaps(0, 14).weight(1), right.weight(3)]).gaps(200, 8);
     let machines = Block::column(vec![Block::row(banks()).gaps(6, 8), grid(Form::NarrowTable)]).gaps(0, 30);
     let narrow = Block::column(vec![machines, verdict.block(2)]).gaps(0, 6);
     Picture::new(Block::either(wide, narrow))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "yes, chosen", "赞成，已选定"))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Plain), word!(lang, "no, chosen", "反对，已选定"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "chosen", "已选定"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "only accepted", "仅被接受"))
-        .explain(
-            Symbol::Corner("1".to_owned()),
-            Label::or(
-                word!(
-                    lang,
-                    "ballot (attempt): 0 by bank, 1+ by leader",
-                    "提案编号：0 属于银行，其后是领导者的重试"
-                ),
-                word!(lang, "ballot (attempt)", "提案编号"),
-            ),
-        )
+        .explain(Symbol::Corner("1".to_owned()), word!(lang, "ballot (attempt)", "提案编号"))
 }
 
 fn title(lang: Lang) -> Label {
@@ -98,15 +89,22 @@ fn bank(moment: &Moment<'_, PaxosCommit>, site: NodeId) -> Card {
     let ledger = manager.and_then(|manager| Ledger::of(&manager.store, &manager.locks));
     Card::new([Address::Node(site)], name(moment, site))
         .status(status, tone)
-        .with(ledger.map_or_else(|| Text::new(""), |ledger| account(&ledger, lang)))
+        .with(ledger.map_or_else(|| Text::new(""), |ledger| account(&ledger, focus(moment), lang)))
 }
 
-fn account(ledger: &Ledger<'_>, lang: Lang) -> Text {
+fn focus(moment: &Moment<'_, PaxosCommit>) -> Option<TransactionId> {
+    moment.cluster.monitor().focus().map(|watch| watch.txn.id)
+}
+
+fn account(ledger: &Ledger<'_>, focus: Option<TransactionId>, lang: Lang) -> Text {
     let (name, value) = (ledger.name(), ledger.value);
     match ledger.holder() {
         Some(t) => {
-            let text = say!(lang, "{name}: {value}, locked by {t}", "{name}：{value}，被 {t} 锁住");
-            Text::new(Label::or(text, say!(lang, "{name} locked", "{name} 已锁"))).tone(Tone::Contender)
+            let text = match focus == Some(t) {
+                true => say!(lang, "{name}: {value}, locked", "{name}：{value}，已锁"),
+                false => say!(lang, "{name}: {value}, locked by {t}", "{name}：{value}，被 {t} 锁住"),
+            };
+            Text::new(Label::or(text, say!(lang, "{name} locked", "{name} 已锁")))
         }
         None => Text::new(Label::or(format!("{name}: {value}"), value.to_string())),
     }
@@ -131,5 +129,5 @@ fn bank_status(moment: &Moment<'_, PaxosCommit>, node: &PaxosCommit) -> (Label, 
             (.., Some((t, outcome))) => (t, parts::ended(outcome, is_split(moment, t), lang)),
             (.., None) => return (word!(lang, "idle", "空闲").into(), Tone::Plain),
         };
-    (parts::state_label(t, state), tone)
+    (parts::state_label(t, focus(moment), state), tone)
 }
