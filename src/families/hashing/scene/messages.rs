@@ -78,7 +78,10 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match message {
         Message::Forward { command, .. } => command.key().to_string(),
         Message::ForwardAnswer { answer, .. } => super::answer_text(answer, lang),
-        Message::Read { place, .. } | Message::Write { place, hint: None, .. } => place.key.to_string(),
+        Message::Read { place, .. } => place.key.to_string(),
+        Message::Write { place, siblings, hint: None, .. } => {
+            format!("{} = {}", place.key, siblings_text(siblings))
+        }
         Message::Write { hint: Some(owner), .. } => say!(lang, "hint for {owner}", "替 {owner} 暂存"),
         Message::ReadAnswer { siblings, .. } => siblings_text(siblings),
         Message::Offer { keys: offered, .. } => keys(offered.len()),
@@ -89,7 +92,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::WriteAnswer { .. } | Message::HandoffAnswer { .. } => say!(lang, "stored", "已保存"),
         Message::Fetch { .. } => say!(lang, "keys", "键"),
         Message::Tree { .. } => say!(lang, "hashes", "哈希值"),
-        Message::Gossip { .. } => say!(lang, "members", "成员列表"),
+        Message::Gossip { .. } => say!(lang, "member list", "成员列表"),
     }
 }
 

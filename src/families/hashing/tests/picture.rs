@@ -20,6 +20,7 @@ fn a_note_appears_only_in_the_scenario_that_it_describes() {
         ("hinted-handoff", "siblings", "fallback: hint for n5"),
         ("missed-write", "no-missed-write", "1 of 3 replicas"),
         ("missed-write", "no-missed-write", "n2 answered a read with stale “milk”"),
+        ("missed-write", "hinted-handoff", "stale: “milk” [n1: 1]"),
         ("broken-handover", "join", "still lacks"),
         ("modulo", "ring", "bucket 4: n5"),
     ] {

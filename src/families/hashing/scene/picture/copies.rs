@@ -39,6 +39,17 @@ impl<'a> Copies<'a> {
             .any(|version| self.on(node).is_none_or(|held| !held.siblings.include(&version.dot)))
     }
 
+    /// The superseded versions that some node still holds, each once.
+    pub(super) fn stale(&self) -> Vec<&'a Version> {
+        let mut stale: Vec<&Version> = Vec::new();
+        for version in self.held.iter().flat_map(|(_, held)| held.siblings.iter()) {
+            if self.latest.iter().chain(stale.iter().copied()).all(|other| other.dot != version.dot) {
+                stale.push(version);
+            }
+        }
+        stale
+    }
+
     /// Each fallback node with the replica that it keeps the key for.
     pub(super) fn hints(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.held.iter().flat_map(|(node, held)| held.hints.iter().map(|replica| (*node, *replica)))
@@ -96,12 +107,8 @@ pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], no
     let followed = keys.first().map_or("", |place| &*place.key);
     Lanes {
         title: Label::or(
-            say!(
-                lang,
-                "Copies of each key (ring: {followed}; messages: any key)",
-                "各个键的副本（环：{followed}；消息：所有键）"
-            ),
-            word!(lang, "The copies of each key", "各个键的副本"),
+            say!(lang, "Copies of each key; the ring shows {followed}", "各个键的副本；环上是 {followed}"),
+            word!(lang, "Copies of each key", "各个键的副本"),
         ),
         columns: nodes.iter().map(NodeId::to_string).collect(),
         focus: Some(0),

@@ -93,7 +93,6 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
     let is_ring = has_ranges(moment.options().algorithm);
     let keys = if is_ring { Part::Keys.into() } else { buckets::block(moment, placed) };
     let shares = shares::of_keys(moment, placed);
-    let moved = shares::moved_tone(moment, NodeId(0));
     let mut picture = Picture::new(beside(keys.weight(2), shares.weight(3), 120));
     if is_ring {
         let meaning = Label::or(
@@ -104,15 +103,16 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
             .explain(Symbol::Glyph(Glyph::Dot, Tone::Plain), meaning)
             .explain(Symbol::Glyph(Glyph::HollowDot, Tone::Plain), word!(lang, "virtual node", "虚拟节点"));
     }
+    let kept = match is_ring {
+        true => word!(lang, "keys that stay; color: node", "不迁移的键；颜色表示节点"),
+        false => word!(lang, "keys that stay", "不迁移的键"),
+    };
     picture
         .explain(
-            Symbol::Tile(Fill::Filled, Tone::Owner(0)),
-            Label::or(
-                word!(lang, "keys that stay; color: node", "不迁移的键；颜色表示节点"),
-                word!(lang, "stay", "不迁移"),
-            ),
+            Symbol::Tile(Fill::Filled, shares::kept_tone(moment, NodeId(0))),
+            Label::or(kept, word!(lang, "stay", "不迁移")),
         )
-        .explain(Symbol::Tile(Fill::Solid, moved), word!(lang, "moved here", "已迁入"))
-        .explain(Symbol::Tile(Fill::Outlined, moved), word!(lang, "yet to arrive", "尚未到达"))
+        .explain(Symbol::Tile(Fill::Solid, shares::MOVED), word!(lang, "moved here", "已迁入"))
+        .explain(Symbol::Tile(Fill::Outlined, shares::MOVED), word!(lang, "yet to arrive", "尚未到达"))
         .explain(Symbol::Pointer(PointerShape::Line, Tone::Plain), word!(lang, "mean", "平均"))
 }

@@ -1,11 +1,9 @@
-//! The text beside one key's walk: the quorums, what is in their way, and the latest versions.
+//! The text beside one key's walk: the quorums and the versions.
 
-use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Label, Text};
-use lamplight_scene::{Lang, say, word};
-use lamplight_sim::Address;
+use lamplight_scene::{say, word};
 
 use super::requests;
 use super::walk::Walk;
@@ -15,7 +13,7 @@ use crate::scene::key::vector_text;
 const VERSIONS_MAX: usize = 3;
 
 impl Walk<'_> {
-    /// The options that decide what a read can return, and what is in the replicas' way.
+    /// The options that decide what a read can return, and the request in progress.
     pub(super) fn rules(&self) -> Block {
         let (options, lang) = (self.moment.options(), self.moment.lang);
         let Options { replicas, read_quorum, write_quorum, .. } = *options;
@@ -31,8 +29,7 @@ impl Walk<'_> {
                 "Dynamo：N={replicas} 个副本，写 W={write_quorum}，读 R={read_quorum}"
             ),
         );
-        let mut texts =
-            vec![Text::new(quorums).bold(), self.guarantee(), requests::progress(self), self.obstacle()];
+        let mut texts = vec![Text::new(quorums).bold(), self.guarantee(), requests::progress(self).lines(2)];
         let hidden = self.moment.cluster.nodes().len() - self.order.len();
         texts.extend((hidden > 0).then(|| {
             Text::new(say!(
@@ -45,35 +42,29 @@ impl Walk<'_> {
         Block::column(texts.into_iter().map(Text::block).collect()).gaps(0, 1)
     }
 
-    /// The latest versions with their version vectors, which show why none replaces another.
+    /// The stored versions with their version vectors, which show whether one supersedes another.
     pub(super) fn versions(&self) -> Block {
         let (latest, lang) = (&self.copies.latest, self.moment.lang);
         let title = Label::or(
-            word!(lang, "Latest versions, with their version vectors", "最新的版本及其版本向量"),
-            word!(lang, "Latest versions", "最新的版本"),
+            word!(
+                lang,
+                "Version vectors: [node: writes through it so far]",
+                "版本向量：[节点: 经它写入的次数]"
+            ),
+            word!(lang, "Version vectors: [node: writes]", "版本向量：[节点: 写入次数]"),
         );
+        let stale = self.copies.stale().into_iter().map(|version| (version, word!(lang, "stale", "过时")));
+        let mut versions = latest.iter().map(|version| (version, word!(lang, "latest", "最新"))).chain(stale);
         let mut texts = vec![Text::new(title).bold()];
-        texts.extend((0..VERSIONS_MAX).map(|place| {
-            let Some(version) = latest.iter().nth(place) else { return Text::new("") };
+        texts.extend((0..VERSIONS_MAX).map(|_| {
+            let Some((version, age)) = versions.next() else { return Text::new("") };
             let vector = vector_text(&Siblings::of(version.clone()).context());
             let (name, writer) = (self.name(version), version.dot.writer.node);
             Text::new(Label::or(
-                say!(lang, "“{name}” has the vector {vector}", "“{name}”的向量是 {vector}"),
-                say!(lang, "written through {writer}", "经 {writer} 写入"),
+                say!(lang, "{age}: “{name}” {vector}", "{age}：“{name}” {vector}"),
+                say!(lang, "{age}: written through {writer}", "{age}：经 {writer} 写入"),
             ))
         }));
-        let reading = word!(
-            lang,
-            "Example: [n1: 2] includes n1's first two writes.",
-            "例如 [n1: 2] 涵盖经 n1 的前两次写入。"
-        );
-        texts.insert(
-            1,
-            Text::new(Label::or(
-                reading,
-                word!(lang, "[n1: 2] means up to n1's second write.", "[n1: 2] 指到 n1 的第二次写入为止。"),
-            )),
-        );
         let count = latest.len();
         let remark = Label::or(
             say!(
@@ -106,8 +97,8 @@ impl Walk<'_> {
             Text::new(Label::or(
                 word!(
                     lang,
-                    "Sloppy quorum: a hint, a copy kept for an unreachable replica, counts too",
-                    "宽松法定人数：后备节点替不可达的副本暂存写入，也计入"
+                    "Sloppy quorum: a fallback node keeps an unreachable replica's copy (a hint)",
+                    "宽松法定人数：后备节点替不可达的副本暂存写入"
                 ),
                 word!(lang, "Hint: a copy kept for an unreachable replica", "后备节点替不可达的副本暂存写入"),
             ))
@@ -118,32 +109,5 @@ impl Walk<'_> {
             Text::new(word!(lang, "R + W ≤ N: a read can miss a write", "R + W ≤ N：读取可能错过写入"))
                 .tone(Tone::Bad)
         }
-    }
-
-    fn obstacle(&self) -> Text {
-        let (network, lang) = (self.moment.cluster.network(), self.moment.lang);
-        let cut_off = |from: NodeId| {
-            let others = self.order.iter().copied().filter(move |to| *to != from);
-            others.filter(move |to| !network.is_open(Address::Node(from), Address::Node(*to)))
-        };
-        let Some(node) = self.order.iter().copied().max_by_key(|node| cut_off(*node).count()) else {
-            return Text::new("");
-        };
-        let far: NodeSet = cut_off(node).collect();
-        if far.is_empty() {
-            return Text::new("");
-        }
-        let near: NodeSet =
-            self.order.iter().copied().filter(|other| cut_off(*other).collect::<NodeSet>() == far).collect();
-        let names = |nodes: NodeSet| {
-            let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
-            names.join(if lang == Lang::En { ", " } else { "、" })
-        };
-        let (near, far) = (names(near), names(far));
-        Text::new(Label::or(
-            say!(lang, "Partition: {near} cannot reach {far}", "网络分区：{near} 无法到达 {far}"),
-            say!(lang, "{near} cannot reach {far}", "{near} 无法到达 {far}"),
-        ))
-        .tone(Tone::Bad)
     }
 }

@@ -64,9 +64,12 @@ fn shares(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Vec<Share> {
     shares
 }
 
-/// The color of keys that move to a node. The ring draws them in amber; without one, they take the node's color.
-pub(super) fn moved_tone(moment: &Moment<'_, Dynamo>, to: NodeId) -> Tone {
-    if has_ranges(moment.options().algorithm) { Tone::Leader } else { Tone::Owner(to.0) }
+/// The color of keys that move, as on the ring.
+pub(super) const MOVED: Tone = Tone::Leader;
+
+/// The color of the keys that a node keeps. It differs between nodes only to match their ranges on the ring.
+pub(super) fn kept_tone(moment: &Moment<'_, Dynamo>, node: NodeId) -> Tone {
+    if has_ranges(moment.options().algorithm) { Tone::Owner(node.0) } else { Tone::Member }
 }
 
 fn mean(total: usize, members: usize) -> Option<usize> {
@@ -171,9 +174,9 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
     let unit = longest.div_ceil(COLUMNS).max(1);
     let row = |(id, share): (NodeId, &Share)| {
         let segments = [
-            (share.kept - share.unfilled, Fill::Filled, Tone::Owner(id.0)),
-            (share.arrived, Fill::Solid, moved_tone(moment, id)),
-            (share.awaited + share.unfilled, Fill::Outlined, moved_tone(moment, id)),
+            (share.kept - share.unfilled, Fill::Filled, kept_tone(moment, id)),
+            (share.arrived, Fill::Solid, MOVED),
+            (share.awaited + share.unfilled, Fill::Outlined, MOVED),
         ];
         let (before, after) = (share.kept + share.given_up, share.after());
         let count = if placed.has_change() { format!("{before} → {after}") } else { after.to_string() };
@@ -224,12 +227,12 @@ fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
         1 => say!(lang, "{keys} keys by node", "{keys} 个键按节点计"),
         _ => say!(lang, "{keys} keys by first replica", "{keys} 个键按第一个副本计"),
     };
+    let counted = match has_ranges(options.algorithm) {
+        true => say!(lang, "Hash ring: {counted}", "哈希环：{counted}"),
+        false => counted,
+    };
     let scale = match placed.has_change() {
-        true => say!(
-            lang,
-            ", before → after (bar: after, ≈{unit} per tile)",
-            "，变更前 → 后（条形为变更后，每格约 {unit} 个）"
-        ),
+        true => say!(lang, ", before → after (≈{unit} per tile)", "，变更前 → 后（每格约 {unit} 个）"),
         false => say!(lang, " (≈{unit} per tile)", "（每格约 {unit} 个）"),
     };
     match options.settings().virtual_nodes {
@@ -237,6 +240,7 @@ fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
             say!(lang, "{counted}{scale} · virtual nodes: {count}", "{counted}{scale} · 虚拟节点：{count}"),
             counted,
         ),
+        None if has_ranges(options.algorithm) => Label::or(format!("{counted}{scale}"), counted),
         None => Label::or(
             format!("{counted}{scale}"),
             say!(lang, "{counted} (≈{unit} per tile)", "{counted}（每格约 {unit}）"),

@@ -185,10 +185,14 @@ impl Walk<'_> {
             say!(lang, "{fresh} of {all} replicas", "{fresh} / {all} 个副本"),
             format!("{fresh} / {all}"),
         );
-        let mut lines = vec![
-            (count, if fresh == all { Tone::Good } else { Tone::Bad }),
-            (word!(lang, "up to date", "是最新的").into(), Tone::Plain),
-        ];
+        // A replica that lags is harmless while every read quorum includes one that does not.
+        let can_be_missed = all - fresh >= usize::from(self.moment.options().read_quorum);
+        let tone = match fresh == all {
+            true => Tone::Good,
+            false if can_be_missed => Tone::Bad,
+            false => Tone::Plain,
+        };
+        let mut lines = vec![(count, tone), (word!(lang, "up to date", "是最新的").into(), Tone::Plain)];
         if siblings > 1 {
             let text = say!(lang, "{siblings} concurrent writes", "{siblings} 次并发写入");
             lines.push((
