@@ -137,7 +137,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::FetchResponse(fetch, fetched) => {
             let text = match fetched {
                 Fetched::Records(entries, high_watermark) => match entries.as_slice() {
-                    [] => say!(lang, "watermark {high_watermark}", "高水位 {high_watermark}"),
+                    [] => say!(lang, "high watermark {high_watermark}", "高水位 {high_watermark}"),
                     [only] => record(only.item),
                     [first, .., last] => say!(lang, "records {}…{}", "记录 {}…{}", first.item, last.item),
                 },
@@ -161,7 +161,13 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             of(commit.partition, say!(lang, "offset {}", "位移 {}", commit.offset))
         }
         Message::Raft(message) => say!(lang, "term {}", "任期 {}", message.term()),
-        Message::Metadata(_) => say!(lang, "who leads", "谁是领导者"),
+        Message::Metadata(metadata) => match metadata.partitions.as_slice() {
+            [only] => match only.leader.map(roles::broker) {
+                Some(leader) => say!(lang, "{leader} leads", "{leader} 领导"),
+                None => say!(lang, "no leader", "没有领导者"),
+            },
+            _ => say!(lang, "who leads", "谁是领导者"),
+        },
         Message::BrokerRegistration(_)
         | Message::BrokerHeartbeat(..)
         | Message::MetadataRequest

@@ -22,16 +22,21 @@ pub(super) fn lane(shown: &Shown<'_>, node: NodeId, labels_pointers: bool) -> La
         return lane.note(word!(lang, "no replica", "没有副本"), Tone::Plain);
     };
     let high_watermark = replica.high_watermark;
-    let label = Label::or(say!(lang, "high watermark {high_watermark}", "高水位 {high_watermark}"), "");
+    let is_leader = shown.leader().is_some() && shown.state.leader == Some(node);
+    let label = match is_leader {
+        true => Label::or(say!(lang, "high watermark {high_watermark}", "高水位 {high_watermark}"), ""),
+        false => Label::default(),
+    };
     let line = |after| Pointer::new(after, PointerShape::Line, Tone::Plain, label);
     let (status, tone) = status(shown, node, replica);
-    let is_leader = shown.leader().is_some() && shown.state.leader == Some(node);
-    let next = |offset| {
-        let tile = Tile::new(word!(lang, "next", "下一条"), Fill::Outlined, Tone::Absent);
-        (is_leader && offset == replica.log.end()).then_some(tile)
+    let empty = |offset| {
+        let tile = Tile::new(Label::or(word!(lang, "empty", "空"), ""), Fill::Bare, Tone::Plain);
+        (offset == 0 && replica.log.end() == 0).then_some(tile)
     };
     let tile = |offset| {
-        tile(shown, replica, offset).or_else(|| lost_tile(shown, node, offset)).or_else(|| next(offset))
+        tile(shown, replica, offset, is_leader)
+            .or_else(|| lost_tile(shown, node, offset))
+            .or_else(|| empty(offset))
     };
     let tiles: Vec<_> = shown.offsets().map(tile).collect();
     let (remark, remark_tone) = if is_leader {
@@ -47,11 +52,13 @@ pub(super) fn lane(shown: &Shown<'_>, node: NodeId, labels_pointers: bool) -> La
     }
 }
 
-fn tile(shown: &Shown<'_>, replica: &Replica, offset: u64) -> Option<Tile> {
+/// A record is red only in a row whose note says why.
+fn tile(shown: &Shown<'_>, replica: &Replica, offset: u64, is_leader: bool) -> Option<Tile> {
     let entry = replica.log.get(offset)?;
     let (item, epoch) = (entry.item, entry.epoch);
     let fill = if offset < replica.high_watermark { Fill::Filled } else { Fill::Outlined };
-    let is_harmful = diverges(shown, replica, offset) || misplacement(shown, replica, offset).is_some();
+    let is_harmful =
+        diverges(shown, replica, offset) || (is_leader && misplacement(shown, replica, offset).is_some());
     let hint = say!(
         shown.lang,
         "offset {offset}: record {item}, epoch {epoch}",
@@ -82,7 +89,7 @@ fn loss_note(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Option<Note>
         shown.lost_places().filter(|place| place.broker == node && replica.log.get(place.offset).is_none());
     let items = listed(gone.map(|place| place.item), lang)?;
     Some(note(
-        say!(lang, "had {items} as leader, but no longer does", "任领导者时曾有 {items}，现在已没有"),
+        say!(lang, "had {items} as leader; now gone", "任领导者时曾有 {items}，现在已没有"),
         say!(lang, "had {items}", "曾有 {items}"),
         Tone::Bad,
     ))
@@ -93,7 +100,7 @@ fn diverges(shown: &Shown<'_>, replica: &Replica, offset: u64) -> bool {
 }
 
 /// Whether a record in view differs from the leader's.
-pub(super) fn has_diverged(shown: &Shown<'_>, replica: &Replica) -> bool {
+fn has_diverged(shown: &Shown<'_>, replica: &Replica) -> bool {
     shown.offsets().any(|offset| replica.log.get(offset).is_some() && diverges(shown, replica, offset))
 }
 
@@ -120,10 +127,7 @@ fn status(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
     let (text, tone) = if shown.cluster.node(node).is_none() {
         (word!(lang, "not running", "未运行"), Tone::Absent)
     } else if replica.is_leader() && replica.state.leader_epoch == shown.state.leader_epoch {
-        return (
-            Label::or(word!(lang, "leader, in sync", "领导者，同步"), word!(lang, "leader", "领导者")),
-            Tone::Leader,
-        );
+        (word!(lang, "leader", "领导者"), Tone::Leader)
     } else if replica.is_leader() {
         return (
             Label::or(word!(lang, "stale leader", "过期的领导者"), word!(lang, "stale", "过期")),
@@ -227,11 +231,18 @@ fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
             Tone::Good,
         );
     }
+    if in_sync == 1 && options.replication_factor > 1 {
+        return note(
+            say!(lang, "the only in-sync replica", "唯一的同步副本"),
+            say!(lang, "only one in sync", "唯一同步"),
+            Tone::Plain,
+        );
+    }
     if replica.log.end() == 0 {
-        return (word!(lang, "no records", "没有记录").into(), Tone::Plain);
+        return (Label::default(), Tone::Plain);
     }
     note(
-        say!(lang, "all committed, so consumers may read them", "都已提交，消费者可以读取"),
+        say!(lang, "all committed and readable", "都已提交，消费者可以读取"),
         say!(lang, "all committed", "都已提交"),
         Tone::Plain,
     )
@@ -256,13 +267,11 @@ fn follower_note(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
             Tone::Bad,
         );
     }
+    if let Some(note) = undetected_crash(shown, node) {
+        return note;
+    }
     match leader.log.end().saturating_sub(replica.log.end()) {
-        0 if leader.log.end() == 0 && shown.cluster.node(node).is_none() => note(
-            say!(lang, "no records on its disk", "磁盘上没有记录"),
-            say!(lang, "empty", "空"),
-            Tone::Plain,
-        ),
-        0 if leader.log.end() == 0 => (word!(lang, "no records", "没有记录").into(), Tone::Plain),
+        0 if leader.log.end() == 0 => (Label::default(), Tone::Plain),
         0 => note(
             say!(lang, "matches the leader", "与领导者一致"),
             say!(lang, "up to date", "已追上"),
@@ -295,5 +304,17 @@ fn leaderless_note(shown: &Shown<'_>, node: NodeId, replica: &Replica) -> Note {
             Tone::Plain,
         );
     }
-    (Label::default(), Tone::Plain)
+    undetected_crash(shown, node).unwrap_or((Label::default(), Tone::Plain))
+}
+
+/// The status of a crashed broker is `crashed`, so its note says whether it is still in the ISR.
+fn undetected_crash(shown: &Shown<'_>, node: NodeId) -> Option<Note> {
+    let lang = shown.lang;
+    (shown.cluster.node(node).is_none() && shown.state.isr.contains(node)).then(|| {
+        note(
+            say!(lang, "the controller still lists it as in sync", "控制器仍把它列为同步副本"),
+            say!(lang, "listed as in sync", "仍列为同步"),
+            Tone::Plain,
+        )
+    })
 }

@@ -112,6 +112,14 @@ fn verdict(shown: &Shown<'_>) -> Note {
             Tone::Good,
         );
     }
+    let refused = monitor.fenced_commits;
+    if refused > 0 {
+        return note(
+            say!(lang, "stale offsets refused: {refused}", "已拒绝过期位移：{refused}"),
+            say!(lang, "stale offset refused", "已拒绝过期位移"),
+            Tone::Good,
+        );
+    }
     (Label::default(), Tone::Plain)
 }
 
@@ -141,12 +149,6 @@ pub(super) fn policy(shown: &Shown<'_>) -> Block {
             say!(lang, "reset: {value}", "重置：{value}"),
         ))
     }));
-    let saved = shown.cluster.monitor().metadata.group.offset(shown.number);
-    let resumes = Label::or(say!(lang, "after a crash, resumes at {saved}", "崩溃后从位移 {saved} 继续"), "");
-    texts.push(Text::new(if saved > 0 { resumes } else { Label::default() }).tone(Tone::Contender));
-    let refused = shown.cluster.monitor().fenced_commits;
-    let fenced = Label::or(say!(lang, "stale offsets refused: {refused}", "已拒绝过期位移：{refused}"), "");
-    texts.push(Text::new(if refused > 0 { fenced } else { Label::default() }).tone(Tone::Good));
     lines(texts)
 }
 

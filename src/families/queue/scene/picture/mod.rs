@@ -8,7 +8,7 @@ mod sides;
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Card, Fill, Label, Lanes, Picture, PointerShape, Symbol, Text};
+use lamplight_scene::picture::{Block, Card, Fill, Label, Lanes, Part, Picture, PointerShape, Symbol, Text};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
@@ -30,15 +30,12 @@ type Note = (Label, Tone);
 
 pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
     let (shown, lang) = (Shown::new(moment), moment.lang);
-    let mut blocks = Vec::from_iter(broken_rule(moment));
-    blocks.push(Block::either(wide(&shown), narrow(&shown)));
+    let mut blocks = vec![Block::either(wide(&shown), narrow(&shown))];
+    blocks.extend(broken_rule(moment));
     let picture = with_links(Picture::new(Block::column(blocks)), &shown)
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Era(0)),
-            Label::or(
-                word!(lang, "committed, colored by epoch", "已提交，颜色表示纪元"),
-                word!(lang, "committed", "已提交"),
-            ),
+            word!(lang, "committed, by epoch", "已提交，按纪元着色"),
         )
         .explain(
             Symbol::Tile(Fill::Outlined, Tone::Era(0)),
@@ -49,17 +46,7 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
         )
         .explain(
             Symbol::Corner("e0".to_owned()),
-            Label::or(
-                word!(lang, "epoch: which leader wrote it", "纪元：由哪一任领导者写入"),
-                word!(lang, "epoch", "纪元"),
-            ),
-        )
-        .explain(
-            Symbol::Tile(Fill::Outlined, Tone::Bad),
-            Label::or(
-                word!(lang, "problem: see its row", "有问题：见该行说明"),
-                word!(lang, "problem", "有问题"),
-            ),
+            Label::or(word!(lang, "leader epoch", "领导者纪元"), word!(lang, "epoch", "纪元")),
         )
         .explain(
             Symbol::Pointer(PointerShape::Line, Tone::Plain),
@@ -68,10 +55,7 @@ pub(super) fn picture(moment: &Moment<'_, Queue>) -> Picture {
                 word!(lang, "committed up to here", "此前的已提交"),
             ),
         )
-        .explain(
-            Symbol::Disk,
-            Label::or(word!(lang, "flushed to disk", "已刷盘"), word!(lang, "on disk", "已刷盘")),
-        );
+        .explain(Symbol::Disk, word!(lang, "on disk", "已刷盘"));
     if moment.options().consumers == 0 {
         return picture;
     }
@@ -101,22 +85,23 @@ fn with_links(picture: Picture, shown: &Shown<'_>) -> Picture {
         .link(Address::Node(leader), group::readers(shown))
 }
 
+/// The controller is on the consumers' side, so that their offset commits do not cross the logs.
 fn wide(shown: &Shown<'_>) -> Block {
-    let mut left = vec![sides::controller(shown, Width::Wide)];
-    left.extend(sides::clients(shown));
-    left.push(sides::producer(shown, Width::Wide));
-    left.extend(sides::in_sync_replicas(shown).map(Block::secondary));
-    let mut columns = vec![Block::column(left).gaps(12, 14).weight(3), logs(shown, Width::Wide).weight(10)];
+    let mut right = Vec::new();
     if shown.options.consumers > 0 {
-        let mut right = vec![group::policy(shown).secondary()];
-        right.extend(group::consumers(shown, Width::Wide));
-        columns.push(Block::column(right).weight(3));
+        let mut group = vec![group::policy(shown).secondary()];
+        group.extend(group::consumers(shown, Width::Wide));
+        right.push(Block::column(group));
     }
-    Block::row(columns).gaps(if shown.options.consumers > 0 { 90 } else { 150 }, 8)
+    right.push(sides::controller(shown));
+    let (left, right) = (sides::producer(shown, Width::Wide), Block::column(right).gaps(0, 40));
+    let space = || Block::from(Part::Space).weight(9);
+    let logs = logs(shown, Width::Wide).weight(44);
+    Block::row(vec![left.weight(13), space(), logs, space(), right.weight(13)]).gaps(0, 0)
 }
 
 fn narrow(shown: &Shown<'_>) -> Block {
-    let top = vec![sides::producer(shown, Width::Narrow), sides::controller(shown, Width::Narrow)];
+    let top = vec![sides::producer(shown, Width::Narrow), sides::controller(shown)];
     let mut rows = vec![Block::row(top).gaps(8, 8), logs(shown, Width::Narrow)];
     if shown.options.consumers > 0 {
         rows.push(group::policy(shown).aside());
@@ -143,15 +128,15 @@ fn logs(shown: &Shown<'_>, width: Width) -> Block {
     rows.extend((options.consumers > 0).then(|| group(shown)));
     let lanes = Lanes {
         axis: match width {
-            Width::Wide => word!(lang, "Kafka log offset", "Kafka 日志位移").into(),
+            Width::Wide => word!(lang, "log offset", "日志位移").into(),
             Width::Narrow => word!(lang, "offset", "位移").into(),
         },
         columns: shown.offsets().map(|offset| offset.to_string()).collect(),
         rows,
         machines,
         name_width: 128,
-        tile_width: if width == Width::Wide { 44 } else { 36 },
-        note_width: 200,
+        tile_width: 36,
+        note_width: 190,
         ..Lanes::default()
     };
     let logs = if machines {
@@ -174,7 +159,7 @@ fn broken_rule(moment: &Moment<'_, Queue>) -> Option<Block> {
     let lang = moment.lang;
     let rule = moment.options().first_broken_rule()?;
     let text = say!(lang, "Deliberate bug: {}", "故意引入的缺陷：{}", bug_in_short(rule.name, lang));
-    Some(Text::new(text).tone(Tone::Bad).block())
+    Some(Text::new(text).tone(Tone::Bad).centered().block())
 }
 
 fn bug_in_short(rule: &str, lang: Lang) -> &'static str {
