@@ -113,10 +113,8 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             say!(lang, "{value}, token {token}", "{value}，令牌 {token}")
         }
         Message::Outcome(_, Outcome::Rejected(_)) => say!(lang, "rejected", "已拒绝"),
-        Message::Redis(_, redis::Command::Set(set)) => {
-            format!("lock{}{}", if set.nx { " NX" } else { "" }, set.px_ms.map_or("", |_| " PX"))
-        }
-        Message::Redis(..) => "lock".to_owned(),
+        Message::Redis(_, redis::Command::Set(set)) if set.nx => say!(lang, "lock, if free", "锁，仅当空闲"),
+        Message::Redis(..) => say!(lang, "lock", "锁"),
         Message::EtcdReply(_, etcd::Reply::Status(status)) if status.is_alive && status.key.is_some() => {
             say!(lang, "{} ahead", "前面有 {} 个", status.ahead)
         }

@@ -7,8 +7,8 @@ use lamplight_scene::timeline::{Timeline, TimelineMark, TimelineRow};
 use lamplight_scene::{Lang, say};
 
 use super::loss::Loss;
-use crate::protocol::Locks;
 use crate::protocol::history::{Event, History, Period, State};
+use crate::protocol::{Locks, Service};
 use crate::scene::{roles, timeline};
 
 /// With more workers than this, the last row stands for several.
@@ -17,6 +17,9 @@ const ROWS_MAX: usize = 5;
 pub(super) fn timeline(moment: &Moment<'_, Locks>) -> Timeline {
     let (lang, history) = (moment.lang, &moment.cluster.monitor().history);
     let mut timeline = timeline::timeline(moment.cluster, mark, lang);
+    if let Some(belief) = timeline.kinds.get_mut(State::Believes as usize) {
+        belief.label = say!(lang, "believes it holds", "自认持有");
+    }
     for (worker, row) in (0..).map(NodeId).zip(&mut timeline.rows) {
         row.name = roles::worker(worker, lang);
         let of_worker = |state| move |period: &&Period| period.worker == worker && period.state == state;
@@ -28,7 +31,8 @@ pub(super) fn timeline(moment: &Moment<'_, Locks>) -> Timeline {
             if held.to_us >= timeline.from_us
                 && (is_unnoticed || matches!(loss, Loss::Expired | Loss::Overwritten(_)))
             {
-                row.marks.push(loss_mark(held.to_us, loss, lang));
+                let tone = if is_unnoticed { Tone::Bad } else { Tone::Plain };
+                row.marks.push(loss_mark(held.to_us, loss, tone, moment));
             }
         }
         flag_unlocked_writes(row, worker, history, lang);
@@ -75,11 +79,15 @@ fn merged(rows: Vec<TimelineRow>, lang: Lang) -> TimelineRow {
     merged
 }
 
-fn loss_mark(at_us: u64, loss: Loss, lang: Lang) -> TimelineMark {
+fn loss_mark(at_us: u64, loss: Loss, tone: Tone, moment: &Moment<'_, Locks>) -> TimelineMark {
+    let lang = moment.lang;
     let text = match loss {
         Loss::Expired => say!(lang, "expired", "已过期"),
         Loss::Overwritten(_) => say!(lang, "lock stolen", "锁被抢走"),
         Loss::ReleasedEarly => say!(lang, "unlocked", "已解锁"),
+        Loss::Other if moment.options().service == Service::Redlock => {
+            say!(lang, "majority lost", "失去多数")
+        }
         Loss::Other => say!(lang, "lock lost", "锁丢失"),
     };
     let hint = say!(
@@ -87,7 +95,7 @@ fn loss_mark(at_us: u64, loss: Loss, lang: Lang) -> TimelineMark {
         "The lock service no longer lists the worker as the owner",
         "锁服务不再把该工作节点记为持有者"
     );
-    TimelineMark::new(at_us, text, hint, Tone::Contender)
+    TimelineMark::new(at_us, text, hint, tone)
 }
 
 fn mark(at_us: u64, event: Event, lang: Lang) -> TimelineMark {
@@ -98,6 +106,12 @@ fn mark(at_us: u64, event: Event, lang: Lang) -> TimelineMark {
         Event::Rejected { .. } => say!(lang, "rejected", "被拒绝"),
         Event::Woken => say!(lang, "woken", "被唤醒"),
         Event::Crashed => mark.text,
+    };
+    mark.tone = match event {
+        // The storage did its job.
+        Event::Rejected { .. } => Tone::Good,
+        Event::Woken => Tone::Plain,
+        Event::Stored { .. } | Event::Crashed => mark.tone,
     };
     mark
 }

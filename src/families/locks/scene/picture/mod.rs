@@ -1,4 +1,4 @@
-//! The picture of a lock: the lock service and the storage above the workers, and a timeline of who believes that it
+//! The picture of a lock: the workers, the lock service and the storage, above a timeline of who believes that it
 //! holds the lock and who really does.
 
 mod history;
@@ -30,11 +30,19 @@ pub(super) fn picture(moment: &Moment<'_, Locks>) -> Picture {
     let storage = || servers::storage(moment).block();
     let timeline = Block::from(Part::Timeline(timeline_title(moment), history::timeline(moment)));
 
-    let share = server_ids.len().min(WIDE_SERVERS) as u8;
-    let service = Block::row(servers(WIDE_SERVERS)).gaps(16, 8).weight(share);
-    let top = Block::row(vec![service, clients(moment).block().width(100), storage()]).gaps(30, 8);
-    let gap_x = if worker_ids.len() <= 2 { 150 } else { 12 };
-    let wide = Block::column(vec![top, Block::row(workers(WIDE_WORKERS)).gaps(gap_x, 8)]).gaps(0, 40);
+    // Servers that exchange messages need to be side by side.
+    let are_independent = server_ids.len() == 1 || options.service == Service::Redlock;
+    let wide = if are_independent && worker_ids.len() <= 2 {
+        let service = Block::column(servers(WIDE_SERVERS)).weight(4);
+        let workers = Block::column(workers(WIDE_WORKERS)).gaps(0, 24).weight(5);
+        Block::row(vec![service, workers, storage().weight(4)]).gaps(190, 8)
+    } else {
+        let share = server_ids.len().min(WIDE_SERVERS) as u8;
+        let service = Block::row(servers(WIDE_SERVERS)).gaps(40, 8).weight(share);
+        let top = Block::row(vec![service, storage()]).gaps(60, 8);
+        let gap_x = if worker_ids.len() <= 2 { 150 } else { 12 };
+        Block::column(vec![top, Block::row(workers(WIDE_WORKERS)).gaps(gap_x, 8)]).gaps(0, 40)
+    };
 
     let row = |cards| Block::row(cards).gaps(6, 8);
     let narrow = if server_ids.len() < NARROW_CARDS {
@@ -49,7 +57,10 @@ pub(super) fn picture(moment: &Moment<'_, Locks>) -> Picture {
     let verdict = Block::either(verdict.clone().centered().block(), verdict.lines(2).block());
     Picture::new(Block::column(vec![machines, verdict, timeline]).gaps(0, 6)).explain(
         Symbol::Tile(Fill::Filled, Tone::Bad),
-        word!(lang, "several believe at once", "多方同时自认持有"),
+        Label::or(
+            word!(lang, "several believe they hold it", "多方同时自认持有"),
+            word!(lang, "several believe at once", "多方同时自认持有"),
+        ),
     )
 }
 
@@ -62,13 +73,13 @@ fn timeline_title(moment: &Moment<'_, Locks>) -> Label {
         let majority = servers / 2 + 1;
         text += &say!(
             lang,
-            " It takes {majority} of {servers} servers.",
-            "持锁需要 {servers} 台服务器中的 {majority} 台。"
+            " Redlock needs {majority} of {servers} servers.",
+            "Redlock 需要 {servers} 台服务器中的 {majority} 台。"
         );
         short = Some(say!(
             lang,
-            "Lock holders; {majority} of {servers} servers needed",
-            "锁的持有情况；需要 {majority}/{servers} 台服务器"
+            "Redlock: holders need {majority} of {servers} servers",
+            "Redlock：持锁需要 {majority}/{servers} 台服务器"
         ));
     }
     if options.fencing {
@@ -101,15 +112,4 @@ fn cards(
         cards.push(card.with(lines(summary(moment, others))).block());
     }
     cards
-}
-
-fn clients(moment: &Moment<'_, Locks>) -> Card {
-    let (lang, clients) = (moment.lang, moment.cluster.clients());
-    let status = match clients.iter().filter(|client| client.outstanding.is_some()).count() {
-        0 => say!(lang, "idle", "空闲"),
-        waiting => say!(lang, "{waiting} waiting", "{waiting} 个在等"),
-    };
-    Card::new(clients.iter().map(|client| Address::Client(client.id)), word!(lang, "clients", "客户端"))
-        .status(Label::from(status), Tone::Plain)
-        .style(CardStyle::Supporting)
 }

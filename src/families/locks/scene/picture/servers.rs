@@ -16,9 +16,11 @@ use crate::scene::{facts, roles};
 pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
     let (lang, options) = (moment.lang, moment.options());
     let name = roles::name(id, options, lang);
-    let is_tight =
-        options.service == Service::Zookeeper && options.servers(moment.cluster.setup().nodes).len() > 2;
-    let title = if is_tight {
+    let count = options.servers(moment.cluster.setup().nodes).len();
+    let title = if count == 1 || options.service == Service::Redlock {
+        // Without a role such as leader, the status says that it is a lock server.
+        name.into()
+    } else if options.service == Service::Zookeeper && count > 2 {
         Label::or(name, format!("ZK {}", id.0.saturating_sub(options.storage().0)))
     } else {
         Label::or(say!(lang, "lock server {name}", "锁服务器 {name}"), name)
@@ -81,9 +83,10 @@ fn status(moment: &Moment<'_, Locks>, id: NodeId, node: &Locks) -> (Label, Tone)
             };
             (Label::or(text, word!(lang, "restarted", "已重启")), tone)
         }
-        _ if options.service == Service::Redlock => ("Redlock".into(), Tone::Plain),
-        _ if options.servers(moment.cluster.setup().nodes).len() == 1 => {
-            (Label::or(word!(lang, "grants the lock", "负责授予锁"), ""), Tone::Plain)
+        _ if options.service == Service::Redlock
+            || options.servers(moment.cluster.setup().nodes).len() == 1 =>
+        {
+            (word!(lang, "lock server", "锁服务器").into(), Tone::Plain)
         }
         Standing::Leader if node.redis().is_some_and(|server| server.primary.epoch > 0) => (
             Label::or(
@@ -112,11 +115,11 @@ fn expiry(moment: &Moment<'_, Locks>, id: NodeId, node: &Locks) -> Text {
     };
     match u64::try_from(expires_us.saturating_sub(host.clock.reading_us(moment.cluster.now_us()))) {
         Ok(left_us) => {
-            let (left, whole_ms) = (time(left_us, lang), left_us.div_ceil(1_000));
-            let rounded = if whole_ms < 1_000 { format!("{whole_ms} ms") } else { left.clone() };
+            let whole_ms = left_us.div_ceil(1_000);
+            let left = if whole_ms < 1_000 { format!("{whole_ms} ms") } else { time(left_us, lang) };
             Text::new(Label::or(
                 say!(lang, "expires in {left}", "{left} 后过期"),
-                say!(lang, "{rounded} left", "剩 {rounded}"),
+                say!(lang, "{left} left", "剩 {left}"),
             ))
         }
         Err(_) => Text::new(word!(lang, "expired", "已过期")),
