@@ -2,9 +2,8 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Card, CardStyle, Label, Part, Text};
-use lamplight_scene::{Lang, Portray, say, word};
+use lamplight_scene::picture::{Block, Card, Label, Part, Text};
+use lamplight_scene::{Lang, Portray, word};
 use lamplight_sim::Address;
 use serde::Serialize;
 
@@ -54,16 +53,9 @@ pub(super) fn spaced(blocks: impl IntoIterator<Item = Block>) -> Block {
     Block::row(blocks.collect()).gaps(0, 0)
 }
 
-/// One small card for all clients, which only pass commands in.
-pub(super) fn clients<P: Portray>(moment: &Moment<'_, P>) -> Option<Block> {
-    let (clients, lang) = (moment.cluster.clients(), moment.lang);
-    let title = if clients.len() == 1 {
-        say!(lang, "client", "客户端")
-    } else {
-        say!(lang, "clients", "客户端")
-    };
-    let card = Card::new(clients.iter().map(|client| Address::Client(client.id)), title);
-    (!clients.is_empty()).then(|| card.style(CardStyle::Supporting).block().width(84))
+/// A block between two margins, each of which has the weight 1.
+pub(super) fn inset(block: Block, weight: u8) -> Block {
+    Block::row(vec![Part::Space.into(), block.weight(weight), Part::Space.into()]).gaps(0, 0)
 }
 
 /// Names the first rule that is broken on purpose.

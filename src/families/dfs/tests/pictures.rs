@@ -32,7 +32,7 @@ fn hdfs_shows_lost_bytes_and_missing_replicas() {
     );
     assert_says::<Hdfs>(
         "hdfs/rack-lost",
-        &["b1 is under-replicated: 2 of 3", "b2: knows of only 2", sound],
+        &["b1 is under-replicated: 2 of 3", "b2: 3 replicas exist, 2 reported so far", sound],
         "is missing",
     );
 }

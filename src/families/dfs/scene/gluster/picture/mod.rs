@@ -7,21 +7,25 @@ mod sets;
 use file::Set;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol, Text};
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
 use lamplight_scene::{say, word};
 
 use crate::protocol::gluster::transaction::Transaction;
 use crate::protocol::gluster::{Gluster, Role};
-use crate::scene::parts::{broken_rule, clients, comma, numbers, spaced};
+use crate::scene::parts::{broken_rule, comma, numbers, spaced};
 
 type Moment<'a> = lamplight_scene::moment::Moment<'a, Gluster>;
+
+const HEALER_WIDTH: u16 = 120;
 
 pub(super) fn picture(moment: &Moment) -> Picture {
     let (options, lang) = (moment.options(), moment.lang);
     let sets: Vec<_> =
         (0..options.sets(moment.cluster.setup().nodes)).map(|set| Set::of(moment, set)).collect();
     let healer = mounts::healer(moment);
-    let wide_top = clients(moment).into_iter().chain(mounts::wide(moment, &sets)).chain([healer.width(120)]);
+    // A margin as wide as the healer centers the mounts above the bricks.
+    let margin = (options.mounts <= 2).then(|| Block::from(Part::Space).width(HEALER_WIDTH));
+    let wide_top = margin.into_iter().chain(mounts::wide(moment, &sets)).chain([healer.width(HEALER_WIDTH)]);
     let stage = Block::either(
         Block::column(vec![spaced(wide_top), sets::wide(moment, &sets)]).gaps(0, 36),
         Block::column(vec![mounts::narrow(moment, &sets), sets::narrow(moment, &sets)])
@@ -29,6 +33,9 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     );
     let mut column = vec![stage, Text::new(quorum(moment)).centered().block().secondary()];
     column.extend(broken_rule::<Gluster>(&options.break_rules, lang));
+    let blame = word!(lang, "the other missed a write", "称对方错过写入");
+    // The bricks of a single set have room to say this themselves on a wide stage.
+    let blame = Label::or(if sets.len() == 1 { "" } else { blame }, blame);
     Picture::new(Block::column(column).gaps(0, 4))
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Good),
@@ -45,16 +52,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
             ),
         )
         .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "outdated or blamed", "过时或被指责"))
-        .explain(
-            Symbol::Sample(say!(lang, "blames", "指责")),
-            label!(
-                lang,
-                "says that the other missed a write",
-                "称对方错过写入",
-                "the other missed a write",
-                "称对方错过写入"
-            ),
-        )
+        .explain(Symbol::Sample(say!(lang, "blames", "指责")), blame)
 }
 
 /// The system, and what it requires of a write.

@@ -25,7 +25,9 @@ pub(super) fn wide(moment: &Moment, sets: &[Set]) -> Vec<Block> {
         [set] if options.quorum && options.replica == 3 && options.mounts <= 2 => {
             mount(moment, node, 1).with(tally(moment, node, set).block().aside()).block()
         }
-        _ => mount(moment, node, 2).with(reach(moment, node).text()).block(),
+        _ => mount(moment, node, if options.mounts <= 2 { 1 } else { 2 })
+            .with(reach(moment, node).text())
+            .block(),
     };
     if options.mounts > 2 {
         vec![Block::row(ids(moment).map(one).collect()).gaps(6, 0).weight(16)]
@@ -129,8 +131,19 @@ fn result(moment: &Moment, node: NodeId) -> Note {
             Tone::Good,
         ),
         (_, Goal::Write(text)) => (
-            label!(lang, "wrote “{text}” to “{file}”", "已把“{text}”写入“{file}”", "write done", "已写入"),
-            Tone::Good,
+            label!(
+                lang,
+                "wrote “{text}” to file “{file}”",
+                "已把“{text}”写入文件“{file}”",
+                "write done",
+                "已写入"
+            ),
+            // A write that is part of a split brain is not a success.
+            if moment.cluster.monitor().split.iter().any(|split| *split == file) {
+                Tone::Plain
+            } else {
+                Tone::Good
+            },
         ),
         _ => (Label::default(), Tone::Plain),
     };
@@ -163,12 +176,7 @@ fn tally(moment: &Moment, node: NodeId, set: &Set) -> Tally {
     let reached: NodeSet = set.bricks.iter().filter(|brick| reaches(moment, node, *brick)).collect();
     let vote = |brick| {
         let number = bricks(moment, NodeSet::of(brick));
-        let is_blamed = set.file.as_ref().is_some_and(|file| !file.accusers(moment, brick).is_empty());
         let (state, note) = match moment.cluster.node(brick) {
-            // It counts toward the quorum, but a check mark would suggest that its copy is good.
-            _ if reached.contains(brick) && is_blamed => {
-                (VoteState::Pending, word!(lang, "in reach, but blamed", "可达，但被指责"))
-            }
             _ if reached.contains(brick) => (VoteState::Yes, word!(lang, "in reach", "可达")),
             None => (VoteState::No, word!(lang, "crashed", "已崩溃")),
             Some(_) => (VoteState::No, word!(lang, "cut off", "不可达")),

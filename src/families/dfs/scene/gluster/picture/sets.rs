@@ -11,10 +11,11 @@ use super::file::{File, Set};
 use super::{Moment, bricks, transaction};
 use crate::protocol::gluster::{Gluster, Role, placement_hash};
 use crate::scene::gluster::grid::{blamed, copy_text};
-use crate::scene::parts::{Note, card, rows_of, spaced};
+use crate::scene::parts::{Note, card, inset, rows_of, spaced};
 
 pub(super) fn wide(moment: &Moment, sets: &[Set]) -> Block {
     match sets {
+        [set] if set.bricks.len() == 2 => inset(zone(moment, set, 2), 5),
         [set] => zone(moment, set, 2),
         [_, _] => Block::row(sets.iter().map(|set| zone(moment, set, 20)).collect()),
         _ => rows_of(sets.len(), sets.iter().map(|set| table(moment, set)).collect()),
@@ -41,8 +42,8 @@ fn title(moment: &Moment, set: &Set) -> Label {
     if sets == 1 {
         return label!(
             lang,
-            "bricks (storage servers) with copies of file “{name}”{others}",
-            "砖块（存储服务器）上文件“{name}”的副本{others}",
+            "GlusterFS bricks (storage servers) with copies of file “{name}”{others}",
+            "GlusterFS 砖块（存储服务器）上文件“{name}”的副本{others}",
             "storage servers · file “{name}”",
             "存储服务器 · 文件“{name}”"
         );
@@ -94,11 +95,7 @@ fn zone(moment: &Moment, set: &Set, weight: u8) -> Block {
 
 fn brick(moment: &Moment, file: Option<&File>, node: NodeId) -> Block {
     let (lang, number) = (moment.lang, bricks(moment, NodeSet::of(node)));
-    let title = if moment.options().is_arbiter(node) {
-        label!(lang, "brick {number}: arbiter", "砖块 {number}：仲裁", "brick {number}", "砖块 {number}")
-    } else {
-        say!(lang, "brick {number}", "砖块 {number}").into()
-    };
+    let title = say!(lang, "brick {number}", "砖块 {number}");
     let lane = Lane::new(None, "", vec![file.and_then(|file| content(moment, file, node))]);
     let lanes = Lanes { columns: vec![String::new()], rows: vec![lane], tile_width: 68, ..Lanes::default() };
     let blame = file.and_then(|file| accusation(moment, file, node)).unwrap_or_else(Note::empty);
@@ -139,7 +136,11 @@ fn content(moment: &Moment, file: &File, node: NodeId) -> Option<Tile> {
     let is_bad = is_outdated(moment, file, node) || !file.accusers(moment, node).is_empty();
     let fill = if copy.dirty > 0 { Fill::Outlined } else { Fill::Filled };
     let tile = if moment.options().is_arbiter(node) {
-        Tile::new(label!(lang, "no data", "不存数据", "none", "无"), Fill::Bare, Tone::Plain)
+        Tile::new(
+            label!(lang, "arbiter: no data", "仲裁：不存数据", "arbiter", "仲裁"),
+            Fill::Bare,
+            Tone::Plain,
+        )
     } else if copy.content.text.bytes().is_empty() {
         Tile::new(
             label!(lang, "no file", "无文件", "none", "无"),
@@ -174,7 +175,7 @@ fn status(moment: &Moment, file: Option<&File>, node: NodeId) -> Note {
     } else if file.sources.contains(node) {
         Note::new(word!(lang, "trusted", "可信"), Tone::Good)
     } else if moment.options().is_arbiter(node) {
-        Note::new(label!(lang, "only breaks ties", "只负责裁决", "arbiter", "仲裁砖块"), Tone::Plain)
+        Note::new(label!(lang, "only breaks ties", "只负责裁决", "no data", "不存数据"), Tone::Plain)
     } else {
         Note::empty()
     }
@@ -188,7 +189,8 @@ fn accusation(moment: &Moment, file: &File, node: NodeId) -> Option<Note> {
         [_, _] => say!(lang, "blames two", "指责两个"),
         _ => say!(lang, "blames all", "指责全部"),
     };
-    let label = Label::or(say!(lang, "blames brick{s} {others}", "指责砖块 {others}"), short);
+    let label =
+        Label::or(say!(lang, "says brick{s} {others} missed a write", "称砖块 {others} 错过了写入"), short);
     (!others.is_empty()).then(|| Note::new(label, Tone::Plain))
 }
 
@@ -200,7 +202,7 @@ fn lock(moment: &Moment, file: &File, node: NodeId) -> Option<Note> {
     let by = match holder {
         Some(node) if node == moment.options().healer() => say!(lang, " for healing", "（修复）"),
         Some(node) => say!(lang, " by mount {}", "（挂载点 {}）", node.0 + 1),
-        None => say!(lang, " for a transaction", "（事务）"),
+        None => say!(lang, ", not yet released", "，尚未释放"),
     };
     let label = match waiters.len() {
         0 => label!(lang, "locked{by}", "已加锁{by}", "locked", "已加锁"),

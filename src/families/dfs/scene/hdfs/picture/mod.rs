@@ -13,7 +13,7 @@ use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol};
 use lamplight_scene::{Portray, say, word};
 
 use crate::protocol::hdfs::Hdfs;
-use crate::scene::parts::{Note, broken_rule, clients, numbers, spaced};
+use crate::scene::parts::{Note, broken_rule, inset, numbers, spaced};
 
 type Moment<'a> = lamplight_scene::moment::Moment<'a, Hdfs>;
 
@@ -27,9 +27,11 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     let wide_writers = if writers.len() > 2 { vec![writers::summary(moment)] } else { writers };
     let weight = wide_writers.len() as u8 * 2;
     let wide_writers = wide_writers.into_iter().map(|writer| writer.weight(weight));
-    let wide_top = clients(moment).into_iter().chain(wide_writers).chain([name_node.weight(weight + 1)]);
+    let is_single = wide_writers.len() == 1;
+    let wide_top = spaced(wide_writers.chain([name_node.weight(weight + 1)]));
+    let wide_top = if is_single { inset(wide_top, 8) } else { wide_top };
     let stage = Block::either(
-        Block::column(vec![spaced(wide_top), racks::wide(moment, &blocks)]).gaps(0, 40),
+        Block::column(vec![wide_top, racks::wide(moment, &blocks)]).gaps(0, 40),
         Block::column(vec![narrow_top.gaps(8, 0), racks::narrow(moment, &blocks)]).gaps(0, 10),
     );
     let mut column = vec![stage, verdict(moment, &blocks).text().bold().centered().block()];
@@ -42,7 +44,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     picture
         .explain(
             Symbol::Sample("b1".to_owned()),
-            label!(lang, "block (stamp: its version)", "块（世代戳即其版本）", "HDFS block", "HDFS 块"),
+            label!(lang, "a block of a file", "文件的一个块", "HDFS block", "HDFS 块"),
         )
         .explain(
             Symbol::Tile(Fill::Outlined, Tone::Good),
@@ -51,11 +53,11 @@ pub(super) fn picture(moment: &Moment) -> Picture {
         .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "acknowledged", "已确认"))
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Member),
-            label!(lang, "finalized (complete)", "已定稿（写完）", "finalized", "已定稿"),
+            label!(lang, "finalized: block closed", "已定稿：块已关闭", "finalized", "已定稿"),
         )
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Bad),
-            label!(lang, "stale, corrupt or missing", "过时、损坏或缺失", "stale or damaged", "过时或损坏"),
+            label!(lang, "stale, corrupt or missing", "过时、损坏或缺失", "bad or missing", "有误或缺失"),
         )
         .explain(Symbol::Disk, word!(lang, "on disk", "已落盘"))
 }
@@ -80,7 +82,7 @@ fn verdict(moment: &Moment, blocks: &Blocks) -> Note {
         let label = if monitor.has_crash_loss() {
             label!(
                 lang,
-                "{text} in a crash: hflush writes to memory, not to disk",
+                "{text} in a crash: written to memory (hflush), not to disk",
                 "崩溃导致{text}：hflush 只写入内存，不落盘",
                 "A crash lost {lost} acknowledged byte{s}",
                 "崩溃丢失了 {lost} 个已确认的字节"

@@ -42,6 +42,11 @@ fn status(moment: &Moment, blocks: &Blocks) -> Note {
             ),
             Tone::Plain,
         )
+    } else if live == all {
+        Note::new(
+            label!(lang, "keeps track of the blocks", "记录各块的位置", "tracks blocks", "记录块位置"),
+            Tone::Plain,
+        )
     } else {
         let label = label!(
             lang,
@@ -98,8 +103,8 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
             let nodes = data_nodes(moment, inode.pipeline.iter().copied(), comma(lang));
             let label = label!(
                 lang,
-                "block {id}, stamp {stamp}: open on DataNodes {nodes}",
-                "块 {id}，世代戳 {stamp}：在 DataNode {nodes} 上构建",
+                "block {id}, stamp (version) {stamp}: open on DataNodes {nodes}",
+                "块 {id}，世代戳（版本）{stamp}：在 DataNode {nodes} 上构建",
                 "{id}: stamp {stamp}",
                 "{id}：世代戳 {stamp}"
             );
@@ -128,10 +133,10 @@ fn belief(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<Note> {
         Some(count) if count > 0 && count < existing => (
             label!(
                 lang,
-                "block {id}: knows of only {count} of the {existing} live replicas",
-                "块 {id}：实有 {existing} 个副本，它只知道 {count} 个",
-                "{id}: knows {count} of {existing}",
-                "{id}：只知道 {count}/{existing}"
+                "block {id}: {existing} replicas exist, {count} reported so far",
+                "块 {id}：实有 {existing} 个副本，目前已报告 {count} 个",
+                "{id}: {count} of {existing} reported",
+                "{id}：已报告 {count}/{existing}"
             ),
             Tone::Plain,
         ),

@@ -205,13 +205,7 @@ fn status(moment: &Moment, blocks: &Blocks, node: NodeId) -> Note {
         {
             // The stamp is what makes it pass for one of the complete replicas.
             Note::new(
-                label!(
-                    lang,
-                    "short, yet stamp {stamp}",
-                    "不完整，世代戳却是 {stamp}",
-                    "looks current",
-                    "看似最新"
-                ),
+                label!(lang, "same stamp {stamp}", "世代戳同为 {stamp}", "stamp {stamp}", "世代戳 {stamp}"),
                 Tone::Bad,
             )
         } else if block.lacks(replica) > 0 {

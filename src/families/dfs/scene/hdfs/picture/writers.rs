@@ -156,7 +156,7 @@ fn result(moment: &Moment, node: NodeId) -> Option<Note> {
                 Note::new(
                     label!(
                         lang,
-                        "read “{text}”: too short",
+                        "read back “{text}”: too short",
                         "读到“{text}”：不完整",
                         "read too little",
                         "读到的不完整"
