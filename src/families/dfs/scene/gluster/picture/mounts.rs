@@ -139,11 +139,7 @@ fn result(moment: &Moment, node: NodeId) -> Note {
                 "已写入"
             ),
             // A write that is part of a split brain is not a success.
-            if moment.cluster.monitor().split.iter().any(|split| *split == file) {
-                Tone::Plain
-            } else {
-                Tone::Good
-            },
+            if moment.cluster.monitor().split.contains(&file) { Tone::Plain } else { Tone::Good },
         ),
         _ => (Label::default(), Tone::Plain),
     };
