@@ -1,14 +1,16 @@
 //! Cards, and the frame that every machine has: its faults, its selection and the mark of the current step.
 
 use super::containers;
-use super::partition::{side_box, side_ink};
+use super::partition::{TAG_HEIGHT, side_box, side_ink, tag_places};
 use super::rect::{Extent, Rect};
-use super::sheet::{BOLD, LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font, whole};
+use super::sheet::{BOLD, LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font};
+use super::surroundings::collect_texts;
 use crate::area::Area;
 use crate::kit::picture::{Card, CardStyle, Label, Lane};
 use crate::list::{Anchor, Item, Shape};
 use crate::model::{Party, Tone};
 use crate::palette::Paint;
+use crate::path::Point;
 use crate::sim::Address;
 use crate::stage::glyphs;
 use crate::view::View;
@@ -19,8 +21,13 @@ const PADDING: f64 = 10.0;
 const BODY_GAP: f64 = 4.0;
 /// A narrower card has its status on a line of its own.
 const ONE_LINE_MIN: f64 = 230.0;
+/// The room for the cross beside the word for a crash.
+pub(super) const CROSS: f64 = 12.0;
+
 /// The space above and below the contents, together.
-const FRAME: Extent = Extent::new(12.0, 22.0);
+fn frame(sheet: &Sheet<'_>) -> Extent {
+    Extent::new(if sheet.is_tight { 8.0 } else { 12.0 }, 22.0)
+}
 
 fn header_height(card: &Card, width: f64) -> f64 {
     TITLE_LINE + if card.status.is_some() && width < ONE_LINE_MIN { LINE } else { 0.0 }
@@ -29,11 +36,12 @@ fn header_height(card: &Card, width: f64) -> f64 {
 pub(super) fn extent(sheet: &Sheet<'_>, card: &Card, width: f64) -> Extent {
     let body = containers::column_extent(sheet, &card.body, BODY_GAP, width - 2.0 * PADDING);
     let gap = if body.max > 0.0 { BODY_GAP } else { 0.0 };
-    FRAME + Extent::fixed(header_height(card, width) + gap) + body
+    frame(sheet) + Extent::fixed(header_height(card, width) + gap) + body
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
-    let mut inner = rect.inset(PADDING, FRAME.at(extent(sheet, card, rect.width).share(rect.height)) / 2.0);
+    let mut inner =
+        rect.inset(PADDING, frame(sheet).at(extent(sheet, card, rect.width).share(rect.height)) / 2.0);
     let head = inner.take_top(header_height(card, rect.width));
     inner.take_top(BODY_GAP);
     let heading = Heading {
@@ -75,12 +83,13 @@ impl Heading<'_> {
         let mut first = rect.take_top(if has_two_lines { rect.height * 0.55 } else { rect.height });
         let left = first.x;
         let ink = if sheet.is_down { Paint::Muted } else { Paint::Ink };
-        // Sentences and scripts use the address, so a shorter title is better than none.
+        let title = fit(self.title, TITLE, first.width);
+        // Clients have no role names, so only their addresses tell them apart.
+        let clients = sheet.frame.stage.parties.iter().filter(|party| party.address.node().is_none());
         let address =
-            party.map(|party| party.address.to_string()).filter(|address| !self.title.text.contains(address));
+            party.map(|party| party.address).filter(|at| at.node().is_none() && clients.count() > 1);
+        let address = address.map(|at| at.to_string()).filter(|address| !title.contains(address));
         let address_width = address.as_ref().map_or(0.0, |address| TEXT.width(address) + 5.0);
-        let title = whole(self.title, TITLE, first.width - address_width).filter(|title| !title.is_empty());
-        let title = title.map_or_else(|| fit(self.title, TITLE, first.width), str::to_owned);
         let place = first.take_left(TITLE.width(&title));
         sheet.push(line((place.x, place.center().1), title, TITLE, Anchor::Start).class("name").fill(ink));
         let shortest = status.short.as_ref().unwrap_or(&status.text);
@@ -90,12 +99,20 @@ impl Heading<'_> {
             sheet
                 .push(line((place.right(), place.center().1), address, TEXT, Anchor::End).fill(Paint::Muted));
         }
-        if has_two_lines {
-            return sheet.write(rect, status, font, Anchor::Start, Paint::text(tone)).max(first.x - left);
-        }
+        let title_width = first.x - left;
         first.take_left(8.0);
-        first.x - left + sheet.write(first, status, font, Anchor::Start, Paint::text(tone))
+        let mut rest = if has_two_lines { rect } else { first };
+        if party.is_some_and(|party| !party.up) && rest.width >= CROSS {
+            let place = rest.take_left(CROSS);
+            sheet.push(crash_mark((place.x + 4.0, place.center().1)));
+        }
+        let width = sheet.write(rest, status, font, Anchor::Start, Paint::text(tone));
+        if width > 0.0 { title_width.max(rest.x + width - left) } else { title_width }
     }
+}
+
+pub(super) fn crash_mark(center: Point) -> Item {
+    glyphs::cross(3.6).at(center)
 }
 
 pub(super) fn sole_party<'a>(sheet: &Sheet<'a>, addresses: &[Address]) -> Option<&'a Party> {
@@ -155,10 +172,9 @@ pub(super) fn machine(
     let ring = area.grown(3.0).item().key("ring").class("ring");
     sheet.push(if is_selected || is_pointed { ring.stroke(Paint::Ink, 2.0) } else { ring });
     let body = area.item().key("body").class("body");
-    sheet.push(match () {
-        () if is_down => body.fill(Paint::Paper).stroke(Paint::Absent, 1.5).dash(4.0, 4.0),
-        () if is_paused => body.fill(Paint::Soft).stroke(Paint::Absent, 1.5).dash(10.0, 4.0),
-        () => body.fill(look.fill).stroke(look.border, look.border_width),
+    sheet.push(match is_down || is_paused {
+        true => body.fill(Paint::Soft).stroke(Paint::Absent, 1.5),
+        false => body.fill(look.fill).stroke(look.border, look.border_width),
     });
     let around = (sheet.is_inside, sheet.is_down);
     (sheet.is_inside, sheet.is_down) = (true, is_down || sheet.is_down);
@@ -231,6 +247,10 @@ fn target(view: &View, party: &Party, description: String, items: Vec<Item>) -> 
         (view.acting == Some(party.address), "is-here"),
         (view.highlighted.contains(&party.address), "is-pointed"),
     ];
+    // The picture shows only a role name, but scripts and links use the address.
+    let address = party.address.to_string();
+    let description =
+        if description.contains(&address) { description } else { format!("{description} ({address})") };
     let label = spoken(&description, &items);
     let group =
         Item::group(items).key(party.address.to_string()).class(glyphs::class("party", party.tone, &flags));
@@ -246,35 +266,16 @@ pub(super) fn spoken(description: &str, items: &[Item]) -> String {
     })
 }
 
-/// The machine's side of a partition. It is inside the card if that has room, because a tag between two cards has no clear
-/// owner, and otherwise on the first place of the border that covers no text.
+/// The machine's side of a partition. It leaves its usual place only where it would cover text.
 fn side_tag(text: &str, side: usize, area: Area, contents: &[Item], around: &[Item]) -> Item {
-    let (rect, width) = (Rect::of(area), BOLD.width(text) + 8.0);
-    let xs = if rect.width < 110.0 {
-        vec![area.centre.0]
-    } else {
-        let places = ((rect.width - width - 16.0) / 12.0) as u16;
-        (0..=places.min(60)).map(|at| rect.right() - width / 2.0 - 8.0 - 12.0 * f64::from(at)).collect()
-    };
-    let row = |y: f64| xs.iter().map(move |x| Rect::around((*x, y), width, 14.0));
-    let filled = contents.iter().filter(|item| item.style.fill.is_some() && item.class != "body");
-    let filled: Vec<Area> = filled.filter_map(Area::placed).collect();
-    let mut inside =
-        [rect.y + 12.0, rect.bottom() - 12.0].into_iter().filter(|_| area.corner == CORNER).flat_map(row);
-    let inside = inside.find(|place| filled.iter().all(|other| other.gap(place.area(0.0)) >= 2.0));
-    let ys = [rect.y - if rect.width < 110.0 { 3.0 } else { -2.0 }, rect.y, rect.bottom(), rect.y + 8.0];
-    let places = || inside.into_iter().chain(ys.into_iter().flat_map(row));
-    let neighbors = around.iter().flat_map(Item::children);
-    let neighbors = neighbors.clone().chain(neighbors.flat_map(Item::children));
-    let texts = contents
-        .iter()
-        .chain(around)
-        .chain(neighbors)
-        .filter(|item| matches!(item.shape, Shape::Text { .. }));
-    let texts: Vec<Area> = texts.filter_map(Area::placed).collect();
-    let free = places().find(|place| texts.iter().all(|text| text.gap(place.area(0.0)) >= 0.0));
-    let place = free.or_else(|| places().next()).unwrap_or(rect);
-    let pill = side_box(place.item(7.0), side);
+    let mut texts = Vec::new();
+    contents.iter().chain(around).for_each(|item| collect_texts(item, &mut texts));
+    let places = tag_places(area, BOLD.width(text) + 8.0);
+    // The box of a text includes some space above and below its letters.
+    let free =
+        places.iter().find(|place| texts.iter().all(|text| text.gap(place.inset(0.0, 3.0).area(0.0)) >= 0.0));
+    let place = free.or(places.first()).copied().unwrap_or_default();
+    let pill = side_box(place.item(TAG_HEIGHT / 4.0), side);
     Item::group(vec![pill, line(place.center(), text, BOLD, Anchor::Middle).fill(side_ink(side))])
         .key("side")
         .class("side")

@@ -29,13 +29,13 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Figure(_) => small_parts::FIGURE,
         Part::Lanes(lanes) => lanes::extent(lanes, width, sheet.is_tight),
         Part::Tally(_) => tally::extent(sheet),
-        Part::Peers(peers) => peers::extent(peers, width),
+        Part::Peers(peers) => peers::extent(peers, width, sheet.is_tight),
         Part::Steps(steps) => small_parts::steps_extent(steps),
         Part::Queue(_) => small_parts::QUEUE,
         Part::Plot(_) => plot::EXTENT,
         Part::Timeline(title, timeline) => timeline::extent(title, timeline),
         Part::Tree(_) => small_parts::TREE,
-        Part::Ring(_) | Part::Keys => ring::extent(width),
+        Part::Ring(_) | Part::Keys => ring::extent(width, sheet.is_tight),
     }
 }
 

@@ -13,7 +13,7 @@ use crate::palette::Paint;
 use crate::path::{Path, Point};
 use crate::stage::glyphs::ORIGIN;
 use crate::stage::marks::bar;
-use crate::{Lang, word};
+use crate::{Lang, say, word};
 
 pub(super) const ROW: f64 = 16.0;
 pub(super) const SYMBOL: f64 = 16.0;
@@ -244,8 +244,12 @@ fn entry(sheet: &Sheet<'_>, symbol: &Symbol, meaning: &Label) -> Entry {
         }
         Symbol::Worker => tile(14.0).fill(Paint::Raised).stroke(Paint::Ink, 1.3),
         Symbol::Timer => {
-            width = 12.0;
-            Item::group(peers::clock(ORIGIN, 0.7).into())
+            let (lang, text) = (sheet.view.lang, &meaning.text);
+            let meaning = Label::or(
+                say!(lang, "{text} (shaded)", "{text}（阴影部分）"),
+                word!(lang, "time left", "剩余时间"),
+            );
+            return Entry::new("", Item::group(peers::clock(ORIGIN, 0.7).into()), 12.0, meaning);
         }
         Symbol::Bar(style, tone) => bar(&BarKind::new("", "", *style, *tone), (-half, 0.0), SYMBOL, 12.0),
         Symbol::Arrow { tone, dashed } => {

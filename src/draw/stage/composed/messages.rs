@@ -2,7 +2,7 @@
 
 use super::Composed;
 use super::routes::{length, midway, point_at, straight};
-use super::wires::{Placed, SPARSE_MESSAGES_MAX, Wire};
+use super::wires::{Branch, Placed, SPARSE_MESSAGES_MAX};
 use crate::Selection;
 use crate::list::{Item, Layer};
 use crate::model::{Fate, Message, Tone};
@@ -17,20 +17,12 @@ const DOT_RADIUS: f64 = 4.0;
 const HEAD_LENGTH: f64 = 9.0;
 /// How many waypoints approximate a route with bends.
 const WAYPOINTS: u8 = 24;
-/// An arrow without a pill stays in the background.
-const UNNAMED_OPACITY: f64 = 0.5;
 
 impl Composed {
     /// The messages may be newer than the frame that was laid out.
     pub(in crate::stage) fn messages(&self, messages: &[Message], view: &View) -> Layer {
         let dense = messages.len() > SPARSE_MESSAGES_MAX;
-        let items = if dense {
-            self.crowd(messages, view)
-        } else if messages.iter().map(|message| message.id).eq(self.planned.iter().copied()) {
-            self.traffic(&self.wires, messages, view)
-        } else {
-            self.traffic(&self.plan_wires(messages, view), messages, view)
-        };
+        let items = if dense { self.crowd(messages, view) } else { self.traffic(messages, view) };
         Layer { animated: true, dense, ..Layer::new("messages", items) }
     }
 
@@ -50,19 +42,17 @@ impl Composed {
         visible.into_iter().map(item).collect()
     }
 
-    fn traffic(&self, wires: &[Wire], messages: &[Message], view: &View) -> Vec<Item> {
+    fn traffic(&self, messages: &[Message], view: &View) -> Vec<Item> {
+        let mut branches: Vec<&Branch> = self.wires.iter().flat_map(|wire| &wire.branches).collect();
         // The lost branches of a broadcast come first, so that its other branches cover the shared trunk.
-        let (lost, others): (Vec<&Wire>, Vec<&Wire>) = wires.iter().partition(|wire| wire.is(Fate::Lost));
-        let mut items = Vec::new();
-        for wire in lost.into_iter().chain(others) {
-            let is_faint = !wire.has_pill && !wire.is(Fate::Lost) && wires.iter().any(|wire| wire.has_pill);
-            items.extend(wire.branches.iter().map(|branch| {
-                let parts = arrow(&branch.message, &branch.route).into_iter();
-                let parts = parts.map(|part| part.opacity(if is_faint { UNNAMED_OPACITY } else { 1.0 }));
-                Item::group(parts.collect()).key(format!("a{}", branch.message.id.0)).class("arrow")
-            }));
-        }
-        for (message, motion) in self.riders(wires, messages, view) {
+        branches.sort_by_key(|branch| branch.message.fate != Fate::Lost);
+        let arrows = branches.iter().map(|Branch { message, route, .. }| {
+            Item::group(arrow(message, route)).key(format!("a{}", message.id.0)).class("arrow")
+        });
+        let mut items: Vec<Item> = arrows.collect();
+        for branch in branches {
+            let Some(message) = rider(branch, messages) else { continue };
+            let motion = flight(message, &branch.route);
             let selection = Selection::Message(message.id);
             let is_selected = view.selection == Some(selection);
             let dot = dot(message, is_selected).motion(motion);
@@ -83,34 +73,15 @@ impl Composed {
         }
         items
     }
+}
 
-    /// The messages that have a dot: those on a wire, unless a more important one is at the same place.
-    pub(super) fn riders<'a>(
-        &self,
-        wires: &[Wire],
-        messages: &'a [Message],
-        view: &View,
-    ) -> Vec<(&'a Message, Motion)> {
-        let mut riders: Vec<(Placed<'a>, Motion)> = Vec::new();
-        for placed in self.visible(messages, view) {
-            let link = (placed.from, placed.to);
-            let mut branches = wires.iter().flat_map(|wire| &wire.branches);
-            let Some(branch) = branches.find(|branch| {
-                (branch.from, branch.to) == link && branch.message.fate == placed.message.fate
-            }) else {
-                continue;
-            };
-            let motion = flight(placed.message, &branch.route);
-            let is_covered = riders.iter().any(|(other, theirs)| {
-                (other.from, other.to) == link
-                    && distance(theirs.position(self.now_us), motion.position(self.now_us)) < 3.0 * DOT_RADIUS
-            });
-            if !is_covered {
-                riders.push((placed, motion));
-            }
-        }
-        riders.into_iter().map(|(placed, motion)| (placed.message, motion)).collect()
-    }
+/// The message whose dot travels on an arrow. If that has arrived since the layout, the latest one like it takes its place.
+fn rider<'a>(branch: &Branch, messages: &'a [Message]) -> Option<&'a Message> {
+    let own = &branch.message;
+    let is_like = |other: &&Message| {
+        (other.from, other.to, &other.kind, other.fate) == (own.from, own.to, &own.kind, own.fate)
+    };
+    messages.iter().filter(is_like).max_by_key(|other| (other.id == own.id, other.id))
 }
 
 /// The color in the key, except for errors. A kind's own color would read as the meaning that it has in the picture: a green
@@ -179,7 +150,7 @@ pub(super) fn plain_arrow(route: &[Point], paint: Paint) -> Vec<Item> {
 
 /// It has a cross in place of its head, so that it still shows whom the message was for.
 pub(super) fn lost_arrow(route: &[Point]) -> Vec<Item> {
-    let line = Item::path(shortened(route, 7.0)).stroke(Paint::Bad, 1.5).dash(4.0, 3.0);
+    let line = Item::path(shortened(route, 7.0)).stroke(Paint::Bad, 1.2);
     vec![line, glyphs::cross(4.2).at(point_at(route, length(route) - 7.0))]
 }
 

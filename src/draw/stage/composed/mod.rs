@@ -7,6 +7,7 @@ mod card;
 mod containers;
 mod cuts;
 mod drawn;
+mod fans;
 mod footer;
 mod halves;
 mod key;
@@ -21,6 +22,7 @@ mod ring;
 mod routes;
 mod sheet;
 mod small_parts;
+mod surroundings;
 mod tally;
 mod tiles;
 mod timeline;
@@ -43,7 +45,7 @@ use crate::kit::picture::{Importance, Picture};
 use crate::list::{Item, Layer};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
-use crate::sim::{Address, EventId};
+use crate::sim::Address;
 use crate::view::View;
 
 /// Stages of at least this width show the wide arrangement.
@@ -75,8 +77,8 @@ pub(super) struct Composed {
     zones: Vec<Item>,
     cuts: Vec<CutLink>,
     now_us: u64,
-    /// The messages that the wires were planned for.
-    planned: Vec<EventId>,
+    /// Whether the usual links are drawn. They need an entry in the key.
+    shows_links: bool,
     wires: Vec<Wire>,
     pills: Vec<Item>,
     timers: Vec<Item>,
@@ -134,6 +136,10 @@ impl Composed {
         let inner = width - 2.0 * margin;
         let Fit { halves, extent, key_height } = fit(&mut sheet, picture, (inner, height));
         let room = (height - key_height - TOP_MARGIN - BOTTOM_MARGIN).max(extent.min);
+        // A narrow footer is soon full, so it gets another row if the picture can spare one.
+        let has_spare_row = view.legend && width < MEDIUM_MIN && room - extent.min >= key::ROW;
+        let (room, key_height) =
+            if has_spare_row { (room - key::ROW, key_height + key::ROW) } else { (room, key_height) };
         let used = room.min(extent.max);
         let rect = Rect::new(margin, TOP_MARGIN + (room - used) / 2.0, inner, used);
         match halves {
@@ -157,18 +163,22 @@ impl Composed {
             zones: take(&mut sheet.zones),
             cuts: Vec::new(),
             now_us: frame.stage.now_us,
-            planned: messages.iter().map(|message| message.id).collect(),
+            shows_links: true,
             wires: Vec::new(),
             pills: Vec::new(),
             timers: take(&mut sheet.timers),
             parts: take(&mut sheet.items),
             key: Vec::new(),
         };
-        composed.cuts = composed.cut_links(&frame.stage, &sheet.sides);
+        composed.cuts = composed.cut_links(&frame.stage, &sheet.sides, view.lang);
         composed.wires = composed.plan_wires(messages, view);
-        composed.place_pills(view);
-        let footer = if view.legend { composed.footer(&sheet, inner) } else { Vec::new() };
-        composed.key = vec![Item::group(footer).class("key").at((margin, key_top))];
+        composed.pills = composed.pill_items(view);
+        if view.legend {
+            let footer = composed.footer(&sheet, inner, has_spare_row);
+            composed.size.1 = composed.size.1.max(key_top + footer.height);
+            composed.shows_links = footer.explains_links;
+            composed.key = vec![Item::group(footer.items).class("key").at((margin, key_top))];
+        }
         composed
     }
 
@@ -213,7 +223,14 @@ impl Composed {
             labels.push(border.item(9.0).key("border").stroke(Paint::Bad, 2.0));
         }
         let messages = self.messages(&frame.stage.messages, view);
-        let links = std::iter::once(self.usual_links()).chain(self.cuts.iter().map(CutLink::item));
+        let (tags, lines): (Vec<&CutLink>, Vec<&CutLink>) =
+            self.cuts.iter().partition(|cut| cut.tag.is_some());
+        labels.extend(tags.into_iter().map(CutLink::item));
+        let links = self
+            .shows_links
+            .then(|| self.usual_links())
+            .into_iter()
+            .chain(lines.into_iter().map(CutLink::item));
         layers.extend([
             Layer::new("zones", self.zones.clone()),
             Layer::new("links", links.collect()),

@@ -1,10 +1,28 @@
 //! Finds the sides of a partition, if it has them.
 
+use super::card::CORNER;
+use super::rect::Rect;
+use crate::area::Area;
 use crate::list::Item;
 use crate::model::Stage;
 use crate::palette::Paint;
 use crate::sim::Address;
 use crate::{Lang, say, word};
+
+pub(super) const TAG_HEIGHT: f64 = 14.0;
+
+/// The places for a tag on a machine's border, the usual one first: the right end of a card's top, or the top of a disc.
+pub(super) fn tag_places(machine: Area, width: f64) -> Vec<Rect> {
+    let (rect, place) = (Rect::of(machine), |x: f64, y: f64| Rect::around((x, y), width, TAG_HEIGHT));
+    if machine.corner != CORNER {
+        let x = machine.centre.0;
+        return vec![place(x, rect.y - 4.0), place(x, rect.bottom() + 4.0), place(x, rect.y + 1.0)];
+    }
+    let right = (rect.right() - width / 2.0 - 8.0).max(machine.centre.0);
+    let steps = (((rect.width - width - 16.0) / 12.0) as u16).min(60);
+    let row = |y: f64| (0..=steps).map(move |at| place(right - 12.0 * f64::from(at), y));
+    [rect.y - 1.0, rect.y + 1.0, rect.bottom(), rect.y + 8.0].into_iter().flat_map(row).collect()
+}
 
 /// Paints the box of a side's tag. Neither side is the faulty one, so they are solid and hollow in a neutral color.
 pub(super) fn side_box(item: Item, side: usize) -> Item {

@@ -47,10 +47,11 @@ const FORMS: [Form; 10] = [
     disc(2.0, 0, 0.0),
 ];
 
-pub(super) fn extent(peers: &[Peer], width: f64) -> Extent {
+pub(super) fn extent(peers: &[Peer], width: f64, is_tight: bool) -> Extent {
     let min = match peers.len() {
         0..=2 => 70.0,
         3 => 130.0,
+        _ if is_tight => 150.0,
         _ => 170.0,
     };
     Extent::new(min, width.clamp(min, 440.0))
@@ -158,13 +159,12 @@ fn inscribe(sheet: &mut Sheet<'_>, peer: &Peer, area: Area, lines: u8) {
     for (at, (label, tone)) in (1..lines).zip([role, (&peer.detail, Tone::Plain)]) {
         let width = 2.0 * area.half.0 - if at == 2 { 10.0 } else { 4.0 };
         let font = if at == 1 && BOLD.width(&label.text) <= width { BOLD } else { TEXT };
-        sheet.write(
-            Rect::around((x, top + 15.0 * f64::from(at)), width, 15.0),
-            label,
-            font,
-            Anchor::Middle,
-            Paint::text(tone),
-        );
+        let mut place = Rect::around((x, top + 15.0 * f64::from(at)), width, 15.0);
+        if at == 1 && sheet.is_down && font.width(&label.text) + card::CROSS <= width {
+            place.take_left(card::CROSS);
+            sheet.push(card::crash_mark((x - font.width(&label.text) / 2.0 - 2.0, place.center().1)));
+        }
+        sheet.write(place, label, font, Anchor::Middle, Paint::text(tone));
     }
 }
 

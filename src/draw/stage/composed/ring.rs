@@ -18,8 +18,8 @@ use crate::turn;
 const TILE_HEIGHT: f64 = 21.0;
 const LABEL_WIDTH_MAX: f64 = 170.0;
 
-pub(super) fn extent(width: f64) -> Extent {
-    Extent::new(230.0, (width * 1.1).clamp(230.0, 440.0))
+pub(super) fn extent(width: f64, is_tight: bool) -> Extent {
+    Extent::new(if is_tight { 210.0 } else { 230.0 }, (width * 1.1).clamp(230.0, 440.0))
 }
 
 pub(super) fn keys(sheet: &mut Sheet<'_>, rect: Rect) {

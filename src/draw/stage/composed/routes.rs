@@ -179,6 +179,12 @@ impl Routes {
         best
     }
 
+    /// Whether a route passes behind no part and has room for its arrowhead.
+    pub(super) fn is_clear(&self, route: &[Point], from: Area, to: Area) -> bool {
+        cramped_cost(route) == 0.0
+            && (self.obstacles.len() > OBSTACLES_MAX || self.crossings(route, from, to) == 0)
+    }
+
     fn crossings(&self, route: &[Point], from: Area, to: Area) -> usize {
         let crosses = |area: &&Area| {
             let rounding = if is_round(**area) { 0.3 * area.corner } else { 0.0 };
@@ -291,7 +297,7 @@ pub(super) fn straight(from: Area, to: Area) -> [Point; 2] {
 }
 
 /// Where a line from inside an area leaves it, by bisection.
-fn edge(area: Area, inside: Point, outside: Point) -> Point {
+pub(super) fn edge(area: Area, inside: Point, outside: Point) -> Point {
     let (mut low, mut high) = (0.0, 1.0);
     for _ in 0..9 {
         let middle = f64::midpoint(low, high);
@@ -356,6 +362,15 @@ pub(super) fn overlap(a: &[Point], b: &[Point]) -> bool {
     share_an_end || legs(a).any(|leg| legs(b).any(|other| run_together(leg, other)))
 }
 
+/// Whether two routes cross.
+pub(super) fn cross(a: &[Point], b: &[Point]) -> bool {
+    let side = |(from, to): (Point, Point), at: Point| {
+        (to.0 - from.0) * (at.1 - from.1) - (to.1 - from.1) * (at.0 - from.0)
+    };
+    let parts = |leg, other: (Point, Point)| side(leg, other.0) * side(leg, other.1) < 0.0;
+    legs(a).any(|leg| legs(b).any(|other| parts(leg, other) && parts(other, leg)))
+}
+
 fn run_together((start, end): (Point, Point), other: (Point, Point)) -> bool {
     let length = distance(start, end).max(0.1);
     let (x, y) = ((end.0 - start.0) / length, (end.1 - start.1) / length);
@@ -371,7 +386,14 @@ fn run_together((start, end): (Point, Point), other: (Point, Point)) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Rect, Routes, Stack, Track, overlap};
+    use super::{Rect, Routes, Stack, Track, cross, overlap};
+
+    #[test]
+    fn routes_cross_only_where_both_pass() {
+        let bent = [(0.0, 0.0), (50.0, 0.0), (50.0, 50.0)];
+        assert!(cross(&bent, &[(40.0, 20.0), (60.0, 30.0)]));
+        assert!(!cross(&bent, &[(10.0, 20.0), (40.0, 30.0)]));
+    }
 
     #[test]
     fn each_track_of_a_gutter_is_clear_and_apart_from_the_others() {
