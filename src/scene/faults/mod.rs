@@ -1,7 +1,9 @@
 //! The latest faults and recoveries before the cursor. A picture lists them, because the present does not show its causes.
 
+mod quality;
 mod text;
 
+use self::quality::Quality;
 use super::Lang;
 use super::detail::Detail;
 use super::names::{Names, Roles};
@@ -10,7 +12,7 @@ use super::portray::Portray;
 use crate::protocol::NodeId;
 use crate::sim::cluster::kind_code;
 use crate::sim::recording::StepInfo;
-use crate::sim::{Address, Happening, Intervention, Recording, Unsynced};
+use crate::sim::{Address, DiskOptions, Happening, Intervention, LinkOptions, Recording, Unsynced};
 
 /// How many moments with a fault are listed. Each may cost a replay from a keyframe, once.
 const MOMENTS_MAX: usize = 5;
@@ -26,9 +28,9 @@ enum Fault {
     Mend { from: Address, to: Address },
     Heal,
     Drop,
-    Network,
-    Link,
-    Disks,
+    Network(Quality),
+    Link { from: Address, to: Address, quality: Quality },
+    Disks(Quality),
 }
 
 /// What happened to one node.
@@ -43,11 +45,19 @@ enum Change {
     LoseDisk,
     CorruptTail,
     Clock,
-    Disk,
+    Disk(Quality),
+}
+
+/// The scenario's own settings.
+#[derive(Clone, Copy)]
+struct Usual {
+    nodes: u16,
+    network: LinkOptions,
+    disk: DiskOptions,
 }
 
 impl Fault {
-    fn of<C, O>(act: &Intervention<C, O>, nodes: u16) -> Option<Fault> {
+    fn of<C, O>(act: &Intervention<C, O>, Usual { nodes, network, disk }: Usual) -> Option<Fault> {
         use Intervention as I;
         Some(match *act {
             I::Crash { node, unsynced: Unsynced::Lost, .. } => Fault::Node(node, Change::PowerLoss),
@@ -58,15 +68,19 @@ impl Fault {
             I::LoseDisk { node } => Fault::Node(node, Change::LoseDisk),
             I::CorruptTail { node } => Fault::Node(node, Change::CorruptTail),
             I::Clock { node, .. } => Fault::Node(node, Change::Clock),
-            I::Disk { node: Some(node), .. } => Fault::Node(node, Change::Disk),
-            I::Disk { node: None, .. } => Fault::Disks,
+            I::Disk { node: Some(node), options } => {
+                Fault::Node(node, Change::Disk(Quality::of_disk(options, disk)))
+            }
+            I::Disk { node: None, options } => Fault::Disks(Quality::of_disk(options, disk)),
             I::Partition { ref groups } => return Fault::partition(groups, nodes),
             I::Cut { from, to, both_ways } => Fault::Cut { from, to, both_ways },
             I::Mend { from, to } => Fault::Mend { from, to },
             I::Heal => Fault::Heal,
             I::Drop { .. } => Fault::Drop,
-            I::Network { .. } => Fault::Network,
-            I::Link { .. } => Fault::Link,
+            I::Network { options } => Fault::Network(Quality::of_link(options, network)),
+            I::Link { from, to, options } => {
+                Fault::Link { from, to, quality: Quality::of_link(options.unwrap_or(network), network) }
+            }
             _ => return None,
         })
     }
@@ -111,7 +125,8 @@ impl FaultLog {
         lang: Lang,
     ) -> Vec<Label> {
         let setup = recording.head().setup();
-        let by_person = |index| recording.interventions().get(&index).map(|act| Fault::of(act, setup.nodes));
+        let usual = Usual { nodes: setup.nodes, network: setup.network, disk: setup.disk };
+        let by_person = |index| recording.interventions().get(&index).map(|act| Fault::of(act, usual));
         self.scan(branch, cursor, &|index| recording.info(index), &by_person);
         for _ in 0..ROUNDS_MAX {
             let unknown = self.unknown(cursor);
@@ -120,7 +135,7 @@ impl FaultLog {
             }
             for detail in Detail::of_all(recording, &unknown) {
                 let fault = match &detail.happening {
-                    Happening::Intervention { act, .. } => Fault::of(act, setup.nodes),
+                    Happening::Intervention { act, .. } => Fault::of(act, usual),
                     _ => None,
                 };
                 self.learn(detail.index, fault);

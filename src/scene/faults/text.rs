@@ -7,6 +7,7 @@ use crate::lang::plural;
 use crate::names::{Names, around};
 use crate::picture::Label;
 use crate::protocol::NodeId;
+use crate::sim::Address;
 use crate::stage::short_time;
 use crate::telling::listed;
 use crate::{Lang, say, word};
@@ -19,6 +20,8 @@ struct Group<'a> {
     last: &'a Fault,
     count: usize,
     nodes: Vec<NodeId>,
+    /// The senders and receivers of the links whose quality changed.
+    links: Vec<(Address, Address)>,
 }
 
 /// One label for each kind of fault that happened at this time. Its short form leaves the time out.
@@ -46,11 +49,17 @@ fn groups<'a>(faults: &[&'a Fault]) -> Vec<Group<'a>> {
             Some(group) => {
                 group.count += usize::from(group.last != fault || *fault == Fault::Drop);
                 group.last = fault;
+                group.links.extend(fault.link());
                 if let Some(node) = node.filter(|node| !group.nodes.contains(node)) {
                     group.nodes.push(node);
                 }
             }
-            None => groups.push(Group { last: fault, count: 1, nodes: node.into_iter().collect() }),
+            None => groups.push(Group {
+                last: fault,
+                count: 1,
+                nodes: node.into_iter().collect(),
+                links: fault.link().into_iter().collect(),
+            }),
         }
     }
     groups
@@ -61,9 +70,14 @@ impl Fault {
         if let Fault::Node(node, _) = self { Some(*node) } else { None }
     }
 
+    fn link(&self) -> Option<(Address, Address)> {
+        if let Fault::Link { from, to, .. } = self { Some((*from, *to)) } else { None }
+    }
+
     fn is_like(&self, other: &Fault) -> bool {
         match (self, other) {
             (Fault::Node(_, one), Fault::Node(_, other)) => one == other,
+            (Fault::Link { quality: one, .. }, Fault::Link { quality: other, .. }) => one == other,
             _ => discriminant(self) == discriminant(other),
         }
     }
@@ -96,9 +110,9 @@ impl Group<'_> {
             Fault::Mend { .. } => say!(lang, "{count} links restored", "{count} 条链路恢复"),
             Fault::Heal => say!(lang, "network healed", "网络恢复"),
             Fault::Drop => say!(lang, "{count} message{s} dropped", "{count} 条消息被丢弃"),
-            Fault::Network => say!(lang, "network conditions changed", "网络条件改变"),
-            Fault::Link => say!(lang, "link conditions changed", "链路条件改变"),
-            Fault::Disks => say!(lang, "fsync time changed", "fsync 耗时改变"),
+            Fault::Network(quality) => say!(lang, "network {}", "网络{}", quality.verb(lang)),
+            Fault::Link { quality, .. } => format!("{} {}", links(&self.links, names), quality.verb(lang)),
+            Fault::Disks(quality) => say!(lang, "all disks {}", "所有磁盘{}", quality.verb(lang)),
         }
     }
 
@@ -127,8 +141,27 @@ impl Change {
             Change::LoseDisk => say!(lang, "disk of {who} lost", "{who} 的磁盘丢失"),
             Change::CorruptTail => say!(lang, "log of {who} corrupted", "{who} 的日志损坏"),
             Change::Clock => say!(lang, "clock of {who} changed", "{who} 的时钟改变"),
-            Change::Disk => say!(lang, "fsync time of {who} changed", "{who} 的 fsync 耗时改变"),
+            Change::Disk(quality) => say!(lang, "disk of {who} {}", "{who} 的磁盘{}", quality.verb(lang)),
         }
+    }
+}
+
+/// Up to two links by their ends, and more by their number. The two directions are one link.
+fn links(directions: &[(Address, Address)], names: &dyn Names) -> String {
+    let (lang, mut links) = (names.lang(), Vec::new());
+    for &(from, to) in directions {
+        if !links.contains(&(from, to)) && !links.contains(&(to, from)) {
+            links.push((from, to));
+        }
+    }
+    let name = |&(from, to): &(Address, Address)| {
+        let sign = if directions.contains(&(to, from)) { "–" } else { "→" };
+        format!("{} {sign} {}", names.party(from), names.party(to))
+    };
+    match links.as_slice() {
+        [one] => say!(lang, "link {}", "链路 {}", name(one)),
+        [one, other] => say!(lang, "links {} and {}", "链路 {}、{}", name(one), name(other)),
+        _ => say!(lang, "{} links", "{} 条链路", links.len()),
     }
 }
 
@@ -162,6 +195,7 @@ fn list(nodes: &[NodeId], names: &dyn Names) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::faults::quality::Quality;
     use crate::names::RoleNames;
 
     fn texts(faults: &[Fault], lang: Lang) -> Vec<String> {
@@ -184,6 +218,15 @@ mod tests {
         assert_eq!(texts(&each(Change::Crash, &[0]), Lang::Zh), ["数据库崩溃（2.0 s）"]);
         assert_eq!(texts(&each(Change::Pause, &[1, 2, 3, 4, 5, 6]), Lang::Zh), ["6 个节点暂停（2.0 s）"]);
         assert_eq!(texts(&[Fault::Drop, Fault::Drop], Lang::En), ["2 messages dropped at 2.0 s"]);
+    }
+
+    #[test]
+    fn a_changed_link_is_named_with_what_changed() {
+        let node = |index| Address::Node(NodeId(index));
+        let slow = |from, to| Fault::Link { from: node(from), to: node(to), quality: Quality::Slow };
+        assert_eq!(texts(&[slow(1, 0)], Lang::En), ["link DataNode 1 → database became slow at 2.0 s"]);
+        let both_ways = texts(&[slow(1, 0), slow(0, 1)], Lang::En);
+        assert_eq!(both_ways, ["link DataNode 1 – database became slow at 2.0 s"]);
     }
 
     #[test]
