@@ -166,13 +166,16 @@ impl Portray for Queue {
     fn hazard(cluster: &Cluster<Self>, lang: Lang) -> Option<String> {
         let Anomalies { lost, duplicated, reordered, skipped, reprocessed } = cluster.monitor().anomalies();
         let anomalies = [
-            (lost, word!(lang, "Records lost: ", "丢失的记录：")),
-            (skipped, word!(lang, "Records skipped: ", "被跳过的记录：")),
-            (reordered, word!(lang, "Records out of order: ", "乱序的记录：")),
-            (duplicated, word!(lang, "Duplicates in the log: ", "日志中的重复记录：")),
-            (reprocessed, word!(lang, "Processed again: ", "重复处理：")),
+            (lost, word!(lang, "lost", "丢失")),
+            (skipped, word!(lang, "skipped", "被跳过")),
+            (reordered, word!(lang, "out of order", "乱序")),
+            (duplicated, word!(lang, "duplicated in the log", "在日志中重复")),
+            (reprocessed, word!(lang, "processed again", "被重复处理")),
         ];
-        anomalies.iter().find(|(count, _)| *count > 0).map(|(count, name)| format!("{name}{count}"))
+        anomalies.iter().find(|(count, _)| *count > 0).map(|(count, what)| {
+            let s = if *count == 1 { "" } else { "s" };
+            say!(lang, "{count} record{s} {what}", "{count} 条记录{what}")
+        })
     }
 
     fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {
