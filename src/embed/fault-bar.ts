@@ -13,6 +13,9 @@ export interface FaultHandlers {
   act(action: Action): void;
 }
 
+/** What a reader calls a party. */
+type Namer = (address: Address) => string;
+
 /** A longer list of messages would be of no use, and slow to rebuild at every step. */
 const LISTED_MESSAGES_MAX = 100;
 
@@ -27,12 +30,14 @@ export function toggled(selection: Selection | undefined, party: Address): Selec
 }
 
 /** A list of all parties, because a picture leaves out unused machines and draws some together. */
-function partyList({ parties }: Stage, selected: Address | undefined, lang: string, select: FaultHandlers["select"]): HTMLElement {
-  const options = parties.map(({ address, name }) => {
+function partyList({ parties }: Stage, selected: Address | undefined, named: Namer, lang: string, select: FaultHandlers["select"]): HTMLElement {
+  const options = parties.map(({ address }) => {
     const value = nameOf(address);
-    return html("option", { value, defaultSelected: selected !== undefined && value === nameOf(selected) }, name === value ? value : `${value} ${name}`);
+    return html("option", { value, defaultSelected: selected !== undefined && value === nameOf(selected) }, named(address));
   });
-  const list = html("select", { name: "parties", className: selected ? "short" : "", ariaLabel: say(lang, "choose") }, html("option", { value: "" }, say(lang, "choose")), ...options);
+  // The buttons for the selected party need the room.
+  const className = !selected ? "" : named(selected) === nameOf(selected) ? "short" : "medium";
+  const list = html("select", { name: "parties", className, ariaLabel: say(lang, "choose") }, html("option", { value: "" }, say(lang, "choose")), ...options);
   list.setAttribute("part", "nodes");
   list.onchange = () => {
     const party = parties.find(({ address }) => nameOf(address) === list.value);
@@ -42,7 +47,8 @@ function partyList({ parties }: Stage, selected: Address | undefined, lang: stri
 }
 
 /** Fills `bar` with the controls for this moment. An unchanged bar is left alone, and focus stays in a changed one. */
-export function writeFaultBar(bar: HTMLElement, stage: Stage, selection: Selection | undefined, lang: string, { select, act }: FaultHandlers): void {
+export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string, string>, selection: Selection | undefined, lang: string, { select, act }: FaultHandlers): void {
+  const named: Namer = (address) => names.get(nameOf(address)) ?? nameOf(address);
   const button = (id: string, text: string, onclick: () => void) => {
     const element = html("button", { type: "button", name: id, onclick }, text);
     element.setAttribute("part", "button");
@@ -55,7 +61,7 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, selection: Selecti
     const { group } = selection;
     const nodes = nodesOf(stage);
     for (const node of nodes) {
-      const toggle = button(`n${node}`, nameOf({ node }), () => select(toggled(selection, { node })));
+      const toggle = button(nameOf({ node }), named({ node }), () => select(toggled(selection, { node })));
       controls.push(Object.assign(toggle, { ariaPressed: String(group.includes(node)) }));
     }
     const apply = Object.assign(action({ verb: "partition", nodes: group }), { disabled: !group.length || group.length === nodes.length });
@@ -65,18 +71,18 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, selection: Selecti
     const party = stage.parties.find(({ address }) => selection && "party" in selection && nameOf(address) === nameOf(selection.party));
     const message = messages.find(({ id }) => selection && "message" in selection && id === selection.message);
     const node = party && nodeOf(party.address);
-    controls.push(partyList(stage, party?.address, lang, select));
+    controls.push(partyList(stage, party?.address, named, lang, select));
     if (party && node !== undefined) {
       const verbs = party.up ? (["crash", party.paused ? "resume" : "pause"] as const) : (["restart", "wipe"] as const);
-      controls.push(...verbs.map((verb) => button(verb, say(lang, verb === "pause" ? "suspend" : verb, party.name), () => act({ verb, node }))));
+      controls.push(...verbs.map((verb) => button(verb, say(lang, verb === "pause" ? "suspend" : verb, named(party.address)), () => act({ verb, node }))));
     }
-    if (party) controls.push(action({ verb: "isolate", party: party.address }, party.name));
+    if (party) controls.push(action({ verb: "isolate", party: party.address }, named(party.address)));
     else if (message) {
       controls.push(action({ verb: "drop", message: message.id }), action({ verb: message.fate === "held" ? "release" : "hold", message: message.id }));
     }
 
     const options = messages.slice(0, LISTED_MESSAGES_MAX).map(({ id, kind, from, to, fate }) => {
-      const text = `${kind} ${nameOf(from)} → ${nameOf(to)}${fate === "held" ? say(lang, "held") : ""}`;
+      const text = `${kind} ${named(from)} → ${named(to)}${fate === "held" ? say(lang, "held") : ""}`;
       return html("option", { value: String(id), defaultSelected: id === message?.id }, text);
     });
     const list = html("select", { name: "messages", ariaLabel: say(lang, "messages") }, html("option", { value: "" }, say(lang, "message_count", messages.length)), ...options);

@@ -9,6 +9,7 @@ export const FIGURE_STYLE = `${PALETTE}
 .challenge.reached { background: ${GOOD_SOFT}; color: ${GOOD}; }
 select { inline-size: 9.5em; padding: 0 0.3rem; text-overflow: ellipsis; }
 select.short { inline-size: 4em; }
+select.medium { inline-size: 7em; }
 button[aria-pressed="true"] { border-color: var(--lamplight-accent); box-shadow: inset 0 0 0 2px var(--lamplight-accent); }
 .knife { position: absolute; transform-origin: 0 0; border-block-start: 2px dashed ${BAD}; pointer-events: none; }
 .scroller { position: absolute; inset: 0; }

@@ -10,6 +10,7 @@ import { toggled, writeFaultBar } from "./fault-bar.ts";
 import { drawPanels, panelStyles } from "./panels.ts";
 import { watchPartitionLine } from "./partition-line.ts";
 import { replay } from "./replay.ts";
+import { roleNames } from "./role-names.js";
 import { Sliders } from "./sliders.ts";
 import { showsPicture } from "./stage-room.ts";
 import { StageScroller } from "./stage-scroller.ts";
@@ -74,6 +75,8 @@ export class Figure {
   #skippedFrom;
   #isRedrawQueued = false;
   #shown;
+  /** The names on the fault controls, by address. */
+  #names = new Map();
   /** A `Selection` of fault-bar.ts. */
   #chosen;
   /** Counts what has asked the figure to stop, so that a replay notices. */
@@ -105,6 +108,7 @@ export class Figure {
     if (!sheets.includes(panelStyles())) host.shadowRoot.adoptedStyleSheets = [...sheets, panelStyles()];
     try {
       await figure.#place();
+      await figure.#readNames();
       if (!isWanted()) return void figure.cluster.close();
       figure.#build();
       await figure.#writeNotices();
@@ -153,6 +157,7 @@ export class Figure {
     }
     this.#asked = asked;
     await this.cluster.speak(asked.run.lang);
+    await this.#readNames();
     const { step } = this.cluster.state().place;
     try {
       if (isAnotherRun) await this.#place();
@@ -175,6 +180,10 @@ export class Figure {
       await this.#settleDrawing();
     }
     if (beginsToPlay) this.begin();
+  }
+
+  async #readNames() {
+    if (this.#asked.controls === "faults") this.#names = await roleNames(this.cluster);
   }
 
   /** Tells the reader if the run is not the one that its author saved. */
@@ -754,7 +763,7 @@ export class Figure {
     scrubber.setAttribute("aria-valuetext", where.textContent);
     if (this.#asked.controls !== "faults") return;
     const handlers = { select: (selection) => this.#choose(selection), act: (action) => this.#act(action) };
-    writeFaultBar(this.#parts.faults, stage, this.#chosen, this.#lang, handlers);
+    writeFaultBar(this.#parts.faults, stage, this.#names, this.#chosen, this.#lang, handlers);
   }
 
   /** Frees what it uses. */

@@ -48,5 +48,6 @@ for (const [key, words] of Object.entries(WORDS)) {
 /** A word or sentence in the language of this tag, with what stands in its gaps. */
 export function say(lang, key, ...gaps) {
   const text = WORDS[key][/^zh/i.test(lang) ? 1 : 0];
-  return text.replace(/\{(\d)\}/g, (_, at) => gaps[at] ?? "");
+  // Chinese has a space beside a Latin name, but none beside a Chinese one.
+  return text.replace(/\{(\d)\}/g, (_, at) => gaps[at] ?? "").replace(/(\p{Script=Han}) (?=\p{Script=Han})/gu, "$1");
 }

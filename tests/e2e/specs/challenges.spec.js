@@ -43,7 +43,7 @@ async function click(page, text) {
     await button(page, "Partition…").click();
     await expect(button(page, "Cancel")).toBeVisible();
     for (const toggle of await figure(page).locator("button[aria-pressed]").all()) {
-      const wanted = String(names.includes(await toggle.textContent()));
+      const wanted = String(names.includes(await toggle.getAttribute("name")));
       if ((await toggle.getAttribute("aria-pressed")) !== wanted) await toggle.click();
       await expect(toggle).toHaveAttribute("aria-pressed", wanted);
     }
@@ -52,7 +52,8 @@ async function click(page, text) {
     await figure(page).getByLabel("Messages in flight").selectOption(String(action.message));
     await figure(page).getByRole("button", { name: new RegExp(`^${verb}$`, "i") }).click();
   } else {
-    const control = figure(page).getByRole("button", { name: new RegExp(`^${verb} ${names[0]}\\b`, "i") });
+    const name = await figure(page).locator(`[part="nodes"] [value="${names[0]}"]`).textContent();
+    const control = figure(page).getByRole("button", { name: new RegExp(`^${verb} ${name}\\b`, "i") });
     const drawn = figure(page).locator(`.party[data-key="${names[0]}"]`);
     // A picture leaves some machines out, and the list has them all.
     if (!(await control.count())) await ((await drawn.count()) ? drawn.locator("text").first().click() : figure(page).getByLabel("Select a node").selectOption(names[0]));

@@ -161,6 +161,18 @@ test("a node that the picture leaves out is selected from the list", async ({ em
   await expect(widget.getByRole("button", { name: "Restart n2" })).toBeVisible();
 });
 
+test("the fault controls use role names in both languages, and the API keeps addresses", async ({ embed }) => {
+  const widget = await embed('scenario="queue/replication" controls="faults"');
+  await widget.getByLabel("Select a node").selectOption({ label: "producer" });
+  await widget.getByRole("button", { name: "Crash producer" }).click();
+  await expect(widget.getByRole("button", { name: "Restart producer" })).toBeVisible();
+  expect(await widget.evaluate((element) => element.state().stage.parties[3])).toMatchObject({ name: "n4", up: false });
+  await widget.evaluate((element) => element.setAttribute("lang", "zh"));
+  await expect(widget.getByRole("button", { name: "重启生产者" })).toBeVisible();
+  await widget.getByRole("button", { name: "分区…" }).click();
+  await expect(widget.getByRole("button", { name: "broker 1", exact: true })).toHaveAttribute("aria-pressed", "false");
+});
+
 test("a lost message never reaches its receiver", async ({ embed }) => {
   const widget = await embed('scenario="raft/lossy"');
   const { id, from, to } = await stepUntil(widget, "messages", "fate", "lost");
