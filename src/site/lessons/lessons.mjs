@@ -14,6 +14,7 @@ import { partyTones, resolvePanel } from "./lesson-panels.mjs";
 import { LessonError, readGlossary, readLesson, skeleton } from "./lesson-text.mjs";
 import { challengesText, goalsText, sheetPage } from "./lesson-sheet.mjs";
 import { findEngines } from "../../../scripts/families.mjs";
+import { roleNames } from "../../embed/role-names.js";
 import { firstPage } from "../first-page.mjs";
 import { suffix } from "../html.mjs";
 import { glossaryPage, lessonPage, listPage } from "./lesson-pages.mjs";
@@ -48,6 +49,18 @@ async function viewsOf(cluster, panels) {
     }
   }
   return views;
+}
+
+/** The addresses of the parties that `@point` names, by address or by a role name without spaces: `n1`, `broker-1`. */
+async function addressesOf(cluster, point) {
+  const folded = (name) => name.toLowerCase().replace(/[-_ ]/g, "");
+  const addresses = cluster.state().stage.parties.map(({ name }) => name);
+  const roles = point.every((name) => addresses.includes(name)) ? [] : [...(await roleNames(cluster))];
+  return point.map((name) => {
+    const address = addresses.includes(name) ? name : roles.find(([, role]) => folded(role) === folded(name))?.[0];
+    if (!address) throw new Error(`there is no ${name} to point at; there are ${addresses.join(", ")}`);
+    return address;
+  });
 }
 
 /** Finds the steps of all places, and checks what is claimed at each. What it finds is each part's `found`. */
@@ -87,10 +100,9 @@ export async function play({ file, head, parts }, Cluster, isQuick) {
         }
         panels = part.show ?? panels;
         const views = await viewsOf(cluster, panels).catch((error) => refuse(line, error));
-        part.found = { step: here(), scenario, views, tones: await partyTones(cluster) };
+        const point = await addressesOf(cluster, part.point).catch((error) => refuse(line, error));
+        part.found = { step: here(), scenario, views, point, tones: await partyTones(cluster) };
         stood.push({ line, scenario, step: here(), digest: await cluster.digest() });
-        const names = cluster.state().stage.parties.map(({ name }) => name);
-        for (const name of part.point) if (!names.includes(name)) refuse(line, `there is no ${name} to point at; there are ${names.join(", ")}`);
       } else if (is === "claim") {
         const holds = await cluster.holds(part.condition).catch((error) => refuse(line, error));
         if (!holds) refuse(line, `at step ${here()} of ${scenario.id} it is not so that ${part.condition}`);
