@@ -42,7 +42,7 @@ const say = speaker({
 /** The poster that is shown until the engine is ready (`src/site/posters.mjs`). */
 function poster(lang) {
   const file = (size) => `./embed/posters/welcome.${lang}${size}.svg`;
-  const sources = `<source media="(max-width: 60rem) and (height < 57rem)" srcset="${file(".narrow")}"><source media="(max-width: 75rem), (max-height: 48rem)" srcset="${file(".medium")}">`;
+  const sources = `<source media="(max-width: 35rem)" srcset="${file(".narrow")}"><source media="(max-width: 75rem), (max-height: 48rem)" srcset="${file(".medium")}">`;
   return `<picture>${sources}<img src="${file("")}" alt=""></picture>`;
 }
 

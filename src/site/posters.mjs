@@ -8,9 +8,6 @@ import { THUMBNAIL, topics } from "./catalogue-section.mjs";
 import { RUN } from "./first-page.mjs";
 import { minified, withFallbackColours, withoutKey } from "./poster-svg.mjs";
 
-/** On a phone, the welcome page has a stage that is too low for the picture and shows the network (`styles/first.css`). */
-const WELCOME_SIZES = POSTER_SIZES.map((size) => (size.suffix === ".narrow" ? { ...size, height: 184 } : size));
-
 /** Writes the current stage of `cluster` under each of `paths`, in both languages and every size, after `edit` has changed it. */
 async function write(cluster, folder, paths, sizes = POSTER_SIZES, edit = (svg) => svg) {
   for (const lang of ["en", "zh"]) {
@@ -37,7 +34,7 @@ export async function writePosters(folder) {
       await write(cluster, folder, at === 0 ? [id, name] : [id]);
       if (id === RUN.scenario) {
         await cluster.until(RUN.start);
-        await write(cluster, folder, ["welcome"], WELCOME_SIZES);
+        await write(cluster, folder, ["welcome"]);
       }
       if (pictured.includes(id)) {
         await cluster.seek(point);

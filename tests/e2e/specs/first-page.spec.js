@@ -18,7 +18,7 @@ test.describe("for the first time", () => {
     test.describe(`on a ${name}, ${locale}, ${colorScheme}`, () => {
       test.use({ viewport: { width: size[0], height: size[1] }, locale, colorScheme });
 
-      test("a cluster lives, and all four ways are in view", async ({ page }) => {
+      test("the picture plays, and the four links are beside it or, on a phone, below it", async ({ page }) => {
         await page.goto("./");
         await expect(page).toHaveURL(/welcome(\.zh)?\.html$/);
         await expect(page.getByRole("navigation").getByRole("heading", { level: 2 })).toHaveText(ask);
@@ -26,9 +26,10 @@ test.describe("for the first time", () => {
         await expect(links).toHaveCount(4);
         for (const [at, said] of names.entries()) {
           await expect(links.nth(at)).toHaveAccessibleName(said);
-          await expect(links.nth(at)).toBeInViewport({ ratio: 0.9 });
+          if (name !== "phone") await expect(links.nth(at)).toBeInViewport({ ratio: 0.9 });
         }
         await expect(figure(page)).toBeInViewport({ ratio: 0.9 });
+        await expect(figure(page).locator(".key .entry").last()).toBeInViewport();
         await expect.poll(() => step(page)).toBeGreaterThan(0);
         const begun = await step(page);
         await expect.poll(() => step(page)).not.toBe(begun);
@@ -37,6 +38,8 @@ test.describe("for the first time", () => {
         const results = await (await axeFor(page)).analyze();
         expect(results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
         await expectContrast(page);
+        await page.getByRole("navigation").scrollIntoViewIfNeeded();
+        for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 0.9 });
       });
     });
   }
