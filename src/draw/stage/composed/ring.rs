@@ -95,9 +95,9 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &Ring, rect: Rect) {
                 .items
                 .extend(name.map(|(name, font)| line(*place, name, font, Anchor::Middle).class("name")));
         });
-        if sheet.sides.tag(address, sheet.view.lang).is_some() {
-            taken.push(Area::rect((place.0, place.1 - disc - 3.0), 60.0, 16.0));
-        }
+        let side =
+            sheet.items.last().into_iter().flat_map(Item::children).filter(|item| item.class == "side");
+        taken.extend(side.flat_map(Item::children).filter_map(Area::placed));
     }
     for (stop, turn) in ring.stops.iter().zip(turns) {
         label(sheet, stop, (center, radius + disc + 5.0, turn), rect, &mut taken);
