@@ -41,7 +41,7 @@ const LAYERS: [(&str, &[&str]); 12] = [
     ("lang", &[]),
     ("ui/support", &[]),
     ("sim", &["protocol"]),
-    ("check", &["protocol", "sim"]),
+    ("check", &["protocol", "sim", "lang"]),
     ("scenario", &["protocol", "lang", "sim"]),
     ("draw", &["protocol", "lang", "sim"]),
     ("scene", &["protocol", "lang", "sim", "scenario", "draw", "ui-support"]),

@@ -21,6 +21,8 @@ pub mod audit;
 #[doc(hidden)]
 pub mod calm;
 pub mod checkable;
+#[doc(hidden)]
+pub mod evidence;
 pub mod expectations;
 pub mod explore;
 pub mod faults;

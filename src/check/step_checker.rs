@@ -12,6 +12,12 @@ use crate::sim::{Cluster, ClusterSetup, Step};
 #[doc(hidden)]
 #[macro_export]
 macro_rules! require {
+    ($condition:expr, $en:literal, $zh:literal $(, $argument:expr)* $(,)?) => {{
+        let holds: bool = $condition;
+        if !holds {
+            return Err($crate::evidence!($en, $zh $(, $argument)*).into());
+        }
+    }};
     ($condition:expr, $($finding:tt)+) => {{
         let holds: bool = $condition;
         if !holds {
