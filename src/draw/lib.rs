@@ -27,6 +27,8 @@ pub mod palette;
 mod path;
 mod selection;
 mod stage;
+#[doc(hidden)]
+pub mod story;
 pub mod svg;
 mod text;
 pub mod turn;

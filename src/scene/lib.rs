@@ -56,10 +56,14 @@ pub mod settings;
 #[allow(missing_docs, reason = "only for Lamplight's other crates")]
 pub mod source;
 pub mod stage;
+#[doc(hidden)]
+pub mod story;
 pub mod svg;
 pub mod telling;
 pub mod trace;
 mod unperformed;
+#[doc(hidden)]
+pub mod verdict;
 pub mod warnings;
 pub mod workbench;
 

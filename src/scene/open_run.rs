@@ -495,6 +495,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
         Some(position.frame(circle, Layouts::Picture, &self.compared_recovered, lang))
     }
 
+    fn verdicts(&self, cursor: u32, lang: Lang) -> Vec<super::verdict::Verdict> {
+        let verdicts = |recording| super::verdict::verdicts(recording, cursor, lang);
+        self.history.recording().map(verdicts).unwrap_or_default()
+    }
+
     fn shows_load(&self) -> bool {
         P::SHOWS_LOAD
     }

@@ -26,27 +26,41 @@ pub struct Property {
     pub statement: &'static str,
     /// Why it is not guaranteed with these options, if it is not. A broken rule is no such reason.
     pub not_guaranteed: Option<&'static str>,
+    /// Whether a violation is harm that a client sees, such as a lost acknowledged write, and not only an inconsistency
+    /// between nodes.
+    pub is_client_visible: bool,
 }
 
 impl Property {
+    fn new(kind: PropertyKind, name: &'static str, statement: &'static str) -> Property {
+        let is_client_visible = kind != PropertyKind::Invariant;
+        Property { kind, name, statement, not_guaranteed: None, is_client_visible }
+    }
+
     /// An invariant that the monitor checks.
     pub fn invariant(name: &'static str, statement: &'static str) -> Property {
-        Property { kind: PropertyKind::Invariant, name, statement, not_guaranteed: None }
+        Property::new(PropertyKind::Invariant, name, statement)
     }
 
     /// The guarantee to clients, such as linearizability.
     pub fn client_history(name: &'static str, statement: &'static str) -> Property {
-        Property { kind: PropertyKind::ClientHistory, name, statement, not_guaranteed: None }
+        Property::new(PropertyKind::ClientHistory, name, statement)
     }
 
     /// That a read sees the writes acknowledged before it began. `Checkable::annotate` finds the reads that do not.
     pub fn fresh_reads(name: &'static str, statement: &'static str) -> Property {
-        Property { kind: PropertyKind::FreshReads, name, statement, not_guaranteed: None }
+        Property::new(PropertyKind::FreshReads, name, statement)
     }
 
     /// That operational nodes finish without the crashed ones. `Checkable::unfinished` says what is pending.
     pub fn non_blocking(name: &'static str, statement: &'static str) -> Property {
-        Property { kind: PropertyKind::NonBlocking, name, statement, not_guaranteed: None }
+        Property::new(PropertyKind::NonBlocking, name, statement)
+    }
+
+    /// The same invariant, whose violation is harm that a client sees.
+    #[must_use]
+    pub fn client_visible(self) -> Property {
+        Property { is_client_visible: true, ..self }
     }
 
     /// The same property, not guaranteed for the reason `why` if `applies`. The first reason that applies is kept.

@@ -394,6 +394,18 @@ pub trait Workbench {
     /// [`super::export`] writes diagrams and logs from.
     fn account(&self, from: u32, to: u32, lang: Lang) -> Vec<Account>;
 
+    /// The first failure of each property in the steps up to a cursor position, in the order of their steps.
+    #[doc(hidden)]
+    fn verdicts(&self, _cursor: u32, _lang: Lang) -> Vec<super::verdict::Verdict> {
+        Vec::new()
+    }
+
+    /// How the run came to a failure or to a step. `None` if there is none. It may record ahead, and leaves the cursor.
+    #[doc(hidden)]
+    fn story(&mut self, _request: super::story::StoryRequest, _lang: Lang) -> Option<super::story::Story> {
+        None
+    }
+
     /// What is contradictory in the scenario; see [`super::warnings`].
     fn warnings(&self, _lang: Lang) -> Vec<String> {
         Vec::new()
