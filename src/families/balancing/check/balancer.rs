@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use lamplight_check::odds::Odds;
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
 use super::breaker::Circuit;
 use super::health::Health;
 use super::obligations::{Rules, Turn, Verdict, agree};
 use super::picks::{Pick, Picks};
+use super::words;
 use crate::protocol::{
     AttemptId, AttemptKind, Balancing, Command, Failure, Message, Options, Outcome, Reason, Request, Timer,
 };
@@ -96,9 +98,18 @@ impl Rules for BalancerRules {
             Input::Timer(Timer::Breaker) => self.circuit = Circuit::AwaitsProbe,
             _ => {}
         }
-        let balancer = turn.state.balancer().ok_or("does not act as a balancer")?;
-        agree("its requests in progress", balancer.calls.len(), self.unanswered.len())?;
-        agree("its retry budget, in hundredths of a token", balancer.budget.hundredths, self.budget)?;
+        let balancer =
+            turn.state.balancer().ok_or(evidence_word!("does not act as a balancer", "没有充当均衡器"))?;
+        agree(
+            || evidence!("its requests in progress", "处理中的请求数"),
+            balancer.calls.len(),
+            self.unanswered.len(),
+        )?;
+        agree(
+            || evidence!("its retry budget, in hundredths of a token", "重试预算（以百分之一令牌计）"),
+            balancer.budget.hundredths,
+            self.budget,
+        )?;
         self.circuit.compare(balancer.breaker)?;
         self.health.compare(turn)
     }
@@ -134,16 +145,24 @@ impl BalancerRules {
             .insert(request, Unanswered { key, retries: 0, tried: NodeSet::EMPTY, in_flight: Vec::new() });
         if self.unanswered.len() > turn.options.concurrency_max as usize {
             let outcome = Outcome::Failed(Failure::ConcurrencyLimit);
-            return self.must_respond(request, outcome, "it is at its concurrency limit", turn);
+            return self.must_respond(
+                request,
+                outcome,
+                evidence_word!("it is at its concurrency limit", "它已达并发上限"),
+                turn,
+            );
         }
         self.attempt_or_reject(request, AttemptKind::First, turn)
     }
 
     fn attempt_or_reject(&mut self, request: Request, kind: AttemptKind, turn: &mut Turn<'_>) -> Verdict {
         let (failure, because) = if !self.circuit.admits() {
-            (Failure::BreakerOpen, "its circuit breaker admits no attempt")
+            (
+                Failure::BreakerOpen,
+                evidence_word!("its circuit breaker admits no attempt", "它的熔断器不放行任何尝试"),
+            )
         } else if !self.attempt(request, kind, turn)? {
-            (Failure::NoServer, "no server is eligible")
+            (Failure::NoServer, evidence_word!("no server is eligible", "没有可选的服务器"))
         } else {
             return Ok(());
         };
@@ -177,21 +196,36 @@ impl BalancerRules {
             _ => None,
         });
         let (server, id) = sent.ok_or_else(|| {
-            format!(
-                "sends no attempt ({kind:?}) of {request:?} for key {key}, although {example} is eligible"
+            evidence!(
+                "sends no {0} of request {1} for key {key}, although {example} is eligible",
+                "没有发送请求 {1}（键 {key}）的{0}，然而 {example} 可选",
+                words::attempt_kind(kind),
+                words::request(request)
             )
         })?;
         if std::mem::replace(&mut self.last_attempt, id.number) >= id.number {
-            return Err(format!("uses the attempt number {} a second time", id.number));
+            return Err(evidence!(
+                "uses the attempt number {} a second time",
+                "再次使用了尝试编号 {}",
+                id.number
+            ));
         }
         self.picks.judge(Pick { server, key, eligible }, &mut self.health, turn)?;
         self.health.of(server)?.picked(turn);
         self.circuit.sent(id);
         call.tried.insert(server);
         call.in_flight.push(InFlight { id, server, sent_us: turn.now_us });
-        turn.must_set_to(Timer::Timeout(id), turn.settings.timeout_us, "it has sent that attempt")?;
+        turn.must_set_to(
+            Timer::Timeout(id),
+            turn.settings.timeout_us,
+            evidence_word!("it has sent that attempt", "它已发出该尝试"),
+        )?;
         if kind == AttemptKind::First && turn.options.hedge_us > 0 {
-            turn.must_set_to(Timer::Hedge(request), turn.options.hedge_us, "hedging is on")?;
+            turn.must_set_to(
+                Timer::Hedge(request),
+                turn.options.hedge_us,
+                evidence_word!("hedging is on", "对冲已启用"),
+            )?;
         }
         Ok(true)
     }
@@ -206,14 +240,17 @@ impl BalancerRules {
         let server = self.health.of(attempt.server)?;
         server.in_flight = server.in_flight.saturating_sub(1);
         server.sample_latency(turn.now_us.saturating_sub(attempt.sent_us), turn)?;
-        turn.must_cancel(Timer::Timeout(attempt.id), "that attempt has ended")
+        turn.must_cancel(Timer::Timeout(attempt.id), evidence_word!("that attempt has ended", "该尝试已结束"))
     }
 
     fn conclude(&mut self, attempt: InFlight, outcome: Outcome, turn: &mut Turn<'_>) -> Verdict {
         let (request, failed) = (attempt.id.request, matches!(outcome, Outcome::Failed(_)));
         self.release(attempt, turn)?;
         if turn.options.hedge_us > 0 {
-            turn.must_cancel(Timer::Hedge(request), "an attempt of that request has ended")?;
+            turn.must_cancel(
+                Timer::Hedge(request),
+                evidence_word!("an attempt of that request has ended", "该请求已有一次尝试结束"),
+            )?;
         }
         self.health.ended(attempt.server, failed, turn)?;
         self.circuit.ended(attempt.id, failed, turn)?;
@@ -222,9 +259,18 @@ impl BalancerRules {
         }
         if let Some(loser) = self.land(request, |_| true) {
             self.release(loser, turn)?;
-            turn.must_send(loser.server, Message::Cancel(loser.id), "the other attempt has succeeded")?;
+            turn.must_send(
+                loser.server,
+                Message::Cancel(loser.id),
+                evidence_word!("the other attempt has succeeded", "另一次尝试已成功"),
+            )?;
         }
-        self.must_respond(request, outcome, "an attempt has succeeded", turn)
+        self.must_respond(
+            request,
+            outcome,
+            evidence_word!("an attempt has succeeded", "已有一次尝试成功"),
+            turn,
+        )
     }
 
     fn retry_or_give_up(&mut self, request: Request, outcome: Outcome, turn: &mut Turn<'_>) -> Verdict {
@@ -233,18 +279,35 @@ impl BalancerRules {
             return Ok(());
         };
         if call.retries >= turn.settings.retries || !has_token {
-            return self.must_respond(request, outcome, "its retry limit or budget is exhausted", turn);
+            return self.must_respond(
+                request,
+                outcome,
+                evidence_word!("its retry limit or budget is exhausted", "它的重试次数或预算已耗尽"),
+                turn,
+            );
         }
         let nominal_us = (turn.options.backoff_us * 2u64.pow(call.retries)).min(BACKOFF_US_MAX);
         call.retries += 1;
         self.spend_token(turn);
         let least_us = if turn.options.backoff_jitter { 0 } else { nominal_us };
-        let delay_us = turn.must_set(Timer::Backoff(request), least_us..=nominal_us, "it may retry")?;
+        let delay_us = turn.must_set(
+            Timer::Backoff(request),
+            least_us..=nominal_us,
+            evidence_word!("it may retry", "它可以重试"),
+        )?;
         if turn.options.backoff_jitter {
             let values = (nominal_us + 1) as f64;
-            self.full_backoffs.observe(delay_us == nominal_us, 1.0 / values, "backs off without jitter")?;
+            self.full_backoffs.observe(
+                delay_us == nominal_us,
+                1.0 / values,
+                evidence_word!("backs off without jitter", "不带抖动地退避"),
+            )?;
             let half_us = nominal_us / 2;
-            self.short_backoffs.observe(delay_us < half_us, half_us as f64 / values, "halves its backoff")?;
+            self.short_backoffs.observe(
+                delay_us < half_us,
+                half_us as f64 / values,
+                evidence_word!("halves its backoff", "把退避时间减半"),
+            )?;
         }
         Ok(())
     }

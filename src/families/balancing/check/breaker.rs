@@ -2,6 +2,8 @@
 
 use std::collections::VecDeque;
 
+use lamplight_check::{evidence, evidence_word};
+
 use super::obligations::{Turn, Verdict, agree};
 use crate::protocol::balancer::breaker::Breaker;
 use crate::protocol::{AttemptId, Timer};
@@ -46,10 +48,13 @@ impl Circuit {
                 {
                     return Ok(());
                 }
-                "enough attempts have failed to open its circuit breaker"
+                evidence_word!(
+                    "enough attempts have failed to open its circuit breaker",
+                    "失败的尝试已多到应打开熔断器"
+                )
             }
             Circuit::Probing(probe) if *probe == attempt && failed => {
-                "the probe of its circuit breaker has failed"
+                evidence_word!("the probe of its circuit breaker has failed", "它的熔断器的探测已失败")
             }
             Circuit::Probing(probe) if *probe == attempt => {
                 *self = Circuit::closed();
@@ -63,17 +68,17 @@ impl Circuit {
 
     pub(super) fn compare(&self, breaker: Breaker) -> Verdict {
         let has = match breaker {
-            Breaker::Closed { .. } => "closed",
-            Breaker::Open => "open",
-            Breaker::HalfOpen { probe: None } => "half-open",
-            Breaker::HalfOpen { .. } => "probing",
+            Breaker::Closed { .. } => evidence_word!("closed", "闭合"),
+            Breaker::Open => evidence_word!("open", "断开"),
+            Breaker::HalfOpen { probe: None } => evidence_word!("half-open", "半开"),
+            Breaker::HalfOpen { .. } => evidence_word!("probing", "探测中"),
         };
         let derived = match self {
-            Circuit::Closed(_) => "closed",
-            Circuit::Open => "open",
-            Circuit::AwaitsProbe => "half-open",
-            Circuit::Probing(_) => "probing",
+            Circuit::Closed(_) => evidence_word!("closed", "闭合"),
+            Circuit::Open => evidence_word!("open", "断开"),
+            Circuit::AwaitsProbe => evidence_word!("half-open", "半开"),
+            Circuit::Probing(_) => evidence_word!("probing", "探测中"),
         };
-        agree("the state of its circuit breaker", has, derived)
+        agree(|| evidence!("the state of its circuit breaker", "熔断器的状态"), has, derived)
     }
 }

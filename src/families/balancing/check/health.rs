@@ -1,8 +1,10 @@
 //! What a balancer's messages say about each server: its load, its health, and whether failures keep it out.
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{NodeId, NodeSet};
 
-use super::obligations::{Turn, Verdict, agree};
+use super::obligations::{Turn, Verdict, agree, agree_in_words};
+use super::words;
 use crate::protocol::balancer::peer::Peer;
 use crate::protocol::{Message, Timer};
 
@@ -57,8 +59,9 @@ impl Evidence {
             sample_us as f64 + excess_us * (-(elapsed_us as f64) / turn.options.ewma_decay_us as f64).exp();
         let has_us = self.peer(turn)?.latency.estimate_us;
         if (has_us as f64 - exact_us).abs() > 2.0 + excess_us / 1_000.0 {
-            return Err(format!(
+            return Err(evidence!(
                 "estimates the latency of {} at {has_us} µs instead of {exact_us:.0} µs",
+                "把 {} 的延迟估计为 {has_us} µs，而不是 {exact_us:.0} µs",
                 self.id
             ));
         }
@@ -70,7 +73,7 @@ impl Evidence {
     pub(super) fn peer<'a>(&self, turn: &Turn<'a>) -> Verdict<&'a Peer> {
         let index = usize::from(self.id.0 - turn.options.balancers - 1);
         let peer = turn.state.balancer().and_then(|balancer| balancer.pool.peers.get(index));
-        peer.ok_or_else(|| format!("has no record of {}", self.id))
+        peer.ok_or_else(|| evidence!("has no record of {}", "没有 {} 的记录", self.id))
     }
 
     fn checked(&mut self, passed: bool, turn: &Turn<'_>) {
@@ -90,15 +93,49 @@ impl Evidence {
 
     fn compare(&self, turn: &Turn<'_>) -> Verdict {
         let (peer, id) = (self.peer(turn)?, self.id);
-        agree(format_args!("the attempts in flight at {id}"), peer.in_flight, self.in_flight)?;
-        agree(format_args!("the reported load of {id}"), peer.reported_load, self.reported_load)?;
-        agree(format_args!("the health of {id}"), peer.is_healthy, self.is_healthy)?;
-        agree(format_args!("the ejection of {id}"), peer.is_ejected, self.is_ejected)?;
-        agree(format_args!("the fails of {id}"), peer.fails, self.fails)?;
-        agree(format_args!("the effective weight of {id}"), peer.effective_weight, self.effective_weight)?;
-        agree(format_args!("the current weight of {id}"), peer.current_weight.into(), self.current_weight)?;
-        agree(format_args!("the latency estimate of {id}"), peer.latency.estimate_us, self.estimate_us)?;
-        agree(format_args!("the end of {id}'s slow start"), peer.slow_start_ends_us, self.slow_start_ends_us)
+        agree(
+            || evidence!("the attempts in flight at {id}", "{id} 上的在途尝试数"),
+            peer.in_flight,
+            self.in_flight,
+        )?;
+        agree(
+            || evidence!("the reported load of {id}", "{id} 报告的负载"),
+            peer.reported_load,
+            self.reported_load,
+        )?;
+        agree_in_words(
+            || evidence!("the health of {id}", "{id} 是否健康"),
+            peer.is_healthy,
+            self.is_healthy,
+            words::yes_or_no,
+        )?;
+        agree_in_words(
+            || evidence!("the ejection of {id}", "{id} 是否被摘除"),
+            peer.is_ejected,
+            self.is_ejected,
+            words::yes_or_no,
+        )?;
+        agree(|| evidence!("the fails of {id}", "{id} 的失败次数"), peer.fails, self.fails)?;
+        agree(
+            || evidence!("the effective weight of {id}", "{id} 的有效权重"),
+            peer.effective_weight,
+            self.effective_weight,
+        )?;
+        agree(
+            || evidence!("the current weight of {id}", "{id} 的当前权重"),
+            peer.current_weight.into(),
+            self.current_weight,
+        )?;
+        agree(
+            || evidence!("the latency estimate of {id}", "{id} 的延迟估计"),
+            peer.latency.estimate_us,
+            self.estimate_us,
+        )?;
+        agree(
+            || evidence!("the end of {id}'s slow start", "{id} 慢启动的结束时间"),
+            peer.slow_start_ends_us,
+            self.slow_start_ends_us,
+        )
     }
 }
 
@@ -106,7 +143,11 @@ impl Health {
     pub(super) fn start(turn: &mut Turn<'_>) -> Verdict<Health> {
         let options = turn.options;
         if options.check_us > 0 {
-            turn.must_set_to(Timer::Check, options.check_us, "health checks are on")?;
+            turn.must_set_to(
+                Timer::Check,
+                options.check_us,
+                evidence_word!("health checks are on", "健康检查已启用"),
+            )?;
         }
         let weights = options.weights.iter().map(|weight| u32::from(*weight)).chain(std::iter::repeat(1));
         let servers =
@@ -138,7 +179,7 @@ impl Health {
         self.servers
             .iter_mut()
             .find(|server| server.id == id)
-            .ok_or_else(|| format!("treats {id} as a server"))
+            .ok_or_else(|| evidence!("treats {id} as a server", "把 {id} 当作服务器"))
     }
 
     /// The servers that may get an attempt. Panic mode overrides checks and ejections, but not `max_fails`.
@@ -187,12 +228,15 @@ impl Health {
         turn.must_set_to(
             Timer::Ejection(id),
             for_us,
-            "the server is an outlier and the limit allows its ejection",
+            evidence_word!(
+                "the server is an outlier and the limit allows its ejection",
+                "该服务器是异常实例，且上限允许摘除它"
+            ),
         )
     }
 
     pub(super) fn next_round(&mut self, turn: &mut Turn<'_>) -> Verdict {
-        let because = "a round of health checks is due";
+        let because = evidence_word!("a round of health checks is due", "已到下一轮健康检查的时间");
         self.round += 1;
         for server in &mut self.servers {
             if server.owes_response {
@@ -222,7 +266,10 @@ impl Health {
         server.checked(passed, turn);
         if turn.options.check_ends_ejection && passed && server.is_healthy && server.is_ejected {
             server.readmit(turn);
-            turn.must_cancel(Timer::Ejection(id), "the server has passed a health check")?;
+            turn.must_cancel(
+                Timer::Ejection(id),
+                evidence_word!("the server has passed a health check", "该服务器已通过健康检查"),
+            )?;
         }
         Ok(())
     }

@@ -14,13 +14,14 @@ mod server;
 mod settings;
 mod source;
 mod statistics;
+mod words;
 
 use std::collections::BTreeMap;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::load::{Discipline, Distribution};
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::random::Stream;
@@ -249,8 +250,9 @@ impl Checkable for Balancing {
                 && (served != key || !setup.options.servers(setup.nodes).contains(&server.0))
             {
                 let client = operation.client;
-                return Judgement::Broken(format!(
-                    "{client} requested key {key}, and got key {served} from {server}"
+                return Judgement::Broken(evidence!(
+                    "{client} requested key {key}, and got key {served} from {server}",
+                    "{client} 请求的是键 {key}，却从 {server} 得到键 {served}"
                 ));
             }
         }
@@ -262,9 +264,13 @@ impl Checkable for Balancing {
         (0..).map(NodeId).zip(cluster.nodes()).find_map(|(id, node)| {
             let balancer = node.as_ref()?.balancer()?;
             if balancer.calls.keys().any(|request| matches!(request, Request::Client(..))) {
-                return Some(format!("{id} has not finished a client's request"));
+                return Some(evidence!(
+                    "{id} has not finished a client's request",
+                    "{id} 还没有完成某个客户端的请求"
+                ));
             }
-            (!balancer.breaker.allows()).then(|| format!("{id}'s circuit breaker admits no attempt"))
+            (!balancer.breaker.allows())
+                .then(|| evidence!("{id}'s circuit breaker admits no attempt", "{id} 的熔断器不放行任何尝试"))
         })
     }
 

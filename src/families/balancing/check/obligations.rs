@@ -3,16 +3,39 @@
 
 use std::ops::RangeInclusive;
 
-pub(super) use lamplight_check::node_step::agree;
 use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
 
-use super::settings;
+use super::{settings, words};
 use crate::protocol::{Balancing, Failure, Message, Options, Outcome, Reason, Settings, Timer};
 
 /// An error is the predicate of a sentence whose subject is the node.
 pub(super) type Verdict<T = ()> = Result<T, String>;
+
+/// Fails unless the node's state has the value that the rules derive.
+pub(super) fn agree<T: PartialEq + ToString>(what: impl FnOnce() -> String, has: T, derived: T) -> Verdict {
+    agree_in_words(what, has, derived, |value| value.to_string())
+}
+
+/// The same for a value that `text` describes.
+pub(super) fn agree_in_words<T: PartialEq>(
+    what: impl FnOnce() -> String,
+    has: T,
+    derived: T,
+    text: impl Fn(T) -> String,
+) -> Verdict {
+    require!(
+        has == derived,
+        "has {1} as {0}, but its inputs give {2}",
+        "把“{0}”记为 {1}，但按其输入应为 {2}",
+        what(),
+        text(has),
+        text(derived)
+    );
+    Ok(())
+}
 
 /// The rules of one role, with what they remember of one incarnation.
 pub(super) trait Rules: Sized {
@@ -57,7 +80,11 @@ impl Turn<'_> {
         if self.emits(&owed) {
             Ok(())
         } else {
-            Err(format!("omits {owed:?}, which is due because {because}"))
+            Err(evidence!(
+                "omits {}, which is due because {because}",
+                "漏掉了{}，然而{because}",
+                words::effect(&owed)
+            ))
         }
     }
 
@@ -65,7 +92,11 @@ impl Turn<'_> {
         if self.emits(&EffectBody::Send { to, message }) {
             return Ok(());
         }
-        Err(format!("does not send {message:?} to {to}, although {because}"))
+        Err(evidence!(
+            "does not send {} to {to}, although {because}",
+            "没有向 {to} 发送{}，然而{because}",
+            words::message(message)
+        ))
     }
 
     /// Returns the duration of the timer.
@@ -83,11 +114,17 @@ impl Turn<'_> {
             Some(us) if allowed_us.contains(&us) => Ok(us),
             Some(us) => {
                 let nearest_us = us.max(*allowed_us.start()).min(*allowed_us.end());
-                Err(format!(
-                    "sets the timer {timer:?} to {us} µs, but the nearest allowed duration is {nearest_us} µs"
+                Err(evidence!(
+                    "sets {} to {us} µs, but the nearest allowed duration is {nearest_us} µs",
+                    "把{}设为 {us} µs，但最接近的允许时长是 {nearest_us} µs",
+                    words::timer(timer)
                 ))
             }
-            None => Err(format!("does not set the timer {timer:?}, although {because}")),
+            None => Err(evidence!(
+                "does not set {}, although {because}",
+                "没有设置{}，然而{because}",
+                words::timer(timer)
+            )),
         }
     }
 
@@ -99,13 +136,24 @@ impl Turn<'_> {
         if self.emits(&EffectBody::CancelTimer { timer }) || !self.is_running(timer) {
             return Ok(());
         }
-        Err(format!("leaves the timer {timer:?} running, although {because}"))
+        Err(evidence!(
+            "leaves {} running, although {because}",
+            "仍让{}运行，然而{because}",
+            words::timer(timer)
+        ))
     }
 
     pub(super) fn must_report(&mut self, report: Reason) -> Verdict {
         let index = self.reports.iter().position(|made| *made == report);
-        self.reports
-            .remove(index.ok_or_else(|| format!("reports {:?} instead of {report:?}", self.reports))?);
+        let index = index.ok_or_else(|| {
+            let made = Vec::from_iter(self.reports.iter().copied().map(words::report)).join("; ");
+            evidence!(
+                "reports [{made}] instead of [{}]",
+                "报告了 [{made}]，而不是 [{}]",
+                words::report(report)
+            )
+        })?;
+        self.reports.remove(index);
         Ok(())
     }
 
@@ -117,11 +165,21 @@ impl Turn<'_> {
     fn must_be_done(&self) -> Verdict {
         let has_effect = |body: &&&EffectBody<_>| !matches!(body, EffectBody::CancelTimer { timer } if !self.is_running(*timer));
         match (self.effects.iter().find(has_effect), self.reports.first()) {
-            (Some(EffectBody::Send { to, message }), _) => {
-                Err(format!("sends {message:?} to {to}, which no rule calls for"))
-            }
-            (Some(body), _) => Err(format!("emits {body:?}, which no rule calls for")),
-            (None, Some(report)) => Err(format!("reports {report:?}, which did not happen")),
+            (Some(EffectBody::Send { to, message }), _) => Err(evidence!(
+                "sends {} to {to}, which no rule calls for",
+                "向 {to} 发送了{}，但没有规则要求这样做",
+                words::message(*message)
+            )),
+            (Some(body), _) => Err(evidence!(
+                "emits {}, which no rule calls for",
+                "产生了{}，但没有规则要求这样做",
+                words::effect(body)
+            )),
+            (None, Some(report)) => Err(evidence!(
+                "reports [{}], which did not happen",
+                "报告了并未发生的 [{}]",
+                words::report(*report)
+            )),
             (None, None) => Ok(()),
         }
     }
@@ -197,7 +255,10 @@ fn follow<R: Rules>(
             if !(1..=turn.options.balancers).contains(&turn.node.0) =>
         {
             let answer = Outcome::Failed(Failure::NotBalancer);
-            turn.must_emit(EffectBody::Reply { client, request, answer }, "it is not a balancer")?;
+            turn.must_emit(
+                EffectBody::Reply { client, request, answer },
+                evidence_word!("it is not a balancer", "它不是均衡器"),
+            )?;
         }
         (Some(input), Some((rules, _))) => {
             if let Input::Operation(operation) = input {

@@ -4,11 +4,13 @@
 //! requires that such a draw is possible, judges the pick by it, and tests the frequencies of the draws.
 
 use lamplight_check::odds::Odds;
+use lamplight_check::{evidence, evidence_word};
 use lamplight_hashing::protocol::{HashRing, Node, Placement, Roster, key_hash};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::health::{Evidence, Health};
 use super::obligations::{Turn, Verdict};
+use super::words;
 use crate::protocol::{Basis, Policy, Reason};
 
 pub(super) struct Picks {
@@ -48,8 +50,9 @@ impl Picks {
     pub(super) fn judge(&mut self, pick: Pick, health: &mut Health, turn: &Turn<'_>) -> Verdict {
         let Pick { server: picked, key, eligible } = pick;
         if !eligible.contains(picked) {
-            return Err(format!(
-                "picks {picked}, which was tried already, or is unhealthy, ejected or suspended"
+            return Err(evidence!(
+                "picks {picked}, which was tried already, or is unhealthy, ejected or suspended",
+                "选择了 {picked}，但它已被尝试过，或者不健康、已摘除或已暂停使用"
             ));
         }
         let warming = health.servers.iter().filter(|server| server.slow_start_ends_us > turn.now_us);
@@ -112,9 +115,11 @@ impl Picks {
             }),
         };
         match prescribed {
-            Some(server) if server != picked => {
-                Err(format!("picks {picked}, but the policy {:?} prescribes {server}", turn.options.policy))
-            }
+            Some(server) if server != picked => Err(evidence!(
+                "picks {picked}, but {} prescribes {server}",
+                "选择了 {picked}，但按{}应选 {server}",
+                words::policy(turn.options.policy)
+            )),
             _ => Ok(()),
         }
     }
@@ -136,7 +141,12 @@ impl Picks {
         let other = match other {
             None if certain.without(NodeSet::of(picked)).is_empty() => return Ok(Some(picked)),
             Some(other) if other != picked && eligible.contains(other) => other,
-            _ => return Err(format!("picks {picked} without comparing it with another eligible server")),
+            _ => {
+                return Err(evidence!(
+                    "picks {picked} without comparing it with another eligible server",
+                    "没有与另一个可选的服务器比较就选择了 {picked}"
+                ));
+            }
         };
         if certain == eligible {
             self.observe_draw([picked, other].into_iter().collect(), eligible, |_| {
@@ -168,15 +178,23 @@ impl Picks {
         self.first_candidate.observe(
             drawn.contains(first),
             probability(first),
-            "draws the first eligible server",
+            evidence_word!("draws the first eligible server", "抽中第一个可选的服务器"),
         )?;
-        self.last_candidate.observe(drawn.contains(last), probability(last), "draws the last eligible server")
+        self.last_candidate.observe(
+            drawn.contains(last),
+            probability(last),
+            evidence_word!("draws the last eligible server", "抽中最后一个可选的服务器"),
+        )
     }
 
     fn observe_slow_start(&mut self, server: &Evidence, takes_part: bool, turn: &Turn<'_>) -> Verdict {
         let left_us = server.slow_start_ends_us.saturating_sub(turn.now_us);
         let percent = (90 * left_us).checked_div(turn.options.slow_start_us).unwrap_or(0);
-        self.sits_out.observe(!takes_part, percent as f64 / 100.0, "passes over a server in slow start")
+        self.sits_out.observe(
+            !takes_part,
+            percent as f64 / 100.0,
+            evidence_word!("passes over a server in slow start", "跳过慢启动中的服务器"),
+        )
     }
 }
 

@@ -4,10 +4,12 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use lamplight_check::odds::Odds;
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::load::Discipline;
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::obligations::{Rules, Turn, Verdict, agree};
+use super::words;
 use crate::protocol::{AttemptId, Balancing, Failure, Message, Operation, Options, Outcome, Timer};
 
 #[derive(Default)]
@@ -66,7 +68,7 @@ impl Rules for ServerRules {
                 turn.must_send(
                     from,
                     Message::Health { round, is_ready, load },
-                    "it received a health check",
+                    evidence_word!("it received a health check", "它收到了健康检查"),
                 )?;
             }
             Input::Timer(Timer::Service(slot)) => self.finish(slot, turn)?,
@@ -78,25 +80,35 @@ impl Rules for ServerRules {
             }
             _ => {}
         }
-        let server = turn.state.server().ok_or("does not act as a server")?;
-        agree("its queue length", server.station.queue().len(), self.waiting.len())?;
+        let server =
+            turn.state.server().ok_or(evidence_word!("does not act as a server", "没有充当服务器"))?;
         agree(
-            "its received and executed attempts",
-            (server.received, server.executed),
-            (self.received, self.executed),
-        )
+            || evidence!("its queue length", "队列长度"),
+            server.station.queue().len(),
+            self.waiting.len(),
+        )?;
+        agree(|| evidence!("its received attempts", "收到的尝试数"), server.received, self.received)?;
+        agree(|| evidence!("its executed attempts", "已执行的尝试数"), server.executed, self.executed)
     }
 }
 
 impl ServerRules {
     fn admit(&mut self, job: Job, turn: &mut Turn<'_>) -> Verdict {
         if self.is_stopped {
-            return job.must_fail(Failure::ConnectionRefused, "its process is stopped", turn);
+            return job.must_fail(
+                Failure::ConnectionRefused,
+                evidence_word!("its process is stopped", "它的进程没有运行"),
+                turn,
+            );
         }
         self.received += 1;
         let message = Message::Result(job.attempt, Outcome::Failed(Failure::Error));
         let fails = turn.emits(&EffectBody::Send { to: job.balancer, message });
-        self.errors.observe(fails, f64::from(self.fail_percent) / 100.0, "returns an error")?;
+        self.errors.observe(
+            fails,
+            f64::from(self.fail_percent) / 100.0,
+            evidence_word!("returns an error", "返回错误"),
+        )?;
         if fails {
             Ok(())
         } else if self.in_service.len() < turn.options.slots.into() {
@@ -105,7 +117,7 @@ impl ServerRules {
             self.waiting.push_back(job);
             Ok(())
         } else {
-            job.must_fail(Failure::QueueFull, "its queue is full", turn)
+            job.must_fail(Failure::QueueFull, evidence_word!("its queue is full", "它的队列已满"), turn)
         }
     }
 
@@ -115,34 +127,52 @@ impl ServerRules {
             EffectBody::SetTimer { timer: Timer::Service(slot), after_us } => Some((slot, after_us)),
             _ => None,
         });
-        let (slot, service_us) =
-            started.ok_or_else(|| format!("has a free slot, but does not start {:?}", job.attempt))?;
+        let (slot, service_us) = started.ok_or_else(|| {
+            evidence!(
+                "has a free slot, but does not start {}",
+                "有空闲槽位，却没有开始处理{}",
+                words::attempt(job.attempt)
+            )
+        })?;
         if slot >= options.slots || self.in_service.insert(slot, job).is_some() {
-            return Err(format!("starts {:?} in slot {slot}, which is not free", job.attempt));
+            return Err(evidence!(
+                "starts {} in slot {slot}, which is not free",
+                "在并不空闲的槽位 {slot} 开始处理{}",
+                words::attempt(job.attempt)
+            ));
         }
         let cold_us = self.cold_until_us.saturating_sub(turn.now_us);
         let penalty_us = (4 * options.service_us * cold_us).checked_div(options.warmup_us).unwrap_or(0);
         let mean_us = (options.service_us + penalty_us) * u64::from(turn.settings.slow_percent) / 100;
-        self.service_times.observe_duration(service_us, mean_us, options.service, "service time")
+        self.service_times.observe_duration(
+            service_us,
+            mean_us,
+            options.service,
+            evidence_word!("service time", "处理时间"),
+        )
     }
 
     fn finish(&mut self, slot: u16, turn: &mut Turn<'_>) -> Verdict {
         let Some(job) = self.in_service.remove(&slot) else { return Ok(()) };
         self.executed += 1;
         let result = Message::Result(job.attempt, Outcome::Served(turn.node, job.key));
-        turn.must_send(job.balancer, result, "its service time is over")?;
+        turn.must_send(job.balancer, result, evidence_word!("its service time is over", "其处理时间已结束"))?;
         let is_lifo = turn.options.discipline == Discipline::Lifo;
         while let Some(next) = if is_lifo { self.waiting.pop_back() } else { self.waiting.pop_front() } {
             if !(1..turn.now_us.saturating_sub(next.arrived_us)).contains(&turn.options.shed_after_us) {
                 return self.begin(next, turn);
             }
-            next.must_fail(Failure::Shed, "it is next and has waited too long", turn)?;
+            next.must_fail(
+                Failure::Shed,
+                evidence_word!("it is next and has waited too long", "该请求排在下一位且已等待过久"),
+                turn,
+            )?;
         }
         Ok(())
     }
 
     fn stop(&mut self, turn: &mut Turn<'_>) -> Verdict {
-        let because = "its process has stopped";
+        let because = evidence_word!("its process has stopped", "它的进程已停止");
         self.is_stopped = true;
         while let Some((slot, job)) = self.in_service.pop_first() {
             turn.must_cancel(Timer::Service(slot), because)?;

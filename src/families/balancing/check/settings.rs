@@ -1,9 +1,11 @@
 //! An operator's settings take effect on the role that they are for, reach the disk, and return after a restart.
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{EffectBody, NodeId, wal};
 use lamplight_sim::Cluster;
 
-use super::obligations::{Turn, Verdict, agree};
+use super::obligations::{Turn, Verdict, agree_in_words};
+use super::words;
 use crate::protocol::{Balancing, Operation, Settings};
 
 /// The last record on the disk. The options apply at the first start, and if the disk was lost or damaged.
@@ -40,12 +42,15 @@ pub(super) fn apply(operation: Operation, turn: &mut Turn<'_>) {
 
 pub(super) fn must_be_saved(before: Settings, turn: &mut Turn<'_>) -> Verdict {
     if turn.settings != before {
-        turn.must_emit(EffectBody::Rewrite { records: vec![turn.settings] }, "its settings have changed")?;
+        turn.must_emit(
+            EffectBody::Rewrite { records: vec![turn.settings] },
+            evidence_word!("its settings have changed", "它的设置已改变"),
+        )?;
         let is_synced =
             matches!(turn.step.effects.last(), Some(last) if matches!(last.body, EffectBody::Sync { .. }));
         turn.take(|body| matches!(body, EffectBody::Sync { .. }).then_some(()))
             .filter(|()| is_synced)
-            .ok_or("does not sync its settings after writing them")?;
+            .ok_or(evidence_word!("does not sync its settings after writing them", "写入设置之后没有同步"))?;
     }
-    agree("its settings", turn.state.settings, turn.settings)
+    agree_in_words(|| evidence!("its settings", "设置"), turn.state.settings, turn.settings, words::settings)
 }

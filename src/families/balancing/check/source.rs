@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use lamplight_check::odds::{Odds, top_key_probability};
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::obligations::{Rules, Turn, Verdict};
+use super::words;
 use crate::protocol::{Balancing, Message, Operation, Options, Outcome, Reason, Request, Timer};
 
 const REPORT_US: u64 = 2_000_000;
@@ -55,7 +57,7 @@ impl Rules for SourceRules {
             ..earlier.unwrap_or_default()
         };
         rules.await_arrival(turn)?;
-        turn.must_set_to(Timer::Report, REPORT_US, "it has started")?;
+        turn.must_set_to(Timer::Report, REPORT_US, evidence_word!("it has started", "它已启动"))?;
         Ok(rules)
     }
 
@@ -75,9 +77,15 @@ impl Rules for SourceRules {
             next if next.map(|(request, _)| *request) == oldest => Ok(()),
             Some((_, open)) => {
                 let left_us = (open.sent_us + turn.options.deadline_us).saturating_sub(turn.now_us);
-                turn.must_set_to(Timer::Deadline, left_us, "another request is now the oldest")
+                turn.must_set_to(
+                    Timer::Deadline,
+                    left_us,
+                    evidence_word!("another request is now the oldest", "最早的请求已换成另一个"),
+                )
             }
-            None => turn.must_cancel(Timer::Deadline, "no request is open"),
+            None => {
+                turn.must_cancel(Timer::Deadline, evidence_word!("no request is open", "没有未完成的请求"))
+            }
         }
     }
 }
@@ -85,11 +93,20 @@ impl Rules for SourceRules {
 impl SourceRules {
     fn await_arrival(&mut self, turn: &mut Turn<'_>) -> Verdict {
         if turn.settings.rate == 0 {
-            return turn.must_cancel(Timer::Arrival, "its rate is 0");
+            return turn.must_cancel(Timer::Arrival, evidence_word!("its rate is 0", "它的速率为 0"));
         }
-        let gap_us = turn.must_set(Timer::Arrival, 1..=u64::MAX, "its rate is not 0")?;
+        let gap_us = turn.must_set(
+            Timer::Arrival,
+            1..=u64::MAX,
+            evidence_word!("its rate is not 0", "它的速率不为 0"),
+        )?;
         let mean_us = (1e6 / f64::from(turn.settings.rate)).round() as u64;
-        self.gaps.observe_duration(gap_us, mean_us, turn.options.arrivals, "gap between arrivals")
+        self.gaps.observe_duration(
+            gap_us,
+            mean_us,
+            turn.options.arrivals,
+            evidence_word!("gap between arrivals", "到达间隔"),
+        )
     }
 
     fn arrive(&mut self, turn: &mut Turn<'_>) -> Verdict {
@@ -97,23 +114,37 @@ impl SourceRules {
             EffectBody::Send { to, message: Message::Request(request, key) } => Some((to, request, key)),
             _ => None,
         });
-        let ((to, request, key), options) = (sent.ok_or("sends no request for an arrival")?, turn.options);
+        let ((to, request, key), options) = (
+            sent.ok_or(evidence_word!("sends no request for an arrival", "没有为一次到达发送请求"))?,
+            turn.options,
+        );
         if key >= options.keys || !(1..=options.balancers).contains(&to.0) {
-            return Err(format!("requests key {key} from {to}, which its options do not allow"));
+            return Err(evidence!(
+                "requests key {key} from {to}, which its options do not allow",
+                "向 {to} 请求键 {key}，但其选项不允许这样做"
+            ));
         }
         self.ids = match self.ids {
             Some((first, last)) if (first..=last).contains(&request) => {
-                return Err(format!("uses the request ID {request:?} a second time"));
+                return Err(evidence!(
+                    "uses the request ID {} a second time",
+                    "再次使用了请求 ID {}",
+                    words::request(request)
+                ));
             }
             Some((first, _)) if self.has_sent => Some((first, request)),
             _ => Some((request, request)),
         };
         self.has_sent = true;
-        self.top_key.observe(key == 0, self.top_key_probability, "requests key 0")?;
+        self.top_key.observe(
+            key == 0,
+            self.top_key_probability,
+            evidence_word!("requests key 0", "请求键 0"),
+        )?;
         self.first_balancer.observe(
             to.0 == 1,
             1.0 / f64::from(options.balancers),
-            "picks the first balancer",
+            evidence_word!("picks the first balancer", "选择第一个均衡器"),
         )?;
         self.interval.sent += 1;
         self.open.insert(request, Open { key, sent_us: turn.now_us });
@@ -162,6 +193,10 @@ impl SourceRules {
                 mean_us,
             })?;
         }
-        turn.must_set_to(Timer::Report, REPORT_US, "an interval has ended")
+        turn.must_set_to(
+            Timer::Report,
+            REPORT_US,
+            evidence_word!("an interval has ended", "一个统计区间已结束"),
+        )
     }
 }

@@ -2,11 +2,13 @@
 
 use std::collections::VecDeque;
 
+use lamplight_check::evidence;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::EffectBody;
 use lamplight_sim::{Cluster, Step};
 
-use super::obligations::{Verdict, agree};
+use super::obligations::{Verdict, agree, agree_in_words};
+use super::words;
 use crate::protocol::{AttemptKind, Balancing, Message, Metrics, Reason, Summary};
 
 const SECOND_US: u64 = 1_000_000;
@@ -40,7 +42,7 @@ impl StepChecker<Balancing> for StatisticsChecker {
         step.party?.node().filter(|_| !self.has_found)?;
         let predicate = self.follow(cluster, step).err()?;
         self.has_found = true;
-        Some(format!("the monitor {predicate}"))
+        Some(evidence!("the monitor {predicate}", "监视器{predicate}"))
     }
 }
 
@@ -73,15 +75,17 @@ impl StatisticsChecker {
             };
             self.events.push_back((second, event));
         }
+        agree(|| evidence!("its successes", "成功数"), metrics.succeeded, self.succeeded)?;
+        agree(|| evidence!("its failures", "失败数"), metrics.failed, self.failed)?;
+        agree(|| evidence!("its retries", "重试数"), metrics.retries, self.retries)?;
+        agree(|| evidence!("its hedges", "对冲数"), metrics.hedges, self.hedges)?;
         agree(
-            "its successes and failures",
-            (metrics.succeeded, metrics.failed),
-            (self.succeeded, self.failed),
+            || evidence!("the worst latency in ms", "最大延迟（ms）"),
+            metrics.worst_latency_ms,
+            self.worst_latency_us / 1_000,
         )?;
-        agree("its retries and hedges", (metrics.retries, metrics.hedges), (self.retries, self.hedges))?;
-        agree("the worst latency in ms", metrics.worst_latency_ms, self.worst_latency_us / 1_000)?;
         agree(
-            "the backlog",
+            || evidence!("the backlog", "积压量"),
             metrics.queued,
             cluster.nodes().iter().flatten().filter_map(Balancing::queued).sum(),
         )
@@ -108,7 +112,12 @@ impl StatisticsChecker {
             latency_ms: latencies_us.iter().sum::<u64>().checked_div(successes as u64).map(ms),
             latency_max_ms: latencies_us.last().copied().map(ms),
         };
-        agree("the summary of the last two seconds", metrics.recent, summary)?;
+        agree_in_words(
+            || evidence!("the summary of the last two seconds", "最近两秒的摘要"),
+            metrics.recent,
+            summary,
+            words::summary,
+        )?;
         let percentiles = [50, 95, 99].map(|percent| {
             (1..)
                 .zip(&latencies_us)
@@ -117,9 +126,14 @@ impl StatisticsChecker {
         });
         let shown =
             metrics.latencies.recent.map_or([None; 3], |it| [it.p50_ms, it.p95_ms, it.p99_ms].map(Some));
-        agree("p50, p95 and p99 in ms", shown, percentiles)?;
+        agree_in_words(
+            || evidence!("p50, p95 and p99 in ms", "p50、p95 和 p99（ms）"),
+            shown,
+            percentiles,
+            |all| all.map(words::number).join(" / "),
+        )?;
         let is_wasteful = summary.wasted > summary.goodput && summary.wasted > 2;
         self.hazards += u64::from(!std::mem::replace(&mut self.is_wasteful, is_wasteful) && is_wasteful);
-        agree("the number of hazards", metrics.hazards, self.hazards)
+        agree(|| evidence!("the number of hazards", "隐患次数"), metrics.hazards, self.hazards)
     }
 }

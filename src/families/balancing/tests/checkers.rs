@@ -54,7 +54,7 @@ fn is_timer(effect: &Effect<Balancing>, matches: fn(Timer) -> bool) -> bool {
 
 #[test]
 fn the_source_must_watch_its_deadline() {
-    assert_found("round-robin", "n1 does not set the timer Deadline", |it| {
+    assert_found("round-robin", "n1 does not set the deadline timer", |it| {
         !is_timer(it, |timer| timer == Timer::Deadline)
     });
 }
@@ -68,7 +68,7 @@ fn a_balancer_must_cancel_the_loser_of_a_hedge() {
 
 #[test]
 fn a_pick_must_follow_the_policy() {
-    assert_found("round-robin", "n2 picks n5, but the policy RoundRobin prescribes n3", |effect| {
+    assert_found("round-robin", "n2 picks n5, but round robin prescribes n3", |effect| {
         if let EffectBody::Send { to, message: Message::Attempt(..) } = &mut effect.body {
             to.0 = 4;
         }
@@ -110,5 +110,7 @@ fn settings_must_be_synced() {
 
 #[test]
 fn the_statistics_must_agree_with_a_recount() {
-    assert_found("round-robin", "the monitor has (1, 0)", |it| !matches!(it.why, Reason::Succeeds { .. }));
+    assert_found("round-robin", "the monitor has 1 as its successes, but its inputs give 0", |it| {
+        !matches!(it.why, Reason::Succeeds { .. })
+    });
 }

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, NodeId, Participant, SyncId};
 
 use super::roles::{Contracted, Verdict};
@@ -50,13 +50,17 @@ impl<P: Contracted> Log<P> {
         for one in sent {
             let (to, message) = &one;
             let Some((position, _)) = self.held.pop_front_if(|(_, first)| *first == one) else {
-                return Err(format!(
-                    "sends {message:?} to {to} after a sync, although it was not the next in line"
+                return Err(evidence!(
+                    "sends {} to {to} after a sync, although it was not the next in line",
+                    "在同步之后向 {to} 发送了 {}，但还没有轮到这条消息",
+                    P::message_words(message)
                 ));
             };
             require!(
                 position <= self.durable,
-                "sends {message:?} to {to} before the records behind it are durable"
+                "sends {} to {to} before the records behind it are durable",
+                "在相关记录持久化之前就向 {to} 发送了 {}",
+                P::message_words(message)
             );
         }
         Ok(())
@@ -71,7 +75,9 @@ impl<P: Contracted> Log<P> {
                 EffectBody::Send { to, message } if P::needs_sync(message) => {
                     require!(
                         is_durable,
-                        "sends {message:?} to {to} before the records behind it are durable"
+                        "sends {} to {to} before the records behind it are durable",
+                        "在相关记录持久化之前就向 {to} 发送了 {}",
+                        P::message_words(message)
                     );
                 }
                 _ => {}
@@ -98,10 +104,15 @@ impl<P: Contracted> Log<P> {
                     (self.required, self.records, may_sync) = (self.written, 0, true);
                 }
                 EffectBody::Sync { sync } => {
-                    require!(may_sync, "calls fsync for a write that does not ask for it");
+                    require!(
+                        may_sync,
+                        "calls fsync for a write that does not ask for it",
+                        "为不需要 fsync 的写入调用了 fsync"
+                    );
                     require!(
                         self.syncs.back().is_none_or(|(last, _)| *last < sync),
-                        "gives two syncs the same number"
+                        "gives two syncs the same number",
+                        "给两次同步使用了相同的编号"
                     );
                     self.syncs.push_back((sync, self.written));
                 }
@@ -113,16 +124,23 @@ impl<P: Contracted> Log<P> {
         let position = |number| if number == count { self.required } else { before };
         self.held.extend((1..).map(position).zip(held));
         let requested = self.syncs.back().map_or(self.durable, |(_, position)| *position);
-        require!(self.required <= requested, "does not sync a record that must be durable");
+        require!(
+            self.required <= requested,
+            "does not sync a record that must be durable",
+            "没有同步一条必须持久化的记录"
+        );
         require!(
             !appends || self.records < RECORDS_MAX,
             "has logged {} records without a checkpoint",
+            "已记入 {} 条记录，却没有写检查点",
             self.records
         );
         match self.held.front() {
-            Some((_, (to, message))) if self.syncs.is_empty() => {
-                Err(format!("withholds {message:?} from {to}, although all its syncs have finished"))
-            }
+            Some((_, (to, message))) if self.syncs.is_empty() => Err(evidence!(
+                "withholds {} from {to}, although all its syncs have finished",
+                "的同步都已完成，却仍未向 {to} 发送 {}",
+                P::message_words(message)
+            )),
             _ => Ok(()),
         }
     }

@@ -5,6 +5,7 @@ mod hdfs;
 mod log;
 mod roles;
 mod sessions;
+mod words;
 
 use lamplight_check::FaultModel;
 use lamplight_check::audit::{Audit, CONVERGENCE};

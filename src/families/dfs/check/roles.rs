@@ -4,13 +4,14 @@
 //! effects. A finding retires the contract until the node restarts, because its state no longer describes the node.
 
 use lamplight_check::audit::Audit;
-use lamplight_check::require;
 use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::wal::{self, Recovered};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, Participant};
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
 
 use super::log::Log;
+use super::words::{Worded, list};
 
 /// `Err` continues a sentence that starts with the node's name.
 pub(super) type Verdict<T = ()> = Result<T, String>;
@@ -29,7 +30,7 @@ pub(super) struct Turn<'a, P: Participant> {
     pub(super) sent: Vec<(NodeId, P::Message)>,
 }
 
-impl<P: Participant> Turn<'_, P> {
+impl<P: Worded> Turn<'_, P> {
     pub(super) fn since_us(&self, then_us: u64) -> u64 {
         self.now_us.saturating_sub(then_us)
     }
@@ -61,10 +62,16 @@ impl<P: Participant> Turn<'_, P> {
     /// Requires that the step starts the timer with this duration, or for `None` that it does not start it.
     pub(super) fn starts_timer(&self, timer: P::Timer, after_us: Option<u64>) -> Verdict {
         match (self.timer(timer), after_us) {
-            (change, Some(us)) if change != TimerChange::Set(us) => {
-                Err(format!("does not set its {timer:?} timer to {us} µs"))
-            }
-            (TimerChange::Set(_), None) => Err(format!("restarts its {timer:?} timer without cause")),
+            (change, Some(us)) if change != TimerChange::Set(us) => Err(evidence!(
+                "does not set its {} timer to {us} µs",
+                "没有把{}定时器设为 {us} µs",
+                P::timer_words(timer)
+            )),
+            (TimerChange::Set(_), None) => Err(evidence!(
+                "restarts its {} timer without cause",
+                "无故重启了{}定时器",
+                P::timer_words(timer)
+            )),
             _ => Ok(()),
         }
     }
@@ -74,24 +81,47 @@ impl<P: Participant> Turn<'_, P> {
         let count = |all: &[(NodeId, P::Message)], one| all.iter().filter(|other| *other == one).count();
         let missing = due.iter().find(|one| count(&self.sent, *one) < count(due, *one));
         let extra = self.sent.iter().find(|one| count(&self.sent, *one) > count(due, *one));
-        match (extra, missing) {
+        let words = |(to, message): &(NodeId, P::Message)| (*to, P::message_words(message));
+        match (extra.map(words), missing.map(words)) {
             (None, None) => Ok(()),
-            (Some((to, message)), None) => Err(format!("sends {message:?} to {to}, although {rule}")),
-            (None, Some((to, message))) => Err(format!("does not send {message:?} to {to}, although {rule}")),
-            (Some((to, message)), Some((other, due))) => {
-                Err(format!("sends {message:?} to {to} instead of {due:?} to {other}, although {rule}"))
-            }
+            (Some((to, message)), None) => Err(evidence!(
+                "sends {message} to {to}, although {rule}",
+                "向 {to} 发送了 {message}，然而{rule}"
+            )),
+            (None, Some((to, message))) => Err(evidence!(
+                "does not send {message} to {to}, although {rule}",
+                "没有向 {to} 发送 {message}，然而{rule}"
+            )),
+            // The words leave out some fields.
+            (Some((to, message)), Some((other, due))) if (to, &message) == (other, &due) => Err(evidence!(
+                "sends {message} to {to} with a wrong value in another field, although {rule}",
+                "发给 {to} 的 {message} 有其他字段的值不对，然而{rule}"
+            )),
+            (Some((to, message)), Some((other, due))) => Err(evidence!(
+                "sends {message} to {to} instead of {due} to {other}, although {rule}",
+                "向 {to} 发送了 {message}，而不是向 {other} 发送 {due}，然而{rule}"
+            )),
         }
     }
 
     /// Requires exactly these records.
     pub(super) fn appends(&self, due: &[P::Record], rule: &str) -> Verdict {
-        require!(
-            self.appended().eq(due),
-            "logs {:?} instead of {due:?}, although {rule}",
-            Vec::from_iter(self.appended())
-        );
-        Ok(())
+        if self.appended().eq(due) {
+            return Ok(());
+        }
+        let (logged, due) =
+            (list(self.appended().map(P::record_words)), list(due.iter().map(P::record_words)));
+        Err(if logged == due {
+            evidence!(
+                "logs {logged} with a wrong value in another field, although {rule}",
+                "记入日志的 {logged} 有其他字段的值不对，然而{rule}"
+            )
+        } else {
+            evidence!(
+                "logs {logged} instead of {due}, although {rule}",
+                "记入日志的是 {logged} 而不是 {due}，然而{rule}"
+            )
+        })
     }
 }
 
@@ -118,7 +148,7 @@ pub(super) trait Contract<P: Participant> {
 }
 
 /// A protocol whose roles have contracts.
-pub(super) trait Contracted: Participant {
+pub(super) trait Contracted: Worded {
     /// Checks a node's first step. A node that stays out has no contract.
     fn contract(
         turn: &Turn<'_, Self>,
@@ -198,7 +228,8 @@ impl<P: Contracted> RoleChecker<P> {
                 log.step(effects, held, contract.skips_sync())?;
                 require!(
                     nonce.is_none() || contract.nonce() != *nonce,
-                    "numbers its messages as it did before its restart"
+                    "numbers its messages as it did before its restart",
+                    "给消息编号的方式与重启前相同"
                 );
             }
             _ => {}
@@ -216,9 +247,7 @@ impl<P: Contracted> StepChecker<P> for RoleChecker<P> {
         let id = step.party?.node()?;
         let finding = self.check(id, cluster, step).err()?;
         *self.running.get_mut(id.index())? = None;
-        // `Debug` counts nodes from 0, and readers count them from 1.
-        let name = |text: String, node: NodeId| text.replace(&format!("{node:?}"), &node.to_string());
-        Some((0..cluster.setup().nodes).map(NodeId).fold(format!("{id} {finding}"), name))
+        Some(format!("{id} {finding}"))
     }
 
     fn audit(&self, audit: &mut Audit) {

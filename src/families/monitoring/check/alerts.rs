@@ -5,6 +5,8 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::{evidence, evidence_word};
+
 use super::cases::Cases;
 use super::reference::{Query, Samples};
 use super::turn::{Checked, Turn};
@@ -75,10 +77,19 @@ impl Rule {
         if actual().eq(expected()) {
             return Ok(());
         }
-        let text =
-            |(labels, is_firing)| format!("{{{labels}}} {}", if is_firing { "firing" } else { "pending" });
-        Err(format!(
+        let text = |(labels, is_firing)| {
+            format!(
+                "{{{labels}}} {}",
+                if is_firing {
+                    evidence_word!("firing", "触发中")
+                } else {
+                    evidence_word!("pending", "待定")
+                }
+            )
+        };
+        Err(evidence!(
             "has the alerts [{}] for {} at {at_ms} ms, but its samples imply [{}]",
+            "在 {at_ms} ms 时 {1} 的告警是 [{0}]，但按其样本应为 [{2}]",
             actual().map(text).collect::<Vec<_>>().join(", "),
             self.name,
             expected().map(text).collect::<Vec<_>>().join(", ")
@@ -118,7 +129,11 @@ impl Rules {
         turn.must_note(is_about_alerts, &[])?;
         turn.must_send(is_notification, &[])?;
         let count = self.0.iter().map(|rule| rule.alerts.len()).sum();
-        super::turn::same("the number of its active alerts", node.active.len(), count)
+        super::turn::same(
+            evidence_word!("the number of its active alerts", "活动告警数"),
+            node.active.len(),
+            count,
+        )
     }
 
     pub(super) fn check_evaluation(

@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{Input, NodeId};
 
 use super::cases::Cases;
 use super::turn::{Checked, Incarnation, Turn, Unsynced, same};
+use super::words::Words;
 use crate::protocol::{Answer, Command, Line, Message, Monitoring, Record, Role};
 
 const RETAINED_BATCHES: usize = 256;
@@ -88,7 +90,10 @@ impl Index {
             && !node.segments.iter().map(|it| &it.lines).eq(index.retained.iter().map(|it| &it.lines))
         {
             let (actual, stored) = (node.segments.len(), index.retained.len());
-            return Err(format!("restarts with {actual} batches that differ from the {stored} in its log"));
+            return Err(evidence!(
+                "restarts with {actual} batches that differ from the {stored} in its log",
+                "重启后有 {actual} 批日志，与其日志文件中的 {stored} 批不同"
+            ));
         }
         index.unsynced.hold(turn, Promise { documents: index.documents(), acknowledgment: None })?;
         Ok(index)
@@ -145,11 +150,14 @@ impl Incarnation for Index {
                 }
             }
             Input::Request { command: Command::Search(text), .. } => {
-                same(
-                    &format!("its reply to the search {text:?}"),
-                    turn.replies().next(),
-                    Some(&self.answer(text)),
-                )?;
+                let (reply, due) = (turn.replies().next(), self.answer(text));
+                require!(
+                    reply == Some(&due),
+                    "has {} as its reply to the search “{text}”, but should have {}",
+                    "对搜索“{text}”的响应是 {}，但应为 {}",
+                    reply.words(),
+                    due.words()
+                );
             }
             _ => {}
         }
@@ -157,10 +165,21 @@ impl Incarnation for Index {
         turn.must_send(|_| true, &acknowledgments)?;
         let durable = turn.durable.documents;
         if let Some(documents) = self.searchable.filter(|documents| *documents > durable) {
-            return Err(format!("treats {documents} documents as durable, but its disk has only {durable}"));
+            return Err(evidence!(
+                "treats {documents} documents as durable, but its disk has only {durable}",
+                "把 {documents} 个文档视为已持久化，但磁盘上只有 {durable} 个"
+            ));
         }
         let Role::Index(node) = &turn.node.role else { return Ok(()) };
-        same("the number of its searchable documents", node.durable, self.searchable)?;
-        same("the number of its retained batches", node.segments.len(), self.retained.len())
+        same(
+            evidence_word!("the number of its searchable documents", "可搜索的文档数"),
+            node.durable,
+            self.searchable,
+        )?;
+        same(
+            evidence_word!("the number of its retained batches", "保留的批次数"),
+            node.segments.len(),
+            self.retained.len(),
+        )
     }
 }

@@ -1,6 +1,7 @@
 //! The rules of every node's log: each write is synced, the log is compacted, and a disk fault costs only the records
 //! that cannot be read.
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{EffectBody, Input, SyncId};
 
@@ -23,17 +24,23 @@ impl Log {
         match (turn.writes().collect::<Vec<_>>().as_slice(), is_harmed) {
             ([], false) => {}
             ([Write::Rewrite(records)], true) if *records == readable => cases.repaired_logs += 1,
-            (_, false) => return Err("changes its intact log when it starts".to_owned()),
+            (_, false) => {
+                return Err(evidence!("changes its intact log when it starts", "启动时改动了完好的日志"));
+            }
             (_, true) => {
                 let count = readable.len();
-                return Err(format!(
-                    "does not replace its lost or damaged log by its {count} readable records"
+                return Err(evidence!(
+                    "does not replace its lost or damaged log by its {count} readable records",
+                    "没有用 {count} 条可读的记录替换已丢失或损坏的日志"
                 ));
             }
         }
         let mut log = Log { newest_sync: None, appends_left: APPENDS_MAX };
         log.follow(turn)?;
-        log.newest_sync.ok_or("starts without syncing its log, which a kill may have left unsynced")?;
+        log.newest_sync.ok_or(evidence_word!(
+            "starts without syncing its log, which a kill may have left unsynced",
+            "启动时没有同步日志，而进程被杀死时日志可能尚未同步"
+        ))?;
         Ok(log)
     }
 
@@ -43,21 +50,32 @@ impl Log {
             match &effect.body {
                 EffectBody::Append { .. } => {
                     is_dirty = true;
-                    self.appends_left = self.appends_left.checked_sub(1).ok_or("does not compact its log")?;
+                    self.appends_left = self
+                        .appends_left
+                        .checked_sub(1)
+                        .ok_or(evidence_word!("does not compact its log", "没有压缩日志"))?;
                 }
                 EffectBody::Rewrite { records } if records.first() == Some(&Record::Header) => {
                     is_dirty = true;
                     self.appends_left = APPENDS_MAX.max(records.len() / 4);
                 }
-                EffectBody::Rewrite { .. } => return Err("writes a log without a header".to_owned()),
+                EffectBody::Rewrite { .. } => {
+                    return Err(evidence!("writes a log without a header", "写入的日志没有文件头"));
+                }
                 EffectBody::Sync { sync } if self.newest_sync < Some(*sync) => {
                     (is_dirty, self.newest_sync) = (false, Some(*sync));
                 }
-                EffectBody::Sync { sync } => return Err(format!("uses the sync number {} again", sync.0)),
+                EffectBody::Sync { sync } => {
+                    return Err(evidence!("uses the sync number {} again", "再次使用了同步编号 {}", sync.0));
+                }
                 _ => {}
             }
         }
-        if is_dirty { Err("writes to its log without a sync".to_owned()) } else { Ok(()) }
+        if is_dirty {
+            Err(evidence!("writes to its log without a sync", "写入日志却没有同步"))
+        } else {
+            Ok(())
+        }
     }
 }
 

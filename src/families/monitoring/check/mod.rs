@@ -17,15 +17,17 @@ mod setups;
 mod shipper;
 mod source;
 mod turn;
+mod words;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence, evidence_word};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup};
 
+use self::words::Words;
 use crate::protocol::{
     Answer, Command, INDEX, Line, Monitoring, Operation, Options, PAGER, PROMETHEUS, Role,
 };
@@ -40,9 +42,10 @@ fn wrong_answer(command: &Command, answer: &Answer, options: &Options) -> Option
         (Command::Search(text), Answer::Hits(hits, lines)) => {
             let repeats = |(at, line): (usize, &Line)| lines.iter().take(at).any(|other| other.id == line.id);
             if lines.len() as u64 != (*hits).min(3) || !lines.iter().all(|line| matches(line, text)) {
-                Some("does not match the search")
+                Some(evidence_word!("does not match the search", "与搜索条件不符"))
             } else {
-                (options.log_ids && lines.iter().enumerate().any(repeats)).then_some("has one line twice")
+                (options.log_ids && lines.iter().enumerate().any(repeats))
+                    .then_some(evidence_word!("has one line twice", "中有一行出现了两次"))
             }
         }
         (Command::Query(text), Answer::Vector(vector)) => {
@@ -50,13 +53,16 @@ fn wrong_answer(command: &Command, answer: &Answer, options: &Options) -> Option
             let is_one_rate =
                 text.strip_prefix("rate(").is_some_and(|rest| rest.find(')') == rest.len().checked_sub(1));
             if text == "up" {
-                values.any(|up| !matches!(up, Some(0 | 1_000_000))).then_some("is not 0 or 1")
+                values
+                    .any(|up| !matches!(up, Some(0 | 1_000_000)))
+                    .then_some(evidence_word!("is not 0 or 1", "不是 0 或 1"))
             } else {
-                (is_one_rate && values.any(|rate| rate < Some(0))).then_some("has a negative rate")
+                (is_one_rate && values.any(|rate| rate < Some(0)))
+                    .then_some(evidence_word!("has a negative rate", "含有负的速率"))
             }
         }
         (_, Answer::Invalid) => None,
-        _ => Some("is of the wrong kind"),
+        _ => Some(evidence_word!("is of the wrong kind", "类型不对")),
     }
 }
 
@@ -130,9 +136,12 @@ impl Checkable for Monitoring {
         let wrong = history.iter().find_map(|operation| {
             let (_, answer) = operation.answered.as_ref()?;
             let fault = wrong_answer(&operation.command, answer, &setup.options)?;
-            Some(format!(
-                "the response to {}'s {:?} {fault}: {answer:?}",
-                operation.client, operation.command
+            Some(evidence!(
+                "the response to {}'s {} {fault}: {}",
+                "对 {} 的{}的响应{fault}：{}",
+                operation.client,
+                operation.command.words(),
+                answer.words()
             ))
         });
         wrong.map_or(Judgement::Kept, Judgement::Broken)
@@ -150,7 +159,10 @@ impl Checkable for Monitoring {
             .first()
             .filter(|(.., written_us)| written_us + 2 * (options.log_flush_us + round_trip_us) < now_us)
         {
-            return Some(format!("a log line of {server} has not reached the index"));
+            return Some(evidence!(
+                "a log line of {server} has not reached the index",
+                "{server} 有一行日志还没有到达索引"
+            ));
         }
         let node = cluster.node(PROMETHEUS)?;
         let can_scrape = round_trip_us < options.scrape_interval_us / 2;
@@ -158,10 +170,14 @@ impl Checkable for Monitoring {
             now_us.abs_diff(round.at_ms * 1_000) < 2 * options.scrape_interval_us && round.down().is_empty()
         });
         if can_scrape && !is_current {
-            return Some("Prometheus has no recent samples of every server".to_owned());
+            return Some(evidence!(
+                "Prometheus lacks recent samples of some server",
+                "Prometheus 缺少某些服务器的近期样本"
+            ));
         }
-        (cluster.node(PAGER)?.firing() != node.firing())
-            .then(|| "the pager has other alerts than Prometheus".to_owned())
+        (cluster.node(PAGER)?.firing() != node.firing()).then(|| {
+            evidence!("the pager has other alerts than Prometheus", "寻呼器上的告警与 Prometheus 的不同")
+        })
     }
 
     fn audit(cluster: &Cluster<Self>, _: &(), _: &[OperationOf<Self>], audit: &mut Audit) {

@@ -3,6 +3,7 @@
 use lamplight_check::Replacement;
 use lamplight_check::audit::Audit;
 use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::{self, Recovered};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
@@ -51,18 +52,31 @@ fn start(turn: &Turn<'_>, disk: &Recovered<Record>, cases: &mut Cases) -> Checke
 /// Each command gets one reply, which is a redirect unless this node serves that kind of command.
 fn check_reply(turn: &Turn<'_>, input: &Input<Monitoring>) -> Checked {
     let Input::Request { client, request, command } = input else {
-        return same("the number of replies in a step without a request", turn.replies().count(), 0);
+        return same(
+            evidence_word!("the number of replies in a step without a request", "没有请求的步骤中的响应数"),
+            turn.replies().count(),
+            0,
+        );
     };
     let addressees = turn.effects.iter().filter_map(|effect| match &effect.body {
         EffectBody::Reply { client, request, .. } => Some((client, request)),
         _ => None,
     });
-    same("the requests that it replies to", addressees.collect(), vec![(client, request)])?;
+    require!(
+        addressees.eq([(client, request)]),
+        "must reply exactly once, to request {} of {client}, but the requests that it replies to differ",
+        "必须恰好响应 {client} 的请求 {} 一次，但它实际响应的请求与此不符",
+        request.0
+    );
     let owner = if matches!(command, Command::Query(_)) { PROMETHEUS } else { INDEX };
     if turn.id == owner {
         return Ok(());
     }
-    same("its reply to a command for another node", turn.replies().next(), Some(&Answer::Redirect(owner)))
+    same(
+        evidence_word!("its reply to a command for another node", "对属于其他节点的命令的响应"),
+        turn.replies().next(),
+        Some(&Answer::Redirect(owner)),
+    )
 }
 
 impl StepChecker<Monitoring> for Nodes {

@@ -1,6 +1,7 @@
 //! The pager groups alerts by rule, pages once for each that starts firing, ignores old notifications, and expires all
 //! alerts after four silent intervals.
 
+use lamplight_check::evidence_word;
 use lamplight_protocol::Input;
 
 use super::cases::Cases;
@@ -37,12 +38,13 @@ impl Pager {
 
     fn check_state(&self, turn: &Turn<'_>) -> Checked {
         let Role::Pager(pager) = &turn.node.role else { return Ok(()) };
-        if pager.firing != self.firing() {
-            let texts = |names: &[Name]| names.iter().map(Name::to_string).collect::<Vec<_>>();
-            return same("its firing rules", texts(&pager.firing), texts(self.firing()));
-        }
-        same("the state of its watchdog", pager.misses_prometheus, self.has_watchdog_paged)?;
-        same("the number of its pages", pager.pages, self.pages)
+        same(evidence_word!("its firing rules", "触发中的规则"), pager.firing.as_slice(), self.firing())?;
+        same(
+            evidence_word!("the state of its watchdog", "看门狗状态"),
+            pager.misses_prometheus,
+            self.has_watchdog_paged,
+        )?;
+        same(evidence_word!("the number of its pages", "呼叫次数"), pager.pages, self.pages)
     }
 }
 

@@ -1,5 +1,6 @@
 //! Prometheus uses a round exactly when it is durable, recovers every round in its log, and answers queries correctly.
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::Input;
 
 use super::alerts::Rules;
@@ -8,6 +9,7 @@ use super::commands::{INVALID_QUERIES, VALID_QUERIES};
 use super::reference::{Query, Samples};
 use super::scrapes::Scrapes;
 use super::turn::{Checked, Incarnation, Turn, Unsynced, same};
+use super::words::Words;
 use crate::protocol::{Answer, Command, Monitoring, Record};
 
 enum Awaited {
@@ -37,8 +39,9 @@ impl Prometheus {
         if let Some(node) = turn.node.prometheus() {
             if !scrapes.are_retained_in(node.tsdb.newest_first()) {
                 let (actual, stored) = (node.tsdb.newest_first().count(), scrapes.written.len());
-                return Err(format!(
-                    "restarts with {actual} rounds that differ from the {stored} in its log"
+                return Err(evidence!(
+                    "restarts with {actual} rounds that differ from the {stored} in its log",
+                    "重启后有 {actual} 轮样本，与其日志中的 {stored} 轮不同"
                 ));
             }
             rules.check_unchanged(turn, &node.alerts)?;
@@ -51,12 +54,22 @@ impl Prometheus {
     fn check_query(&self, turn: &Turn<'_>, text: &str, cases: &mut Cases) -> Checked {
         let vector = match turn.replies().next() {
             Some(Answer::Invalid) if !VALID_QUERIES.contains(&text) => return Ok(()),
-            _ if INVALID_QUERIES.contains(&text) => return Err(format!("accepts the invalid query {text}")),
+            _ if INVALID_QUERIES.contains(&text) => {
+                return Err(evidence!("accepts the invalid query {text}", "接受了无效的查询 {text}"));
+            }
             Some(Answer::Unavailable) if !self.is_ready => return Ok(()),
             Some(Answer::Vector(vector)) if self.is_ready => vector,
             answer => {
-                let when = if self.is_ready { "after" } else { "before" };
-                return Err(format!("replies {answer:?} to the query {text}, {when} its log is durable"));
+                let when = if self.is_ready {
+                    evidence_word!("after", "之后")
+                } else {
+                    evidence_word!("before", "之前")
+                };
+                return Err(evidence!(
+                    "replies {} to the query {text}, {when} its log is durable",
+                    "在日志持久化{when}以 {} 响应查询 {text}",
+                    answer.words()
+                ));
             }
         };
         let samples = samples(&self.scrapes, turn);
@@ -77,7 +90,10 @@ impl Prometheus {
         let expected: Vec<_> =
             expected.iter().map(|(labels, it)| format!("{{{labels}}} {:.6}", it.value)).collect();
         let (actual, expected, at_ms) = (actual.join(", "), expected.join(", "), samples.at_ms);
-        Err(format!("evaluates {text} at {at_ms} ms as [{actual}], but its samples give [{expected}]"))
+        Err(evidence!(
+            "evaluates {text} at {at_ms} ms as [{actual}], but its samples give [{expected}]",
+            "在 {at_ms} ms 对 {text} 求值得到 [{actual}]，但按其样本应为 [{expected}]"
+        ))
     }
 }
 
@@ -101,13 +117,16 @@ impl Incarnation for Prometheus {
         }
         let visible_ms = self.scrapes.newest_visible().map(|round| round.at_ms);
         same(
-            "the timestamp of its newest durable samples",
+            evidence_word!("the timestamp of its newest durable samples", "最新持久化样本的时间戳"),
             node.tsdb.last().map(|round| round.at_ms),
             visible_ms,
         )?;
         if let Some(at_ms) = visible_ms.filter(|_| self.is_ready && visible_ms > turn.durable.newest_round_ms)
         {
-            return Err(format!("uses the samples of {at_ms} ms, which are not durable on its disk"));
+            return Err(evidence!(
+                "uses the samples of {at_ms} ms, which are not durable on its disk",
+                "使用了 {at_ms} ms 的样本，但它们尚未在磁盘上持久化"
+            ));
         }
         if let Input::Request { command: Command::Query(text), .. } = input {
             self.check_query(turn, text, cases)?;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use lamplight_check::evidence;
 use lamplight_protocol::{Input, NodeId};
 
 use super::cases::Cases;
@@ -40,7 +41,7 @@ fn metrics_of(round: &Round, target: NodeId) -> Option<&Metrics> {
 impl Scrapes {
     pub(super) fn start(turn: &Turn<'_>, records: &[Record]) -> Checked<Scrapes> {
         if !matches!(turn.timer(Timer::Scrape), TimerChange::SetToUs(0..=1_000)) {
-            return Err("does not start to scrape at once".to_owned());
+            return Err(evidence!("does not start to scrape at once", "没有立即开始抓取"));
         }
         let mut scrapes =
             Scrapes { written: stored_rounds(records).cloned().collect(), ..Scrapes::default() };
@@ -135,8 +136,9 @@ impl Scrapes {
                 if counts {
                     self.responses.insert(from, metrics);
                 } else if turn.effects.iter().any(|effect| matches!(effect.why, Reason::Scraped { .. })) {
-                    return Err(format!(
-                        "accepts a late or repeated response of {from} to the scrape of {at_ms} ms"
+                    return Err(evidence!(
+                        "accepts a late or repeated response of {from} to the scrape of {at_ms} ms",
+                        "接受了 {from} 对 {at_ms} ms 那次抓取的迟到或重复的响应"
                     ));
                 }
                 if self.responses.len() == targets.len() {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{EffectBody, Input};
 
 use super::cases::Cases;
@@ -50,7 +51,11 @@ impl Server {
 
     fn check_slowdown(&self, turn: &Turn<'_>) -> Checked {
         let Role::Server(server) = &turn.node.role else { return Ok(()) };
-        same("its service time in percent", server.station.slowdown_percent(), self.slowdown_percent)
+        same(
+            evidence_word!("its service time in percent", "服务时间百分比"),
+            server.station.slowdown_percent(),
+            self.slowdown_percent,
+        )
     }
 
     fn check_metrics(&self, metrics: &Metrics) -> Checked {
@@ -65,7 +70,10 @@ impl Server {
                     (_, "") => format!("{metric}{{code=\"{code}\"}}"),
                     _ => format!("{metric}{{le=\"{le}\"}}"),
                 };
-                return Err(format!("exposes {exposed} for {series}, but the true value is {count}"));
+                return Err(evidence!(
+                    "exposes {exposed} for {series}, but the true value is {count}",
+                    "为 {series} 暴露的值是 {exposed}，但真实值是 {count}"
+                ));
             }
         }
         Ok(())
@@ -80,18 +88,32 @@ impl Server {
                 EffectBody::CancelTimer { timer: Timer::Service(slot) }
                     if self.in_service.contains_key(&slot) =>
                 {
-                    return Err(format!("abandons the request in slot {slot}"));
+                    return Err(evidence!(
+                        "abandons the request in slot {slot}",
+                        "放弃了槽位 {slot} 中的请求"
+                    ));
                 }
                 _ => continue,
             };
-            let job = self.queue.pop_front().ok_or("starts to serve a request although none is waiting")?;
+            let job = self.queue.pop_front().ok_or(evidence_word!(
+                "starts to serve a request although none is waiting",
+                "在没有请求等待时开始处理请求"
+            ))?;
             if slot >= slots || self.in_service.insert(slot, job).is_some() {
-                return Err(format!("serves request {} in slot {slot}, which is not free", job.request));
+                return Err(evidence!(
+                    "serves request {} in slot {slot}, which is not free",
+                    "在并不空闲的槽位 {slot} 处理请求 {}",
+                    job.request
+                ));
             }
             self.check_service_time(turn, after_us)?;
         }
         match self.queue.front().filter(|_| self.in_service.len() < usize::from(slots)) {
-            Some(job) => Err(format!("lets request {} wait although a slot is free", job.request)),
+            Some(job) => Err(evidence!(
+                "lets request {} wait although a slot is free",
+                "有空闲槽位，却让请求 {} 等待",
+                job.request
+            )),
             None => Ok(()),
         }
     }
@@ -103,12 +125,16 @@ impl Server {
         let (is_tail, percent) = (service_us > slowed_us(20), turn.options.tail_percent);
         let drawn_us = if is_tail { service_us - slowed_us(20) } else { service_us };
         if let Some(mean) = self.service_times.add(drawn_us as f64 / slowed_us(1) as f64) {
-            return Err(format!("takes {mean:.2} times its mean service time on average"));
+            return Err(evidence!(
+                "takes {mean:.2} times its mean service time on average",
+                "的平均用时是其平均服务时间的 {mean:.2} 倍"
+            ));
         }
         match self.tails.add(is_tail, percent) {
-            Some((hits, count)) => {
-                Err(format!("is very slow for {hits} of {count} requests, instead of {percent}%"))
-            }
+            Some((hits, count)) => Err(evidence!(
+                "is very slow for {hits} of {count} requests, instead of {percent}%",
+                "在 {count} 个请求中有 {hits} 个处理得极慢，而不是 {percent}%"
+            )),
             None => Ok(()),
         }
     }
@@ -137,7 +163,10 @@ impl Incarnation for Server {
             }),
             Input::Message { from, message: Message::Scrape(at_ms) } => {
                 let Some((_, Message::Metrics(_, metrics))) = turn.sends().next() else {
-                    return Err(format!("does not respond to the scrape of {at_ms} ms"));
+                    return Err(evidence!(
+                        "does not respond to the scrape of {at_ms} ms",
+                        "没有响应 {at_ms} ms 的抓取"
+                    ));
                 };
                 self.check_metrics(metrics)?;
                 Some((from, Message::Metrics(at_ms, *metrics)))

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::Input;
 
 use super::cases::Cases;
@@ -45,9 +46,9 @@ impl Shipper {
         if let Role::Server(server) = &turn.node.role {
             let ids = |lines: &VecDeque<Line>| lines.iter().map(|line| line.id).collect::<Vec<_>>();
             same(
-                "the IDs of its buffered lines after a restart",
-                ids(&server.shipper.buffer),
-                ids(&unacknowledged),
+                evidence_word!("the IDs of its buffered lines after a restart", "重启后缓冲日志行的 ID"),
+                ids(&server.shipper.buffer).as_slice(),
+                ids(&unacknowledged).as_slice(),
             )?;
         }
         turn.must_set(Timer::Flush, turn.options.logs.then_some(turn.options.log_flush_us))?;
@@ -58,7 +59,12 @@ impl Shipper {
     fn buffer(&mut self, line: Line, newest: Option<&Line>) -> Checked<Line> {
         let id = newest.map(|newest| newest.id).filter(|id| Some(*id) != self.previous_id);
         let request = line.request;
-        let id = id.ok_or_else(|| format!("buffers no line with a new ID for request {request}"))?;
+        let id = id.ok_or_else(|| {
+            evidence!(
+                "buffers no line with a new ID for request {request}",
+                "没有为请求 {request} 缓冲带新 ID 的日志行"
+            )
+        })?;
         self.previous_id = Some(id);
         self.unacknowledged.push_back(Line { id, ..line });
         Ok(Line { id, ..line })
@@ -92,8 +98,13 @@ impl Incarnation for Shipper {
         }
 
         let lines = &self.unacknowledged;
-        same("the number of its unacknowledged lines", buffer.len(), lines.len())?;
-        same("its oldest and newest lines", (buffer.front(), buffer.back()), (lines.front(), lines.back()))?;
+        same(
+            evidence_word!("the number of its unacknowledged lines", "未确认的日志行数"),
+            buffer.len(),
+            lines.len(),
+        )?;
+        same(evidence_word!("its oldest line", "最早的日志行"), buffer.front(), lines.front())?;
+        same(evidence_word!("its newest line", "最新的日志行"), buffer.back(), lines.back())?;
         let batch = (flushes && !lines.is_empty())
             .then(|| (INDEX, Message::Bulk(lines.iter().take(BATCH_LINES).copied().collect())));
         cases.full_batches += u64::from(flushes && lines.len() >= BATCH_LINES);

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{Input, NodeId};
 
 use super::cases::Cases;
 use super::draws::Exponential;
 use super::turn::{Checked, Incarnation, TimerChange, Turn, same};
+use super::words::Words;
 use crate::protocol::options::FIRST_SERVER;
 use crate::protocol::{Message, Monitoring, Operation, Reason, Record, Role, Timer};
 
@@ -37,18 +39,23 @@ impl Source {
     fn check_next_arrival(&mut self, turn: &Turn<'_>) -> Checked {
         let rate = self.rate;
         if let Role::Source(source) = &turn.node.role {
-            same("its rate", source.rate, rate)?;
+            same(evidence_word!("its rate", "速率"), source.rate, rate)?;
         }
         match (turn.timer(Timer::Arrival), rate) {
             (TimerChange::Cancelled, 0) => Ok(()),
             (TimerChange::SetToUs(gap_us), 1..) => match self.gaps.add(gap_us as f64 * f64::from(rate) / 1e6)
             {
-                Some(mean) => {
-                    Err(format!("waits {mean:.2} times as long between requests as its rate implies"))
-                }
+                Some(mean) => Err(evidence!(
+                    "waits {mean:.2} times as long between requests as its rate implies",
+                    "的请求间隔是其速率所对应间隔的 {mean:.2} 倍"
+                )),
                 None => Ok(()),
             },
-            (change, _) => Err(format!("leaves its Arrival timer {change:?} at a rate of {rate}")),
+            (change, _) => Err(evidence!(
+                "leaves its arrival timer {} at a rate of {rate}",
+                "的速率为 {rate}，请求到达定时器却{}",
+                change.words()
+            )),
         }
     }
 }

@@ -1,11 +1,12 @@
 //! One step of one node, and the comparisons that every checker makes with its effects.
 
 use std::collections::VecDeque;
-use std::fmt::Debug;
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, SyncId};
 
 use super::cases::Cases;
+use super::words::Words;
 use crate::protocol::{Answer, Message, Monitoring, Options, Reason, Record, Timer};
 
 /// A finding is a sentence without its subject, which is the node.
@@ -36,11 +37,21 @@ pub(super) struct Turn<'a> {
 }
 
 /// What a step did last to one timer.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, Copy, PartialEq)]
 pub(super) enum TimerChange {
     Untouched,
     Cancelled,
     SetToUs(u64),
+}
+
+impl Words for TimerChange {
+    fn words(&self) -> String {
+        match self {
+            TimerChange::Untouched => evidence!("unchanged", "保持不变"),
+            TimerChange::Cancelled => evidence!("canceled", "被取消"),
+            TimerChange::SetToUs(after_us) => evidence!("set to {after_us} µs", "被设为 {after_us} µs"),
+        }
+    }
 }
 
 pub(super) enum Write<'a> {
@@ -49,12 +60,23 @@ pub(super) enum Write<'a> {
     Rewrite(&'a [Record]),
 }
 
-pub(super) fn same<T: PartialEq + Debug>(what: &str, actual: T, expected: T) -> Checked {
+pub(super) fn same<T: PartialEq + Words>(what: &str, actual: T, expected: T) -> Checked {
     if actual == expected {
-        Ok(())
-    } else {
-        Err(format!("has {actual:?} as {what}, but should have {expected:?}"))
+        return Ok(());
     }
+    let (actual, expected) = (actual.words(), expected.words());
+    // The words leave out some fields.
+    Err(if actual == expected {
+        evidence!(
+            "has {actual} as {what}, with a wrong value in another field",
+            "的“{what}”是 {actual}，但其他字段的值不对"
+        )
+    } else {
+        evidence!(
+            "has {actual} as {what}, but should have {expected}",
+            "的“{what}”是 {actual}，但应为 {expected}"
+        )
+    })
 }
 
 impl<'a> Turn<'a> {
@@ -72,11 +94,22 @@ impl<'a> Turn<'a> {
             return Ok(());
         }
         let list = |sends: Vec<(NodeId, &Message)>| {
-            let texts: Vec<_> = sends.iter().map(|(to, message)| format!("{message:?} to {to}")).collect();
-            if texts.is_empty() { "nothing".to_owned() } else { texts.join(" and ") }
+            let texts: Vec<_> = sends
+                .iter()
+                .map(|(to, message)| evidence!("{} to {to}", "给 {to} 的{}", message.words()))
+                .collect();
+            if texts.is_empty() {
+                evidence!("nothing", "空")
+            } else {
+                texts.join(evidence_word!(" and ", "、"))
+            }
         };
         let expected = list(expected.iter().map(|(to, message)| (*to, message)).collect());
-        Err(format!("sends {}, but should send {expected}", list(sent().collect())))
+        Err(evidence!(
+            "sends {}, but should send {expected}",
+            "发送的消息为{}，但应为{expected}",
+            list(sent().collect())
+        ))
     }
 
     pub(super) fn replies(&self) -> impl Iterator<Item = &'a Answer> + use<'a> {
@@ -104,7 +137,13 @@ impl<'a> Turn<'a> {
         if actual == expected {
             return Ok(());
         }
-        Err(format!("leaves its {timer:?} timer {actual:?}, but it should be {expected:?}"))
+        Err(evidence!(
+            "leaves its {} timer {}, but it should be {}",
+            "的{}定时器{}，但它应{}",
+            timer.words(),
+            actual.words(),
+            expected.words()
+        ))
     }
 
     /// The notes that `is_own` selects are these, in any order. Facts and charts count them.
@@ -114,8 +153,12 @@ impl<'a> Turn<'a> {
         if noted.len() == expected.len() && expected.iter().all(|why| noted.contains(why)) {
             return Ok(());
         }
-        let list = |reasons: &[Reason]| reasons.iter().map(note_text).collect::<Vec<_>>().join(", ");
-        Err(format!("reports [{}], but what happened is [{}]", list(&noted), list(expected)))
+        Err(evidence!(
+            "reports {}, but what happened is {}",
+            "报告了 {}，但实际发生的是 {}",
+            noted.words(),
+            expected.words()
+        ))
     }
 
     pub(super) fn writes(&self) -> impl Iterator<Item = Write<'a>> + use<'a> {
@@ -131,31 +174,33 @@ impl<'a> Turn<'a> {
         let mut writes = self.writes();
         for record in expected {
             match writes.next() {
-                Some(Write::Append(written)) => same("its next log record", written, record)?,
+                Some(Write::Append(written)) => {
+                    same(evidence_word!("its next log record", "下一条日志记录"), written, record)?
+                }
                 Some(Write::Rewrite(records)) if restores(records) => {}
                 Some(Write::Rewrite(records)) => {
                     let count = records.len();
-                    return Err(format!("compacts its log to {count} records that do not restore its state"));
+                    return Err(evidence!(
+                        "compacts its log to {count} records that do not restore its state",
+                        "把日志压缩为 {count} 条记录，但它们无法恢复其状态"
+                    ));
                 }
-                None => return Err(format!("does not write {record:?} to its log")),
+                None => {
+                    return Err(evidence!(
+                        "does not write {} to its log",
+                        "没有把{}写入日志",
+                        record.words()
+                    ));
+                }
             }
         }
         match writes.next() {
-            Some(Write::Append(record)) => Err(format!("writes {record:?} to its log without a cause")),
-            Some(Write::Rewrite(_)) => Err("replaces its log without a cause".to_owned()),
+            Some(Write::Append(record)) => {
+                Err(evidence!("writes {} to its log without a cause", "无故把{}写入日志", record.words()))
+            }
+            Some(Write::Rewrite(_)) => Err(evidence!("replaces its log without a cause", "无故替换了日志")),
             None => Ok(()),
         }
-    }
-}
-
-fn note_text(why: &Reason) -> String {
-    match why {
-        Reason::Pending { name, for_ms } => format!("{name} is pending for {for_ms} ms"),
-        Reason::Cancels { name } => format!("{name} is no longer pending"),
-        Reason::Fires { name } => format!("{name} fires"),
-        Reason::Resolves { name } | Reason::Clears { name } => format!("{name} resolves"),
-        Reason::Pages { name } => format!("a page for {name}"),
-        other => format!("{other:?}"),
     }
 }
 
@@ -177,7 +222,10 @@ impl<T> Unsynced<T> {
             EffectBody::Sync { sync } => Some(sync),
             _ => None,
         });
-        let sync = sync.ok_or("does not sync its log, although its next response depends on it")?;
+        let sync = sync.ok_or(evidence_word!(
+            "does not sync its log, although its next response depends on it",
+            "没有同步日志，但它的下一个响应依赖于此"
+        ))?;
         if turn.writes().any(|write| matches!(write, Write::Rewrite(_))) {
             self.first_valid = sync;
         }

@@ -94,12 +94,15 @@ fn each_checker_objects_to_a_falsified_effect() {
             change!(Body::Send { message: Message::Metrics(_, it), .. } => *it = Metrics::default()),
             "the true value is",
         ),
-        (|it| !matches!(it.body, Body::Append { record: Record::Shipped(_) }), "does not write Shipped"),
+        (
+            |it| !matches!(it.body, Body::Append { record: Record::Shipped(_) }),
+            "does not write the acknowledgment",
+        ),
         (|it| !matches!(it.body, Body::Send { message: Message::BulkAck(_), .. }), "should send BulkAck"),
         (change!(Body::Reply { answer: Answer::Hits(hits, _), .. } => *hits += 1), "its reply to the search"),
         (
             change!(Body::SetTimer { timer: Timer::ScrapeTimeout, after_us } => *after_us += 1),
-            "ScrapeTimeout timer",
+            "scrape timeout timer",
         ),
         (
             change!(Body::Reply { answer: Answer::Vector(vector), .. } => vector.clear()),

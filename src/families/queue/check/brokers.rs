@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::leaders::Term;
@@ -107,11 +107,20 @@ impl ProcessChecker for BrokerChecker {
                 _ => {}
             }
             let held = broker.replica(partition);
-            require!(held.is_some() == is_hosted, "is wrong about whether it hosts p{partition}");
+            require!(
+                held.is_some() == is_hosted,
+                "is wrong about whether it hosts p{partition}",
+                "弄错了自己是否存放 p{partition}"
+            );
             require!(
                 held.is_some_and(|held| held.is_leader()) == leads,
                 "{} p{partition}, contrary to its registration and metadata version {}",
-                if leads { "does not lead" } else { "leads" },
+                "{} p{partition}，这与其注册状态和版本 {} 的元数据不符",
+                if leads {
+                    evidence_word!("does not lead", "没有领导")
+                } else {
+                    evidence_word!("leads", "领导着")
+                },
                 self.metadata.version
             );
             let (held, derived) = (held.map_or(0, |held| held.high_watermark), replica.high_watermark);
@@ -120,7 +129,12 @@ impl ProcessChecker for BrokerChecker {
             require!(
                 held == derived,
                 "has the high watermark {held} in p{partition}, but {} make it {derived}",
-                if leads { "the ISR and its fetches" } else { "its log and the leader's responses" }
+                "在 p{partition} 的高水位是 {held}，但按{}应为 {derived}",
+                if leads {
+                    evidence_word!("the ISR and its fetches", "同步副本及其拉取请求")
+                } else {
+                    evidence_word!("its log and the leader's responses", "其日志和领导者的响应")
+                }
             );
             done.require_messages(&due, partition)?;
         }
@@ -134,17 +148,23 @@ impl BrokerChecker {
         for (_, message) in step.sent() {
             match message {
                 Message::BrokerRegistration(id) => {
-                    require!(epoch.is_none(), "asks to register, although it is registered");
+                    require!(
+                        epoch.is_none(),
+                        "asks to register, although it is registered",
+                        "已经注册，却又请求注册"
+                    );
                     require!(
                         *id != 0 || self.identity.own == Some(0),
-                        "registers as the first process again"
+                        "registers as the first process again",
+                        "再次以首个进程的身份注册"
                     );
                     self.identity.observe(*id)?;
                 }
                 Message::BrokerHeartbeat(claimed, ends) => {
                     require!(
                         epoch == Some(*claimed),
-                        "claims broker epoch {claimed}, which is not its process's"
+                        "claims broker epoch {claimed}, which is not its process's",
+                        "声称的 broker 纪元 {claimed} 不属于它的进程"
                     );
                     let end =
                         |(replica, _): &(Replica, Duty)| {
@@ -160,8 +180,9 @@ impl BrokerChecker {
                         &due,
                         |&LogEnd { partition, partition_epoch, position: (epoch, end) }| {
                             let epoch = epoch_text(epoch);
-                            format!(
-                                "a report that p{partition} ends at {end} with {epoch} in partition epoch {partition_epoch}"
+                            evidence!(
+                                "a report that p{partition} ends at {end} with {epoch} in partition epoch {partition_epoch}",
+                                "“p{partition} 的末端是 {end}（{epoch}），分区纪元 {partition_epoch}”的报告"
                             )
                         },
                     )?;

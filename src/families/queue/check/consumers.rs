@@ -5,7 +5,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId};
 
 use super::groups::position_text;
@@ -90,11 +90,13 @@ impl ProcessChecker for ConsumerChecker {
         self.begin_batch(id, step.options, &mut due);
 
         let text = |generation: Option<u32>| {
-            generation.map_or("no generation".to_owned(), |it| format!("generation {it}"))
+            generation
+                .map_or(evidence!("no generation", "无"), |it| evidence!("generation {it}", "第 {it} 代"))
         };
         require!(
             consumer.generation == self.generation,
             "acts in {}, but its metadata and its batch call for {}",
+            "所处的代是“{}”，但按其元数据和当前批次应为“{}”",
             text(consumer.generation),
             text(self.generation)
         );
@@ -112,7 +114,11 @@ impl ProcessChecker for ConsumerChecker {
         require_exactly(&sent_fetches, &fetches, fetch_text)?;
         require_exactly(&sent_commits, &due.commits, |commit| {
             let (position, partition) = (position_text(commit.position()), commit.partition);
-            format!("a commit of {position} for p{partition} in generation {}", commit.generation)
+            evidence!(
+                "a commit of {position} for p{partition} in generation {}",
+                "第 {} 代对 p{partition} 的提交（{position}）",
+                commit.generation
+            )
         })
     }
 }
@@ -192,18 +198,21 @@ impl ConsumerChecker {
                 joins = true;
                 require!(
                     may_join,
-                    "asks to join the group, although it owns partitions or has joined already"
+                    "asks to join the group, although it owns partitions or has joined already",
+                    "已持有分区或已经加入，却请求加入消费者组"
                 );
                 require!(
                     generation == group.generation,
                     "names generation {generation} in its JoinGroup, but knows generation {}",
+                    "在 JoinGroup 中写的是第 {generation} 代，但它已知的是第 {} 代",
                     group.generation
                 );
             }
         }
         require!(
             joins || !(may_join && must_join),
-            "is in no generation, and does not ask to join the group"
+            "is in no generation, and does not ask to join the group",
+            "不属于任何一代，却不请求加入消费者组"
         );
         Ok(())
     }
@@ -214,25 +223,32 @@ impl ConsumerChecker {
             _ => None,
         });
         let text = |record: Option<(u8, u64, Item)>| {
-            record.map_or("nothing".to_owned(), |(partition, offset, item)| {
-                format!("{item} at offset {offset} of p{partition}")
+            record.map_or(evidence!("nothing", "无"), |(partition, offset, item)| {
+                evidence!("{item} at offset {offset} of p{partition}", "p{partition} 位移 {offset} 的 {item}")
             })
         };
         require!(
             processes == due.processes,
             "processes {}, but {} is due",
+            "处理的记录是“{}”，但应为“{}”",
             text(processes),
             text(due.processes)
         );
         let (starts, work_us) = (step.sets(Timer::Work), step.options.work_us);
-        require!(starts.is_none() || due.starts_record, "starts to process a record that is not due");
+        require!(
+            starts.is_none() || due.starts_record,
+            "starts to process a record that is not due",
+            "开始处理一条还不该处理的记录"
+        );
         require!(
             !due.starts_record || starts == Some(work_us),
-            "does not start {work_us} µs of work on its next record"
+            "does not start {work_us} µs of work on its next record",
+            "没有为下一条记录开始 {work_us} µs 的处理"
         );
         require!(
             step.leaves_running(Timer::Work) == self.batch.is_some_and(|batch| batch.is_working),
-            "must have a work timer exactly while it processes a record"
+            "must have a work timer exactly while it processes a record",
+            "的处理定时器必须恰好在处理记录期间运行"
         );
         Ok(())
     }

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::elections::BrokerSessions;
@@ -44,11 +44,13 @@ impl ProcessChecker for ControllerChecker {
         let (committed, version) = (&self.committed, self.committed.version);
         require!(
             controller.committed == *committed && (version > old.version || old == *committed),
-            "holds metadata that differs from version {version}, which Raft has committed"
+            "holds metadata that differs from version {version}, which Raft has committed",
+            "持有的元数据与 Raft 已提交的版本 {version} 不同"
         );
         require!(
             controller.draft().is_some() == raft.is_ready(),
-            "must be the active controller exactly while it leads Raft and has applied its log"
+            "must be the active controller exactly while it leads Raft and has applied its log",
+            "必须恰好在领导 Raft 且已应用其日志期间担任活跃控制器"
         );
         self.tenure.take_if(|tenure| !raft.is_ready() || tenure.term != raft.term());
 
@@ -67,7 +69,8 @@ impl ProcessChecker for ControllerChecker {
             if version > old.version && !starts_tick {
                 require!(
                     tenure.proposal.take().is_some_and(|proposal| proposal == **committed),
-                    "commits a metadata version {version} that it has not proposed"
+                    "commits a metadata version {version} that it has not proposed",
+                    "提交了它没有提议过的元数据版本 {version}"
                 );
                 due = committed.group.members.iter().map(|member| member.node).collect();
                 if (&old.brokers, &old.partitions) != (&committed.brokers, &committed.partitions) {
@@ -80,6 +83,7 @@ impl ProcessChecker for ControllerChecker {
                 step.sets(Timer::Tick) == starts_tick.then_some(options.heartbeat_us)
                     && step.leaves_running(Timer::Tick),
                 "does not check the sessions every {} µs",
+                "没有每 {} µs 检查一次会话",
                 options.heartbeat_us
             );
         }
@@ -88,13 +92,16 @@ impl ProcessChecker for ControllerChecker {
             if let Message::Metadata(metadata) = message {
                 require!(
                     metadata == committed,
-                    "sends {to} metadata other than the committed version {version}"
+                    "sends {to} metadata other than the committed version {version}",
+                    "发给 {to} 的元数据不是已提交的版本 {version}"
                 );
                 sent.push(to);
             }
         }
         let due: Vec<NodeId> = due.iter().collect();
-        require_exactly(&sent, &due, |to| format!("metadata version {version} to {to}"))
+        require_exactly(&sent, &due, |to| {
+            evidence!("metadata version {version} to {to}", "给 {to} 的元数据（版本 {version}）")
+        })
     }
 }
 
@@ -126,6 +133,7 @@ impl Tenure {
         require!(
             draft.version == version,
             "has proposed version {}, but version {version} is due",
+            "提议了版本 {}，但应为版本 {version}",
             draft.version
         );
         Ok(responds_to.into_iter().map(|(from, _)| from).collect())

@@ -89,7 +89,8 @@ impl DiskChecker {
             let copies = self.versions.iter().filter(|durable| **durable >= version).count();
             require!(
                 2 * copies > controllers,
-                "sends metadata version {version} to {to}, but only {copies} of {controllers} controllers have flushed it"
+                "sends metadata version {version} to {to}, but only {copies} of {controllers} controllers have flushed it",
+                "把版本 {version} 的元数据发给 {to}，但 {controllers} 个控制器中只有 {copies} 个已将它刷盘"
             );
         }
         Ok(())
@@ -162,36 +163,42 @@ impl BrokerDisk {
             let (held, end) = (replica.log.end(), written.entries.len());
             require!(
                 held == end as u64 && replica.log.last() == written.entries.last(),
-                "holds a log of p{partition} that ends at {held}, and differs from the {end} records that it has written"
+                "holds a log of p{partition} that ends at {held}, and differs from the {end} records that it has written",
+                "持有的 p{partition} 日志末端为 {held}，与它已写入的 {end} 条记录不同"
             );
             require!(
                 flushed
                     .checked_sub(1)
                     .is_none_or(|last| durable.entries.get(last) == written.entries.get(last)),
-                "considers {flushed} records of p{partition} flushed, but the last of them is not durable"
+                "considers {flushed} records of p{partition} flushed, but the last of them is not durable",
+                "认为 p{partition} 已有 {flushed} 条记录刷盘，但其中最后一条尚未持久化"
             );
             require!(
                 flushed == written.synced,
                 "considers {flushed} records of p{partition} flushed, but its fsyncs have covered {}",
+                "认为 p{partition} 已有 {flushed} 条记录刷盘，但它的 fsync 覆盖了 {} 条",
                 written.synced
             );
             let (checkpoint, high_watermark) = (written.checkpoint, replica.high_watermark);
             let syncs = step.effects.iter().any(|effect| matches!(effect.body, EffectBody::Sync { .. }));
             require!(
                 checkpoint == high_watermark || (checkpoint < high_watermark && !syncs),
-                "has the checkpoint {checkpoint} for p{partition}, whose high watermark is {high_watermark}"
+                "has the checkpoint {checkpoint} for p{partition}, whose high watermark is {high_watermark}",
+                "为 p{partition} 记录的检查点是 {checkpoint}，而高水位是 {high_watermark}"
             );
             is_dirty |= written.syncing < end || checkpoint < high_watermark;
         }
         require!(
             !is_dirty || self.last_sync.is_some() || step.leaves_running(Timer::Flush),
-            "has unflushed changes, but no flush is scheduled"
+            "has unflushed changes, but no flush is scheduled",
+            "有未刷盘的修改，却没有安排刷盘"
         );
         let flush_us = step.options.flush_us;
         require!(
             !step.restarts(Timer::Flush)
                 && step.sets(Timer::Flush).is_none_or(|after_us| after_us == flush_us),
-            "does not schedule its flush {flush_us} µs after the first unflushed change"
+            "does not schedule its flush {flush_us} µs after the first unflushed change",
+            "没有把刷盘安排在第一个未刷盘修改的 {flush_us} µs 之后"
         );
         Ok(())
     }
@@ -206,16 +213,18 @@ impl BrokerDisk {
         }
         let bodies = || step.effects.iter().map(|effect| &effect.body);
         let discards = bodies().any(|body| matches!(body, EffectBody::Rewrite { .. }));
-        require!(discards || !is_damaged, "keeps writing to a damaged file");
-        require!(!discards || is_damaged, "discards a file that is intact");
+        require!(discards || !is_damaged, "keeps writing to a damaged file", "继续写入已损坏的文件");
+        require!(!discards || is_damaged, "discards a file that is intact", "丢弃了完好的文件");
         let is_first = bodies().any(|body| matches!(body, EffectBody::Append { record: Record::Started }));
         require!(
             !is_first || (disk.records == [Record::Formatted] && !is_damaged),
-            "starts as the first process on a disk that is not freshly formatted"
+            "starts as the first process on a disk that is not freshly formatted",
+            "在并非刚格式化的磁盘上以首个进程的身份启动"
         );
         require!(
             is_first || step.host.life > 1 || step.host.disk.harms() > 0,
-            "does not record its first start"
+            "does not record its first start",
+            "没有记录自己的首次启动"
         );
         for replica in &broker.replicas {
             let partition = replica.partition;
@@ -223,6 +232,7 @@ impl BrokerDisk {
             require!(
                 replica.log.iter_from(0).eq(&segment.entries) && replica.high_watermark == segment.checkpoint,
                 "recovers p{partition} with {} records and high watermark {}, which differs from the {} records and the checkpoint {} on its disk",
+                "恢复出的 p{partition} 有 {} 条记录、高水位为 {}，与磁盘上的 {} 条记录和检查点 {} 不同",
                 replica.log.end(),
                 replica.high_watermark,
                 segment.entries.len(),
@@ -244,8 +254,16 @@ impl BrokerDisk {
                     }
                 }
                 EffectBody::Sync { sync } => {
-                    require!(must_sync, "starts an fsync before its flush is due");
-                    require!(self.last_sync != Some(sync.0), "reuses the ID of an fsync in progress");
+                    require!(
+                        must_sync,
+                        "starts an fsync before its flush is due",
+                        "在刷盘时间未到时就开始 fsync"
+                    );
+                    require!(
+                        self.last_sync != Some(sync.0),
+                        "reuses the ID of an fsync in progress",
+                        "重复使用了进行中的 fsync 的 ID"
+                    );
                     (self.last_sync, must_sync) = (Some(sync.0), false);
                     self.written.0.iter_mut().for_each(|segment| segment.syncing = segment.entries.len());
                 }
@@ -253,7 +271,8 @@ impl BrokerDisk {
                     let partition = fetch.partition;
                     require!(
                         !self.truncations.contains(&partition),
-                        "fetches p{partition} before its truncation is durable"
+                        "fetches p{partition} before its truncation is durable",
+                        "在截断持久化之前就拉取 p{partition}"
                     );
                 }
                 EffectBody::Send {
@@ -262,14 +281,15 @@ impl BrokerDisk {
                 } if !self.has_contacted_controller => {
                     require!(
                         step.input.is_some() && !step.host.disk.has_unsynced(),
-                        "contacts the controller before what it has recovered is durable"
+                        "contacts the controller before what it has recovered is durable",
+                        "在恢复出的数据持久化之前就联系控制器"
                     );
                     self.has_contacted_controller = true;
                 }
                 _ => {}
             }
         }
-        require!(!must_sync, "does not start the fsync that is due");
+        require!(!must_sync, "does not start the fsync that is due", "没有开始应有的 fsync");
         Ok(())
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! The rules are the rows Disk, ISR and Elections of `docs/reference/protocols/queue.md`.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::process::{ProcessStep, Verdict, replicas};
@@ -29,10 +29,25 @@ impl BrokerSessions {
             let (old, new) = (before.broker(broker), after.broker(broker));
             let due = session.registration(broker, old, step);
             let text = |it: Registration| {
-                let state = if it.is_fenced { "fenced" } else { "unfenced" };
-                format!("{state} in broker epoch {} with incarnation {}", it.epoch, it.incarnation)
+                let state = if it.is_fenced {
+                    evidence_word!("fenced", "已隔离")
+                } else {
+                    evidence_word!("unfenced", "未隔离")
+                };
+                evidence!(
+                    "{state} in broker epoch {} with incarnation {}",
+                    "{state}，broker 纪元 {}，化身 {}",
+                    it.epoch,
+                    it.incarnation
+                )
             };
-            require!(new == due, "lists {broker} as {}, but its requests make it {}", text(new), text(due));
+            require!(
+                new == due,
+                "lists {broker} as {}, but its requests make it {}",
+                "把 {broker} 记为“{}”，但按其请求应为“{}”",
+                text(new),
+                text(due)
+            );
             if new.epoch > old.epoch {
                 restarted.insert(broker);
             } else if new.is_fenced && !old.is_fenced {
@@ -70,6 +85,7 @@ impl BrokerSessions {
             require!(
                 Partition { epoch: old.epoch, ..new } == due,
                 "takes p{partition} from ({}) to ({}), but the rules lead to ({})",
+                "把 p{partition} 从（{}）改为（{}），但按规则应为（{}）",
                 text(old),
                 text(new),
                 text(due)
@@ -77,6 +93,7 @@ impl BrokerSessions {
             require!(
                 new.epoch.cmp(&old.epoch) == (is_requested || due != old).cmp(&false),
                 "takes the partition epoch of p{partition} from {} to {}, but it must grow exactly with each decision",
+                "把 p{partition} 的分区纪元从 {} 改为 {}，但它必须恰好随每次决定而增长",
                 old.epoch,
                 new.epoch
             );
@@ -89,7 +106,8 @@ impl BrokerSessions {
             });
             require!(
                 reported == winner.map(|winner| (winner, due.leader_epoch)),
-                "misreports whether or how it elects a leader of p{partition}"
+                "misreports whether or how it elects a leader of p{partition}",
+                "误报了是否或如何为 p{partition} 选出领导者"
             );
         }
         Ok(())
@@ -187,10 +205,11 @@ fn admit(state: &mut Partition, joining: NodeSet, options: &Options) {
 fn text(state: Partition) -> String {
     let names = |nodes: NodeSet| {
         let names: Vec<_> = nodes.iter().map(|node| node.to_string()).collect();
-        if names.is_empty() { "none".to_owned() } else { names.join(" ") }
+        if names.is_empty() { evidence!("none", "无") } else { names.join(" ") }
     };
-    format!(
+    evidence!(
         "leader {} in epoch {}, ISR {}, ELR {}, last known ELR {}",
+        "领导者 {}，纪元 {}，ISR {}，ELR {}，最后已知的 ELR {}",
         names(state.leader.into_iter().collect()),
         state.leader_epoch,
         names(state.isr),

@@ -1,6 +1,6 @@
 //! The coordinator's decisions: membership, the rebalance barrier, assignments and committed offsets.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::NodeId;
 
 use super::process::{ProcessStep, Verdict};
@@ -46,17 +46,27 @@ impl GroupSessions {
         require!(
             after.members.iter().map(|it| (it.node, it.id)).eq(self.0.iter().map(|it| (it.node, it.id))),
             "lists the members [{}], but the consumers with a session are [{}]",
+            "列出的成员是 [{}]，但有会话的消费者是 [{}]",
             names(after.members.iter().map(|it| it.node)),
             names(self.0.iter().map(|it| it.node))
         );
         let text = |(generation, is_rebalancing): (u32, bool)| {
-            format!("{} in generation {generation}", if is_rebalancing { "rebalancing" } else { "stable" })
+            evidence!(
+                "{} in generation {generation}",
+                "第 {generation} 代，{}",
+                if is_rebalancing {
+                    evidence_word!("rebalancing", "再均衡中")
+                } else {
+                    evidence_word!("stable", "稳定")
+                }
+            )
         };
         let held = (after.generation, after.is_rebalancing);
         let due = (before.generation + u32::from(completes), is_rebalancing && !completes);
         require!(
             held == due,
             "has the group {}, but its members' requests make it {}",
+            "记录的消费者组状态是“{}”，但按成员的请求应为“{}”",
             text(held),
             text(due)
         );
@@ -64,7 +74,8 @@ impl GroupSessions {
             let node = member.node;
             require!(
                 member.has_joined == session.has_joined,
-                "is wrong about whether {node} has joined again"
+                "is wrong about whether {node} has joined again",
+                "弄错了 {node} 是否已重新加入"
             );
             let owned = &member.partitions;
             let is_right = if completes {
@@ -77,7 +88,12 @@ impl GroupSessions {
                 let kept = before.members.iter().find(|it| it.id == member.id);
                 kept.map_or(owned.is_empty(), |kept| kept.partitions == *owned)
             };
-            require!(is_right, "gives {node} the partitions {owned:?}, which are not its share");
+            require!(
+                is_right,
+                "gives {node} the partitions [{}], which are not its share",
+                "把分区 [{}] 分给 {node}，但这不是它应得的份额",
+                owned.iter().map(|partition| format!("p{partition}")).collect::<Vec<_>>().join(", ")
+            );
         }
         (0..step.options.partitions).try_for_each(|partition| check_offset(partition, before, after, step))
     }
@@ -133,6 +149,7 @@ fn check_offset(partition: u8, before: &ConsumerGroup, after: &ConsumerGroup, st
     require!(
         held == due,
         "stores {} for p{partition}, but its owners' latest commit is {}",
+        "为 p{partition} 保存的是{}，但其持有者最新提交的是{}",
         position_text(held),
         position_text(due)
     );
@@ -140,8 +157,13 @@ fn check_offset(partition: u8, before: &ConsumerGroup, after: &ConsumerGroup, st
 }
 
 pub(super) fn position_text(Position { leader_epoch, offset, last_epoch }: Position) -> String {
-    let epochs = last_epoch.map(|last| format!(" (after epoch {last}, read in leader epoch {leader_epoch})"));
-    format!("offset {offset}{}", epochs.unwrap_or_default())
+    let epochs = last_epoch.map(|last| {
+        evidence!(
+            " (after epoch {last}, read in leader epoch {leader_epoch})",
+            "（在纪元 {last} 之后，于领导者纪元 {leader_epoch} 读取）"
+        )
+    });
+    evidence!("offset {offset}{}", "位移 {offset}{}", epochs.unwrap_or_default())
 }
 
 fn names(nodes: impl Iterator<Item = NodeId>) -> String {

@@ -19,7 +19,7 @@ mod uplinks;
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
@@ -250,7 +250,11 @@ impl Checkable for Queue {
         for (index, &(first, ended, earlier)) in stored.iter().enumerate() {
             let (a, Command::Send { key, .. }) = (first.client, first.command);
             if earlier.partition != partition_of(key, setup.options.partitions) {
-                return Judgement::Broken(format!("{a}'s key {key} went to partition {}", earlier.partition));
+                return Judgement::Broken(evidence!(
+                    "{a}'s key {key} went to partition {}",
+                    "{a} 的键 {key} 进入了分区 {}",
+                    earlier.partition
+                ));
             }
             for &(second, _, later) in stored.iter().skip(index + 1) {
                 if (earlier.partition, earlier.leader_epoch) == (later.partition, later.leader_epoch)
@@ -258,8 +262,9 @@ impl Checkable for Queue {
                         || (ended < second.asked && later.offset < earlier.offset))
                 {
                     let (b, before, after) = (second.client, earlier.offset, later.offset);
-                    return Judgement::Broken(format!(
-                        "one leader gave {a} offset {before}, and {b} offset {after}"
+                    return Judgement::Broken(evidence!(
+                        "one leader gave {a} offset {before}, and {b} offset {after}",
+                        "同一个领导者给了 {a} 位移 {before}，给了 {b} 位移 {after}"
                     ));
                 }
             }
@@ -275,7 +280,7 @@ impl Checkable for Queue {
         let (options, monitor) = (&cluster.setup().options, cluster.monitor());
         for id in options.producer_nodes().map(NodeId) {
             if matches!(cluster.node(id), Some(Queue(Role::Producer(producer))) if producer.buffered() > 0) {
-                return Some(format!("{id} has unacknowledged records"));
+                return Some(evidence!("{id} has unacknowledged records", "{id} 还有未确认的记录"));
             }
         }
         for (partition, (ledger, deliveries)) in (0..).zip(&monitor.partitions) {
@@ -288,7 +293,10 @@ impl Checkable for Queue {
                         && replica.high_watermark == committed.end()
                         && replica.log.iter_from(0).eq(committed.iter_from(0))
                 }) {
-                    return Some(format!("{id} is not in sync with partition {partition}"));
+                    return Some(evidence!(
+                        "{id} is not in sync with partition {partition}",
+                        "{id} 没有与分区 {partition} 同步"
+                    ));
                 }
             }
             let end = committed.end();
@@ -299,7 +307,10 @@ impl Checkable for Queue {
                 monitor.metadata.group.offset(partition) >= end
             };
             if options.consumers > 0 && !is_consumed && !awaits_seek(cluster, partition) {
-                return Some(format!("the group has not consumed all of partition {partition}"));
+                return Some(evidence!(
+                    "the group has not consumed all of partition {partition}",
+                    "消费者组还没有消费完分区 {partition}"
+                ));
             }
         }
         None

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use lamplight_check::require;
 use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId};
 use lamplight_sim::host::Host;
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
@@ -20,9 +20,15 @@ pub(super) fn require_exactly<T: PartialEq>(sent: &[T], due: &[T], text: impl Fn
     let extra = sent.iter().find(|it| count(sent, it) > count(due, it));
     match (extra.map(&text), missing.map(&text)) {
         (None, None) => Ok(()),
-        (Some(extra), None) => Err(format!("sends {extra}, which is not due")),
-        (None, Some(missing)) => Err(format!("does not send {missing}, which is due")),
-        (Some(extra), Some(missing)) => Err(format!("sends {extra} instead of {missing}")),
+        (Some(extra), None) => {
+            Err(evidence!("sends {extra}, which is not due", "发送了不该发送的内容：{extra}"))
+        }
+        (None, Some(missing)) => {
+            Err(evidence!("does not send {missing}, which is due", "没有发送应有的内容：{missing}"))
+        }
+        (Some(extra), Some(missing)) => {
+            Err(evidence!("sends {extra} instead of {missing}", "发送的是：{extra}；但应为：{missing}"))
+        }
     }
 }
 
@@ -130,9 +136,13 @@ impl Identity {
     }
 
     pub(super) fn observe(&mut self, id: u64) -> Verdict {
-        require!(self.predecessor != Some(id), "reuses the ID {id} of its previous process");
+        require!(
+            self.predecessor != Some(id),
+            "reuses the ID {id} of its previous process",
+            "重复使用了上一个进程的 ID {id}"
+        );
         let own = *self.own.get_or_insert(id);
-        require!(own == id, "uses the ID {id} after it has used {own}");
+        require!(own == id, "uses the ID {id} after it has used {own}", "用过 ID {own} 之后又使用 ID {id}");
         Ok(())
     }
 }

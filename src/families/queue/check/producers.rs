@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
 
 use super::process::{Identity, ProcessChecker, ProcessStep, Verdict, require_exactly};
-use crate::protocol::{Acks, Answer, Command, Error, Item, Message, Metadata, Produce, Timer};
+use crate::protocol::{Acks, Answer, Command, Error, Item, Message, Metadata, Produce, Receipt, Timer};
 
 /// The limits that the protocol's page states.
 const BUFFER_MAX: usize = 32;
@@ -106,7 +106,12 @@ impl ProcessChecker for ProducerChecker {
             _ => None,
         });
         require_exactly(&sent.collect::<Vec<_>>(), &replies, |(client, request, answer)| {
-            format!("the response {answer:?} to {client}'s request {}", request.0)
+            let answer = answer_text(*answer);
+            evidence!(
+                "the response “{answer}” to {client}'s request {}",
+                "对 {client} 的请求 {} 的响应“{answer}”",
+                request.0
+            )
         })
     }
 }
@@ -189,13 +194,23 @@ impl ProducerChecker {
             }
         }
         require_exactly(&sent, &due, |(to, Produce { partition, item, is_oldest })| {
-            let place = if *is_oldest { "the oldest" } else { "not the oldest" };
-            format!("{item} (key {}, sequence {}, {place}) for p{partition} to {to}", item.key, item.sequence)
+            let place = if *is_oldest {
+                evidence_word!("the oldest", "最早的一条")
+            } else {
+                evidence_word!("not the oldest", "不是最早的一条")
+            };
+            evidence!(
+                "{item} (key {}, sequence {}, {place}) for p{partition} to {to}",
+                "给 {to} 的 p{partition} 记录 {item}（键 {}，序列号 {}，{place}）",
+                item.key,
+                item.sequence
+            )
         })?;
         let asks = step.sent().any(|(_, message)| *message == Message::MetadataRequest);
         require!(
             asks == (is_timeout && doubts_leader),
-            "must ask for metadata exactly when a timeout puts a leader in doubt"
+            "must ask for metadata exactly when a timeout puts a leader in doubt",
+            "必须恰好在超时使领导者存疑时请求元数据"
         );
         Ok(())
     }
@@ -204,22 +219,41 @@ impl ProducerChecker {
         let records = || self.backlogs.iter().flat_map(|backlog| &backlog.records);
         require!(
             records().next().is_none() || step.leaves_running(Timer::Retry),
-            "has buffered records, but no retry timer"
+            "has buffered records, but no retry timer",
+            "有缓冲的记录，却没有重试定时器"
         );
-        require!(!step.restarts(Timer::Retry), "restarts its retry timer, which postpones a retry");
+        require!(
+            !step.restarts(Timer::Retry),
+            "restarts its retry timer, which postpones a retry",
+            "重启了重试定时器，使重试推迟"
+        );
         let cancels = step.host.timer(Timer::Retry).is_some() && !step.leaves_running(Timer::Retry);
         require!(
             !cancels || step.options.acks != Acks::Zero,
-            "cancels the timer that refreshes its metadata"
+            "cancels the timer that refreshes its metadata",
+            "取消了用于刷新元数据的定时器"
         );
         if let Some(after_us) = step.sets(Timer::Retry) {
             let waits = records().filter_map(|record| record.attempt?.deadline_us.checked_sub(step.now_us));
             let due_us = waits.min().unwrap_or(step.options.retry_us).max(WAIT_US_MIN);
             require!(
                 after_us == due_us,
-                "sets its retry timer to {after_us} µs, but the next deadline is in {due_us} µs"
+                "sets its retry timer to {after_us} µs, but the next deadline is in {due_us} µs",
+                "把重试定时器设为 {after_us} µs，但下一个期限在 {due_us} µs 之后"
             );
         }
         Ok(())
+    }
+}
+
+fn answer_text(answer: Answer) -> String {
+    match answer {
+        Answer::Stored(Receipt { partition, offset, leader_epoch }) => evidence!(
+            "stored at offset {offset} of p{partition} in epoch {leader_epoch}",
+            "已在纪元 {leader_epoch} 存入 p{partition} 的位移 {offset}"
+        ),
+        Answer::Sent => evidence!("sent", "已发送"),
+        Answer::InvalidCount => evidence!("invalid number of records", "记录数无效"),
+        Answer::Unavailable => evidence!("unavailable", "不可用"),
     }
 }

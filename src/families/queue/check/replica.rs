@@ -1,6 +1,6 @@
 //! A replica as its broker's inputs determine it, and what a broker does to one partition in a step.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{EffectBody, NodeId};
 
 use super::process::{ProcessStep, Verdict, require_exactly};
@@ -87,17 +87,22 @@ impl Actions {
     }
 
     pub(super) fn require_log(&self, due: &Actions, partition: u8) -> Verdict {
-        let text =
-            |end: Option<u64>| end.map_or("no truncation".to_owned(), |end| format!("a truncation to {end}"));
+        let text = |end: Option<u64>| {
+            end.map_or(evidence!("no truncation", "不截断"), |end| {
+                evidence!("a truncation to {end}", "截断到 {end}")
+            })
+        };
         require!(
             self.truncation == due.truncation,
             "writes {} in p{partition}, but the leader's epochs call for {}",
+            "对 p{partition} 的操作是“{}”，但按领导者的纪元应为“{}”",
             text(self.truncation),
             text(due.truncation)
         );
         require!(
             self.appended == due.appended,
             "appends [{}] to p{partition}, but its input calls for [{}]",
+            "向 p{partition} 追加了 [{}]，但按其输入应为 [{}]",
             entries_text(&self.appended),
             entries_text(&due.appended)
         );
@@ -107,56 +112,111 @@ impl Actions {
     pub(super) fn require_messages(&self, due: &Actions, partition: u8) -> Verdict {
         require_exactly(&self.fetches, &due.fetches, fetch_text)?;
         require_exactly(&self.proposals, &due.proposals, |request| {
-            let verb = if request.joins_in.is_some() { "add" } else { "remove" };
+            let verb = if request.joins_in.is_some() {
+                evidence_word!("add", "加入")
+            } else {
+                evidence_word!("remove", "移出")
+            };
             let (follower, epoch) = (request.follower, request.epoch);
-            format!("a request to {verb} {follower} in the ISR of p{partition} in partition epoch {epoch}")
+            evidence!(
+                "a request to {verb} {follower} in the ISR of p{partition} in partition epoch {epoch}",
+                "在分区纪元 {epoch} 把 {follower} {verb} p{partition} 的 ISR 的请求"
+            )
         })?;
         require_exactly(&self.receipts, &due.receipts, |(to, item, result)| match result {
             Ok(Receipt { offset, leader_epoch, .. }) => {
-                format!(
-                    "an acknowledgment to {to} of {item} at offset {offset} of p{partition} in epoch {leader_epoch}"
+                evidence!(
+                    "an acknowledgment to {to} of {item} at offset {offset} of p{partition} in epoch {leader_epoch}",
+                    "给 {to} 的确认（{item} 位于 p{partition} 的位移 {offset}，纪元 {leader_epoch}）"
                 )
             }
-            Err(error) => format!("the error {error:?} to {to} for {item}"),
+            Err(error) => evidence!(
+                "the error “{}” to {to} for {item}",
+                "给 {to} 的关于 {item} 的错误“{}”",
+                error_text(*error)
+            ),
         })?;
         require_exactly(&self.responses, &due.responses, |(to, fetch, fetched)| {
             let content = match fetched {
                 Fetched::Records(entries, high_watermark) => {
-                    format!("[{}] with high watermark {high_watermark}", entries_text(entries))
+                    evidence!(
+                        "[{}] with high watermark {high_watermark}",
+                        "[{}]，高水位 {high_watermark}",
+                        entries_text(entries)
+                    )
                 }
-                Fetched::Diverged(epoch, end) => format!("“diverged; {} ends at {end}”", epoch_text(*epoch)),
-                Fetched::Latest(epoch, end) => format!("“latest offset {end}, after {}”", epoch_text(*epoch)),
-                Fetched::Refused(error) => format!("{error:?}"),
+                Fetched::Diverged(epoch, end) => evidence!(
+                    "“diverged; {} ends at {end}”",
+                    "“有分歧；{} 的末端是 {end}”",
+                    epoch_text(*epoch)
+                ),
+                Fetched::Latest(epoch, end) => evidence!(
+                    "“latest offset {end}, after {}”",
+                    "“最新位移 {end}，此前为{}”",
+                    epoch_text(*epoch)
+                ),
+                Fetched::Refused(error) => format!("“{}”", error_text(*error)),
             };
-            format!("the response {content} to {to}'s fetch of p{partition} from offset {}", fetch.offset)
+            evidence!(
+                "the response {content} to {to}'s fetch of p{partition} from offset {}",
+                "对 {to} 从位移 {} 起拉取 p{partition} 的响应（{content}）",
+                fetch.offset
+            )
         })
     }
 }
 
+fn error_text(error: Error) -> &'static str {
+    match error {
+        Error::NotLeader => evidence_word!("not the leader", "不是领导者"),
+        Error::WrongLeaderEpoch => evidence_word!("wrong leader epoch", "领导者纪元不符"),
+        Error::NotEnoughReplicas => evidence_word!("too few in-sync replicas", "同步副本不足"),
+        Error::OutOfOrderSequence => evidence_word!("sequence number out of order", "序列号乱序"),
+        Error::LogFull => evidence_word!("the log is full", "日志已满"),
+    }
+}
+
 fn entries_text(entries: &[Entry]) -> String {
-    let texts: Vec<_> =
-        entries.iter().map(|entry| format!("{} of epoch {}", entry.item, entry.epoch)).collect();
+    let texts: Vec<_> = entries
+        .iter()
+        .map(|entry| evidence!("{} of epoch {}", "{}（纪元 {}）", entry.item, entry.epoch))
+        .collect();
     texts.join(", ")
 }
 
 /// Names the epoch of a last record, which an empty log lacks.
 pub(super) fn epoch_text(epoch: Option<u32>) -> String {
-    epoch.map_or("the empty log".to_owned(), |epoch| format!("epoch {epoch}"))
+    epoch.map_or(evidence!("the empty log", "空日志"), |epoch| evidence!("epoch {epoch}", "纪元 {epoch}"))
 }
 
 pub(super) fn fetch_text((to, fetch): &(NodeId, Fetch)) -> String {
     let details = match (fetch.follower, fetch.consumer) {
         (Some(it), _) => {
-            format!(
+            evidence!(
                 " (after {}, leader epoch {}, broker epoch {})",
+                "（此前为{}，领导者纪元 {}，broker 纪元 {}）",
                 epoch_text(it.last_fetched),
                 it.leader,
                 it.broker
             )
         }
-        (_, Some(it)) if it.wants_latest => format!(" (for the latest offset, leader epoch {})", it.leader),
-        (_, Some(it)) => format!(" (after {}, leader epoch {})", epoch_text(it.last_fetched), it.leader),
+        (_, Some(it)) if it.wants_latest => evidence!(
+            " (for the latest offset, leader epoch {})",
+            "（请求最新位移，领导者纪元 {}）",
+            it.leader
+        ),
+        (_, Some(it)) => evidence!(
+            " (after {}, leader epoch {})",
+            "（此前为{}，领导者纪元 {}）",
+            epoch_text(it.last_fetched),
+            it.leader
+        ),
         _ => String::new(),
     };
-    format!("a fetch of p{} from offset {}{details} to {to}", fetch.partition, fetch.offset)
+    evidence!(
+        "a fetch of p{} from offset {}{details} to {to}",
+        "给 {to} 的拉取请求，拉取 p{}，起始位移 {}{details}",
+        fetch.partition,
+        fetch.offset
+    )
 }

@@ -35,7 +35,11 @@ impl ProcessChecker for UplinkChecker {
         }
         step.learn(&mut self.metadata);
         let (version, held) = (self.metadata.version, step.process.metadata().version);
-        require!(held == version, "holds metadata version {held}, but the newest it received is {version}");
+        require!(
+            held == version,
+            "holds metadata version {held}, but the newest it received is {version}",
+            "持有版本 {held} 的元数据，但它收到的最新版本是 {version}"
+        );
         if let Some((from, Message::Metadata(metadata))) = step.received()
             && metadata.version == version
         {
@@ -50,18 +54,24 @@ impl ProcessChecker for UplinkChecker {
         };
         self.has_heartbeats |= is_first;
         let (is_due, interval_us) = (is_first || step.fires(Timer::Tick), step.options.heartbeat_us);
-        require!(is_due || polled.is_empty(), "sends a heartbeat that is not due");
-        require!(!is_due || !polled.is_empty(), "does not send the heartbeat that is due");
+        require!(is_due || polled.is_empty(), "sends a heartbeat that is not due", "发送了不该发送的心跳");
+        require!(
+            !is_due || !polled.is_empty(),
+            "does not send the heartbeat that is due",
+            "没有发送应有的心跳"
+        );
         require!(
             step.sets(Timer::Tick) == is_due.then_some(interval_us)
                 && step.leaves_running(Timer::Tick) == self.has_heartbeats,
-            "does not schedule its next heartbeat {interval_us} µs after its last one"
+            "does not schedule its next heartbeat {interval_us} µs after its last one",
+            "没有把下一次心跳安排在上一次的 {interval_us} µs 之后"
         );
         if let Some(Input::Request { client, .. }) = step.input {
             let refuses = |body: &_| matches!(body, EffectBody::Reply { answer: Answer::Unavailable, .. });
             require!(
                 step.effects.iter().any(|effect| refuses(&effect.body)),
-                "is not a producer, but does not refuse {client}'s command"
+                "is not a producer, but does not refuse {client}'s command",
+                "不是生产者，却没有拒绝 {client} 的命令"
             );
         }
         Ok(())
@@ -84,28 +94,35 @@ impl UplinkChecker {
                 Message::AlterPartition(_) | Message::JoinGroup(..) | Message::OffsetCommit(_) => {
                     require!(
                         self.active.is_none_or(|active| active == to),
-                        "sends a request to {to}, which is not the controller that responded last"
+                        "sends a request to {to}, which is not the controller that responded last",
+                        "把请求发给 {to}，但它不是最近响应的控制器"
                     );
                 }
                 _ => continue,
             }
             require!(
                 (first..step.nodes).contains(&to.0),
-                "sends a request to {to}, which is not a controller"
+                "sends a request to {to}, which is not a controller",
+                "把请求发给 {to}，但它不是控制器"
             );
         }
         if polled.is_empty() {
             return Ok(polled);
         }
         if let Some(active) = self.active {
-            require!(polled.contains(active), "leaves out {active}, the controller that responded last");
+            require!(
+                polled.contains(active),
+                "leaves out {active}, the controller that responded last",
+                "漏掉了最近响应的控制器 {active}"
+            );
         }
         (self.unanswered, self.tried) = (self.unanswered + 1, self.tried.union(polled));
         let controllers = step.nodes - first;
         if self.unanswered == controllers {
             require!(
                 self.tried.len() == controllers,
-                "has not tried every controller in {controllers} requests without a response"
+                "has not tried every controller in {controllers} requests without a response",
+                "连续 {controllers} 次请求没有得到响应，却没有试遍所有控制器"
             );
             (self.unanswered, self.tried) = (0, NodeSet::EMPTY);
         }
@@ -121,7 +138,8 @@ fn check_initial(metadata: &Metadata, step: &ProcessStep) -> Verdict {
             state.leader == replicas(step.options, partition).next()
                 && state.isr == replicas(step.options, partition).collect()
                 && metadata.group.offset(partition) == 0,
-            "starts with metadata for p{partition} that does not follow from the options"
+            "starts with metadata for p{partition} that does not follow from the options",
+            "启动时 p{partition} 的元数据与选项不符"
         );
     }
     Ok(())

@@ -56,7 +56,7 @@ fn a_missing_effect_is_found() {
             |body| matches!(body, EffectBody::Append { record: Record::HighWatermark(..) }),
             "has the checkpoint 0",
         ),
-        (|body| matches!(body, EffectBody::Reply { .. }), "does not send the response Stored"),
+        (|body| matches!(body, EffectBody::Reply { .. }), "does not send the response “stored at offset 0"),
         (sets!(Timer::Flush), "no flush is scheduled"),
         (sets!(Timer::Retry), "no retry timer"),
         (sets!(Timer::Work), "work on its next record"),

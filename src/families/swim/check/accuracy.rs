@@ -42,7 +42,8 @@ impl Accuracy {
         // On an ordered link, a message can wait behind one that a fault delayed and then dropped.
         require!(
             !is_timely || !network.reordering || calm_us <= window_us,
-            "gave up on {accused} after {calm_us} µs without a fault"
+            "gave up on {accused} after {calm_us} µs without a fault",
+            "在 {calm_us} µs 没有故障的情况下放弃了等待 {accused}"
         );
         Ok(())
     }

@@ -7,8 +7,8 @@ use std::collections::VecDeque;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::judge::Replacement;
-use lamplight_check::require;
 use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::{self, Tail};
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
@@ -18,6 +18,7 @@ use super::heartbeats::Deadlines;
 use super::list::is_member;
 use super::member::Duties;
 use super::turn::{Turn, Verdict};
+use super::words;
 use crate::protocol::{Answer, Belief, Message, Operation, Swim, Timer};
 
 /// The name of the property in a report.
@@ -83,8 +84,12 @@ impl Process {
         turn.expect(Timer::Stall, (after_us > 0).then_some(after_us..=after_us));
         for (to, message) in std::mem::take(&mut self.outbox) {
             require!(
-                turn.next_send("a queued message after a stall")? == (to, &message),
-                "lost or reordered a queued message to {to}"
+                turn.next_send(evidence_word!(
+                    "a queued message after a stall",
+                    "停滞结束后应发出的排队消息"
+                ))? == (to, &message),
+                "lost or reordered a queued message to {to}",
+                "丢失了一条发给 {to} 的排队消息，或打乱了它的顺序"
             );
         }
         std::mem::take(&mut self.inbox)
@@ -110,7 +115,9 @@ impl Process {
                 let reply = EffectBody::Reply { client: *client, request: *request, answer };
                 require!(
                     turn.effects.iter().any(|effect| effect.body == reply),
-                    "did not respond to {client} with {answer:?}"
+                    "did not respond to {client} with {}",
+                    "没有向 {client} 返回{}",
+                    words::answer(answer)
                 );
                 return Ok(());
             }
@@ -135,7 +142,7 @@ impl Process {
             Input::Timer(_) | Input::Synced(_) | Input::Operation(_) => {}
         }
         if self.stall_ms > 0 {
-            require!(turn.sends.is_empty(), "sent a message during a stall");
+            require!(turn.sends.is_empty(), "sent a message during a stall", "在停滞期间发送了消息");
             let queued = node.queued_sends().get(self.outbox.len()..).unwrap_or_default();
             turn.sends = queued.iter().map(|(to, message)| (*to, message)).collect();
             self.outbox.extend_from_slice(queued);
@@ -155,11 +162,10 @@ impl Process {
             let due = self.belief(member);
             require!(
                 *listed == due,
-                "lists {member} as {:?} in incarnation {}, but its disk and inputs make it {:?} in incarnation {}",
-                listed.state,
-                listed.incarnation,
-                due.state,
-                due.incarnation
+                "lists {member} as {}, but its disk and inputs make it {}",
+                "将 {member} 记为{}，但按其磁盘和输入应为{}",
+                words::belief(*listed),
+                words::belief(due)
             );
         }
         turn.finish()?;
@@ -247,7 +253,8 @@ impl DetectorChecker {
         process.finish(node, turn)?;
         require!(
             host.first_sequence.is_none() || first_sequence(&process) != host.first_sequence,
-            "reuses the sequence numbers of its previous process, so a late Ack can complete a new probe"
+            "reuses the sequence numbers of its previous process, so a late Ack can complete a new probe",
+            "重复使用上一个进程的序列号，迟到的 Ack 因此可能结束新的探测"
         );
         if process.is_active() && process.stall_ms == 0 {
             self.responsive.insert(id);

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{EffectBody, NodeId};
 
 use super::turn::{Turn, Verdict};
@@ -100,8 +100,13 @@ impl Deadlines {
             self.period_began_us = turn.now_us;
             turn.must_set(Timer::Period, turn.options.period_us);
             for peer in turn.peers().iter() {
-                let (to, message) = turn.next_send("a heartbeat to every peer")?;
-                require!((to, message.kind) == (peer, Kind::Heartbeat), "sent no heartbeat to {peer}");
+                let (to, message) =
+                    turn.next_send(evidence_word!("a heartbeat to every peer", "给每个对等节点的心跳"))?;
+                require!(
+                    (to, message.kind) == (peer, Kind::Heartbeat),
+                    "sent no heartbeat to {peer}",
+                    "没有向 {peer} 发送心跳"
+                );
             }
         }
         Ok(())
@@ -126,7 +131,8 @@ impl Deadlines {
                 let due = phi((after_us as f64 - mean) / deviation);
                 require!(
                     (shown - due).abs() <= due * 1e-3,
-                    "computes φ = {shown:.3} instead of {due:.3} for {after_us} µs of silence from {id}"
+                    "computes φ = {shown:.3} instead of {due:.3} for {after_us} µs of silence from {id}",
+                    "对 {id} 静默 {after_us} µs 算出 φ = {shown:.3}，而不是 {due:.3}"
                 );
             }
         }

@@ -7,6 +7,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 
 use super::rumors::Rumors;
 use super::turn::{Turn, Verdict};
+use super::words;
 use crate::protocol::{Belief, Detector, Kind, Message, State, Timer, Update};
 
 /// Entries are ordered by incarnation, and then as alive < suspect < dead < left.
@@ -139,7 +140,12 @@ impl List {
         turn: &mut Turn,
     ) -> Result<(NodeId, Kind), String> {
         let (to, message) = turn.next_send(duty)?;
-        require!(is_right(to, message.kind), "sent {:?} to {to} instead of {duty}", message.kind);
+        require!(
+            is_right(to, message.kind),
+            "sent {} to {to} instead of {duty}",
+            "向 {to} 发送了 {}，而不是{duty}",
+            words::kind(message.kind)
+        );
         if matches!(message.kind, Kind::PushPull | Kind::PushPullResponse) {
             self.check_whole_list(message)?;
         } else {
@@ -174,6 +180,7 @@ impl List {
         require!(
             listed.map(|(node, belief)| update(*node, *belief)).eq(message.updates.iter().copied()),
             "sent a {} that differs from its list",
+            "发送的 {} 与它的列表不同",
             message.kind.name()
         );
         Ok(())

@@ -1,11 +1,12 @@
 //! The duties of a SWIM member: its own entry and its disk, refutation, and what each period sends.
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{EffectBody, NodeId, NodeSet, SyncId};
 
 use super::list::{List, rank, update};
 use super::probes::Probes;
 use super::turn::{Turn, Verdict};
+use super::words;
 use crate::protocol::{Belief, Kind, Message, Operation, State, Swim, Timer};
 
 /// How many members hear of a node's new entry directly.
@@ -68,7 +69,11 @@ impl Duties {
         }
         if message.kind == Kind::PushPull {
             let is_response = |to, kind| (to, kind) == (from, Kind::PushPullResponse);
-            self.list.must_send("the response to a PushPull", is_response, turn)?;
+            self.list.must_send(
+                evidence_word!("the response to a PushPull", "对 PushPull 的响应"),
+                is_response,
+                turn,
+            )?;
         }
         self.probes.on_message(from, message.kind, &mut self.list, turn)
     }
@@ -98,6 +103,7 @@ impl Duties {
         require!(
             durable == Some(own),
             "reused a sync number, so it cannot tell when incarnation {} is durable",
+            "重复使用了同步编号，因此无法判断化身 {} 何时持久化",
             own.incarnation
         );
         if self.list.entries.insert(turn.id, own) != Some(own) {
@@ -108,7 +114,7 @@ impl Duties {
                 [(informants, u16::MAX), (others, ANNOUNCEMENTS.saturating_sub(informants.len()))]
             {
                 self.list.must_send_each(
-                    "the announcement of its new entry",
+                    evidence_word!("the announcement of its new entry", "对其新条目的宣告"),
                     Kind::Gossip,
                     receivers,
                     turn,
@@ -144,7 +150,10 @@ impl Duties {
         let mut untold = self.list.members(turn);
         for _ in 0..turn.options.gossip_fanout.min(untold.len()) {
             if !self.list.rumors.is_empty() {
-                let duty = "its pending updates to gossip_fanout members";
+                let duty = evidence_word!(
+                    "its pending updates to gossip_fanout members",
+                    "给 gossip_fanout 个成员的待传播更新"
+                );
                 untold = untold.without(self.list.must_send_each(duty, Kind::Gossip, (untold, 1), turn)?);
             }
         }
@@ -153,7 +162,8 @@ impl Duties {
                 self.exchanged = NodeSet::EMPTY;
             }
             let next = (turn.peers().without(self.exchanged), 1);
-            let duty = "a PushPull to the next peer of its round";
+            let duty =
+                evidence_word!("a PushPull to the next peer of its round", "给本轮下一个对等节点的 PushPull");
             self.exchanged =
                 self.exchanged.union(self.list.must_send_each(duty, Kind::PushPull, next, turn)?);
         }
@@ -171,20 +181,35 @@ impl Duties {
                 _ => {}
             }
         }
-        let Belief { incarnation, state } = self.own;
+        let incarnation = self.own.incarnation;
         require!(
             written == std::mem::take(&mut self.must_write).then_some(self.own)
                 && node.own() == Some(self.own),
-            "should be {state:?} in incarnation {incarnation}, but has or writes another entry, or did not write it"
+            "should be {}, but has or writes another entry, or did not write it",
+            "应为{}，却持有或写入了别的条目，或没有写入它",
+            words::belief(self.own)
         );
-        require!(self.sync.is_some(), "did not sync its entry for incarnation {incarnation}");
+        require!(
+            self.sync.is_some(),
+            "did not sync its entry for incarnation {incarnation}",
+            "没有同步化身 {incarnation} 的条目"
+        );
         require!(
             node.is_active() == self.is_active,
             "{} although its announced entry says otherwise",
-            if self.is_active { "stays out" } else { "takes part" }
+            "{}，这与它宣布的条目不符",
+            if self.is_active {
+                evidence_word!("stays out", "不参与成员组")
+            } else {
+                evidence_word!("takes part", "参与成员组")
+            }
         );
         let (health, due) = (u16::from(node.health()), self.probes.health);
-        require!(health == due, "has local health {health}, but its probes and refutations add up to {due}");
+        require!(
+            health == due,
+            "has local health {health}, but its probes and refutations add up to {due}",
+            "的本地健康乘数是 {health}，但按其探测和反驳应为 {due}"
+        );
         Ok(())
     }
 }

@@ -8,11 +8,12 @@ mod member;
 mod probes;
 mod rumors;
 mod turn;
+mod words;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{NodeId, Standing, Watched};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, Workload};
@@ -141,7 +142,10 @@ impl Checkable for Swim {
             _ => None,
         });
         without_itself.map_or(Judgement::Kept, |node| {
-            Judgement::Broken(format!("{node} returned a list without itself"))
+            Judgement::Broken(evidence!(
+                "{node} returned a list without itself",
+                "{node} 返回的列表不含它自己"
+            ))
         })
     }
 
@@ -156,7 +160,7 @@ impl Checkable for Swim {
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
         let mut nodes = (0..).map(NodeId).zip(cluster.nodes());
         let (id, _) = nodes.find(|(_, node)| !node.as_ref().is_some_and(Swim::is_active))?;
-        Some(format!("{id} has not rejoined"))
+        Some(evidence!("{id} has not rejoined", "{id} 还没有重新加入"))
     }
 
     /// Every node must list every node as alive, in that node's current incarnation.
@@ -168,9 +172,11 @@ impl Checkable for Swim {
             nodes().find_map(|(observer, other)| {
                 let belief = *other.view().get(id.index())?;
                 (belief != own || belief.state != State::Alive).then(|| {
-                    format!(
-                        "{observer} lists {id} as {:?} in incarnation {}, but it is running in incarnation {}",
-                        belief.state, belief.incarnation, own.incarnation
+                    evidence!(
+                        "{observer} lists {id} as {}, but it is running in incarnation {}",
+                        "{observer} 将 {id} 记为{}，但它正以化身 {} 运行",
+                        words::belief(belief),
+                        own.incarnation
                     )
                 })
             })

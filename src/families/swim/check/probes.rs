@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::list::List;
 use super::turn::{Turn, Verdict};
+use super::words;
 use crate::protocol::{Belief, Detector, Kind, State, Timer, Update};
 
 const HEALTH_MAX: u16 = 7;
@@ -46,13 +47,20 @@ impl Probes {
     }
 
     fn must_ping(&mut self, targets: NodeSet, list: &mut List, turn: &mut Turn) -> Result<Ping, String> {
-        let (target, kind) = list.must_send("a Ping that was due", |to, _| targets.contains(to), turn)?;
-        let Kind::Ping(sequence) = kind else { return Err(format!("sent {kind:?} instead of a Ping")) };
+        let (target, kind) = list.must_send(
+            evidence_word!("a Ping that was due", "应有的 Ping"),
+            |to, _| targets.contains(to),
+            turn,
+        )?;
+        let Kind::Ping(sequence) = kind else {
+            return Err(evidence!("sent {} instead of a Ping", "发送了 {}，而不是 Ping", words::kind(kind)));
+        };
         self.first_sequence.get_or_insert(sequence);
         let last = self.last_sequence.replace(sequence);
         require!(
             last.is_none_or(|last| sequence.wrapping_sub(last).cast_signed() > 0),
-            "pinged {target} with sequence number {sequence}, which is not above its previous one"
+            "pinged {target} with sequence number {sequence}, which is not above its previous one",
+            "ping {target} 所用的序列号 {sequence} 不大于上一个"
         );
         Ok(Ping { target, sequence })
     }
@@ -89,7 +97,7 @@ impl Probes {
         let Ping { target, sequence } = probe.ping;
         let can_help = |peer: &NodeId| *peer != target && list.belief(*peer).state == State::Alive;
         let helpers = (turn.peers().iter().filter(can_help).collect(), turn.options.indirect_probes);
-        let duty = "a PingReq to each of its helpers";
+        let duty = evidence_word!("a PingReq to each of its helpers", "给每个协助者的 PingReq");
         probe.helpers = list.must_send_each(duty, Kind::PingReq(sequence, target), helpers, turn)?;
         probe.nacks = NodeSet::EMPTY;
         Ok(())
@@ -97,7 +105,7 @@ impl Probes {
 
     pub(super) fn on_nack_timeout(&self, origin: NodeId, list: &mut List, turn: &mut Turn) -> Verdict {
         if let Some((sequence, _)) = self.relayed.get(&origin) {
-            let duty = "a Nack for a PingReq that timed out";
+            let duty = evidence_word!("a Nack for a PingReq that timed out", "对已超时 PingReq 的 Nack");
             list.must_send(duty, |to, kind| (to, kind) == (origin, Kind::Nack(*sequence)), turn)?;
         }
         Ok(())
@@ -113,7 +121,7 @@ impl Probes {
         match kind {
             Kind::Ping(sequence) => {
                 list.must_send(
-                    "the Ack of a Ping",
+                    evidence_word!("the Ack of a Ping", "对 Ping 的 Ack"),
                     |to, kind| (to, kind) == (from, Kind::Ack(sequence)),
                     turn,
                 )?;
@@ -131,7 +139,7 @@ impl Probes {
                 if let Some((&origin, &(asked, _))) = found {
                     self.relayed.remove(&origin);
                     turn.may_cancel(Timer::Nack(origin));
-                    let duty = "the forwarded Ack of a PingReq";
+                    let duty = evidence_word!("the forwarded Ack of a PingReq", "为 PingReq 转发的 Ack");
                     list.must_send(duty, |to, kind| (to, kind) == (origin, Kind::Ack(asked)), turn)?;
                 } else if self.open.take_if(|probe| probe.ping.sequence == sequence).is_some() {
                     self.health = self.health.saturating_sub(1);

@@ -6,6 +6,7 @@ use lamplight_check::require;
 use lamplight_protocol::NodeId;
 
 use super::turn::Verdict;
+use super::words;
 use crate::protocol::{Message, Update};
 
 const UPDATES_MAX: usize = 8;
@@ -45,14 +46,18 @@ impl Rumors {
         for update in due.iter().chain(&extra) {
             require!(
                 message.updates.contains(update),
-                "sent {kind} without the update that {} is {:?} in incarnation {}",
+                "sent {kind} without the update that {} is {}",
+                "发送的 {kind} 缺少把 {} 记为{}的更新",
                 update.node,
-                update.belief.state,
-                update.belief.incarnation
+                words::belief(update.belief)
             );
         }
         let (count, due_count) = (message.updates.len(), due.len() + usize::from(extra.is_some()));
-        require!(count == due_count, "piggybacked {count} updates on {kind} when {due_count} were due");
+        require!(
+            count == due_count,
+            "piggybacked {count} updates on {kind} when {due_count} were due",
+            "在 {kind} 上捎带了 {count} 条更新，但应为 {due_count} 条"
+        );
         let sends_max = 4 * [1, 10, 100].iter().filter(|power| nodes >= **power).count() as u32;
         for update in due {
             self.events += 1;

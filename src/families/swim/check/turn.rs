@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, NodeId, NodeSet};
 
 use crate::protocol::{Message, Options, Swim, Timer};
@@ -33,7 +33,7 @@ impl<'a> Turn<'a> {
 
     /// Claims the next message. `duty` names it in a finding.
     pub(super) fn next_send(&mut self, duty: &str) -> Result<(NodeId, &'a Message), String> {
-        self.sends.pop_front().ok_or_else(|| format!("did not send {duty}"))
+        self.sends.pop_front().ok_or_else(|| evidence!("did not send {duty}", "没有发送{duty}"))
     }
 
     pub(super) fn must_set(&mut self, timer: Timer, after_us: u64) {
@@ -51,7 +51,11 @@ impl<'a> Turn<'a> {
 
     pub(super) fn finish(&self) -> Verdict {
         if let Some((to, message)) = self.sends.front() {
-            return Err(format!("sent {} to {to} without a cause", message.kind.name()));
+            return Err(evidence!(
+                "sent {} to {to} without a cause",
+                "无故向 {to} 发送了 {}",
+                message.kind.name()
+            ));
         }
         let mut changed = Vec::new();
         for effect in self.effects.iter().rev() {
@@ -71,25 +75,32 @@ impl<'a> Turn<'a> {
                     require!(
                         range.contains(&set_us),
                         "set its {} to {set_us} µs instead of about {due_us} µs",
+                        "把{}设为 {set_us} µs，而不是约 {due_us} µs",
                         name(timer)
                     );
                 }
-                (_, Some(_)) => return Err(format!("restarted its {} without a cause", name(timer))),
-                (_, None) => return Err(format!("canceled its {} without a cause", name(timer))),
+                (_, Some(_)) => {
+                    return Err(evidence!("restarted its {} without a cause", "无故重启了{}", name(timer)));
+                }
+                (_, None) => {
+                    return Err(evidence!("canceled its {} without a cause", "无故取消了{}", name(timer)));
+                }
             }
         }
         let unset = self.timers.iter().find(|(timer, range)| range.is_some() && !changed.contains(timer));
-        unset.map_or(Ok(()), |(timer, _)| Err(format!("did not set its {}", name(*timer))))
+        unset.map_or(Ok(()), |(timer, _)| Err(evidence!("did not set its {}", "没有设置{}", name(*timer))))
     }
 }
 
 fn name(timer: Timer) -> String {
     match timer {
-        Timer::Period => "period timer".into(),
-        Timer::Ack => "Ack timer".into(),
-        Timer::Nack(origin) => format!("Nack timer for {origin}"),
-        Timer::Suspicion(suspect) => format!("suspicion timer for {suspect}"),
-        Timer::Silence(peer) => format!("silence timer for {peer}"),
-        Timer::Stall => "stall timer".into(),
+        Timer::Period => evidence!("period timer", "周期定时器"),
+        Timer::Ack => evidence!("Ack timer", "等待 Ack 的定时器"),
+        Timer::Nack(origin) => evidence!("Nack timer for {origin}", "针对 {origin} 的 Nack 定时器"),
+        Timer::Suspicion(suspect) => {
+            evidence!("suspicion timer for {suspect}", "针对 {suspect} 的怀疑定时器")
+        }
+        Timer::Silence(peer) => evidence!("silence timer for {peer}", "针对 {peer} 的静默定时器"),
+        Timer::Stall => evidence!("stall timer", "停滞定时器"),
     }
 }

@@ -1,6 +1,6 @@
 //! What a brick owes its clients: exclusive locks, each operation once, a true changelog, and a complete index.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{Input, NodeId};
 
@@ -50,10 +50,15 @@ impl BrickContract {
 
     fn matches_log(&self, turn: &Turn<'_, Gluster>) -> Verdict {
         let logged = self.files.iter().map(|(name, copy)| (*name, *copy));
-        require!(turn.node.files().eq(logged), "has other files in memory than in its log");
+        require!(
+            turn.node.files().eq(logged),
+            "has other files in memory than in its log",
+            "内存中的文件与其日志不符"
+        );
         require!(
             turn.rewritten().is_none_or(|new| new.contains(&Record::VolumeId) && replay(new) == self.files),
-            "writes a checkpoint that differs from its log"
+            "writes a checkpoint that differs from its log",
+            "写入的检查点与其日志不同"
         );
         Ok(())
     }
@@ -70,9 +75,17 @@ impl BrickContract {
             _ => None,
         });
         let Some(grant) = announced else {
-            return Err(format!("does not grant the free lock on {file} to {}, which is next", claim.node));
+            return Err(evidence!(
+                "does not grant the free lock on {file} to {}, which is next",
+                "没有把 {file} 上空闲的锁授予排在下一位的 {}",
+                claim.node
+            ));
         };
-        require!(grant != self.last_grant, "reuses the number of a grant for the lock on {file}");
+        require!(
+            grant != self.last_grant,
+            "reuses the number of a grant for the lock on {file}",
+            "为 {file} 的锁重复使用了授权编号"
+        );
         (self.last_grant, claim.header.grant, claim.heard_us) = (grant, grant, turn.now_us);
         self.holders.insert(file, claim);
         Ok(claim.header)
@@ -113,7 +126,10 @@ impl BrickContract {
         due.push((claim.node, Message::Reply(header, fop.kind(), is_same(holder).then_some(copy))));
         turn.sends(
             &due,
-            "a lock has one holder until it is released or its holder has been silent for five timeouts",
+            evidence_word!(
+                "a lock has one holder until it is released or its holder has been silent for five timeouts",
+                "锁只有一个持有者，直到它被释放或持有者静默了五个超时周期"
+            ),
         )
     }
 
@@ -153,9 +169,10 @@ impl BrickContract {
         let file = header.file;
         let responds = |copy, rule| turn.sends(&[(from, Message::Reply(header, fop.kind(), copy))], rule);
         match fop {
-            Fop::Lookup | Fop::Read => {
-                responds(Some(self.copy(file)), "a brick reports the copy that it has")?
-            }
+            Fop::Lookup | Fop::Read => responds(
+                Some(self.copy(file)),
+                evidence_word!("a brick reports the copy that it has", "砖块应报告它所持有的副本"),
+            )?,
             Fop::Unlock => {
                 let is_other = |claim: &Claim| claim.header.transaction != header.transaction;
                 let mut due = Vec::new();
@@ -165,10 +182,16 @@ impl BrickContract {
                     self.holders.remove(&file);
                     due.extend(self.pass_on(file, turn)?);
                 }
-                turn.sends(&due, "only its holder's unlock passes a lock to the first waiter")?;
+                turn.sends(
+                    &due,
+                    evidence_word!(
+                        "only its holder's unlock passes a lock to the first waiter",
+                        "只有持有者解锁，锁才会交给第一个等待者"
+                    ),
+                )?;
             }
             _ if self.files.len() >= FILES_MAX && !self.files.contains_key(&file) => {
-                responds(None, "a full brick refuses a new file")?;
+                responds(None, evidence_word!("a full brick refuses a new file", "已满的砖块应拒绝新文件"))?;
             }
             Fop::Lock | Fop::BlockingLock => {
                 self.lock(Claim { node: from, header, heard_us: turn.now_us, phase: 0 }, fop, turn)?;
@@ -176,8 +199,14 @@ impl BrickContract {
             _ => {
                 let Some(holder) = self.holders.get_mut(&file).filter(|holder| holder.header == header)
                 else {
-                    return responds(None, "only the current grant of the lock may change a file")
-                        .map(|()| None);
+                    return responds(
+                        None,
+                        evidence_word!(
+                            "only the current grant of the lock may change a file",
+                            "只有当前获得锁的事务才能修改文件"
+                        ),
+                    )
+                    .map(|()| None);
                 };
                 let mut new = None;
                 if holder.phase < fop.kind() {
@@ -185,7 +214,13 @@ impl BrickContract {
                     new = self.outcome(file, fop, turn);
                     self.files.insert(file, new.unwrap_or(self.copy(file)));
                 }
-                responds(Some(self.copy(file)), "each operation under the lock takes effect once")?;
+                responds(
+                    Some(self.copy(file)),
+                    evidence_word!(
+                        "each operation under the lock takes effect once",
+                        "持锁期间的每个操作只生效一次"
+                    ),
+                )?;
                 return Ok(new.map(|copy| Record::File(file, copy)));
             }
         }
@@ -210,12 +245,21 @@ impl Contract<Gluster> for BrickContract {
                 let index = (!names.is_empty()).then_some((*from, Message::Index(names)));
                 turn.sends(
                     index.as_slice(),
-                    "the index lists exactly the files whose changelog is not zero",
+                    evidence_word!(
+                        "the index lists exactly the files whose changelog is not zero",
+                        "索引应恰好列出变更日志未清零的文件"
+                    ),
                 )?;
             }
-            _ => turn.sends(&[], "a brick only responds to requests")?,
+            _ => turn.sends(&[], evidence_word!("a brick only responds to requests", "砖块只响应请求"))?,
         }
-        turn.appends(record.as_slice(), "a brick logs each change under a lock, and nothing else")?;
+        turn.appends(
+            record.as_slice(),
+            evidence_word!(
+                "a brick logs each change under a lock, and nothing else",
+                "砖块应记录持锁期间的每次修改，且只记录这些"
+            ),
+        )?;
         self.matches_log(turn)
     }
 }

@@ -1,5 +1,6 @@
 //! Which transactions a mount and the self-heal daemon must run, and what a mount tells its clients.
 
+use lamplight_check::evidence_word;
 use lamplight_protocol::{Input, NodeId};
 
 use super::transaction::{Due, Progress};
@@ -11,7 +12,11 @@ use crate::protocol::gluster::transaction::Goal;
 use crate::protocol::gluster::{Answer, Command, Error, Gluster, Message, Operation, Timer};
 
 fn nothing_due() -> Due {
-    Due { messages: Vec::new(), rule: "no phase has ended", awaits: false }
+    Due {
+        messages: Vec::new(),
+        rule: evidence_word!("no phase has ended", "没有任何阶段结束"),
+        awaits: false,
+    }
 }
 
 fn settle(due: &Due, turn: &Turn<'_, Gluster>) -> Verdict {
@@ -95,10 +100,14 @@ impl Contract<Gluster> for HealerContract {
             Input::Timer(Timer::Crawl) => {
                 self.chosen = None;
                 due.messages.extend(bricks.map(|brick| (NodeId(brick), Message::Crawl)));
-                due.rule = "a crawl asks every brick for its index";
+                due.rule =
+                    evidence_word!("a crawl asks every brick for its index", "巡查应向每个砖块索取索引");
             }
             Input::Operation(Operation::Resolve { node }) => {
-                due.rule = "the operator can choose any data brick as a source, and nothing else";
+                due.rule = evidence_word!(
+                    "the operator can choose any data brick as a source, and nothing else",
+                    "运维人员只能选择数据砖块作为源"
+                );
                 if bricks.contains(&node.0) && stores_data(*node, turn.options) {
                     self.chosen = Some(*node);
                     due.messages.push((*node, Message::Crawl));

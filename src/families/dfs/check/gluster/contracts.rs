@@ -20,10 +20,14 @@ impl Contracted for Gluster {
         }
         let is_out = turn.node.0 == Role::Lost;
         if disk.records.is_empty() || matches!(disk.tail, Tail::Damaged { .. }) {
-            require!(is_out, "joins the volume, although its disk is lost or damaged");
+            require!(
+                is_out,
+                "joins the volume, although its disk is lost or damaged",
+                "的磁盘已丢失或损坏，却加入了卷"
+            );
             return Ok(None);
         }
-        require!(!is_out, "stays out of the volume, although its disk is intact");
+        require!(!is_out, "stays out of the volume, although its disk is intact", "的磁盘完好，却没有加入卷");
         Ok(Some(Box::new(BrickContract::start(turn, &disk.records)?)))
     }
 

@@ -5,11 +5,12 @@ mod clients;
 mod contracts;
 mod transaction;
 mod volume;
+mod words;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
@@ -198,8 +199,9 @@ impl Checkable for Gluster {
                 !writes.any(|(write, text)| write.asked < ended && text.as_bytes() == data.bytes())
             };
             if is_wrong {
-                return Judgement::Broken(format!(
+                return Judgement::Broken(evidence!(
                     "{} read \"{data}\" from {file}, which its writes rule out",
+                    "{} 从 {file} 读到“{data}”，但按该文件的写入这是不可能的",
                     read.client
                 ));
             }
@@ -215,10 +217,13 @@ impl Checkable for Gluster {
             cluster.node(*brick).is_some_and(|node| node.0 == Role::Lost)
                 && lost_bricks(cluster, NodeSet::of(*brick)).is_empty()
         }) {
-            return Some(format!("{brick} has not started, although its disk is intact"));
+            return Some(evidence!(
+                "{brick} has not started, although its disk is intact",
+                "{brick} 的磁盘完好，却没有启动"
+            ));
         }
         let (file, brick) = unhealed(cluster).find(|(file, _)| exemption(cluster, *file).is_none())?;
-        Some(format!("{file} on {brick} has not been healed"))
+        Some(evidence!("{file} on {brick} has not been healed", "{brick} 上的 {file} 还没有修复"))
     }
 
     fn audit(cluster: &Cluster<Self>, _: &(), _: &[OperationOf<Self>], audit: &mut Audit) {

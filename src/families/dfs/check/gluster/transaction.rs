@@ -1,6 +1,6 @@
 //! When an AFR transaction may enter its next phase, and when it must, given the responses that it has received.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{Input, NodeId, NodeSet};
 
 use super::volume::{is_clean, is_quorum, set_of, sources, stores_data};
@@ -86,7 +86,11 @@ impl Progress {
             _ => None,
         });
         let Some(id) = new.filter(|id| *id != self.id) else {
-            return Err(format!("does not begin an attempt on {} under a new transaction number", self.file));
+            return Err(evidence!(
+                "does not begin an attempt on {} under a new transaction number",
+                "没有用新的事务编号开始对 {} 的尝试",
+                self.file
+            ));
         };
         (self.id, self.view, self.grants) = (id, Vec::new(), Vec::new());
         Ok(())
@@ -113,7 +117,11 @@ impl Progress {
     ) -> Verdict<Option<Result<Word, Error>>> {
         let duty = match *input {
             Input::Timer(Timer::Backoff) => {
-                require!(self.phase == Fop::Unlock, "has left its backoff timer running during an attempt");
+                require!(
+                    self.phase == Fop::Unlock,
+                    "has left its backoff timer running during an attempt",
+                    "在尝试期间仍让退避定时器运行"
+                );
                 self.attempt(turn)?
             }
             Input::Timer(Timer::Retry) if self.timeouts == 0 => Duty::Repeat,
@@ -145,47 +153,86 @@ impl Progress {
                 let renewed = if self.phase == Fop::BlockingLock { self.bricks() } else { NodeSet::EMPTY };
                 self.timeouts += 1;
                 self.address(self.phase, self.silent.union(renewed), due);
-                due.rule = "a request is repeated once to the bricks that have not responded";
+                due.rule = evidence_word!(
+                    "a request is repeated once to the bricks that have not responded",
+                    "请求应向尚未响应的砖块重发一次"
+                );
             }
             Duty::Enter(fop, bricks) => {
                 (self.phase, self.silent, self.timeouts) = (fop, bricks, 0);
                 self.address(fop, bricks, due);
                 due.rule = match (fop, self.goal) {
-                    (Fop::Read, _) => "a read goes to the first source among a quorum",
-                    (Fop::PreOp, _) => "the pre-op goes to the locked bricks, given a quorum with a source",
-                    (Fop::Write(_), Goal::Heal(_)) => "a heal copies the largest source to the other bricks",
-                    (Fop::Write(_), _) => "the write goes to the bricks that succeeded in the pre-op",
-                    (Fop::PostOp { .. }, _) => "the post-op records exactly which bricks have the write",
-                    (Fop::BlockingLock, _) => "blocking locks are taken one brick at a time, in order",
-                    _ => "an attempt begins at every brick of the file's set",
+                    (Fop::Read, _) => evidence_word!(
+                        "a read goes to the first source among a quorum",
+                        "读取应发往法定人数中的第一个源"
+                    ),
+                    (Fop::PreOp, _) => evidence_word!(
+                        "the pre-op goes to the locked bricks, given a quorum with a source",
+                        "达到法定人数且其中有源时，pre-op 应发往已加锁的砖块"
+                    ),
+                    (Fop::Write(_), Goal::Heal(_)) => evidence_word!(
+                        "a heal copies the largest source to the other bricks",
+                        "修复应把最大的源复制到其他砖块"
+                    ),
+                    (Fop::Write(_), _) => evidence_word!(
+                        "the write goes to the bricks that succeeded in the pre-op",
+                        "写入应发往 pre-op 成功的砖块"
+                    ),
+                    (Fop::PostOp { .. }, _) => evidence_word!(
+                        "the post-op records exactly which bricks have the write",
+                        "post-op 应准确记录哪些砖块有这次写入"
+                    ),
+                    (Fop::BlockingLock, _) => evidence_word!(
+                        "blocking locks are taken one brick at a time, in order",
+                        "阻塞锁应按顺序逐个砖块获取"
+                    ),
+                    _ => evidence_word!(
+                        "an attempt begins at every brick of the file's set",
+                        "尝试应从该文件副本集的每个砖块开始"
+                    ),
                 };
             }
             Duty::BackOff => {
                 self.phase = Fop::Unlock;
                 self.address(Fop::Unlock, locked, due);
-                due.rule = "an attempt that cannot continue releases its locks";
+                due.rule = evidence_word!(
+                    "an attempt that cannot continue releases its locks",
+                    "无法继续的尝试应释放它的锁"
+                );
                 let delays_us = turn.options.timeout_us / 4..=2 * turn.options.timeout_us;
                 require!(
                     matches!(turn.timer(Timer::Backoff), TimerChange::Set(us) if delays_us.contains(&us)),
-                    "does not back off for {delays_us:?} µs, although its attempt on {} cannot continue",
+                    "does not back off for {} to {} µs, although its attempt on {} cannot continue",
+                    "没有退避 {} 到 {} µs，然而它对 {} 的尝试已无法继续",
+                    delays_us.start(),
+                    delays_us.end(),
                     self.file
                 );
                 require!(
                     turn.timer(Timer::Retry) == TimerChange::Canceled,
-                    "backs off with its retry timer running"
+                    "backs off with its retry timer running",
+                    "在退避时仍让重试定时器运行"
                 );
             }
             Duty::End(outcome) => {
                 self.address(Fop::Unlock, locked, due);
                 due.rule = match outcome {
-                    Ok(_) => "the transaction has finished",
-                    Err(Error::NoQuorum) => "the transaction has no quorum",
-                    Err(Error::Refused) => "the transaction has used up its attempts",
-                    Err(_) => "the transaction has no source, or nothing that it can heal",
+                    Ok(_) => evidence_word!("the transaction has finished", "该事务已完成"),
+                    Err(Error::NoQuorum) => {
+                        evidence_word!("the transaction has no quorum", "该事务没有达到法定人数")
+                    }
+                    Err(Error::Refused) => {
+                        evidence_word!("the transaction has used up its attempts", "该事务的尝试次数已用完")
+                    }
+                    Err(_) => evidence_word!(
+                        "the transaction has no source, or nothing that it can heal",
+                        "该事务没有源，或没有可修复的内容"
+                    ),
                 };
                 require!(
                     turn.timer(Timer::Retry) != TimerChange::None,
                     "does not end its transaction on {}, although {}",
+                    "没有结束对 {} 的事务，然而{}",
                     self.file,
                     due.rule
                 );

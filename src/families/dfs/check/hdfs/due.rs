@@ -1,9 +1,10 @@
 //! The records, messages and timer that one step of an HDFS node owes.
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::NodeId;
 
 use crate::check::roles::{TimerChange, Turn, Verdict};
+use crate::check::words::Worded;
 use crate::protocol::hdfs::{Chunk, Hdfs, Message, Record, Timer};
 
 pub(super) struct Due {
@@ -17,7 +18,10 @@ pub(super) struct Due {
 
 impl Default for Due {
     fn default() -> Self {
-        let rule = "this input is late or repeated, or asks for nothing";
+        let rule = evidence_word!(
+            "this input is late or repeated, or asks for nothing",
+            "这个输入是迟到或重复的，或没有任何要求"
+        );
         Due { records: Vec::new(), messages: Vec::new(), timer: TimerChange::None, rule }
     }
 }
@@ -37,7 +41,9 @@ impl Due {
             TimerChange::None => {
                 require!(
                     turn.timer(timer) == TimerChange::None,
-                    "changes its {timer:?} timer, although {}",
+                    "changes its {} timer, although {}",
+                    "改动了{}定时器，然而{}",
+                    Hdfs::timer_words(timer),
                     self.rule
                 );
                 Ok(())

@@ -5,12 +5,13 @@ mod data_node;
 mod due;
 mod name_node;
 mod recovery;
+mod words;
 mod writer;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
@@ -188,8 +189,9 @@ impl Checkable for Hdfs {
                     && !data.get(usize::from(*offset)..).is_some_and(|rest| rest.starts_with(text.as_str()))
                 {
                     let (writer, reader) = (write.client, read.client);
-                    return Judgement::Broken(format!(
-                        "{writer} synced {text:?} at offset {offset} of {file}, and then {reader} read {data:?}"
+                    return Judgement::Broken(evidence!(
+                        "{writer} synced “{text}” at offset {offset} of {file}, and then {reader} read “{data}”",
+                        "{writer} 在 {file} 的偏移量 {offset} 处同步了“{text}”，之后 {reader} 却读到“{data}”"
                     ));
                 }
             }
@@ -203,8 +205,12 @@ impl Checkable for Hdfs {
         let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
         let Some(name_node) = cluster.node(NAME_NODE).and_then(Hdfs::name_node) else {
             let is_harmed = cluster.host(NAME_NODE).is_some_and(|host| host.disk.harms() > 0);
-            return (!is_harmed)
-                .then(|| "the NameNode has not started, although its disk is intact".to_owned());
+            return (!is_harmed).then(|| {
+                evidence!(
+                    "the NameNode has not started, although its disk is intact",
+                    "NameNode 的磁盘完好，却没有启动"
+                )
+            });
         };
         let data_nodes = || options.data_nodes(nodes).map(NodeId);
         let replicas = |node| cluster.node(node).into_iter().flat_map(Hdfs::replicas);
@@ -220,7 +226,12 @@ impl Checkable for Hdfs {
                 Lease::Closed => {}
                 Lease::Held(writer, _) if has_stream(writer) => {}
                 Lease::Recovering(_) if is_gone => {}
-                _ => return Some(format!("the lease of {name} has not been recovered")),
+                _ => {
+                    return Some(evidence!(
+                        "the lease of {name} has not been recovered",
+                        "{name} 的租约还没有恢复"
+                    ));
+                }
             }
         }
         let wanted = data_nodes().count().min(options.replication.into());
@@ -231,18 +242,29 @@ impl Checkable for Hdfs {
             }
             let actual = data_nodes().filter(|node| replicas(*node).any(|replica| replica.id == block.id));
             if holders.len() != wanted || !actual.eq(holders.iter().copied()) {
-                return Some(format!(
+                return Some(evidence!(
                     "{} does not have exactly {wanted} replicas that are all current",
+                    "{} 的副本不是恰好 {wanted} 个且全部为最新",
                     block.id
                 ));
             }
             let racks = || holders.iter().map(|node| options.rack(*node, nodes));
             if wanted > 1 && options.racks > 1 && racks().min() == racks().max() {
-                return Some(format!("all replicas of {} are in one rack", block.id));
+                return Some(evidence!(
+                    "all replicas of {} are in one rack",
+                    "{} 的所有副本都在同一个机架",
+                    block.id
+                ));
             }
         }
         let orphan = data_nodes().flat_map(replicas).find(|replica| name_node.block(replica.id).is_none());
-        orphan.map(|replica| format!("a replica of {} remains, which belongs to no file", replica.id))
+        orphan.map(|replica| {
+            evidence!(
+                "a replica of {} remains, which belongs to no file",
+                "{} 不属于任何文件，却仍有副本残留",
+                replica.id
+            )
+        })
     }
 
     fn audit(cluster: &Cluster<Self>, _: &(), history: &[OperationOf<Self>], audit: &mut Audit) {

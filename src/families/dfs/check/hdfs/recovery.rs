@@ -3,6 +3,7 @@
 //! Convergence alone does not show this, because the workload deletes most stuck files before the end of the run.
 
 use lamplight_check::calm::Calm;
+use lamplight_check::evidence;
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_sim::{Cluster, Step};
@@ -55,8 +56,10 @@ impl StepChecker<Hdfs> for RecoveryChecker {
                 && !is_unrecoverable(cluster, block)
             {
                 let limit_ms = limit_us / 1_000;
-                found =
-                    Some(format!("{name} is still in lease recovery after {limit_ms} ms without a fault"));
+                found = Some(evidence!(
+                    "{name} is still in lease recovery after {limit_ms} ms without a fault",
+                    "{limit_ms} ms 没有故障之后，{name} 仍处于租约恢复中"
+                ));
             }
         }
         found

@@ -1,5 +1,6 @@
 //! The request that a writer must send next, and the result that it must give its client, given the responses so far.
 
+use lamplight_check::evidence_word;
 use lamplight_protocol::{Input, NodeId};
 
 use super::due::{Due, chunk, is_corrupt};
@@ -96,14 +97,27 @@ impl WriterContract {
         let is_open = self.output.as_ref().is_some_and(|output| output.file == self.file());
         let output = match (command, &self.output) {
             (Command::Read { .. }, _) => {
-                return Duty::Call(Call::GetLocations, "a read begins at the NameNode");
+                return Duty::Call(
+                    Call::GetLocations,
+                    evidence_word!("a read begins at the NameNode", "读取应从 NameNode 开始"),
+                );
             }
-            (Command::Delete { .. }, _) => return Duty::Call(Call::Delete, "its client deletes the file"),
+            (Command::Delete { .. }, _) => {
+                return Duty::Call(
+                    Call::Delete,
+                    evidence_word!("its client deletes the file", "它的客户端要删除该文件"),
+                );
+            }
             (Command::Recover { .. }, _) => {
-                return Duty::Call(Call::RecoverLease, "its client recovers the lease");
+                return Duty::Call(
+                    Call::RecoverLease,
+                    evidence_word!("its client recovers the lease", "它的客户端要恢复租约"),
+                );
             }
             (Command::Close { .. }, _) if !is_open => return Duty::Respond(Answer::Failed(Error::NotOpen)),
-            (_, None) => return Duty::Call(Call::Open, "an append needs the lease"),
+            (_, None) => {
+                return Duty::Call(Call::Open, evidence_word!("an append needs the lease", "追加需要租约"));
+            }
             (_, Some(output)) => output,
         };
         let (last, room) = (output.blocks.last().copied(), |block: Block| {
@@ -115,9 +129,18 @@ impl WriterContract {
             (Some(block), rest) if rest.is_none() || room(block) == 0 => Duty::Stream(
                 block,
                 Stage::Finalize,
-                "a block is finalized when it is full or its file is being closed",
+                evidence_word!(
+                    "a block is finalized when it is full or its file is being closed",
+                    "块应在写满或其文件关闭时定稿"
+                ),
             ),
-            (_, None) => Duty::Call(Call::Complete(last), "a file is closed with its finalized last block"),
+            (_, None) => Duty::Call(
+                Call::Complete(last),
+                evidence_word!(
+                    "a file is closed with its finalized last block",
+                    "关闭文件时应给出已定稿的最后一个块"
+                ),
+            ),
             (_, Some("")) => {
                 let length: u16 = output.blocks.iter().map(|block| u16::from(block.length)).sum();
                 let offset = length.saturating_sub(self.history.acknowledged as u16);
@@ -129,12 +152,16 @@ impl WriterContract {
                 Duty::Stream(
                     block,
                     packet,
-                    "a packet carries the unacknowledged bytes that fit into the block",
+                    evidence_word!(
+                        "a packet carries the unacknowledged bytes that fit into the block",
+                        "数据包应携带该块容得下的未确认字节"
+                    ),
                 )
             }
-            (None, Some(_)) => {
-                Duty::Call(Call::AddBlock(last, self.history.excluded.clone()), "the text needs a new block")
-            }
+            (None, Some(_)) => Duty::Call(
+                Call::AddBlock(last, self.history.excluded.clone()),
+                evidence_word!("the text needs a new block", "该文本需要一个新块"),
+            ),
         }
     }
 
@@ -150,7 +177,13 @@ impl WriterContract {
         let (to, request, rule) = match (duty, &self.output) {
             (Duty::Continue, _) => return self.next(turn),
             (Duty::Repeat, _) => {
-                self.transmit("a request is repeated until it gets a response or times out", turn);
+                self.transmit(
+                    evidence_word!(
+                        "a request is repeated until it gets a response or times out",
+                        "请求应持续重发，直到得到响应或超时"
+                    ),
+                    turn,
+                );
                 return Duty::Wait;
             }
             (Duty::Respond(answer), _) => {
@@ -199,7 +232,10 @@ impl WriterContract {
                 (
                     source,
                     Message::CopyReplica(request),
-                    "a replacement needs the acknowledged bytes, from each survivor in turn",
+                    evidence_word!(
+                        "a replacement needs the acknowledged bytes, from each survivor in turn",
+                        "替补节点需要已确认的字节，应轮流向各个幸存节点索取"
+                    ),
                 )
             }
             (Duty::Read, _) => {
@@ -210,14 +246,20 @@ impl WriterContract {
                     Some((block, Some(node))) => (
                         Some(*node),
                         Message::ReadBlock(number, block),
-                        "a reader tries each block's DataNodes in order",
+                        evidence_word!(
+                            "a reader tries each block's DataNodes in order",
+                            "读取者应按顺序尝试每个块的 DataNode"
+                        ),
                     ),
                     Some((_, None)) => {
                         let call =
                             Message::Call(Caller { number, file, stream: 0, grant: 0 }, Call::GetLocations);
                         (self.number, self.history.request) = (number, Some((NAME_NODE, call)));
                         self.due.timer = TimerChange::Set(turn.options.timeout_us);
-                        self.due.rule = "a reader without a readable replica waits before it starts again";
+                        self.due.rule = evidence_word!(
+                            "a reader without a readable replica waits before it starts again",
+                            "没有可读副本的读取者应先等待再重新开始"
+                        );
                         return Duty::Wait;
                     }
                 }
@@ -240,14 +282,20 @@ impl WriterContract {
         }
         Duty::Call(
             Call::NewStamp { after_failure: failed.is_some() },
-            "a pipeline is set up again under a new stamp",
+            evidence_word!("a pipeline is set up again under a new stamp", "流水线应以新的世代戳重新建立"),
         )
     }
 
     fn replace(&self) -> Duty {
         let pipeline = self.output.as_ref().map(|output| output.pipeline.clone()).unwrap_or_default();
         let call = Call::AddDataNode { pipeline, excluded: self.history.failed.clone() };
-        Duty::Call(call, "a short pipeline gets a DataNode that has not failed")
+        Duty::Call(
+            call,
+            evidence_word!(
+                "a short pipeline gets a DataNode that has not failed",
+                "长度不足的流水线应补入一个没有失败过的 DataNode"
+            ),
+        )
     }
 
     fn on_response(
@@ -287,7 +335,10 @@ impl WriterContract {
                 Duty::Stream(
                     *block,
                     Stage::Create(nodes.clone()),
-                    "a new block is created on the DataNodes that the NameNode chose",
+                    evidence_word!(
+                        "a new block is created on the DataNodes that the NameNode chose",
+                        "新块应创建在 NameNode 选定的 DataNode 上"
+                    ),
                 )
             }
             (Response::Stamp(stamp), Some(output)) => {
@@ -296,7 +347,7 @@ impl WriterContract {
                 Duty::Stream(
                     Block { stamp: *stamp, ..last },
                     Stage::Reopen(last.stamp),
-                    "current replicas move to the new stamp",
+                    evidence_word!("current replicas move to the new stamp", "最新的副本应改用新的世代戳"),
                 )
             }
             (Response::DataNode(target), _) => Duty::Copy(*target),
@@ -324,7 +375,7 @@ impl WriterContract {
                 pipeline.push(copy.target);
                 Duty::Call(
                     Call::NewStamp { after_failure: true },
-                    "the replacement has the acknowledged bytes",
+                    evidence_word!("the replacement has the acknowledged bytes", "替补节点已有已确认的字节"),
                 )
             }
             (Message::CopyReplica(copy), Some(_)) => {
@@ -343,7 +394,10 @@ impl WriterContract {
                 history.excluded.push(node);
                 Duty::Call(
                     Call::AbandonBlock(envelope.block.id),
-                    "a block whose pipeline cannot be created is abandoned",
+                    evidence_word!(
+                        "a block whose pipeline cannot be created is abandoned",
+                        "无法建立流水线的块应被放弃"
+                    ),
                 )
             }
             (Message::Downstream(_, stage), Some(node)) => {
@@ -363,7 +417,10 @@ impl WriterContract {
                     (*pipeline, history.is_closing) = (Vec::new(), false);
                 }
                 if let Stage::Reopen(_) = stage {
-                    let rule = "the NameNode logs a new stamp before any byte is sent under it";
+                    let rule = evidence_word!(
+                        "the NameNode logs a new stamp before any byte is sent under it",
+                        "以新的世代戳发送任何字节之前，NameNode 应先把它记入日志"
+                    );
                     return Duty::Call(Call::UpdatePipeline(*block, pipeline.clone()), rule);
                 }
                 Duty::Continue
@@ -454,7 +511,7 @@ impl Contract<Hdfs> for WriterContract {
             self.due.send(
                 NAME_NODE,
                 Message::RenewLease(output.stream),
-                "a writer renews the lease of its open file",
+                evidence_word!("a writer renews the lease of its open file", "写入者应为打开的文件续租"),
             );
             renews = true;
         }

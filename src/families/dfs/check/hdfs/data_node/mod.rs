@@ -4,7 +4,7 @@
 mod pipeline;
 mod recovery;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{Input, NodeId};
 
@@ -68,7 +68,7 @@ fn replay(records: &[Record]) -> SortedMap<BlockId, &Replica> {
 impl DataNodeContract {
     pub(super) fn start(turn: &Turn<'_, Hdfs>, records: &[Record]) -> Verdict<Self> {
         let [(NAME_NODE, Message::Heartbeat(Version { incarnation, .. }))] = *turn.sent.as_slice() else {
-            return Err("does not send a heartbeat when it starts".to_owned());
+            return Err(evidence!("does not send a heartbeat when it starts", "启动时没有发送心跳"));
         };
         turn.starts_timer(Timer::Heartbeat, Some(turn.options.heartbeat_us))?;
         let load = |(id, replica): (BlockId, &Replica)| {
@@ -91,10 +91,15 @@ impl DataNodeContract {
 
     fn matches_log(&self, turn: &Turn<'_, Hdfs>) -> Verdict {
         let logged = || self.replicas.values().map(|tracked| &tracked.replica);
-        require!(turn.node.replicas().eq(logged()), "has other replicas in memory than its log implies");
+        require!(
+            turn.node.replicas().eq(logged()),
+            "has other replicas in memory than its log implies",
+            "内存中的副本与其日志不符"
+        );
         require!(
             turn.rewritten().is_none_or(|new| replay(new).values().copied().eq(logged())),
-            "writes a checkpoint that differs from its log"
+            "writes a checkpoint that differs from its log",
+            "写入的检查点与其日志不同"
         );
         Ok(())
     }
@@ -125,28 +130,43 @@ impl DataNodeContract {
                     self.version,
                     self.replicas.values().map(Tracked::summary).collect(),
                 );
-                self.due.send(NAME_NODE, report, "a full report lists every replica");
+                self.due.send(
+                    NAME_NODE,
+                    report,
+                    evidence_word!("a full report lists every replica", "完整报告应列出每个副本"),
+                );
             }
             Order::Invalidate(id) => {
-                self.due.rule = "a deletion is void if the replica has changed, or a full report has been sent, since its heartbeat";
+                self.due.rule = evidence_word!(
+                    "a deletion is void if the replica has changed, or a full report has been sent, since its heartbeat",
+                    "如果对应的心跳之后副本有变化或发送过完整报告，删除命令即告无效"
+                );
                 let is_unchanged =
                     self.replicas.get(&id).is_some_and(|tracked| tracked.changed <= known.changes);
                 if is_unchanged && known.reports == self.version.reports {
                     self.replicas.remove(&id);
                     self.fence = self.fence.max(id);
-                    self.changed(id, "a DataNode executes a current order to delete, and reports it");
+                    self.changed(
+                        id,
+                        evidence_word!(
+                            "a DataNode executes a current order to delete, and reports it",
+                            "DataNode 应执行仍有效的删除命令，并加以报告"
+                        ),
+                    );
                 }
             }
             Order::Transfer(block, to) => {
-                self.due.rule =
-                    "a DataNode copies a replica only if it is finalized in the version that was ordered";
+                self.due.rule = evidence_word!(
+                    "a DataNode copies a replica only if it is finalized in the version that was ordered",
+                    "只有副本已按命令中的版本定稿，DataNode 才复制它"
+                );
                 if let Some(tracked) = self.replicas.get(&block.id)
                     && tracked.summary() == (block, ReplicaState::Finalized)
                 {
                     self.due.send(
                         to,
                         Message::Transfer(tracked.replica.clone()),
-                        "the NameNode has ordered a copy",
+                        evidence_word!("the NameNode has ordered a copy", "NameNode 已下令复制"),
                     );
                 }
             }
@@ -167,28 +187,42 @@ impl DataNodeContract {
                         (is_current && replica.state != ReplicaState::WaitingForRecovery)
                             .then(|| replica.chunks.iter().take((*visible).into()).copied().collect())
                     });
-                let rule =
-                    "a reader gets exactly the acknowledged bytes of a current replica that is not RWR";
+                let rule = evidence_word!(
+                    "a reader gets exactly the acknowledged bytes of a current replica that is not RWR",
+                    "读取者应恰好得到某个最新且非 RWR 副本中已确认的字节"
+                );
                 self.due.send(from, Message::BlockData(*number, visible), rule);
             }
             Message::Commands(known, _) if known.incarnation != self.version.incarnation => {
-                self.due.rule = "these commands are for an earlier incarnation";
+                self.due.rule = evidence_word!(
+                    "these commands are for an earlier incarnation",
+                    "这些命令是发给更早的化身的"
+                );
             }
             Message::Commands(known, orders) => {
                 orders.iter().for_each(|order| self.obey(order, *known, turn))
             }
             Message::Transfer(replica) => {
                 let copy = Tracked::new(replica.clone());
-                self.due.rule = "a copy replaces only a replica with a lower stamp";
+                self.due.rule = evidence_word!(
+                    "a copy replaces only a replica with a lower stamp",
+                    "复制来的副本只能替换世代戳更低的副本"
+                );
                 if is_corrupt(&replica.chunks) {
                     self.due.send(
                         NAME_NODE,
                         Message::BadBlock(copy.summary().0, from),
-                        "the copy fails its checksum",
+                        evidence_word!("the copy fails its checksum", "复制来的副本校验和不符"),
                     );
                 } else if self.accepts_copy(replica.id, replica.stamp) {
                     self.replicas.insert(replica.id, copy);
-                    self.changed(replica.id, "a DataNode stores and reports an intact copy that it lacks");
+                    self.changed(
+                        replica.id,
+                        evidence_word!(
+                            "a DataNode stores and reports an intact copy that it lacks",
+                            "DataNode 应存储并报告它所缺的完好副本"
+                        ),
+                    );
                 }
             }
             _ => self.on_recovery_message(from, message, turn),
@@ -202,9 +236,11 @@ impl Contract<Hdfs> for DataNodeContract {
         match input {
             Input::Message { from, message } => self.on_message(*from, message, turn),
             Input::Timer(Timer::Recovery) => self.end_phase(turn),
-            Input::Timer(_) => {
-                self.due.send(NAME_NODE, Message::Heartbeat(self.version), "a heartbeat is due")
-            }
+            Input::Timer(_) => self.due.send(
+                NAME_NODE,
+                Message::Heartbeat(self.version),
+                evidence_word!("a heartbeat is due", "已到发送心跳的时间"),
+            ),
             // The record is the injected fault.
             Input::Operation(Operation::Corrupt) => {
                 if let Some(Record::Replica(rotten)) = turn.appended().next()

@@ -1,5 +1,6 @@
 //! Which requests in a pipeline a DataNode must execute or refuse, and when it must acknowledge them.
 
+use lamplight_check::evidence_word;
 use lamplight_protocol::NodeId;
 
 use super::{DataNodeContract, REPLICAS_MAX, Tracked};
@@ -30,27 +31,56 @@ impl DataNodeContract {
                 return first(&[
                     (
                         !nodes.contains(&(turn.id, self.version.incarnation)),
-                        "the block was allocated to an earlier incarnation",
+                        evidence_word!(
+                            "the block was allocated to an earlier incarnation",
+                            "该块是分配给更早的化身的"
+                        ),
                     ),
-                    (block.id <= self.fence, "it has deleted this or a later block, or seen one in recovery"),
-                    (self.replicas.len() >= REPLICAS_MAX, "it is full"),
+                    (
+                        block.id <= self.fence,
+                        evidence_word!(
+                            "it has deleted this or a later block, or seen one in recovery",
+                            "它已删除该块或更晚的块，或见过其中之一处于恢复中"
+                        ),
+                    ),
+                    (self.replicas.len() >= REPLICAS_MAX, evidence_word!("it is full", "它已满")),
                 ]);
             }
-            (None, _) => return Some("it has no replica of the block"),
-            (Some(_), Stage::Create(_)) => return Some("it already has a replica of the block"),
+            (None, _) => return Some(evidence_word!("it has no replica of the block", "它没有该块的副本")),
+            (Some(_), Stage::Create(_)) => {
+                return Some(evidence_word!("it already has a replica of the block", "它已有该块的副本"));
+            }
             (Some(tracked), _) => (tracked, tracked.summary()),
         };
         let oldest = if let Stage::Reopen(oldest) = stage { Some(*oldest) } else { None };
         first(&[
-            (state == WaitingForRecovery, "its replica is RWR"),
-            (tracked.recovery_id.is_some(), "its replica is under recovery"),
-            (own.length < block.length, "its replica lacks acknowledged bytes"),
-            (own.stamp > block.stamp, "its replica has a newer stamp than the request"),
-            (own.stamp < oldest.unwrap_or(block.stamp), "its replica is stale"),
-            (oldest.is_none() && state == Finalized, "its replica is finalized"),
+            (state == WaitingForRecovery, evidence_word!("its replica is RWR", "它的副本处于 RWR 状态")),
+            (
+                tracked.recovery_id.is_some(),
+                evidence_word!("its replica is under recovery", "它的副本正在恢复"),
+            ),
+            (
+                own.length < block.length,
+                evidence_word!("its replica lacks acknowledged bytes", "它的副本缺少已确认的字节"),
+            ),
+            (
+                own.stamp > block.stamp,
+                evidence_word!(
+                    "its replica has a newer stamp than the request",
+                    "它的副本的世代戳比请求的更新"
+                ),
+            ),
+            (
+                own.stamp < oldest.unwrap_or(block.stamp),
+                evidence_word!("its replica is stale", "它的副本已过时"),
+            ),
+            (
+                oldest.is_none() && state == Finalized,
+                evidence_word!("its replica is finalized", "它的副本已定稿"),
+            ),
             (
                 own.stamp == block.stamp && oldest.is_some() && tracked.request.is_none(),
-                "the setup is older than its replica",
+                evidence_word!("the setup is older than its replica", "该建立请求比它的副本更旧"),
             ),
         ])
     }
@@ -70,7 +100,13 @@ impl DataNodeContract {
         } else {
             self.skips_sync =
                 *stage == Stage::Finalize && turn.options.close_without_sync && !tracked.is_hsynced;
-            self.changed(id, "a DataNode executes and reports a valid request");
+            self.changed(
+                id,
+                evidence_word!(
+                    "a DataNode executes and reports a valid request",
+                    "DataNode 应执行并报告有效的请求"
+                ),
+            );
         }
     }
 
@@ -110,11 +146,14 @@ impl DataNodeContract {
                 self.due.send(
                     upstream,
                     Message::Ack(block.id, sequence, Some(next)),
-                    "the next DataNode has timed out",
+                    evidence_word!("the next DataNode has timed out", "下一个 DataNode 已超时"),
                 );
             }
             Some(&next) => {
-                let rule = "a valid request is forwarded until the rest of the pipeline acknowledges it or times out";
+                let rule = evidence_word!(
+                    "a valid request is forwarded until the rest of the pipeline acknowledges it or times out",
+                    "有效的请求应持续转发，直到流水线下游确认或超时"
+                );
                 self.due.send(next, Message::Downstream(envelope.clone(), stage.clone()), rule);
             }
         }
@@ -128,15 +167,20 @@ impl DataNodeContract {
             if failed.is_none() {
                 (request.is_acknowledged, *visible) = (true, request.end.max(*visible));
             }
-            let rule =
-                "the result of the latest request goes upstream once the rest of the pipeline has responded";
+            let rule = evidence_word!(
+                "the result of the latest request goes upstream once the rest of the pipeline has responded",
+                "流水线下游响应之后，最新请求的结果应发往上游"
+            );
             self.due.send(request.upstream, Message::Ack(id, sequence, failed), rule);
         }
     }
 
     pub(super) fn on_copy_request(&mut self, request: Replacement, turn: &Turn<'_, Hdfs>) {
         let Replacement { block, newest_stamp, sequence, writer, target } = request;
-        let rule = "a replacement gets exactly the acknowledged bytes, from a replica with one of the writer's stamps";
+        let rule = evidence_word!(
+            "a replacement gets exactly the acknowledged bytes, from a replica with one of the writer's stamps",
+            "替补节点应恰好得到已确认的字节，且来源副本须带有写入者的某个世代戳"
+        );
         match self.replicas.get(&block.id).map(|tracked| (tracked.summary().0, &tracked.replica.chunks)) {
             Some((own, chunks))
                 if block.stamp <= own.stamp && own.stamp <= newest_stamp && own.length >= block.length =>
@@ -155,7 +199,10 @@ impl DataNodeContract {
         turn: &Turn<'_, Hdfs>,
     ) {
         let Block { id, stamp, .. } = request.block;
-        let rule = "a replacement acknowledges a copy only if it stores it intact, in place of nothing newer";
+        let rule = evidence_word!(
+            "a replacement acknowledges a copy only if it stores it intact, in place of nothing newer",
+            "替补节点只有完好地存下副本且没有覆盖更新的副本，才能确认它"
+        );
         if self.accepts_copy(id, stamp) && !is_corrupt(chunks) {
             self.replicas.insert(
                 id,

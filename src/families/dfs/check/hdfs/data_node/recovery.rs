@@ -1,5 +1,6 @@
 //! The rules of block recovery, for its primary and for the other DataNodes.
 
+use lamplight_check::evidence_word;
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::{DataNodeContract, Tracked};
@@ -39,7 +40,10 @@ impl Attempt {
 
 impl DataNodeContract {
     pub(super) fn lead(&mut self, logged: Block, id: u32, nodes: &[NodeId], turn: &Turn<'_, Hdfs>) {
-        self.due.rule = "a primary leads each recovery ID once, and one block at a time";
+        self.due.rule = evidence_word!(
+            "a primary leads each recovery ID once, and one block at a time",
+            "主持者对每个恢复 ID 只主持一次，且一次只恢复一个块"
+        );
         if id > self.last_led && self.leading.as_ref().is_none_or(|other| other.logged.id == logged.id) {
             let (result, silent) =
                 (Block { stamp: id, length: 0, ..logged }, nodes.iter().copied().collect());
@@ -48,7 +52,10 @@ impl DataNodeContract {
             self.broadcast(
                 silent,
                 &Message::InitRecovery(result),
-                "a primary asks every DataNode of the block",
+                evidence_word!(
+                    "a primary asks every DataNode of the block",
+                    "主持者应询问该块的每个 DataNode"
+                ),
                 turn,
             );
         }
@@ -71,7 +78,10 @@ impl DataNodeContract {
     pub(super) fn on_recovery_message(&mut self, from: NodeId, message: &Message, turn: &Turn<'_, Hdfs>) {
         match *message {
             Message::InitRecovery(asked) => {
-                let rule = "a DataNode reports its replica to exactly the recoveries that are newer than it";
+                let rule = evidence_word!(
+                    "a DataNode reports its replica to exactly the recoveries that are newer than it",
+                    "DataNode 应恰好向比其副本更新的恢复报告该副本"
+                );
                 (self.fence, self.due.rule) = (self.fence.max(asked.id), rule);
                 let mut tracked = self.replicas.get_mut(&asked.id);
                 if let Some(own) = &mut tracked {
@@ -84,7 +94,10 @@ impl DataNodeContract {
                 self.deliver(from, info, rule, turn);
             }
             Message::UpdateReplica(result @ Block { id, stamp, length }) => {
-                let rule = "a replica is finalized by exactly the latest recovery that has stopped it";
+                let rule = evidence_word!(
+                    "a replica is finalized by exactly the latest recovery that has stopped it",
+                    "副本应恰好由最近一次停止其写入的恢复来定稿"
+                );
                 self.due.rule = rule;
                 if let Some(own) = self.replicas.get_mut(&id).filter(|own| own.recovery_id == Some(stamp)) {
                     let chunks = own.replica.chunks.iter().take(length.into()).copied().collect();
@@ -107,7 +120,10 @@ impl DataNodeContract {
                     }
                     _ => {}
                 }
-                self.due.rule = "a primary waits for every DataNode until its timeout";
+                self.due.rule = evidence_word!(
+                    "a primary waits for every DataNode until its timeout",
+                    "主持者应等待每个 DataNode，直到超时"
+                );
                 if attempt.silent.is_empty() {
                     self.end_phase(turn);
                 }
@@ -122,13 +138,18 @@ impl DataNodeContract {
         if let Some((length, silent)) = attempt.decision().filter(|_| is_first_phase) {
             let result = Block { length, ..attempt.result };
             self.leading = Some(Attempt { result, silent, ..attempt });
-            let rule = "recovery takes the finalized length, or else the shortest among the current replicas in the best state";
+            let rule = evidence_word!(
+                "recovery takes the finalized length, or else the shortest among the current replicas in the best state",
+                "恢复应采用已定稿的长度，否则采用状态最好的最新副本中最短的长度"
+            );
             return self.broadcast(silent, &Message::UpdateReplica(result), rule, turn);
         }
         let has_proof = attempt.silent.is_empty() || !attempt.current.is_empty();
         self.due.timer = TimerChange::Canceled;
-        self.due.rule =
-            "a recovery is committed exactly if a replica was updated, or the block is known to be empty";
+        self.due.rule = evidence_word!(
+            "a recovery is committed exactly if a replica was updated, or the block is known to be empty",
+            "恢复应恰好在有副本被更新或已知该块为空时提交"
+        );
         if attempt.has_update || is_first_phase && attempt.logged.length == 0 && has_proof {
             self.due.messages.push((NAME_NODE, Message::CommitSync(attempt.result)));
         }

@@ -1,5 +1,6 @@
 //! The response and the edit that each call to the NameNode must get.
 
+use lamplight_check::evidence_word;
 use lamplight_protocol::NodeId;
 
 use super::{NameNodeContract, split};
@@ -40,35 +41,46 @@ impl NameNodeContract {
         let recovery = |is_over| {
             (
                 if is_over { Done } else { Later(Obstacle::Recovering) },
-                "a recovery is done exactly when it has closed the file",
+                evidence_word!(
+                    "a recovery is done exactly when it has closed the file",
+                    "恢复恰好在关闭文件时才算完成"
+                ),
             )
         };
         match (call, self.namespace.files.get(&name).cloned()) {
             (Call::GetLocations, Some(inode)) => self.locate(&inode),
             _ if self.is_in_safe_mode() && *call != Call::GetLocations => {
-                (Later(Obstacle::SafeMode), "it is in safe mode")
+                (Later(Obstacle::SafeMode), evidence_word!("it is in safe mode", "它处于安全模式"))
             }
             (Call::Delete, inode) => self.delete(name, (from, caller.number), inode.is_some(), turn),
             (Call::Open, None) if self.namespace.files.len() >= FILES_MAX => {
-                (Refused(Error::Full), "the namespace is full")
+                (Refused(Error::Full), evidence_word!("the namespace is full", "命名空间已满"))
             }
             (Call::Open, None) => {
                 self.namespace.counters.inode += 1;
                 self.grant(name, Inode { id: self.namespace.counters.inode, lease, ..Inode::default() }, turn)
             }
-            (_, None) => (Refused(Error::NotFound), "the file does not exist"),
+            (_, None) => {
+                (Refused(Error::NotFound), evidence_word!("the file does not exist", "该文件不存在"))
+            }
             (Call::Open, Some(inode)) => self.open(from, caller, inode, turn),
             (Call::RecoverLease, Some(inode)) => recovery(self.revoke(name, &inode, turn)),
             (Call::AwaitRecovery, Some(inode)) => recovery(!matches!(inode.lease, Lease::Recovering(_))),
             (Call::Complete(last), Some(inode))
                 if inode.lease == Lease::Closed && inode.blocks.last() == last.as_ref() =>
             {
-                (Done, "the file is already closed with this block")
+                (Done, evidence_word!("the file is already closed with this block", "该文件已经以这个块关闭"))
             }
             (_, Some(inode)) if (inode.lease, inode.grant) == (lease, caller.grant) => {
                 self.change(name, inode, call, turn).unwrap_or_else(|refusal| refusal)
             }
-            _ => (Refused(Error::LeaseLost), "the caller does not hold the current grant of the lease"),
+            _ => (
+                Refused(Error::LeaseLost),
+                evidence_word!(
+                    "the caller does not hold the current grant of the lease",
+                    "调用方不持有当前授予的租约"
+                ),
+            ),
         }
     }
 
@@ -82,7 +94,13 @@ impl NameNodeContract {
             }
         }
         let response = if earlier.unwrap_or(exists) { Done } else { Refused(Error::NotFound) };
-        (response, "a deletion is executed once, and a retry gets the first result")
+        (
+            response,
+            evidence_word!(
+                "a deletion is executed once, and a retry gets the first result",
+                "删除只执行一次，重试应得到第一次的结果"
+            ),
+        )
     }
 
     fn locate(&self, inode: &Inode) -> Ruling {
@@ -92,12 +110,21 @@ impl NameNodeContract {
         if blocks.iter().any(|(_, holders, _)| holders.is_empty()) {
             let response =
                 if self.is_in_safe_mode() { Later(Obstacle::SafeMode) } else { Refused(Error::BlockMissing) };
-            return (response, "a complete block has no good reported replica");
+            return (
+                response,
+                evidence_word!(
+                    "a complete block has no good reported replica",
+                    "某个完整块没有已报告的完好副本"
+                ),
+            );
         }
         blocks.extend(open.map(|block| (block, self.map.candidates(block, inode), false)));
         (
             Response::Locations(inode.id, blocks),
-            "a reader is sent to exactly the DataNodes that may have a current replica",
+            evidence_word!(
+                "a reader is sent to exactly the DataNodes that may have a current replica",
+                "读取者应恰好被引向可能有最新副本的 DataNode"
+            ),
         )
     }
 
@@ -107,7 +134,10 @@ impl NameNodeContract {
         self.edit(name, Some(inode.clone()), turn);
         (
             Response::Opened(inode),
-            "a free lease is granted under a new number, with the good replicas of a partial last block",
+            evidence_word!(
+                "a free lease is granted under a new number, with the good replicas of a partial last block",
+                "空闲的租约应以新的编号授予，并附上未写满的最后一个块的完好副本"
+            ),
         )
     }
 
@@ -115,23 +145,45 @@ impl NameNodeContract {
         let (name, lease) = (caller.file, Lease::Held(from, caller.stream));
         let is_valid = self.idle_us(name, turn) < turn.options.lease_us;
         if inode.lease == lease {
-            return (Response::Opened(inode), "the caller already holds the lease");
+            return (
+                Response::Opened(inode),
+                evidence_word!("the caller already holds the lease", "调用方已持有该租约"),
+            );
         }
         if matches!(inode.lease, Lease::Held(holder, _) if holder != from && is_valid) {
-            return (Refused(Error::Busy), "another writer has renewed the lease within the soft limit");
+            return (
+                Refused(Error::Busy),
+                evidence_word!(
+                    "another writer has renewed the lease within the soft limit",
+                    "另一个写入者已在软限制内续租"
+                ),
+            );
         }
         if inode.lease != Lease::Closed {
             self.revoke(name, &inode, turn);
-            return (Later(Obstacle::Recovering), "an expired or abandoned lease is recovered first");
+            return (
+                Later(Obstacle::Recovering),
+                evidence_word!(
+                    "an expired or abandoned lease is recovered first",
+                    "过期或被放弃的租约应先恢复"
+                ),
+            );
         }
         let partial = inode.blocks.last().filter(|last| last.length < turn.options.block_size);
         match partial.map(|last| self.map.holders(*last)) {
-            Some(holders) if holders.is_empty() => {
-                (Refused(Error::BlockMissing), "the last block has no good reported replica")
-            }
+            Some(holders) if holders.is_empty() => (
+                Refused(Error::BlockMissing),
+                evidence_word!(
+                    "the last block has no good reported replica",
+                    "最后一个块没有已报告的完好副本"
+                ),
+            ),
             Some(holders) if holders.len() < turn.options.min_replication.into() => (
                 Later(Obstacle::TooFewReplicas),
-                "the last block has fewer than min_replication good replicas",
+                evidence_word!(
+                    "the last block has fewer than min_replication good replicas",
+                    "最后一个块的完好副本少于 min_replication 个"
+                ),
             ),
             holders => {
                 self.grant(name, Inode { lease, pipeline: holders.unwrap_or_default(), ..inode }, turn)
@@ -143,12 +195,21 @@ impl NameNodeContract {
     fn commit(&self, inode: &mut Inode, block: Option<Block>) -> Result<(), Ruling> {
         let version = |block: Block| (block.id, block.stamp);
         if inode.blocks.pop().map(version) != block.map(version) {
-            return Err((Refused(Error::LeaseLost), "the caller names another last block than the file has"));
+            return Err((
+                Refused(Error::LeaseLost),
+                evidence_word!(
+                    "the caller names another last block than the file has",
+                    "调用方给出的最后一个块与文件的不同"
+                ),
+            ));
         }
         if !inode.pipeline.is_empty() && block.is_some_and(|block| self.map.holders(block).is_empty()) {
             return Err((
                 Later(Obstacle::TooFewReplicas),
-                "no DataNode has reported the last block finalized at this length",
+                evidence_word!(
+                    "no DataNode has reported the last block finalized at this length",
+                    "没有 DataNode 报告最后一个块已按此长度定稿"
+                ),
             ));
         }
         inode.blocks.extend(block);
@@ -173,18 +234,24 @@ impl NameNodeContract {
         turn: &Turn<'_, Hdfs>,
     ) -> Result<Ruling, Ruling> {
         let (previous, open) = (split(&inode).0.last().copied(), split(&inode).1);
-        let placement = "a replica goes to a registered DataNode in the right rack with the fewest replicas";
+        let placement = evidence_word!(
+            "a replica goes to a registered DataNode in the right rack with the fewest replicas",
+            "副本应放到正确机架中副本最少的已注册 DataNode 上"
+        );
         let ruling = match (call, open) {
             (Call::AddBlock(last, _), Some(open)) if *last == previous => {
                 return Err((
                     self.allocation(open, &inode.pipeline),
-                    "a retry gets the block that was already allocated",
+                    evidence_word!(
+                        "a retry gets the block that was already allocated",
+                        "重试应得到已经分配的块"
+                    ),
                 ));
             }
             (Call::AddBlock(last, excluded), _) => {
                 self.commit(&mut inode, *last)?;
                 if inode.blocks.len() >= BLOCKS_MAX {
-                    return Err((Refused(Error::Full), "the file is full"));
+                    return Err((Refused(Error::Full), evidence_word!("the file is full", "该文件已满")));
                 }
                 let claimed = claimed(turn);
                 for at in 0..turn.options.replication.into() {
@@ -194,7 +261,10 @@ impl NameNodeContract {
                 if inode.pipeline.len() < turn.options.min_replication.into() {
                     return Err((
                         Later(Obstacle::TooFewNodes),
-                        "fewer than min_replication DataNodes are available",
+                        evidence_word!(
+                            "fewer than min_replication DataNodes are available",
+                            "可用的 DataNode 少于 min_replication 个"
+                        ),
                     ));
                 }
                 self.namespace.counters.block += 1;
@@ -213,29 +283,53 @@ impl NameNodeContract {
             (Call::AbandonBlock(id), Some(open)) if open.id == *id => {
                 inode.blocks.pop();
                 inode.pipeline.clear();
-                (Done, "an abandoned block leaves its file")
+                (Done, evidence_word!("an abandoned block leaves its file", "被放弃的块应从文件中移除"))
             }
-            (Call::AbandonBlock(_), _) => return Err((Done, "only the open block can be abandoned")),
-            (Call::NewStamp { .. }, _) => {
-                (Response::Stamp(self.namespace.next_stamp()), "each pipeline gets a new, logged stamp")
+            (Call::AbandonBlock(_), _) => {
+                return Err((
+                    Done,
+                    evidence_word!("only the open block can be abandoned", "只有正在写入的块才能被放弃"),
+                ));
             }
+            (Call::NewStamp { .. }, _) => (
+                Response::Stamp(self.namespace.next_stamp()),
+                evidence_word!(
+                    "each pipeline gets a new, logged stamp",
+                    "每条流水线都应得到一个已记入日志的新世代戳"
+                ),
+            ),
             (Call::UpdatePipeline(block, pipeline), Some(open))
                 if open.id == block.id && open.stamp <= block.stamp =>
             {
                 inode.blocks.pop();
                 inode.blocks.push(Block { stamp: block.stamp, ..open });
                 inode.pipeline.clone_from(pipeline);
-                (Done, "a new pipeline is logged with its stamp and the last committed length")
+                (
+                    Done,
+                    evidence_word!(
+                        "a new pipeline is logged with its stamp and the last committed length",
+                        "新的流水线应连同其世代戳和最后提交的长度一起记入日志"
+                    ),
+                )
             }
             (Call::Complete(last), _) => {
                 self.commit(&mut inode, *last)?;
                 inode.lease = Lease::Closed;
-                (Done, "a file with a reported last block is closed at the writer's length")
+                (
+                    Done,
+                    evidence_word!(
+                        "a file with a reported last block is closed at the writer's length",
+                        "最后一个块已被报告的文件应按写入者给出的长度关闭"
+                    ),
+                )
             }
             _ => {
                 return Err((
                     Refused(Error::LeaseLost),
-                    "the pipeline is not that of the open block, or is outdated",
+                    evidence_word!(
+                        "the pipeline is not that of the open block, or is outdated",
+                        "该流水线不属于正在写入的块，或已过时"
+                    ),
                 ));
             }
         };

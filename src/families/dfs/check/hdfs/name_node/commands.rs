@@ -1,6 +1,6 @@
 //! The commands that the response to a heartbeat must carry: reports, recoveries, deletions and copies.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::NodeId;
 
 use super::block_map::{Listed, rack, share_a_rack};
@@ -26,19 +26,27 @@ impl NameNodeContract {
         let known = reporter.version.filter(|known| known.incarnation == beat.incarnation);
         let Some(known) = known.filter(|known| beat.changes <= known.changes) else {
             let orders = vec![self.report_order(from, false, turn)?];
-            let rule = "a DataNode with missing reports is asked for a full one, and for nothing else";
+            let rule = evidence_word!(
+                "a DataNode with missing reports is asked for a full one, and for nothing else",
+                "对缺少报告的 DataNode，应只要求它发送完整报告"
+            );
             self.due.send(from, Message::Commands(beat, orders), rule);
             return Ok(());
         };
         if self.is_in_safe_mode() {
-            self.due.rule = "no block is recovered, deleted or copied in safe mode";
+            self.due.rule = evidence_word!(
+                "no block is recovered, deleted or copied in safe mode",
+                "安全模式下不恢复、删除或复制任何块"
+            );
             return Ok(());
         }
         let mut orders = Vec::from_iter(self.recovery(from, turn));
         self.deletions(from, &mut orders, turn)?;
         self.copies(from, &mut orders, turn);
-        self.due.rule =
-            "a heartbeat gets exactly the recovery, deletions and copies that the reports justify";
+        self.due.rule = evidence_word!(
+            "a heartbeat gets exactly the recovery, deletions and copies that the reports justify",
+            "心跳应恰好得到报告所要求的恢复、删除和复制命令"
+        );
         if !orders.is_empty() {
             self.due
                 .messages
@@ -56,12 +64,17 @@ impl NameNodeContract {
         if is_new || reporter.requested.is_none() {
             require!(
                 number.is_none() || number != reporter.requested && number != reporter.answered,
-                "reuses the number of an earlier request for a full report from {from}"
+                "reuses the number of an earlier request for a full report from {from}",
+                "向 {from} 索取完整报告时重复使用了先前请求的编号"
             );
             reporter.requested = number;
         }
-        let missing =
-            || format!("does not ask {from} for a full report, although it cannot rely on the earlier ones");
+        let missing = || {
+            evidence!(
+                "does not ask {from} for a full report, although it cannot rely on the earlier ones",
+                "无法依赖先前的报告，却没有要求 {from} 发送完整报告"
+            )
+        };
         reporter.requested.map(Order::Report).ok_or_else(missing)
     }
 

@@ -4,13 +4,14 @@ mod block_map;
 mod calls;
 mod commands;
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{Input, NodeId};
 
 use self::block_map::BlockMap;
 use super::due::Due;
 use crate::check::roles::{Contract, Turn, Verdict};
+use crate::check::words::list;
 use crate::protocol::Word;
 use crate::protocol::hdfs::block::{Inode, Lease};
 use crate::protocol::hdfs::message::Counters;
@@ -80,7 +81,8 @@ pub(super) struct NameNodeContract {
 
 impl NameNodeContract {
     pub(super) fn start(turn: &Turn<'_, Hdfs>, records: &[Record]) -> Verdict<Self> {
-        let namespace = Namespace::replay(records).ok_or("has an edit log without an image")?;
+        let namespace = Namespace::replay(records)
+            .ok_or(evidence_word!("has an edit log without an image", "的编辑日志没有镜像"))?;
         let has_blocks = namespace.files.values().any(|inode| !inode.blocks.is_empty());
         turn.starts_timer(Timer::Check, Some(turn.options.heartbeat_us))?;
         let contract = NameNodeContract {
@@ -96,22 +98,33 @@ impl NameNodeContract {
 
     fn matches_state(&self, turn: &Turn<'_, Hdfs>) -> Verdict {
         let Some(node) = turn.node.name_node() else { return Ok(()) };
-        require!(node.files == self.namespace.files, "has another namespace in memory than in its edit log");
+        require!(
+            node.files == self.namespace.files,
+            "has another namespace in memory than in its edit log",
+            "内存中的命名空间与其编辑日志不符"
+        );
         require!(
             turn.rewritten().is_none_or(|new| Namespace::replay(new).as_ref() == Some(&self.namespace)),
-            "writes an image that differs from its edit log"
+            "writes an image that differs from its edit log",
+            "写入的镜像与其编辑日志不同"
         );
         require!(
             node.safe_mode.is_some() == self.is_in_safe_mode(),
             "{} safe mode, although {} more checks must find a replica of every complete block",
-            if node.safe_mode.is_some() { "is in" } else { "is out of" },
+            "{}安全模式，但还需要 {} 次检查找到每个完整块的副本",
+            if node.safe_mode.is_some() {
+                evidence_word!("is in", "处于")
+            } else {
+                evidence_word!("is out of", "已退出")
+            },
             self.safe_checks
         );
         require!(
             node.peers.keys().copied().eq(self.map.live()),
-            "considers {:?} alive, although {:?} have sent a heartbeat in the four intervals before its last check, or since",
-            Vec::from_iter(node.peers.keys()),
-            Vec::from_iter(self.map.live())
+            "considers {} alive, although {} have sent a heartbeat in the four intervals before its last check, or since",
+            "认为存活的是 {}，但在上次检查前的四个间隔内或之后发来心跳的是 {}",
+            list(node.peers.keys()),
+            list(self.map.live())
         );
         Ok(())
     }
@@ -147,7 +160,10 @@ impl NameNodeContract {
 
     fn on_check(&mut self, turn: &Turn<'_, Hdfs>) {
         self.map.expire(turn);
-        self.due.rule = "a lease is revoked at the first check outside safe mode after its hard limit";
+        self.due.rule = evidence_word!(
+            "a lease is revoked at the first check outside safe mode after its hard limit",
+            "租约应在超过硬限制之后、安全模式之外的第一次检查时收回"
+        );
         if !self.is_in_safe_mode() {
             let files = self.namespace.files.iter();
             let expired = files.filter(|(name, inode)| {
@@ -191,8 +207,10 @@ impl NameNodeContract {
             }
             Message::BadBlock(block, node) => self.map.on_bad_block(block, node),
             Message::CommitSync(block) => {
-                self.due.rule =
-                    "exactly the latest recovery of a file closes it, with the length that it chose";
+                self.due.rule = evidence_word!(
+                    "exactly the latest recovery of a file closes it, with the length that it chose",
+                    "文件应恰好由其最近一次恢复按所选的长度关闭"
+                );
                 if let Some((name, inode)) = self.file_with(Lease::Recovering(block.stamp))
                     && !self.is_in_safe_mode()
                 {

@@ -1,0 +1,41 @@
+//! Entries, messages and responses as they appear in findings.
+
+use lamplight_check::{evidence, evidence_word};
+
+use crate::protocol::{Answer, Belief, Kind, State};
+
+pub(super) fn belief(Belief { incarnation, state }: Belief) -> String {
+    let state = match state {
+        State::Alive => evidence_word!("alive", "存活"),
+        State::Suspect => evidence_word!("suspect", "可疑"),
+        State::Dead => evidence_word!("dead", "死亡"),
+        State::Left => evidence_word!("left", "已退出"),
+    };
+    evidence!("{state} in incarnation {incarnation}", "{state}（化身 {incarnation}）")
+}
+
+pub(super) fn kind(kind: Kind) -> String {
+    let name = kind.name();
+    match kind {
+        Kind::Ping(sequence) | Kind::Ack(sequence) | Kind::Nack(sequence) => {
+            evidence!("{name} (sequence number {sequence})", "{name}（序列号 {sequence}）")
+        }
+        Kind::PingReq(sequence, target) => {
+            evidence!(
+                "{name} (target {target}, sequence number {sequence})",
+                "{name}（目标 {target}，序列号 {sequence}）"
+            )
+        }
+        Kind::Heartbeat | Kind::Gossip | Kind::PushPull | Kind::PushPullResponse => name.to_owned(),
+    }
+}
+
+pub(super) fn answer(answer: Answer) -> String {
+    match answer {
+        Answer::Members(_, members) => {
+            let names: Vec<_> = members.iter().map(|node| node.to_string()).collect();
+            evidence!("the members [{}]", "成员列表 [{}]", names.join(", "))
+        }
+        Answer::Unavailable => evidence!("“unavailable”", "“不可用”"),
+    }
+}
