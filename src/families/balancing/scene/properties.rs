@@ -5,6 +5,8 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, word};
 
+use crate::protocol::Rule;
+
 pub(super) fn list(lang: Lang) -> Vec<Property> {
     vec![
         Property::invariant(
@@ -14,7 +16,8 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
                 "A balancer responds at most once each time it accepts a request.",
                 "均衡器每接受一次请求，最多响应一次。"
             ),
-        ),
+        )
+        .client_visible(),
         Property::invariant(
             word!(lang, "Matching Response", "响应匹配"),
             word!(
@@ -22,7 +25,8 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
                 "The source accepts only the response to the request that it sent.",
                 "请求源只接受与所发请求对应的响应。"
             ),
-        ),
+        )
+        .client_visible(),
         Property::invariant(
             word!(lang, "Exact Counts", "计数准确"),
             word!(
@@ -82,19 +86,20 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
     ]
 }
 
-/// A rule without an English text here is shown with its doc comment.
+/// A rule without an English text here has its doc comment as one.
 pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
-    let chinese = |text| (lang.language == Language::Zh).then_some(text);
+    let english = Rule::NAMES.iter().find(|rule| rule.name == name)?.meaning.trim();
+    let text = |chinese| Some(if lang.language == Language::Zh { chinese } else { english });
     match name {
-        "bunch_weights" => chinese("加权轮询把每个服务器的全部份额连续分配给它。"),
-        "leak_on_timeout" => chinese("尝试超时后，均衡器不减少该服务器的在途计数。"),
-        "forward_both_results" => chinese("均衡器把对冲请求两次尝试的结果都转发出去。"),
-        "retry_ignores_health" => chinese("重试可能发往不健康或已摘除的服务器。"),
-        "eject_without_limit" => chinese("异常实例检测摘除的服务器数量不受限制。"),
-        "timeouts_skip_budget" => chinese("超时后的重试不计入重试预算。"),
-        "retry_past_breaker" => chinese("重试绕过断开的熔断器。"),
-        "ignore_failed_probe" => chinese("探测请求失败后，半开的熔断器仍继续等待它。"),
-        "reuse_request_ids" => chinese("请求源重启后重复使用请求 ID。"),
+        "bunch_weights" => text("加权轮询把每个服务器的全部份额连续分配给它。"),
+        "leak_on_timeout" => text("尝试超时后，均衡器不减少该服务器的在途计数。"),
+        "forward_both_results" => text("均衡器把对冲请求两次尝试的结果都转发出去。"),
+        "retry_ignores_health" => text("重试可能发往不健康或已摘除的服务器。"),
+        "eject_without_limit" => text("异常实例检测摘除的服务器数量不受限制。"),
+        "timeouts_skip_budget" => text("超时后的重试不计入重试预算。"),
+        "retry_past_breaker" => text("重试绕过断开的熔断器。"),
+        "ignore_failed_probe" => text("探测请求失败后，半开的熔断器仍继续等待它。"),
+        "reuse_request_ids" => text("请求源重启后重复使用请求 ID。"),
         _ => None,
     }
 }

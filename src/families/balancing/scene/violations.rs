@@ -61,8 +61,8 @@ pub(super) fn text(violation: &Violation, names: &dyn Names) -> (&'static str, S
             let balancer = names.of(balancer);
             say!(
                 lang,
-                "{balancer} has exhausted its budget, but makes another attempt.",
-                "{balancer} 的预算已耗尽，却再次尝试。"
+                "{balancer} decides to retry or hedge, but its earlier retries and hedges leave no token in its budget.",
+                "{balancer} 决定重试或对冲，但先前的重试和对冲已用完预算中的令牌。"
             )
         }),
         Violation::PastBreaker { balancer, server } => (word!(lang, "Open Circuit", "熔断"), {

@@ -4,6 +4,7 @@
 
 mod checkers;
 mod driver;
+mod evidence;
 mod field;
 mod headlines;
 mod input;

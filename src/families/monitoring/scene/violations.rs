@@ -48,8 +48,8 @@ pub(super) fn text(violation: &Violation, names: &dyn Names) -> (String, String)
             let facts = if held_ms < for_ms {
                 say!(
                     lang,
-                    "{name} must wait for {wait}, but fired when its expression had held for {held}.",
-                    "{name} 必须等待 {wait}，却在表达式仅成立 {held} 时触发。"
+                    "{name} must wait for {wait}, but fired when its expression had held continuously for {held}.",
+                    "{name} 必须等待 {wait}，却在表达式仅连续成立 {held} 时触发。"
                 )
             } else {
                 say!(
@@ -83,8 +83,8 @@ pub(super) fn text(violation: &Violation, names: &dyn Names) -> (String, String)
             word!(lang, "Idempotent Indexing", "幂等写入"),
             say!(
                 lang,
-                "document IDs must be unique, but the index has {copies} duplicate{}.",
-                "文档 ID 必须唯一，但索引中有 {copies} 个重复文档。{:.0}",
+                "document IDs must be unique, but the index has stored {copies} duplicate{}.",
+                "文档 ID 必须唯一，但索引已存入 {copies} 个重复文档。{:.0}",
                 plural(copies)
             ),
         ),

@@ -85,7 +85,7 @@ pub(super) fn properties(options: &Options, lang: Lang) -> Vec<Property> {
         ),
     };
     vec![
-        of_log(leader, completeness),
+        of_log(leader, completeness).client_visible(),
         of_log(
             candidate,
             word!(
@@ -106,7 +106,8 @@ pub(super) fn properties(options: &Options, lang: Lang) -> Vec<Property> {
         of_log(
             read,
             word!(lang, "Consumers receive only committed records.", "消费者只会收到已提交的记录。"),
-        ),
+        )
+        .client_visible(),
         Property::invariant(
             duplicates,
             word!(
@@ -115,6 +116,7 @@ pub(super) fn properties(options: &Options, lang: Lang) -> Vec<Property> {
                 "无论生产者重试多少次，一条记录至多提交一次。"
             ),
         )
+        .client_visible()
         .unless(!options.idempotent, not_idempotent),
         of_log(
             order,
@@ -124,13 +126,14 @@ pub(super) fn properties(options: &Options, lang: Lang) -> Vec<Property> {
                 "分区按顺序、无缺口地提交每个生产者的记录。"
             ),
         )
+        .client_visible()
         .unless(!options.idempotent && !is_serial, not_idempotent),
         Property::invariant(offsets, monotonic),
-        Property::invariant(at_least, delivered).unless(
+        Property::invariant(at_least, delivered).client_visible().unless(
             options.delivery != Delivery::AtLeastOnce,
             word!(lang, "Consumers commit before they process.", "消费者先提交后处理。"),
         ),
-        Property::invariant(at_most, once).unless(
+        Property::invariant(at_most, once).client_visible().unless(
             options.delivery != Delivery::AtMostOnce,
             word!(lang, "Consumers process before they commit.", "消费者先处理后提交。"),
         ),
@@ -154,8 +157,8 @@ pub(super) fn violation_text(violation: &V, names: &dyn Names) -> (String, Strin
             leader,
             say!(
                 lang,
-                "{item} was committed at offset {offset} of p{partition}, but the leader, {}, lacks it.",
-                "{item} 已在 p{partition} 的位移 {offset} 提交，领导者 {} 却没有它。",
+                "{item} was committed at offset {offset} of p{partition}, but the leader, {}, lacks that entry.",
+                "{item} 已在 p{partition} 的位移 {offset} 提交，领导者 {} 却没有这个条目。",
                 names.of(broker)
             ),
         ),
@@ -163,8 +166,8 @@ pub(super) fn violation_text(violation: &V, names: &dyn Names) -> (String, Strin
             candidate,
             say!(
                 lang,
-                "{item} was committed at offset {offset} of p{partition}, but {} lacks it and could be elected.",
-                "{item} 已在 p{partition} 的位移 {offset} 提交，可以当选的 {} 却没有它。",
+                "{item} was committed at offset {offset} of p{partition}, but {} lacks that entry and could be elected.",
+                "{item} 已在 p{partition} 的位移 {offset} 提交，可以当选的 {} 却没有这个条目。",
                 names.of(broker)
             ),
         ),
@@ -189,8 +192,8 @@ pub(super) fn violation_text(violation: &V, names: &dyn Names) -> (String, Strin
             read,
             say!(
                 lang,
-                "a consumer was sent {item}, which is not committed at offset {offset} of p{partition}.",
-                "{item} 被发给了消费者，却没有在 p{partition} 的位移 {offset} 提交。"
+                "a consumer was sent {item} from offset {offset} of p{partition}, but that entry is not committed.",
+                "p{partition} 位移 {offset} 的 {item} 被发给了消费者，但这个条目没有提交。"
             ),
         ),
         V::NoDuplicates { partition, offset, item } => (
@@ -207,6 +210,14 @@ pub(super) fn violation_text(violation: &V, names: &dyn Names) -> (String, Strin
                 lang,
                 "{item} is committed at offset {offset} of p{partition}, but is not its producer's next record.",
                 "{item} 在 p{partition} 的位移 {offset} 提交，却不是其生产者的下一条记录。"
+            ),
+        ),
+        V::MonotonicOffsets { partition, from, to } if to >= from => (
+            offsets,
+            say!(
+                lang,
+                "the committed offset of p{partition} was {from}, and is now {to} of an earlier leader epoch.",
+                "p{partition} 已提交的位移原为 {from}，现在却是更早的领导者纪元中的 {to}。"
             ),
         ),
         V::MonotonicOffsets { partition, from, to } => (

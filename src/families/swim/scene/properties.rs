@@ -16,7 +16,8 @@ fn invariants(lang: Lang) -> [Property; 6] {
                 "Every running node marks a crashed node dead within its detector's time bound.",
                 "每个运行中的节点都会在其检测器的时限内把崩溃的节点标记为死亡。"
             ),
-        ),
+        )
+        .client_visible(),
         Property::invariant(
             word!(lang, "Time-Bounded Completeness", "有时限的完备性"),
             word!(

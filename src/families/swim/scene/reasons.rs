@@ -91,8 +91,8 @@ pub(super) fn text(why: &R, node: NodeId, lang: Lang) -> String {
         ),
         R::Acked { target, helper: Some(helper) } => say!(
             lang,
-            "{node} receives an Ack through {helper}, so its probe of {target} succeeds.",
-            "{node} 经由 {helper} 收到 Ack，对 {target} 的探测成功。"
+            "{node} takes an Ack from {helper} as {target}'s response, so the probe succeeds.",
+            "{node} 把来自 {helper} 的 Ack 当作 {target} 的响应，探测成功。"
         ),
         R::AsksHelpers { target, helpers: 0 } => say!(
             lang,

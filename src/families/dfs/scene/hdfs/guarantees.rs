@@ -46,10 +46,12 @@ pub(super) fn properties(lang: Lang) -> Vec<Property> {
         ),
         word!(lang, "A read never returns a corrupt byte.", "读取从不返回损坏的字节。"),
     ];
-    let invariants = invariant_names(lang)
-        .into_iter()
-        .zip(statements)
-        .map(|(name, statement)| Property::invariant(name, statement));
+    // Durability can be violated by a single DataNode, while the others still serve the bytes.
+    let names @ [_, _, visibility, _, _, integrity] = invariant_names(lang);
+    let invariants = names.into_iter().zip(statements).map(|(name, statement)| {
+        let property = Property::invariant(name, statement);
+        if name == visibility || name == integrity { property.client_visible() } else { property }
+    });
     let history = Property::client_history(
         word!(lang, "Read after hsync", "hsync 后可读"),
         word!(
