@@ -6,9 +6,9 @@ use super::audit::Audit;
 use super::step_checker::StepChecker;
 use crate::protocol::wal::{self, Recovered};
 use crate::protocol::{ClientId, Effect, EffectBody, Input, NodeId, NodeSet, Participant, RequestId};
-use crate::require;
 use crate::sim::host::Host;
 use crate::sim::{Cluster, ClusterSetup, Happening, Step};
+use crate::{evidence, require};
 
 /// A broken rule, as a sentence without its subject, which is the node.
 pub type Verdict = Result<(), String>;
@@ -68,7 +68,12 @@ impl<'a, P: Participant> NodeStep<'a, P> {
     /// Requires that the step sends this message to each of these nodes, other than the node itself.
     pub fn must_send(&self, to: NodeSet, message: &P::Message) -> Verdict {
         let missing = to.without(NodeSet::of(self.id)).without(self.receivers(|sent| sent == message));
-        missing.first().map_or(Ok(()), |to| Err(format!("did not send {message:?} to {to}")))
+        let Some(to) = missing.first() else { return Ok(()) };
+        let kind = P::MESSAGE_KINDS.get(usize::from(P::message_kind(message))).copied().unwrap_or_default();
+        Err(evidence!(
+            "did not send {to} the {kind} message that was due",
+            "没有向 {to} 发送应发的 {kind} 消息"
+        ))
     }
 
     pub fn reply(&self, to: ClientId, number: RequestId) -> Option<&'a P::Answer> {
@@ -96,7 +101,9 @@ impl<'a, P: Participant> NodeStep<'a, P> {
         let last = timer_change(self.effects, wanted).map(|change| change.is_some());
         require!(
             last.unwrap_or_else(|| self.host.timer(wanted).is_some()),
-            "needs its {wanted:?} timer, which is not running"
+            "needs its {} timer, which is not running",
+            "需要 {} 定时器，但它没有运行",
+            P::TIMERS.get(usize::from(P::timer_index(wanted))).copied().unwrap_or_default()
         );
         Ok(())
     }
@@ -187,13 +194,15 @@ impl<T: std::fmt::Debug> Obligations<T> {
         self.owed.len() < before
     }
 
+    /// Fails if an obligation is still open although its sync has completed.
     pub fn check(&self) -> Verdict {
-        match self.owed.first() {
-            Some((after, item)) if self.in_flight.first().is_none_or(|first| first > after) => {
-                Err(format!("has not sent {item:?}, although its log is durable"))
-            }
-            _ => Ok(()),
-        }
+        let is_overdue = |(after, _): &(u64, T)| self.in_flight.first().is_none_or(|first| first > after);
+        require!(
+            !self.owed.first().is_some_and(is_overdue),
+            "has not sent a message that waited for fsync, although its log is durable",
+            "的日志已持久化，却没有发送等待 fsync 的消息"
+        );
+        Ok(())
     }
 }
 

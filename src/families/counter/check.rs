@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lamplight_check::history::OperationOf;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
@@ -35,14 +35,23 @@ impl Checkable for Counter {
             if let Some((_, Reply::Added(node, own))) = operation.answered
                 && !seen.insert((node, own))
             {
-                return Judgement::Broken(format!("{node} acknowledged two increments as number {own}"));
+                return Judgement::Broken(evidence!(
+                    "{node} acknowledged two increments as number {own}",
+                    "{node} 用同一个计数 {own} 确认了两次加一操作"
+                ));
             }
         }
         Judgement::Kept
     }
 
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
-        let sums: BTreeSet<u64> = cluster.nodes().iter().flatten().map(Counter::sum).collect();
-        (sums.len() > 1).then(|| format!("the replicas have not converged: {sums:?}"))
+        let sums = || cluster.nodes().iter().flatten().map(Counter::sum);
+        let (min, max) = (sums().min()?, sums().max()?);
+        (min < max).then(|| {
+            evidence!(
+                "the replicas have not converged: they read {min} to {max}",
+                "各副本尚未收敛，读到的值从 {min} 到 {max} 不等"
+            )
+        })
     }
 }

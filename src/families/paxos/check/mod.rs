@@ -5,6 +5,7 @@ mod multi_judge;
 mod multi_rules;
 mod synod_judge;
 mod synod_rules;
+mod words;
 
 pub use multi_judge::MultiJudge;
 pub use synod_judge::SynodJudge;
@@ -17,7 +18,7 @@ use lamplight_check::explore::Model;
 use lamplight_check::history::OperationOf;
 use lamplight_check::node_step::EachNode;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, key_value};
+use lamplight_check::{Checkable, FaultModel, Judgement, evidence, key_value};
 use lamplight_protocol::key_value::{Outcome, TEXT_BYTES_MAX};
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_sim::random::Stream;
@@ -212,8 +213,9 @@ impl Checkable for Synod {
                 proposed == value && other.asked < *step
             });
             if !is_proposed {
-                return Judgement::Broken(format!(
-                    "{} was told {value:?}, which no client proposed",
+                return Judgement::Broken(evidence!(
+                    "{} was told “{value}”, which no client proposed",
+                    "{} 得到的值是“{value}”，但没有客户端提议过它",
                     operation.client
                 ));
             }
@@ -222,8 +224,9 @@ impl Checkable for Synod {
                 Some(first) if *first == value => {}
                 Some(first) => {
                     let client = operation.client;
-                    return Judgement::Broken(format!(
-                        "{client} was told {value:?}, but another response said {first:?}"
+                    return Judgement::Broken(evidence!(
+                        "{client} was told “{value}”, but another response said “{first}”",
+                        "{client} 得到的值是“{value}”，而另一个响应给出的是“{first}”"
                     ));
                 }
             }
@@ -252,9 +255,9 @@ impl Checkable for Synod {
         let setup = cluster.setup();
         let learners = setup.options.learners(setup.nodes);
         for (id, node) in (0..).map(NodeId).zip(cluster.nodes()) {
-            let Some(node) = node else { return Some(format!("{id} is down")) };
+            let Some(node) = node else { return Some(evidence!("{id} is down", "{id} 已宕机")) };
             if learners.contains(id) && node.chosen().is_none() && !node.is_out() {
-                return Some(format!("{id} has not learned the value"));
+                return Some(evidence!("{id} has not learned the value", "{id} 尚未获知选定的值"));
             }
         }
         None
@@ -383,21 +386,30 @@ impl Checkable for MultiPaxos {
     /// Every node learns, even one that keeps out because of its disk; so all end with the same state.
     fn unsettled(cluster: &Cluster<MultiPaxos>) -> Option<String> {
         let Some((leader, known)) = cluster.leader().and_then(|id| Some((id, cluster.node(id)?))) else {
-            return Some("there is no leader".to_owned());
+            return Some(evidence!("there is no leader", "没有领导者"));
         };
         if known.applied() < known.slots().last() {
-            return Some(format!("leader {leader} has not applied all proposed slots"));
+            return Some(evidence!(
+                "leader {leader} has not applied all proposed slots",
+                "领导者 {leader} 尚未应用所有已提议的槽位"
+            ));
         }
         for (id, node) in (0..).map(NodeId).zip(cluster.nodes()) {
-            let Some(node) = node else { return Some(format!("{id} is down")) };
+            let Some(node) = node else { return Some(evidence!("{id} is down", "{id} 已宕机")) };
             if node.leader() != Some(leader) {
-                return Some(format!("{id} does not follow {leader}"));
+                return Some(evidence!("{id} does not follow {leader}", "{id} 没有跟随 {leader}"));
             }
             if node.applied() != known.applied() {
-                return Some(format!("{id} has not applied all chosen slots"));
+                return Some(evidence!(
+                    "{id} has not applied all chosen slots",
+                    "{id} 尚未应用所有已选定的槽位"
+                ));
             }
             if node.store() != known.store() {
-                return Some(format!("{id} and {leader} applied the same slots but have different states"));
+                return Some(evidence!(
+                    "{id} and {leader} applied the same slots but have different states",
+                    "{id} 和 {leader} 应用了相同的槽位，状态却不同"
+                ));
             }
         }
         None

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, NodeSet, RequestId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
+use crate::check::words::multi as words;
 use crate::protocol::multi::{Message, MultiPaxos, Reason, Record, Report, Role, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
 
@@ -66,8 +68,12 @@ impl MultiJudge {
     /// A replica, or a snapshot, has the state after this slot.
     fn state(&mut self, node: NodeId, slot: Slot, store: &Store) -> Option<String> {
         let (first, known) = self.states.entry(slot).or_insert_with(|| (node, store.clone()));
-        let differs = (*known != *store)
-            .then(|| format!("{first} and {node} both applied slots up to {slot} but have different states"));
+        let differs = (*known != *store).then(|| {
+            evidence!(
+                "{first} and {node} both applied slots up to {slot} but have different states",
+                "{first} 和 {node} 都应用到了槽位 {slot}，状态却不同"
+            )
+        });
         if self.states.len() > STATES_MAX {
             self.states.pop_first();
         }
@@ -83,49 +89,76 @@ impl MultiJudge {
     ) -> Option<String> {
         let disk = self.disks.get(node.index())?;
         if disk.is_harmed {
-            return Some(format!("{node} promised {ballot} although its disk was lost or corrupted"));
+            return Some(evidence!(
+                "{node} promised {ballot} although its disk was lost or corrupted",
+                "{node} 的磁盘已丢失或损坏，却承诺了 {ballot}"
+            ));
         }
         if disk.promised < Some(ballot) {
-            return Some(format!("{node} promised {ballot} before the promise was durable"));
+            return Some(evidence!(
+                "{node} promised {ballot} before the promise was durable",
+                "{node} 在承诺持久化之前就承诺了 {ballot}"
+            ));
         }
         let told = |slot: Slot| reports.binary_search_by_key(&slot, |report| report.slot).is_ok();
         let early = reports
             .iter()
             .find(|report| report.accepted.is_some_and(|accepted| !disk.holds(report.slot, accepted)));
         if let Some(Report { slot, .. }) = early {
-            return Some(format!("{node} reported a value for slot {slot} that is not durable"));
+            return Some(evidence!(
+                "{node} reported a value for slot {slot} that is not durable",
+                "{node} 为槽位 {slot} 报告了尚未持久化的值"
+            ));
         }
         // What it accepted after the promise is not part of it.
         let first = from?.max(trimmed + 1);
         let kept = disk.accepted.range(first..).find(|(slot, accepted)| **accepted < ballot && !told(**slot));
         kept.map(|(slot, accepted)| {
-            format!("{node} promised {ballot} without reporting that it accepted {accepted} for slot {slot}")
+            evidence!(
+                "{node} promised {ballot} without reporting that it accepted {accepted} for slot {slot}",
+                "{node} 承诺了 {ballot}，却没有报告它在槽位 {slot} 接受过 {accepted}"
+            )
         })
     }
 
     fn accepted(&self, node: NodeId, slot: Slot, ballot: Ballot) -> Option<String> {
         let disk = self.disks.get(node.index())?;
         if disk.is_harmed {
-            return Some(format!("{node} accepted {ballot} although its disk was lost or corrupted"));
+            return Some(evidence!(
+                "{node} accepted {ballot} although its disk was lost or corrupted",
+                "{node} 的磁盘已丢失或损坏，却接受了 {ballot}"
+            ));
         }
         (!disk.holds(slot, ballot)).then(|| {
-            format!("{node} sent Accepted for {ballot} in slot {slot} before the proposal was durable")
+            evidence!(
+                "{node} sent Accepted for {ballot} in slot {slot} before the proposal was durable",
+                "{node} 在提案持久化之前就为槽位 {slot} 的 {ballot} 发送了 Accepted"
+            )
         })
     }
 
     fn prepare(&mut self, node: NodeId, ballot: Ballot) -> Option<String> {
         let disk = self.disks.get_mut(node.index())?;
         if ballot.node != node {
-            return Some(format!("{node} used ballot {ballot}, which belongs to another node"));
+            return Some(evidence!(
+                "{node} used ballot {ballot}, which belongs to another node",
+                "{node} 使用了属于其他节点的提案编号 {ballot}"
+            ));
         }
         if disk.promised < Some(ballot) && !disk.is_harmed {
-            return Some(format!("{node} used ballot {ballot} before it was durable"));
+            return Some(evidence!(
+                "{node} used ballot {ballot} before it was durable",
+                "{node} 在提案编号 {ballot} 持久化之前就使用了它"
+            ));
         }
         let starts = disk.starts;
         let before = disk.prepared.replace((ballot, starts));
         let again = before.filter(|(used, life)| *used > ballot || (*used == ballot && *life != starts));
         again.map(|(used, _)| {
-            format!("{node} used ballot {ballot} although it had already used {used} before restarting")
+            evidence!(
+                "{node} used ballot {ballot} although it had already used {used} before restarting",
+                "{node} 重启前已用过 {used}，却又使用提案编号 {ballot}"
+            )
         })
     }
 
@@ -133,7 +166,10 @@ impl MultiJudge {
     fn leads(&self, node: NodeId, ballot: Ballot) -> Option<String> {
         let promised = self.promises.get(&ballot).map_or(0, BTreeMap::len);
         (promised < usize::from(self.quorums.phase_1)).then(|| {
-            format!("{node} became leader with ballot {ballot}, which only {promised} acceptors promised")
+            evidence!(
+                "{node} became leader with ballot {ballot}, which only {promised} acceptors promised",
+                "{node} 以提案编号 {ballot} 成为领导者，但只有 {promised} 个接受者作出承诺"
+            )
         })
     }
 
@@ -143,7 +179,7 @@ impl MultiJudge {
         let not_above = |reports: &&BTreeMap<Slot, Ballot>| reports.get(&slot).is_none_or(|at| *at <= from);
         let count = promises.values().filter(not_above).count();
         (count < usize::from(self.quorums.phase_1)).then(|| {
-            format!("{node} adopted the value from ballot {from} for slot {slot} although a higher ballot was reported")
+            evidence!("{node} adopted the value from ballot {from} for slot {slot} although a higher ballot was reported", "有接受者报告了更高的编号，{node} 却在槽位 {slot} 沿用了提案 {from} 的值")
         })
     }
 
@@ -151,8 +187,8 @@ impl MultiJudge {
     fn chosen(&self, node: NodeId, slot: Slot, ballot: Ballot) -> Option<String> {
         let votes = self.votes.get(&(slot, ballot)).map_or(0, |votes| votes.len());
         (votes < self.quorums.phase_2).then(|| {
-            format!(
-                "{node} considers slot {slot} chosen in ballot {ballot}, which only {votes} acceptors accepted"
+            evidence!(
+                "{node} considers slot {slot} chosen in ballot {ballot}, which only {votes} acceptors acknowledged", "{node} 认为槽位 {slot} 已由提案 {ballot} 选定，但只有 {votes} 个接受者确认接受"
             )
         })
     }
@@ -175,7 +211,10 @@ impl MultiJudge {
     fn read(&mut self, node: NodeId, client: ClientId, request: RequestId, slot: Slot) -> Option<String> {
         let least = self.reads.remove(&(node, client, request))?;
         (slot < least).then(|| {
-            format!("{node} served {client} a read at slot {slot} after slot {least} had been acknowledged")
+            evidence!(
+                "{node} served {client} a read at slot {slot} after slot {least} had been acknowledged",
+                "槽位 {least} 已向客户端确认，{node} 却用槽位 {slot} 处的状态响应了 {client} 的读请求"
+            )
         })
     }
 
@@ -184,10 +223,17 @@ impl MultiJudge {
         let disk = self.disks.get_mut(node.index())?;
         let (promised, accepted) = disk.before.take()?;
         if disk.promised < promised {
-            return Some(format!("{node} lost a promise during log compaction"));
+            return Some(evidence!(
+                "{node} lost a promise during log compaction",
+                "{node} 在日志压缩时丢失了承诺"
+            ));
         }
         let lost = accepted.iter().find(|(slot, ballot)| !disk.holds(**slot, **ballot))?;
-        Some(format!("{node} lost its accepted value for slot {} during log compaction", lost.0))
+        Some(evidence!(
+            "{node} lost its accepted value for slot {} during log compaction",
+            "{node} 在日志压缩时丢失了槽位 {} 已接受的值",
+            lost.0
+        ))
     }
 }
 
@@ -216,8 +262,11 @@ impl Judge<MultiPaxos> for MultiJudge {
                 *held = ballot.max(*held);
                 let known = self.values.entry((slot, ballot)).or_insert_with(|| value.clone());
                 if *known != value {
-                    self.found = Some(format!(
-                        "two values were accepted for slot {slot} in ballot {ballot}: {value:?}"
+                    self.found = Some(evidence!(
+                        "two values were accepted for slot {slot} in ballot {ballot}: {} and {}",
+                        "槽位 {slot} 在提案编号 {ballot} 下接受了两个值：{} 和 {}",
+                        words::value(known),
+                        words::value(&value)
                     ));
                 }
                 if self.values.len() > SLOTS_MAX {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::{Cluster, ClusterSetup, Step};
@@ -49,41 +50,71 @@ impl SynodJudge {
     fn promise(&self, node: NodeId, ballot: Ballot, accepted: Option<Ballot>) -> Option<String> {
         let disk = self.disks.get(node.index())?;
         if disk.is_harmed {
-            return Some(format!("{node} promised {ballot} although its disk was lost or corrupted"));
+            return Some(evidence!(
+                "{node} promised {ballot} although its disk was lost or corrupted",
+                "{node} 的磁盘已丢失或损坏，却承诺了 {ballot}"
+            ));
         }
         if disk.promised < Some(ballot) {
-            return Some(format!("{node} promised {ballot} before the promise was durable"));
+            return Some(evidence!(
+                "{node} promised {ballot} before the promise was durable",
+                "{node} 在承诺持久化之前就承诺了 {ballot}"
+            ));
         }
         if disk.accepted_ballot() < accepted {
-            return Some(format!("{node} reported an accepted proposal that is not durable"));
+            return Some(evidence!(
+                "{node} reported an accepted proposal that is not durable",
+                "{node} 报告了尚未持久化的已接受提案"
+            ));
         }
         // What it accepted after the promise is not part of it.
         let kept = disk.accepted_ballot().filter(|kept| *kept < ballot && Some(*kept) > accepted);
-        kept.map(|kept| format!("{node} promised {ballot} without reporting that it accepted {kept}"))
+        kept.map(|kept| {
+            evidence!(
+                "{node} promised {ballot} without reporting that it accepted {kept}",
+                "{node} 承诺了 {ballot}，却没有报告它接受过 {kept}"
+            )
+        })
     }
 
     fn accepted(&self, node: NodeId, ballot: Ballot) -> Option<String> {
         let disk = self.disks.get(node.index())?;
         if disk.is_harmed {
-            return Some(format!("{node} accepted {ballot} although its disk was lost or corrupted"));
+            return Some(evidence!(
+                "{node} accepted {ballot} although its disk was lost or corrupted",
+                "{node} 的磁盘已丢失或损坏，却接受了 {ballot}"
+            ));
         }
-        (disk.accepted_ballot() < Some(ballot))
-            .then(|| format!("{node} sent Accepted for {ballot} before the proposal was durable"))
+        (disk.accepted_ballot() < Some(ballot)).then(|| {
+            evidence!(
+                "{node} sent Accepted for {ballot} before the proposal was durable",
+                "{node} 在提案持久化之前就为 {ballot} 发送了 Accepted"
+            )
+        })
     }
 
     fn prepare(&mut self, node: NodeId, ballot: Ballot) -> Option<String> {
         let disk = self.disks.get_mut(node.index())?;
         if ballot.node != node {
-            return Some(format!("{node} used ballot {ballot}, which belongs to another node"));
+            return Some(evidence!(
+                "{node} used ballot {ballot}, which belongs to another node",
+                "{node} 使用了属于其他节点的提案编号 {ballot}"
+            ));
         }
         if disk.tried < Some(ballot) && !disk.is_harmed {
-            return Some(format!("{node} used ballot {ballot} before it was durable"));
+            return Some(evidence!(
+                "{node} used ballot {ballot} before it was durable",
+                "{node} 在提案编号 {ballot} 持久化之前就使用了它"
+            ));
         }
         let starts = disk.starts;
         let before = disk.prepared.replace((ballot, starts));
         let again = before.filter(|(used, life)| *used > ballot || (*used == ballot && *life != starts));
         again.map(|(used, _)| {
-            format!("{node} used ballot {ballot} although it had already used {used} before restarting")
+            evidence!(
+                "{node} used ballot {ballot} although it had already used {used} before restarting",
+                "{node} 重启前已用过 {used}，却又使用提案编号 {ballot}"
+            )
         })
     }
 }
@@ -104,8 +135,10 @@ impl Judge<Synod> for SynodJudge {
                 let known = self.values.entry(proposal.ballot).or_insert_with(|| proposal.value.clone());
                 if *known != proposal.value {
                     let (ballot, other) = (proposal.ballot, &proposal.value);
-                    self.found =
-                        Some(format!("{known:?} and {other:?} were both accepted in ballot {ballot}"));
+                    self.found = Some(evidence!(
+                        "“{known}” and “{other}” were both accepted in ballot {ballot}",
+                        "“{known}”和“{other}”都在提案编号 {ballot} 下被接受"
+                    ));
                 }
                 disk.promised = disk.promised.max(Some(proposal.ballot));
                 if disk.accepted_ballot() < Some(proposal.ballot) {
@@ -129,10 +162,19 @@ impl Judge<Synod> for SynodJudge {
         if let Some((tried, promised, accepted)) = disk.before.take() {
             let now = disk.binding();
             if now.1 < promised || now.2 < accepted {
-                found = found.or_else(|| Some(format!("{node} lost a promise during log compaction")));
+                found = found.or_else(|| {
+                    Some(evidence!(
+                        "{node} lost a promise during log compaction",
+                        "{node} 在日志压缩时丢失了承诺"
+                    ))
+                });
             } else if now.0 < tried {
-                found =
-                    found.or_else(|| Some(format!("{node} lost its last used ballot during log compaction")));
+                found = found.or_else(|| {
+                    Some(evidence!(
+                        "{node} lost its last used ballot during log compaction",
+                        "{node} 在日志压缩时丢失了最后用过的提案编号"
+                    ))
+                });
             }
         }
         if step.effects.iter().any(|effect| matches!(effect.why, Reason::Started { .. })) {

@@ -1,6 +1,7 @@
 //! Checks that each node uses the configuration that its log prescribes (Raft §6), and counts what the run exercised.
 
 use lamplight_check::audit::Audit;
+use lamplight_check::evidence;
 use lamplight_protocol::NodeId;
 use lamplight_protocol::key_value::Store;
 
@@ -75,8 +76,12 @@ impl Configurations {
         let (_, committed) = self.committed.iter().rfind(|(index, _)| *index <= applied)?;
         let prescribed = in_log.last().unwrap_or(*committed);
         *self.prescribed.get_mut(id.index())? = prescribed;
-        (prescribed != *node.configuration())
-            .then(|| format!("{id} does not use the latest configuration in its log and snapshot"))
+        (prescribed != *node.configuration()).then(|| {
+            evidence!(
+                "{id} does not use the latest configuration in its log and snapshot",
+                "{id} 没有使用其日志和快照中最新的配置"
+            )
+        })
     }
 
     /// A server outside the configuration must not depose a leader (thesis §4.2.3), unless its log is newer.
@@ -91,7 +96,13 @@ impl Configurations {
         let is_disruption = matches!(message, MessageOf::RequestVote { leadership_transfer: false, last_log_term, last_log_index, .. } if (*last_log_term, *last_log_index) <= (node.log().last_term(), node.log().last_index()))
             && !self.of(node.id()).is_voter(from)
             && effects.any(stepped_down);
-        is_disruption.then(|| format!("{from}, which is not a voter, deposed leader {}", node.id()))
+        is_disruption.then(|| {
+            evidence!(
+                "{from}, which is not a voter, deposed leader {}",
+                "{from} 不是投票成员，却迫使领导者 {} 退位",
+                node.id()
+            )
+        })
     }
 
     fn count<P: Clone>(&mut self, why: Reason, body: &Observed<'_, P>) {

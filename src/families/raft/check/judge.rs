@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::marker::PhantomData;
 
-use lamplight_check::{Judge, Replacement};
+use lamplight_check::{Judge, Replacement, evidence};
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{Input, NodeId, NodeSet};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
@@ -186,16 +186,23 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                 let (before, had_voted_for) = (disk.term, disk.voted_for);
                 (disk.term, disk.voted_for) = (*term, *voted_for);
                 if *term < before {
-                    self.complain(format!("{node}'s persisted term went back from {before} to {term}"));
+                    self.complain(evidence!(
+                        "{node}'s persisted term went back from {before} to {term}",
+                        "{node} 已持久化的任期从 {before} 退回到 {term}"
+                    ));
                 } else if *term == before && had_voted_for.is_some() && *voted_for != had_voted_for {
-                    self.complain(format!("{node}'s persisted vote in term {term} changed"));
+                    self.complain(evidence!(
+                        "{node}'s persisted vote in term {term} changed",
+                        "{node} 在任期 {term} 已持久化的选票发生了改变"
+                    ));
                 }
                 if let Some(candidate) = *voted_for {
                     let Some(votes) = self.votes.get_mut(node.index()) else { return };
                     let first = *votes.entry(*term).or_insert(candidate);
                     if first != candidate {
-                        self.complain(format!(
-                            "{node} voted for both {first} and {candidate} in term {term}"
+                        self.complain(evidence!(
+                            "{node} voted for both {first} and {candidate} in term {term}",
+                            "{node} 在任期 {term} 既投票给 {first}，又投票给 {candidate}"
                         ));
                     }
                 }
@@ -253,7 +260,10 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                 // Otherwise it could vote a second time in the term in which it returns.
                 let has_voted = self.votes.get(id.index()).is_some_and(|votes| !votes.is_empty());
                 if incarnation.take().is_some() && !has_voted {
-                    self.complain(format!("{id} rejoined without recording a vote for the leader"));
+                    self.complain(evidence!(
+                        "{id} rejoined without recording a vote for the leader",
+                        "{id} 重新加入时没有记录投给领导者的选票"
+                    ));
                 }
             }
             Membership::Out(out) => {
@@ -262,8 +272,9 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     was_readmitted || node.machine().readmitted.get(&id) == Some(&out.incarnation);
                 *incarnation = Some((out.incarnation, is_readmitted));
                 if out.returning.is_some() && !is_readmitted {
-                    self.complain(format!(
-                        "{id} is rejoining without a readmission entry for its latest disk loss"
+                    self.complain(evidence!(
+                        "{id} is rejoining without a readmission entry for its latest disk loss",
+                        "{id} 正在重新加入，却没有针对最近一次磁盘丢失的重新接纳条目"
                     ));
                     return;
                 }
@@ -298,16 +309,17 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     && effects.any(|(effect, _)| matches!(effect, Observed::AppendEntry { .. })) =>
             {
                 let old = append.term;
-                self.complain(format!(
-                    "{id} is in term {term} but accepted entries that {from} sent in term {old}"
+                self.complain(evidence!(
+                    "{id} is in term {term} but accepted entries that {from} sent in term {old}",
+                    "{id} 处于任期 {term}，却接受了 {from} 在任期 {old} 发送的条目"
                 ));
             }
             MessageOf::AppendEntriesResponse { .. } => {
                 let counted = node.progress(from).map_or(0, |progress| progress.acknowledged_round);
                 let (heard_in, round) = self.heard.get(from.index()).copied().unwrap_or_default();
                 if counted > 0 && heard_in <= term && (heard_in, round) < (term, counted) {
-                    self.complain(format!(
-                        "{id} counts {from} as acknowledging round {counted} of term {term}, which {from} never received"
+                    self.complain(evidence!(
+                        "{id} counts {from} as acknowledging round {counted} of term {term}, which {from} never received", "{id} 认为 {from} 已确认任期 {term} 的第 {counted} 轮心跳，但 {from} 从未收到该轮心跳"
                     ));
                 }
             }
@@ -324,7 +336,11 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         let Some(disk) = self.disk(node) else { return };
         let (own, durable) = (node.term(), disk.term);
         if own < durable {
-            self.complain(format!("{} is in term {own}, but its persisted term is {durable}", node.id()));
+            self.complain(evidence!(
+                "{} is in term {own}, but its persisted term is {durable}",
+                "{} 处于任期 {own}，但它已持久化的任期是 {durable}",
+                node.id()
+            ));
         }
     }
 
@@ -338,13 +354,16 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                 MessageOf::RequestVoteResponse { vote_granted: true, .. }
                     if (disk.term, disk.voted_for) != (term, Some(*to)) =>
                 {
-                    complaint = Some(format!(
-                        "{id} voted for {to} in term {term} without a durable record of the vote"
+                    complaint = Some(evidence!(
+                        "{id} voted for {to} in term {term} without a durable record of the vote",
+                        "{id} 在任期 {term} 投票给 {to}，却没有这张选票的持久化记录"
                     ));
                 }
                 MessageOf::RequestVote { .. } if (disk.term, disk.voted_for) != (term, Some(id)) => {
-                    complaint =
-                        Some(format!("{id} requested votes in term {term} before its own vote was durable"));
+                    complaint = Some(evidence!(
+                        "{id} requested votes in term {term} before its own vote was durable",
+                        "{id} 在投给自己的选票持久化之前，就请求任期 {term} 的选票"
+                    ));
                 }
                 MessageOf::AppendEntriesResponse {
                     counts: true,
@@ -355,11 +374,14 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     let is_there =
                         held.map_or(disk.last_index() >= *match_index, |held| disk.holds(*match_index, held));
                     if !is_there {
-                        complaint =
-                            Some(format!("{id} acknowledged entry {match_index} before it was durable"));
+                        complaint = Some(evidence!(
+                            "{id} acknowledged entry {match_index} before it was durable",
+                            "{id} 在条目 {match_index} 持久化之前就确认了它"
+                        ));
                     } else if disk.term < term {
-                        complaint = Some(format!(
+                        complaint = Some(evidence!(
                             "{id} acknowledged in term {term}, but its durable term is {}",
+                            "{id} 在任期 {term} 发出确认，但它已持久化的任期是 {}",
                             disk.term
                         ));
                     }
@@ -370,8 +392,9 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     last_included_index,
                     ..
                 } if disk.last_index().max(disk.snapshot_index) < *last_included_index => {
-                    complaint = Some(format!(
-                        "{id} acknowledged the snapshot up to {last_included_index} before it was durable"
+                    complaint = Some(evidence!(
+                        "{id} acknowledged the snapshot up to {last_included_index} before it was durable",
+                        "{id} 在截至索引 {last_included_index} 的快照持久化之前就确认了它"
                     ));
                 }
                 _ => {}
@@ -408,8 +431,9 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                 (0..).zip(self.disks.iter().zip(&self.votes)).filter(gave).map(|(voter, _)| NodeId(voter));
             if let Some(tally) = shortfall(configuration, voters.collect()) {
                 let (votes, needed) = (tally.count, tally.needed());
-                self.complain(format!(
-                    "{id} is the leader in term {term} with {votes} durable votes; {needed} are needed"
+                self.complain(evidence!(
+                    "{id} is the leader in term {term} with {votes} durable votes; {needed} are needed",
+                    "{id} 是任期 {term} 的领导者，却只有 {votes} 张已持久化的选票，需要 {needed} 张"
                 ));
             }
         }
@@ -421,8 +445,8 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             let index = node.commit_index();
             if entry_term != term {
                 // A majority holds it, and a leader of a term between may overwrite it (Raft §5.4.2, Figure 8).
-                self.complain(format!(
-                    "{id}, the leader in term {term}, committed an entry from term {entry_term} by counting replicas"
+                self.complain(evidence!(
+                    "{id}, the leader in term {term}, committed an entry from term {entry_term} by counting replicas", "任期 {term} 的领导者 {id} 通过统计副本数提交了任期 {entry_term} 的条目"
                 ));
             }
             let holders =
@@ -430,8 +454,8 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             if let Some(tally) = shortfall(configuration, holders.map(|(holder, _)| NodeId(holder)).collect())
             {
                 let (holders, needed) = (tally.count, tally.needed());
-                self.complain(format!(
-                    "{id} committed entry {index} (term {entry_term}) while it was durable on {holders} disks; {needed} are needed"
+                self.complain(evidence!(
+                    "{id} committed entry {index} (term {entry_term}) while it was durable on {holders} disks; {needed} are needed", "{id} 提交条目 {index}（任期 {entry_term}）时，它只持久化到 {holders} 块磁盘，需要 {needed} 块"
                 ));
             }
         }
@@ -472,13 +496,17 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             self.reference_index = index;
         }
         if applied == self.reference_index && *node.machine() != self.reference {
-            self.complain(format!("{id}'s state does not match the {applied} entries it applied"));
+            self.complain(evidence!(
+                "{id}'s state does not match the {applied} entries it applied",
+                "{id} 的状态与它已应用的 {applied} 个条目不符"
+            ));
             return;
         }
         for other in nodes.iter().flatten().filter(|other| other.id() != id && !other.is_out()) {
             if other.applied_index() == applied && other.machine() != node.machine() {
-                self.complain(format!(
+                self.complain(evidence!(
                     "{id} and {} both applied {applied} entries but have different states",
+                    "{id} 和 {} 都应用了 {applied} 个条目，状态却不同",
                     other.id()
                 ));
                 return;
@@ -491,7 +519,10 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         let expected = known.or_else(|| (index == self.reference_index).then_some(&self.reference));
         match expected {
             Some(expected) if expected != machine => {
-                self.complain(format!("{node}'s snapshot does not match the state at index {index}"));
+                self.complain(evidence!(
+                    "{node}'s snapshot does not match the state at index {index}",
+                    "{node} 的快照与索引 {index} 处的状态不符"
+                ));
             }
             _ if known.is_none() => {
                 if self.snapshots.len() >= SNAPSHOTS_MAX {

@@ -11,7 +11,7 @@ use lamplight_check::audit::Audit;
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, key_value};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence, key_value};
 use lamplight_protocol::key_value::{Command, Outcome, Store};
 use lamplight_protocol::{ClientId, Commands, Watched};
 
@@ -206,32 +206,44 @@ where
     Group<Store, P>: Watched + Commands,
 {
     let Some((leader, known)) = cluster.leader().and_then(|id| Some((id, cluster.node(id)?))) else {
-        return Some("there is no leader".to_owned());
+        return Some(evidence!("there is no leader", "没有领导者"));
     };
     let last = known.log().last_index();
     if known.commit_index() != last {
-        return Some(format!("leader {leader} has uncommitted entries"));
+        return Some(evidence!(
+            "leader {leader} has uncommitted entries",
+            "领导者 {leader} 还有未提交的条目"
+        ));
     }
     if known.configuration().is_joint() || known.requested_configuration().is_some() {
-        return Some(format!("leader {leader} has not finished a membership change"));
+        return Some(evidence!(
+            "leader {leader} has not finished a membership change",
+            "领导者 {leader} 尚未完成成员变更"
+        ));
     }
     for id in known.configuration().members().iter() {
-        let Some(node) = cluster.node(id) else { return Some(format!("{id} is down")) };
+        let Some(node) = cluster.node(id) else { return Some(evidence!("{id} is down", "{id} 已宕机")) };
         if node.is_out() {
-            return Some(format!("{id} is quarantined"));
+            return Some(evidence!("{id} is quarantined", "{id} 已被隔离停用"));
         }
         if node.term() != known.term() || node.leader() != Some(leader) {
-            return Some(format!("{id} does not follow {leader}"));
+            return Some(evidence!("{id} does not follow {leader}", "{id} 没有跟随 {leader}"));
         }
         if (node.log().last_index(), node.applied_index()) != (last, last) {
-            return Some(format!("{id} has not applied all committed entries"));
+            return Some(evidence!(
+                "{id} has not applied all committed entries",
+                "{id} 尚未应用所有已提交的条目"
+            ));
         }
         let every = u64::from(options.snapshot_every_entries);
         if every > 0 && last.saturating_sub(node.snapshot().last_included_index) >= every {
-            return Some(format!("{id} has not taken a snapshot that is due"));
+            return Some(evidence!("{id} has not taken a snapshot that is due", "{id} 尚未生成应有的快照"));
         }
         if node.store() != known.store() {
-            return Some(format!("{id} and {leader} applied the same log but have different states"));
+            return Some(evidence!(
+                "{id} and {leader} applied the same log but have different states",
+                "{id} 和 {leader} 应用了相同的日志，状态却不同"
+            ));
         }
     }
     None

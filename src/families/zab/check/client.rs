@@ -9,10 +9,11 @@ use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
 use super::connections::is_last;
 use super::turn::{Checked, Turn};
 use super::wire::{Traffic, Wire};
+use super::words;
 use super::znodes::{fire, watch_of};
 use crate::protocol::{
-    Answer, Application, ClientPacket, Completion, Error, Message, Reply, Request, SessionId, Timer, Watch,
-    Zxid,
+    Answer, Application, ClientPacket, Completion, Error, Label, Message, Reply, Request, SessionId, Timer,
+    Watch, Zxid,
 };
 
 /// Further requests fail with LimitExceeded.
@@ -80,16 +81,25 @@ impl Client {
         let due = std::mem::take(&mut self.replies);
         require!(
             replies.eq(due.iter().map(|(origin, done)| (*origin, done))),
-            "{node} does not give its clients exactly the replies that are due: {due:?}"
+            "{node} does not give its clients exactly the replies that are due: {}",
+            "{node} 给客户端的回复与应有的回复不一致，应有的回复是：{}",
+            words::list(
+                due.iter().map(|((client, _), done)| format!("{client}: {}", words::result(&done.result)))
+            )
         );
         let (pending, queued) = (application.session().pending(), self.queue.len());
-        require!(pending == queued, "{node} has {pending} requests without a result instead of {queued}");
+        require!(
+            pending == queued,
+            "{node} has {pending} requests without a result instead of {queued}",
+            "{node} 有 {pending} 个请求尚无结果，应为 {queued} 个"
+        );
         if self.link.is_some() || self.session.is_some() || queued > 0 {
             let is_quiet = self.link.is_some_and(|link| link.is_connected && !link.is_waiting) && !is_timer;
             let limit_us = if is_quiet { turn.options.session_timeout_us / 3 } else { turn.options.tick_us };
             require!(
                 turn.is_running(Timer::Session) && turn.sets(Timer::Session) <= Some(limit_us),
-                "{node} has no timer that makes it ping, retransmit or reconnect within {limit_us} µs"
+                "{node} has no timer that makes it ping, retransmit or reconnect within {limit_us} µs",
+                "{node} 没有能在 {limit_us} µs 内触发 PING、重传或重连的定时器"
             );
         }
         Ok(())
@@ -146,13 +156,21 @@ impl Client {
         let (node, silent_us) = (turn.node, turn.clock_us.saturating_sub(heard_us));
         let patience_us = turn.options.session_timeout_us / 3 * (1 + u64::from(is_connected));
         if silent_us >= patience_us {
-            require!(traffic.closes(server), "{node} stays with {server} after {silent_us} µs of silence");
+            require!(
+                traffic.closes(server),
+                "{node} stays with {server} after {silent_us} µs of silence",
+                "{server} 已沉默 {silent_us} µs，{node} 却仍与它保持连接"
+            );
             self.disconnect(turn);
             return Ok(());
         }
-        require!(!traffic.closes(server), "{node} gives {server} up after only {silent_us} µs of silence");
+        require!(
+            !traffic.closes(server),
+            "{node} disconnects from {server} after only {silent_us} µs of silence",
+            "{server} 只沉默了 {silent_us} µs，{node} 就放弃了它"
+        );
         let pings = traffic.packets().any(|(_, packet)| *packet == ClientPacket::Ping);
-        require!(pings || !is_connected, "{node} does not ping {server}");
+        require!(pings || !is_connected, "{node} does not ping {server}", "{node} 没有向 {server} 发送 PING");
         self.wire.check_retransmission(turn, server, 1)
     }
 
@@ -215,22 +233,29 @@ impl Client {
         for (server, packet) in traffic.packets() {
             match packet {
                 &ClientPacket::Connect { session, attempt, epoch, last_zxid, ref watches } => {
-                    require!(self.link.is_none(), "{node} opens a second connection");
+                    require!(
+                        self.link.is_none(),
+                        "{node} opens a second connection",
+                        "{node} 打开了第二条连接"
+                    );
                     require!(
                         (session, epoch, last_zxid) == (self.session, self.epoch, self.zxid)
                             && self.watches.iter().eq(watches),
-                        "{node} sends {packet:?}, but has session {:?}, epoch {}, zxid {} and watches {:?}",
-                        self.session,
+                        "{node} sends {}, but has session {}, epoch {}, zxid {} and watches {}",
+                        "{node} 发送了 {}，但它持有的是会话 {}、纪元 {}、zxid {} 和监视 {}",
+                        words::client_packet(packet),
+                        words::session(self.session),
                         self.epoch,
                         self.zxid,
-                        self.watches
+                        words::watches(&self.watches)
                     );
                     let moves_on = |failed: Link| {
                         attempt > failed.attempt && (server != failed.server || turn.options.servers == 1)
                     };
                     require!(
                         self.failed.take().is_none_or(moves_on),
-                        "{node} repeats its failed attempt at {server}"
+                        "{node} repeats its failed attempt at {server}",
+                        "{node} 在 {server} 上重复了失败的连接尝试"
                     );
                     self.link = Some(Link {
                         server,
@@ -245,17 +270,24 @@ impl Client {
                     require!(
                         link.map(|link| link.is_waiting = true).is_some()
                             && self.queue.front().is_some_and(|queued| queued.request == *request),
-                        "{node} sends {request:?} out of turn"
+                        "{node} sends “{}” out of turn",
+                        "{node} 没有按顺序发送“{}”",
+                        Label::from(request)
                     );
                 }
                 _ => {}
             }
         }
-        require!(!must_connect || self.link.is_some(), "{node} does not connect to a server");
+        require!(
+            !must_connect || self.link.is_some(),
+            "{node} does not connect to a server",
+            "{node} 没有连接任何服务器"
+        );
         let can_send = self.link.is_some_and(|link| link.is_connected && !link.is_waiting);
         require!(
             !can_send || self.queue.is_empty(),
-            "{node} is connected, but does not send its next request"
+            "{node} is connected, but does not send its next request",
+            "{node} 已建立连接，却没有发送下一个请求"
         );
         Ok(())
     }

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 
 use super::disks::Ledger;
 use super::sessions::Caller;
 use super::turn::{Checked, Stop, Turn};
 use super::wire::{Sent, Traffic};
+use super::words;
 use super::znodes::{Znodes, fire, watch_of};
 use crate::protocol::{
     Call, Change, ClientPacket, Error, Reason, Reply, Resolution, SessionId, Txn, WATCHES_MAX, Watch, Zxid,
@@ -148,7 +149,12 @@ impl Connections {
     /// A server that stops serving must close every connection.
     pub(super) fn close_all(&mut self, turn: &Turn<'_>, traffic: &Traffic<'_, ClientPacket>) -> Checked {
         for client in std::mem::take(&mut self.open).into_keys() {
-            require!(traffic.closes(client), "{} stops serving, but does not disconnect {client}", turn.node);
+            require!(
+                traffic.closes(client),
+                "{} stops serving, but does not disconnect {client}",
+                "{} 停止服务，却没有断开 {client} 的连接",
+                turn.node
+            );
         }
         Ok(())
     }
@@ -167,8 +173,9 @@ impl Connections {
             if let Reason::Delivers { zxid, .. } = effect.why {
                 let last = self.znodes.last;
                 let txn = ledger.after(last, zxid).ok_or_else(|| {
-                    Stop::Finding(format!(
-                        "{node} delivers {zxid} directly after {last}, but no leader proposed it there"
+                    Stop::Finding(evidence!(
+                        "{node} delivers {zxid} directly after {last}, but no leader proposed it there",
+                        "{node} 在 {last} 之后直接交付 {zxid}，但没有领导者在该位置提议过它"
                     ))
                 })?;
                 self.deliver(txn, epoch);
@@ -179,14 +186,19 @@ impl Connections {
         }
         for (client, connection) in &self.open {
             if let Some(due) = connection.due.front() {
-                return Err(Stop::Finding(format!(
+                return Err(Stop::Finding(evidence!(
                     "{node} does not send {} to {client}",
+                    "{node} 没有向 {client} 发送 {}",
                     describe(due.as_ref())
                 )));
             }
             if let Some((_, resolution)) = resolutions.iter().find(|(caller, _)| *caller == connection.caller)
             {
-                return Err(Stop::Finding(format!("{node} does not pass {resolution:?} on to {client}")));
+                return Err(Stop::Finding(evidence!(
+                    "{node} does not pass “{}” on to {client}",
+                    "{node} 没有把“{}”转告 {client}",
+                    words::resolution(*resolution)
+                )));
             }
         }
         Ok(())
@@ -229,8 +241,9 @@ impl Connections {
         require!(
             due.as_ref().map(Option::as_ref) == Some(sent.packet),
             "{node} sends {} to {client}, but owes it {}",
+            "{node} 向 {client} 发送了 {}，而应发送的是 {}",
             describe(sent.packet),
-            due.map_or("nothing".to_owned(), |due| describe(due.as_ref()))
+            due.map_or_else(|| evidence!("nothing", "（无）"), |due| describe(due.as_ref()))
         );
         if sent.packet.is_none_or(is_last) {
             self.open.remove(&client);
@@ -240,5 +253,5 @@ impl Connections {
 }
 
 fn describe(packet: Option<&ClientPacket>) -> String {
-    packet.map_or("a reset".to_owned(), |packet| format!("{packet:?}"))
+    packet.map_or_else(|| evidence!("a reset", "Reset"), words::client_packet)
 }

@@ -83,7 +83,11 @@ impl Disk {
         records.iter().for_each(|record| written.add(record));
         let (node, snapshot) = (turn.node, written.snapshot);
         let applied = server.tree().map_or(Zxid::ZERO, |tree| tree.last_zxid());
-        require!(applied == snapshot, "{node} starts at {applied}, but its snapshot ends at {snapshot}");
+        require!(
+            applied == snapshot,
+            "{node} starts at {applied}, but its snapshot ends at {snapshot}",
+            "{node} 从 {applied} 启动，但它的快照止于 {snapshot}"
+        );
         Ok(Disk { written, loaded: snapshot, ..Disk::default() })
     }
 
@@ -120,7 +124,8 @@ impl Disk {
                     let epochs = |image: Image| (image.accepted_epoch, image.current_epoch);
                     require!(
                         epochs(image) == epochs(self.written),
-                        "{node}'s snapshot file changes its epochs"
+                        "{node}'s snapshot file changes its epochs",
+                        "{node} 的快照文件改变了它的纪元"
                     );
                     self.written = image;
                 }
@@ -129,7 +134,8 @@ impl Disk {
                     let behind = applied.saturating_sub(self.written.covered);
                     require!(
                         behind < turn.options.snapshot_every.into(),
-                        "{node} takes no snapshot, although it has delivered {behind} transactions since its last"
+                        "{node} takes no snapshot, although it has delivered {behind} transactions since its last",
+                        "{node} 自上次快照以来已交付 {behind} 个事务，却没有生成快照"
                     );
                     self.syncing.insert(*sync, self.written);
                 }
@@ -144,9 +150,14 @@ impl Disk {
         let counter = if last.epoch == current_epoch { last.counter.saturating_add(1) } else { 1 };
         require!(
             zxid == Zxid { epoch: current_epoch, counter },
-            "{node} proposes {zxid} after {last} in epoch {current_epoch}"
+            "{node} proposes {zxid} after {last} in epoch {current_epoch}",
+            "{node} 在纪元 {current_epoch} 中紧接 {last} 提议了 {zxid}"
         );
-        require!(!ledger.0.contains_key(&zxid), "{node} proposes {zxid}, which has been proposed before");
+        require!(
+            !ledger.0.contains_key(&zxid),
+            "{node} proposes {zxid}, which has been proposed before",
+            "{node} 提议了此前已被提议过的 {zxid}"
+        );
         ledger.add(last, txn);
         self.proposals.push(txn.clone());
         Ok(())
@@ -161,11 +172,20 @@ impl Disk {
         ] {
             require!(
                 memory == written,
-                "{node} has {name} {memory} in memory, but {written} in its log file"
+                "{node} has {name} {memory} in memory, but {written} in its log file",
+                "{node} 的 {name} 在内存中是 {memory}，在日志文件中却是 {written}"
             );
-            require!(before <= written, "{node} lowers its {name} from {before} to {written}");
+            require!(
+                before <= written,
+                "{node} lowers its {name} from {before} to {written}",
+                "{node} 把 {name} 从 {before} 降到了 {written}"
+            );
         }
-        require!(logged == last, "{node}'s log ends at {logged} in memory, but at {last} in its log file");
+        require!(
+            logged == last,
+            "{node}'s log ends at {logged} in memory, but at {last} in its log file",
+            "{node} 的日志在内存中止于 {logged}，在日志文件中却止于 {last}"
+        );
         Ok(())
     }
 }
@@ -175,7 +195,8 @@ fn write(turn: &Turn<'_>, image: &mut Image, record: &Record, ledger: &Ledger) -
         let (node, zxid, last) = (turn.node, txn.zxid, image.last);
         require!(
             ledger.after(last, zxid) == Some(txn),
-            "{node} logs {zxid} directly after {last}, but no leader proposed it there"
+            "{node} logs {zxid} directly after {last}, but no leader proposed it there",
+            "{node} 在 {last} 之后直接记录 {zxid}，但没有领导者在该位置提议过它"
         );
     }
     image.add(record);

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::disks::Image;
 use super::turn::{Checked, Turn};
+use super::words;
 use crate::protocol::{Message, Notification, State, Timer, Vote, Zxid};
 
 /// A vote, in the order of preference: currentEpoch, last zxid, server ID.
@@ -84,8 +85,14 @@ impl Election {
         };
         require!(
             is_allowed,
-            "{node} is {after:?}, although its election has {} for {leader}",
-            if has_decided || !was_looking { "decided" } else { "not decided" }
+            "{node} is {}, although its election has {} for {leader}",
+            "{node} 处于 {} 状态，而它的选举{}选定 {leader}",
+            words::state(after),
+            if has_decided || !was_looking {
+                evidence_word!("decided", "已经")
+            } else {
+                evidence_word!("not decided", "尚未")
+            }
         );
         let restarts = after == State::Looking && (has_decided || !was_looking);
         if restarts {
@@ -106,7 +113,8 @@ impl Election {
         }
         require!(
             !turn.is_running(Timer::Finalize),
-            "{node} is about to end its election, although only {supporters} servers share its vote"
+            "{node} is about to end its election, although only {supporters} servers share its vote",
+            "只有 {supporters} 台服务器与 {node} 的选票相同，它却即将结束选举"
         );
         Ok(())
     }
@@ -150,15 +158,18 @@ impl Election {
         for (_, sent) in notifications.clone() {
             require!(
                 (sent.state, sent.round, rank(sent.vote)) == (state, round, self.best),
-                "{node} sends {sent:?}, but it is {state:?}, and the best vote of round {round} is for {leader} \
-                 (epoch {epoch}, zxid {zxid})"
+                "{node} sends {}, but it is {}, and the best vote of round {round} is for {leader} (epoch {epoch}, zxid {zxid})",
+                "{node} 发送了 {}，但它处于 {} 状态，且第 {round} 轮的最优选票投给 {leader}（纪元 {epoch}，zxid {zxid}）",
+                words::notification(sent),
+                words::state(state)
             );
         }
         let peers = (0..turn.options.servers).map(NodeId).filter(|peer| *peer != node);
         for peer in peers.filter(|peer| audience == Audience::All || audience == Audience::One(*peer)) {
             require!(
                 notifications.clone().any(|(to, _)| to == peer),
-                "{node} does not tell {peer} its vote for {leader} in round {round}"
+                "{node} does not tell {peer} its vote for {leader} in round {round}",
+                "{node} 没有告诉 {peer} 自己在第 {round} 轮投票给 {leader}"
             );
         }
         Ok(())

@@ -1,12 +1,13 @@
 //! A follower's rules: it acknowledges everything that its leader sends, but only once that is durable, delivers exactly
 //! what is committed, and leaves only a leader that has failed.
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::NodeId;
 
 use super::disks::Disk;
 use super::turn::{Checked, Turn};
 use super::wire::Traffic;
+use super::words;
 use crate::protocol::{Packet, Phase, Server, State, SyncMode, Timer, Zxid};
 
 pub(super) struct Follower {
@@ -38,6 +39,7 @@ impl Follower {
         require!(
             traffic.packets().eq([(leader, &Packet::FollowerInfo { accepted_epoch })]),
             "{} does not send FOLLOWERINFO with acceptedEpoch {accepted_epoch} to {leader}, which it elected",
+            "{} 选出了 {leader}，却没有向它发送 acceptedEpoch 为 {accepted_epoch} 的 FOLLOWERINFO",
             turn.node
         );
         turn.check_timer(Timer::Timeout, Some(turn.ticks_us(turn.options.init_limit)))?;
@@ -66,16 +68,27 @@ impl Follower {
         let (node, leader) = (turn.node, self.leader);
         let is_outdated = |packet: &Packet| matches!(packet, Packet::LeaderInfo { epoch } if *epoch < disk.before.accepted_epoch);
         let failure = [
-            (turn.fires(Timer::Timeout), "has timed out"),
-            (traffic.is_reset(), "has closed the connection"),
-            (traffic.received().iter().any(is_outdated), "offers an epoch below its acceptedEpoch"),
+            (turn.fires(Timer::Timeout), evidence_word!("has timed out", "已超时")),
+            (traffic.is_reset(), evidence_word!("has closed the connection", "已关闭连接")),
+            (
+                traffic.received().iter().any(is_outdated),
+                evidence_word!("offers an epoch below its acceptedEpoch", "提出的纪元低于它的 acceptedEpoch"),
+            ),
         ];
         let follows = server.state() == Some(State::Following);
         if let Some((_, failure)) = failure.into_iter().find(|(applies, _)| *applies) {
-            require!(!follows, "{node} keeps following {leader}, which {failure}");
+            require!(
+                !follows,
+                "{node} keeps following {leader}, which {failure}",
+                "{leader} {failure}，{node} 却继续跟随"
+            );
             return Ok(false);
         }
-        require!(follows, "{node} leaves {leader}, which has neither timed out nor closed the connection");
+        require!(
+            follows,
+            "{node} leaves {leader}, which has neither timed out nor closed the connection",
+            "{leader} 既未超时也未关闭连接，{node} 却不再跟随它"
+        );
         let mut installs = false;
         for packet in traffic.received() {
             installs |= self.receive(turn, packet, disk)?;
@@ -96,7 +109,8 @@ impl Follower {
             Packet::LeaderInfo { epoch } => {
                 require!(
                     disk.written.accepted_epoch == *epoch,
-                    "{node} does not write acceptedEpoch {epoch}"
+                    "{node} does not write acceptedEpoch {epoch}",
+                    "{node} 没有写入 acceptedEpoch {epoch}"
                 );
                 (self.epoch, self.promise) = (*epoch, Some(*epoch > disk.before.accepted_epoch));
             }
@@ -114,6 +128,7 @@ impl Follower {
                 require!(
                     disk.written.current_epoch == *epoch && disk.adopted == Some(self.received),
                     "{node} does not write its leader's history up to {} and then currentEpoch {epoch}",
+                    "{node} 没有先写入领导者截至 {} 的历史，再写入 currentEpoch {epoch}",
                     self.received
                 );
                 self.history = Some(self.received);
@@ -137,12 +152,15 @@ impl Follower {
             Packet::AckEpoch { is_promise, current_epoch, last_zxid } => {
                 require!(
                     durable.accepted_epoch >= epoch,
-                    "{node} acknowledges epoch {epoch} before it is durable"
+                    "{node} acknowledges epoch {epoch} before it is durable",
+                    "{node} 在纪元 {epoch} 持久化之前就确认了它"
                 );
                 require!(
                     self.promise.take() == Some(is_promise)
                         && (current_epoch, last_zxid) == (written.current_epoch, written.last),
-                    "{node} sends {packet:?}, which misstates its promise or its history (epoch {}, zxid {})",
+                    "{node} sends {}, which misstates its promise or its history (epoch {}, zxid {})",
+                    "{node} 发送的 {} 与它的承诺或历史（纪元 {}，zxid {}）不符",
+                    words::packet(packet),
                     written.current_epoch,
                     written.last
                 );
@@ -151,6 +169,7 @@ impl Follower {
                 require!(
                     durable.current_epoch == epoch && durable.last >= zxid,
                     "{node} acknowledges {zxid} in epoch {epoch}, but only {} and currentEpoch {} are durable",
+                    "{node} 在纪元 {epoch} 确认了 {zxid}，但已持久化的只有 {} 和 currentEpoch {}",
                     durable.last,
                     durable.current_epoch
                 );
@@ -160,7 +179,9 @@ impl Follower {
                 };
                 require!(
                     is_in_order,
-                    "{node} sends {packet:?} without having acknowledged its leader's history"
+                    "{node} sends {} without having acknowledged its leader's history",
+                    "{node} 尚未确认领导者的历史，就发送了 {}",
+                    words::packet(packet)
                 );
                 self.acknowledged = self.acknowledged.max(Some(zxid));
             }
@@ -174,25 +195,30 @@ impl Follower {
         let (last, is_synchronized) = (disk.written.last, self.history.is_some());
         require!(
             !is_synchronized || last == received,
-            "{node} was sent {received}, but its log ends at {last}"
+            "{node} was sent {received}, but its log ends at {last}",
+            "{node} 已收到 {received}，但它的日志止于 {last}"
         );
         require!(
             is_synchronized || (disk.adopted.is_none() && last == disk.before.last),
-            "{node} changes its history before NEWLEADER"
+            "{node} changes its history before NEWLEADER",
+            "{node} 在收到 NEWLEADER 之前改变了自己的历史"
         );
         let owes = self.promise.is_some() || (is_synchronized && self.acknowledged < Some(received));
         require!(
             !owes || disk.is_syncing(),
-            "{node} owes {leader} an acknowledgement, but waits for no fsync"
+            "{node} owes {leader} an acknowledgement, but waits for no fsync",
+            "{node} 应向 {leader} 发送确认，却没有在等待任何 fsync"
         );
         let delivered = server.tree().map_or(Zxid::ZERO, |tree| tree.last_zxid());
         require!(
             delivered == committed,
-            "{node} has delivered {delivered}, but its last commit is {committed}"
+            "{node} has delivered {delivered}, but its last commit is {committed}",
+            "{node} 已交付至 {delivered}，但它得知的最后一次提交是 {committed}"
         );
         require!(
             (server.phase() == Some(Phase::Broadcast)) == self.is_up_to_date,
-            "{node} does not start to serve clients exactly when it receives UPTODATE"
+            "{node} does not start to serve clients exactly when it receives UPTODATE",
+            "{node} 不是恰好在收到 UPTODATE 时开始服务客户端"
         );
         Ok(())
     }

@@ -4,10 +4,11 @@
 //! zxids are a witness for the linearization, and only their order remains to be checked.
 
 use lamplight_check::annotations::Annotations;
+use lamplight_check::evidence;
 use lamplight_check::history::OperationOf;
 use lamplight_protocol::ClientId;
 
-use crate::protocol::{Answer, Completion, Request, Zab, Zxid};
+use crate::protocol::{Answer, Completion, Label, Request, Zab, Zxid};
 
 /// A write must be ordered after every response that preceded its invocation, and a sync not before any of them.
 pub(super) fn check(history: &[OperationOf<Zab>]) -> Result<(), String> {
@@ -26,9 +27,12 @@ pub(super) fn check(history: &[OperationOf<Zab>]) -> Result<(), String> {
         }
         let Some((seen, witness)) = latest.filter(|_| !done.request.is_read()) else { continue };
         if done.zxid < seen || (done.zxid == seen && done.request != Request::Sync) {
-            return Err(format!(
-                "{}'s {:?} took effect at {}, but {witness} had already seen {seen} when it was sent",
-                operation.client, done.request, done.zxid
+            return Err(evidence!(
+                "{}'s “{}” took effect at {}, but {witness} had already seen {seen} when it was sent",
+                "{} 的“{}”在 {} 生效，但该请求发出时 {witness} 已见过 {seen}",
+                operation.client,
+                Label::from(&done.request),
+                done.zxid
             ));
         }
     }

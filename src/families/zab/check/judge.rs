@@ -5,13 +5,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lamplight_check::audit::Audit;
+use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
+use super::words;
 use crate::protocol::{
-    Application, Change, Completion, Message, Packet, Reason, Record, Request, SessionId, SyncKind, Tree,
-    Txn, Zab, Zxid,
+    Application, Change, Completion, Label, Message, Packet, Reason, Record, Request, SessionId, SyncKind,
+    Tree, Txn, Zab, Zxid,
 };
 
 const COUNTERS: [&str; 8] = [
@@ -78,8 +80,12 @@ impl Replay {
         };
         let holders = self.disks.iter().filter(holds).count();
         let txn = self.logged.get(&zxid).filter(|_| holders >= quorum);
-        let txn =
-            txn.ok_or_else(|| format!("{node} delivers {zxid}, which is durable on only {holders} disks"))?;
+        let txn = txn.ok_or_else(|| {
+            evidence!(
+                "{node} delivers {zxid}, which is durable on only {holders} disks",
+                "{node} 交付了 {zxid}，但它只持久化到 {holders} 块磁盘"
+            )
+        })?;
         let mut tree = last.clone();
         tree.apply(txn);
         self.states.insert(zxid, tree);
@@ -87,7 +93,9 @@ impl Replay {
     }
 
     fn state(&self, node: NodeId, zxid: Zxid) -> Result<&Tree, String> {
-        self.states.get(&zxid).ok_or_else(|| format!("{node} is at {zxid}, which was never committed"))
+        self.states.get(&zxid).ok_or_else(|| {
+            evidence!("{node} is at {zxid}, which was never committed", "{node} 处于从未提交过的 {zxid}")
+        })
     }
 
     /// A read returns the state at its zxid. A write is the transaction at its zxid, given the state before it.
@@ -100,16 +108,33 @@ impl Replay {
             (_, Some(session), Some((_, before))) if before.sessions().contains(session) => {
                 let change = before.prepare(*session, request);
                 if self.logged.get(zxid).is_none_or(|txn| txn.change != change) {
-                    return Err(format!("{node}'s {request:?} completed as {zxid}, which is not {change:?}"));
+                    return Err(evidence!(
+                        "{node}'s “{}” completed as {zxid}, which is not the expected “{}”",
+                        "{node} 的“{}”以事务 {zxid} 完成，但该事务不是应有的“{}”",
+                        Label::from(request),
+                        Label::from(&change)
+                    ));
                 }
                 after.result_of(&change)
             }
-            _ => return Err(format!("{node}'s {request:?} completed as {zxid}, outside its session")),
+            _ => {
+                return Err(evidence!(
+                    "{node}'s “{}” completed as {zxid}, outside its session",
+                    "{node} 的“{}”以事务 {zxid} 完成，但这发生在它的会话之外",
+                    Label::from(request)
+                ));
+            }
         };
         if *result == expected {
             return Ok(());
         }
-        Err(format!("{node}'s {request:?} returned {result:?}, but the result at {zxid} is {expected:?}"))
+        Err(evidence!(
+            "{node}'s “{}” returned {}, but the result at {zxid} is {}",
+            "{node} 的“{}”返回了 {}，但 {zxid} 处的结果是 {}",
+            Label::from(request),
+            words::result(result),
+            words::result(&expected)
+        ))
     }
 
     /// A client must be notified of a change before it sees a state that includes the change.
@@ -117,7 +142,11 @@ impl Replay {
         let zxid = application.session().last_zxid();
         let tree = self.state(node, zxid)?;
         match application.session().watches().find_map(|(watch, since)| tree.missed_event(watch, since)) {
-            Some(event) => Err(format!("{node} has seen {zxid}, but its watch did not report {event:?}")),
+            Some(event) => Err(evidence!(
+                "{node} has seen {zxid}, but its watch did not report {}",
+                "{node} 已见过 {zxid}，但它的监视没有报告 {}",
+                words::event(&event)
+            )),
             None => Ok(()),
         }
     }
@@ -143,7 +172,10 @@ impl Replay {
                 {
                     let durable = self.disks.get(node.index()).map(|disk| disk.accepted_epoch);
                     if durable != subject.server().map(|server| server.accepted_epoch()) {
-                        return Err(format!("{node} sends ACKEPOCH before its acceptedEpoch is durable"));
+                        return Err(evidence!(
+                            "{node} sends ACKEPOCH before its acceptedEpoch is durable",
+                            "{node} 在 acceptedEpoch 持久化之前就发送了 ACKEPOCH"
+                        ));
                     }
                 }
                 _ => {}
@@ -152,7 +184,11 @@ impl Replay {
         if let Some(tree) = subject.server().and_then(|server| server.tree()).filter(|_| has_delivered)
             && self.state(node, tree.last_zxid())? != tree
         {
-            return Err(format!("{node}'s tree differs from the replay up to {}", tree.last_zxid()));
+            return Err(evidence!(
+                "{node}'s tree differs from the replay up to {}",
+                "{node} 的 znode 树与重放至 {} 的结果不同",
+                tree.last_zxid()
+            ));
         }
         let Some(application) = subject.application().filter(|_| has_seen) else { return Ok(()) };
         let has_completed = step.effects.iter().any(|effect| matches!(effect.why, Reason::Completes { .. }));

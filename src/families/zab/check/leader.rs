@@ -3,13 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{Input, NodeId};
 
 use super::disks::{Disk, Ledger};
 use super::synchronization::check_history;
 use super::turn::{Checked, Turn};
 use super::wire::Traffic;
+use super::words;
 use crate::protocol::{Message, Packet, Phase, Server, State, Timer, Zxid};
 
 /// What has passed between the leader and one follower on their connection.
@@ -87,10 +88,18 @@ impl Leader {
             false => self.on_opening(turn, traffic, joined)?.or(self.receive(traffic, disk)),
         };
         if let Some(failure) = failure {
-            require!(!leads, "{node} keeps leading, although {failure}");
+            require!(
+                !leads,
+                "{node} keeps leading, although {failure}",
+                "尽管{failure}，{node} 仍继续担任领导者"
+            );
             return Ok(());
         }
-        require!(leads, "{node} stops leading, although it has lost no quorum and no server is ahead of it");
+        require!(
+            leads,
+            "{node} stops leading, although it has lost no quorum and no server is ahead of it",
+            "{node} 没有失去法定人数，也没有服务器比它更新，却不再担任领导者"
+        );
         self.choose_epoch(turn, disk);
         for &(follower, accepted_epoch) in joined {
             let (connected_tick, heard_tick) = (self.tick, self.tick);
@@ -109,6 +118,7 @@ impl Leader {
                 require!(
                     !self.learners.contains_key(&sent.to),
                     "{node} drops {}, which has not failed",
+                    "{node} 断开了并未故障的 {}",
                     sent.to
                 );
             }
@@ -130,20 +140,26 @@ impl Leader {
         let (node, tick, mut failed) = (turn.node, self.tick, Vec::new());
         for (&id, learner) in &mut self.learners {
             if learner.has_failed(turn, tick, proposed) {
-                require!(traffic.closes(id), "{node} keeps {id}, which has exceeded initLimit or syncLimit");
+                require!(
+                    traffic.closes(id),
+                    "{node} keeps {id}, which has exceeded initLimit or syncLimit",
+                    "{id} 已超过 initLimit 或 syncLimit，{node} 却没有断开它"
+                );
                 failed.push(id);
             } else if leads && !traffic.closes(id) {
                 require!(
                     traffic.packets().any(|sent| sent == (id, &Packet::Ping)),
-                    "{node} does not ping {id}"
+                    "{node} does not ping {id}",
+                    "{node} 没有向 {id} 发送 PING"
                 );
             }
         }
         self.learners.retain(|id, _| !failed.contains(id));
         Ok(match self.is_established() {
             true => (!self.has_quorum(turn, |learner| learner.acknowledged.is_some()))
-                .then_some("no quorum follows it"),
-            false => (tick >= turn.options.init_limit.into()).then_some("initLimit has passed"),
+                .then_some(evidence_word!("no quorum follows it", "跟随者不足法定人数")),
+            false => (tick >= turn.options.init_limit.into())
+                .then_some(evidence_word!("initLimit has passed", "已超过 initLimit 的时限")),
         })
     }
 
@@ -163,11 +179,22 @@ impl Leader {
         let node = turn.node;
         if traffic.heard.is_some() || !segment.is_opening() || self.learners.get(from).is_some_and(is_working)
         {
-            require!(joined.is_empty(), "{node} replaces its working connection with {from}");
+            require!(
+                joined.is_empty(),
+                "{node} replaces its working connection with {from}",
+                "{node} 替换了与 {from} 之间正常的连接"
+            );
         } else if self.epoch.is_some_and(|epoch| accepted_epoch > epoch) {
-            return Ok(Some("a server has accepted a later epoch"));
+            return Ok(Some(evidence_word!(
+                "a server has accepted a later epoch",
+                "有服务器已接受更晚的纪元"
+            )));
         } else {
-            require!(!joined.is_empty(), "{node} does not accept the FOLLOWERINFO of {from}");
+            require!(
+                !joined.is_empty(),
+                "{node} does not accept the FOLLOWERINFO of {from}",
+                "{node} 没有接受 {from} 的 FOLLOWERINFO"
+            );
         }
         Ok(None)
     }
@@ -185,7 +212,10 @@ impl Leader {
                     (learner.reported, learner.has_promised) = (Some(last_zxid), is_promise);
                     let is_ahead = (current_epoch, last_zxid) > (disk.before.current_epoch, disk.before.last);
                     if is_ahead && self.phase == Phase::Discovery {
-                        return Some("a follower has a more recent history");
+                        return Some(evidence_word!(
+                            "a follower has a more recent history",
+                            "有跟随者的历史更新"
+                        ));
                     }
                 }
                 Packet::AckNewLeader(zxid) | Packet::Ack(zxid) => {
@@ -239,27 +269,35 @@ impl Leader {
         let (epoch, accepted) = (self.epoch.unwrap_or(disk.before.accepted_epoch), written.accepted_epoch);
         require!(
             accepted == epoch,
-            "{node} has acceptedEpoch {accepted}, but its followers' reports call for {epoch}"
+            "{node} has acceptedEpoch {accepted}, but its followers' reports call for {epoch}",
+            "{node} 的 acceptedEpoch 是 {accepted}，但按跟随者的报告应为 {epoch}"
         );
         let actual = server.phase().unwrap_or(Phase::Election);
         require!(
             actual == phase,
-            "{node} is in phase {actual:?}, but the acknowledgements put it in {phase:?}"
+            "{node} is in the {} phase, but the acknowledgements put it in the {} phase",
+            "{node} 处于{}阶段，但按收到的确认应处于{}阶段",
+            words::phase(actual),
+            words::phase(phase)
         );
         let current = if phase == Phase::Discovery { disk.before.current_epoch } else { epoch };
         require!(
             written.current_epoch == current,
-            "{node} has currentEpoch {} instead of {current} in phase {phase:?}",
+            "{node} has currentEpoch {1} instead of {current} in the {0} phase",
+            "{node} 在{0}阶段的 currentEpoch 是 {1}，应为 {current}",
+            words::phase(phase),
             written.current_epoch
         );
         let delivered = server.tree().map_or(Zxid::ZERO, |tree| tree.last_zxid());
         require!(
             delivered == committed,
-            "{node} has committed {delivered}, but a quorum has acknowledged {committed}"
+            "{node} has committed {delivered}, but a quorum has acknowledged {committed}",
+            "{node} 已提交至 {delivered}，但法定人数确认到的是 {committed}"
         );
         require!(
             self.epoch.is_none() || written == disk.synced || disk.is_syncing(),
-            "{node} has records that are not durable, but waits for no fsync"
+            "{node} has records that are not durable, but waits for no fsync",
+            "{node} 有尚未持久化的记录，却没有在等待任何 fsync"
         );
         Ok(())
     }
@@ -302,7 +340,13 @@ impl Leader {
             }
             _ => true,
         };
-        require!(is_allowed, "{} sends {packet:?} to {to} out of order or without a quorum", turn.node);
+        require!(
+            is_allowed,
+            "{1} sends {0} to {to} out of order or without a quorum",
+            "{1} 向 {to} 发送了 {0}，但顺序有误或未达到法定人数",
+            words::packet(packet),
+            turn.node
+        );
         Ok(())
     }
 
@@ -311,16 +355,26 @@ impl Leader {
         for (id, learner) in &self.learners {
             require!(
                 self.epoch.is_none() || learner.has_leader_info,
-                "{node} does not send LEADERINFO to {id}"
+                "{node} does not send LEADERINFO to {id}",
+                "{node} 没有向 {id} 发送 LEADERINFO"
             );
             if learner.reported.is_some() && self.phase > Phase::Discovery {
-                require!(learner.has_new_leader, "{node} does not send its history and NEWLEADER to {id}");
-                require!(learner.sent == Some(last), "{node} does not send proposal {last} to {id}");
+                require!(
+                    learner.has_new_leader,
+                    "{node} does not send its history and NEWLEADER to {id}",
+                    "{node} 没有向 {id} 发送自己的历史和 NEWLEADER"
+                );
+                require!(
+                    learner.sent == Some(last),
+                    "{node} does not send proposal {last} to {id}",
+                    "{node} 没有向 {id} 发送提议 {last}"
+                );
             }
             if learner.acknowledged.is_some() && self.is_established() {
                 require!(
                     learner.told == Some(committed),
-                    "{node} does not tell {id} that {committed} is committed"
+                    "{node} does not tell {id} that {committed} is committed",
+                    "{node} 没有告诉 {id} 事务 {committed} 已提交"
                 );
             }
         }

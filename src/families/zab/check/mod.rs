@@ -14,13 +14,14 @@ mod sessions;
 mod synchronization;
 mod turn;
 mod wire;
+mod words;
 mod znodes;
 
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NODES_MAX, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{
@@ -246,20 +247,26 @@ impl Checkable for Zab {
         let Some((leader, tree)) = servers(cluster)
             .find_map(|(id, server)| Some((id, server.tree().filter(|_| server.is_established_leader())?)))
         else {
-            return Some("there is no established leader".to_owned());
+            return Some(evidence!("there is no established leader", "没有已确立的领导者"));
         };
         for (id, server) in servers(cluster).filter(|(_, server)| server.state().is_some()) {
             if server.phase() != Some(Phase::Broadcast) || server.tree() != Some(tree) {
-                return Some(format!("{id} has not caught up with {leader}"));
+                return Some(evidence!("{id} has not caught up with {leader}", "{id} 尚未追上 {leader}"));
             }
         }
         let applications = cluster.nodes().iter().flatten().filter_map(Zab::application);
         let held: Vec<_> = applications.filter_map(|application| application.session().id()).collect();
         if let Some(session) = tree.sessions().iter().find(|session| !held.contains(session)) {
-            return Some(format!("session {session} has no client, but has not expired"));
+            return Some(evidence!(
+                "session {session} has no client, but has not expired",
+                "会话 {session} 已没有客户端，却尚未过期"
+            ));
         }
         let mut owners = tree.znodes().filter_map(|(path, znode)| Some((path, znode.stat.ephemeral_owner?)));
         let (path, owner) = owners.find(|(_, owner)| !tree.sessions().contains(owner))?;
-        Some(format!("{path} has outlived its session {owner}"))
+        Some(evidence!(
+            "{path} has outlived its session {owner}",
+            "会话 {owner} 已结束，它的 {path} 却仍然存在"
+        ))
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::channel::Segment;
 use lamplight_protocol::wal::{self, Tail};
 use lamplight_protocol::{EffectBody, Input, NodeId};
@@ -15,6 +15,7 @@ use super::leader::Leader;
 use super::sessions::{Caller, Sessions};
 use super::turn::{Checked, Turn};
 use super::wire::{Header, Traffic, Wire};
+use super::words;
 use super::znodes::Znodes;
 use crate::protocol::{
     Call, ClientPacket, Message, Packet, Reason, Record, Resolution, Server, State, Timer, Tree,
@@ -67,10 +68,18 @@ impl Member {
         let found = wal::recover::<Record>(&bytes);
         let is_intact = !found.records.is_empty() && !matches!(found.tail, Tail::Damaged { .. });
         let Some(tree) = server.tree() else {
-            require!(!is_intact, "{node} is quarantined, although its disk is intact");
+            require!(
+                !is_intact,
+                "{node} is quarantined, although its disk is intact",
+                "{node} 的磁盘完好，却被隔离停用"
+            );
             return Ok(None);
         };
-        require!(is_intact, "{node} takes part, although its disk was lost or damaged");
+        require!(
+            is_intact,
+            "{node} takes part, although its disk was lost or damaged",
+            "{node} 的磁盘已丢失或损坏，却仍参与协议"
+        );
         let disk = Disk::recover(turn, &found.records, server)?;
         let mut connections = Connections::default();
         connections.znodes = Znodes::load(tree);
@@ -145,6 +154,7 @@ impl Member {
         require!(
             is_equal,
             "{}'s tree is not the result of the transactions up to {}",
+            "{} 的 znode 树不是截至 {} 的事务的执行结果",
             turn.node,
             znodes.last
         );
@@ -168,7 +178,12 @@ impl Member {
         for effect in turn.effects {
             let Reason::CountsFollower(follower) = effect.why else { continue };
             let opening = self.openings.remove(&follower);
-            require!(opening.is_some(), "{} counts {follower} without its FOLLOWERINFO", turn.node);
+            require!(
+                opening.is_some(),
+                "{} counts {follower} without its FOLLOWERINFO",
+                "{} 没有收到 {follower} 的 FOLLOWERINFO 就把它计入跟随者",
+                turn.node
+            );
             if let Some((header, accepted_epoch)) = opening {
                 self.peers.accept(follower, header);
                 joined.push((follower, accepted_epoch));
@@ -219,7 +234,8 @@ impl Member {
             let probes = to_clients(turn).any(|(.., sent)| sent.message() == Some(&ClientPacket::Ping));
             require!(
                 probes,
-                "{node} gets a second Connect from {client}, and does not probe the first connection"
+                "{node} gets a second Connect from {client}, and does not probe the first connection",
+                "{node} 收到 {client} 的第二条 Connect，却没有探测第一条连接"
             );
             return Ok(None);
         }
@@ -230,8 +246,17 @@ impl Member {
         require!(
             accepts == (serves && epoch <= own_epoch && last_zxid <= own_zxid),
             "{node} {} {client}, which has seen epoch {epoch} and {last_zxid}, while it {} in epoch {own_epoch} at {own_zxid}",
-            if accepts { "does not refuse" } else { "refuses" },
-            if serves { "serves" } else { "does not serve" }
+            "{node} {}已见过纪元 {epoch} 和 {last_zxid} 的 {client}，而它自己在纪元 {own_epoch}、{own_zxid} 处{}",
+            if accepts {
+                evidence_word!("does not refuse", "没有拒绝")
+            } else {
+                evidence_word!("refuses", "拒绝了")
+            },
+            if serves {
+                evidence_word!("serves", "提供服务")
+            } else {
+                evidence_word!("does not serve", "并未提供服务")
+            }
         );
         if !accepts {
             return Ok(None);
@@ -264,14 +289,17 @@ impl Member {
         });
         require!(
             forwarded.eq(calls.iter().map(|(caller, call)| (*caller, call))),
-            "{node} does not forward exactly its clients' calls to {leader}"
+            "{node} does not forward exactly its clients' calls to {leader}",
+            "{node} 转发给 {leader} 的请求与其客户端发来的不一致"
         );
         let is_pinged = peers.received().contains(&Packet::Ping);
         if is_pinged {
             let reply = Packet::PingReply(self.connections.report(turn));
             require!(
                 peers.packets().any(|(_, sent)| *sent == reply),
-                "{node} does not answer a ping with {reply:?}"
+                "{node} does not respond to a ping with {}",
+                "{node} 没有用 {} 响应 PING",
+                words::packet(&reply)
             );
         }
         if is_pinged || turn.fires(Timer::Tick) {
@@ -299,7 +327,11 @@ impl Member {
             leader.followers().try_for_each(|follower| self.peers.check_retransmission(turn, follower, 2))?;
         }
         let Some(sessions) = &mut self.sessions else {
-            require!(self.disk.proposals.is_empty(), "{node} proposes before a quorum has its history");
+            require!(
+                self.disk.proposals.is_empty(),
+                "{node} proposes before a quorum has its history",
+                "{node} 在法定人数拥有其历史之前就发起了提议"
+            );
             return Ok(Vec::new());
         };
         let mut touched = if is_tick { self.connections.report(turn) } else { Vec::new() };
@@ -319,12 +351,19 @@ impl Member {
                 due.iter().position(|due| *due == (Caller::Remote { server, connection }, resolution));
             require!(
                 position.map(|position| due.remove(position)).is_some(),
-                "{node} sends {resolution:?} to {server}, which is wrong or must wait for earlier proposals to commit"
+                "{node} sends “{}” to {server}, which is wrong or must wait for earlier proposals to commit",
+                "{node} 向 {server} 发送了“{}”，但该结果有误，或必须等更早的提议提交",
+                words::resolution(resolution)
             );
         }
         for (caller, resolution) in &due {
             if let Caller::Remote { server, .. } = *caller {
-                require!(!leader.serves(server), "{node} does not send {resolution:?} to {server}");
+                require!(
+                    !leader.serves(server),
+                    "{node} does not send “{}” to {server}",
+                    "{node} 没有向 {server} 发送“{}”",
+                    words::resolution(*resolution)
+                );
             }
         }
         Ok(due)

@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 
 use super::turn::{Checked, Stop, Turn};
 use super::znodes::Znodes;
-use crate::protocol::{Call, Change, Resolution, SessionId, Timer, Txn, Zxid};
+use crate::protocol::{Call, Change, Label, Resolution, SessionId, Timer, Txn, Zxid};
 
 /// A leader may refuse calls once this many wait for a commit, or this many sessions are open.
 const OUTSTANDING_MAX: usize = 256;
@@ -87,7 +87,11 @@ impl Sessions {
                 Caller::Local { .. } => txn.connection.is_some(),
             };
             let Some(txn) = proposals.next().filter(|txn| txn.change == change && is_for_caller(txn)) else {
-                return Err(Stop::Finding(format!("{node} does not propose {change:?} for {call:?}")));
+                return Err(Stop::Finding(evidence!(
+                    "{node} does not propose “{}” for a client's request",
+                    "{node} 没有为客户端的请求提议“{}”",
+                    Label::from(&change)
+                )));
             };
             self.record(txn, Some(*caller));
         }
@@ -97,15 +101,17 @@ impl Sessions {
                 _ => None,
             };
             let Some(silent_us) = silent_us.map(|lease| self.silent_us(turn, lease)) else {
-                return Err(Stop::Finding(format!(
-                    "{node} proposes {:?}, which no valid call requested",
-                    txn.change
+                return Err(Stop::Finding(evidence!(
+                    "{node} proposes “{}”, which no valid call requested",
+                    "{node} 提议了“{}”，但没有有效的请求要求这样做",
+                    Label::from(&txn.change)
                 )));
             };
             require!(
                 silent_us >= turn.options.session_timeout_us,
-                "{node} proposes {:?}, although that session may have been silent for only {silent_us} µs",
-                txn.change
+                "{node} proposes “{}”, although that session may have been silent for only {silent_us} µs",
+                "{node} 提议了“{}”，但该会话可能只沉默了 {silent_us} µs",
+                Label::from(&txn.change)
             );
             self.record(txn, None);
         }
@@ -113,7 +119,8 @@ impl Sessions {
             let silent_us = self.silent_us(turn, lease);
             require!(
                 silent_us < turn.options.session_timeout_us,
-                "{node} does not expire session {session}, which has been silent for {silent_us} µs"
+                "{node} does not expire session {session}, which has been silent for {silent_us} µs",
+                "会话 {session} 已沉默 {silent_us} µs，{node} 却没有使其过期"
             );
         }
         while self.uncommitted.pop_front_if(|zxid| *zxid <= committed).is_some() {}

@@ -7,6 +7,7 @@ use lamplight_protocol::NodeId;
 
 use super::disks::{Disk, Ledger};
 use super::turn::{Checked, Turn};
+use super::words;
 use crate::protocol::{SyncKind, SyncMode, Txn, Zxid};
 
 /// Checks the history that a leader sends to a follower whose log ends at `theirs`.
@@ -32,15 +33,26 @@ pub(super) fn check_history(
         (SyncKind::Trunc(common), common)
     };
     let kind = mode.kind();
-    require!(kind == due, "{node} sends {kind:?} instead of {due:?} to {to}, whose log ends at {theirs}");
+    require!(
+        kind == due,
+        "{node} sends {} instead of {} to {to}, whose log ends at {theirs}",
+        "{to} 的日志止于 {theirs}，{node} 向它发送了 {}，而应发送 {}",
+        words::sync_kind(kind),
+        words::sync_kind(due)
+    );
     for txn in txns {
         let zxid = txn.zxid;
         require!(
             ledger.after(end, zxid) == Some(txn),
-            "the history that {node} sends to {to} jumps from {end} to {zxid}"
+            "the history that {node} sends to {to} jumps from {end} to {zxid}",
+            "{node} 发给 {to} 的历史从 {end} 跳到了 {zxid}"
         );
         end = zxid;
     }
-    require!(end == last, "the history that {node} sends to {to} ends at {end} instead of {last}");
+    require!(
+        end == last,
+        "the history that {node} sends to {to} ends at {end} instead of {last}",
+        "{node} 发给 {to} 的历史止于 {end}，应止于 {last}"
+    );
     Ok(())
 }

@@ -5,6 +5,7 @@ use lamplight_check::require;
 use lamplight_protocol::{Effect, Input, NodeId};
 use lamplight_sim::Cluster;
 
+use super::words;
 use crate::protocol::{Options, Timer, Zab};
 
 /// Why the rules are not checked beyond a step.
@@ -65,10 +66,25 @@ impl Turn<'_> {
     /// The timer must run. The step must set it to `restart_us`, or leave it alone if that is `None`.
     pub(super) fn check_timer(&self, timer: Timer, restart_us: Option<u64>) -> Checked {
         let (node, set_us) = (self.node, self.sets(timer));
-        require!(self.is_running(timer), "{node} needs its {timer:?} timer, which is not running");
+        require!(
+            self.is_running(timer),
+            "{node} needs its {} timer, which is not running",
+            "{node} 需要 {} 定时器，但它没有运行",
+            words::timer(timer)
+        );
         match restart_us {
-            Some(us) => require!(set_us == restart_us, "{node} does not set its {timer:?} timer to {us} µs"),
-            None => require!(set_us.is_none(), "{node} restarts its {timer:?} timer without a reason"),
+            Some(us) => require!(
+                set_us == restart_us,
+                "{node} does not set its {} timer to {us} µs",
+                "{node} 没有把 {} 定时器设为 {us} µs",
+                words::timer(timer)
+            ),
+            None => require!(
+                set_us.is_none(),
+                "{node} restarts its {} timer without a reason",
+                "{node} 无故重启了 {} 定时器",
+                words::timer(timer)
+            ),
         }
         Ok(())
     }

@@ -163,7 +163,11 @@ impl<M: Clone + Serialize> Wire<M> {
                 self.0.insert(to, End::new(header, true));
             }
             let Some(end) = self.0.get_mut(&to).filter(|end| end.opener == header.opener) else {
-                require!(packet.is_none(), "{node} sends to {to} on a connection that is not open");
+                require!(
+                    packet.is_none(),
+                    "{node} sends to {to} on a connection that is not open",
+                    "{node} 在未打开的连接上向 {to} 发送消息"
+                );
                 continue;
             };
             end.acceptor = header.acceptor;
@@ -193,6 +197,7 @@ impl<M: Clone + Serialize> Wire<M> {
         require!(
             waited_us < turn.ticks_us(4 * timeout_ticks),
             "{} does not retransmit a message that {peer} has left unacknowledged for {waited_us} µs",
+            "一条消息已有 {waited_us} µs 未被 {peer} 确认，{} 却没有重传",
             turn.node
         );
         Ok(())

@@ -25,13 +25,13 @@ fn each_checker_notices_a_missing_or_altered_effect() {
         ("calm", |effect| !matches!(effect.why, Reason::AcksEpoch { .. }), "waits for no fsync"),
         ("calm", |effect| !matches!(effect.why, Reason::Commits(_)), "is committed"),
         ("calm", |effect| !matches!(effect.why, Reason::Pings), "does not ping"),
-        ("calm", |effect| doubles(effect, Timer::Timeout), "Timeout timer"),
+        ("calm", |effect| doubles(effect, Timer::Timeout), "timeout timer"),
         ("calm", |effect| !matches!(effect.why, Reason::Issues(..)), "its next request"),
         ("calm", |effect| effect.why != Reason::Replies, "the replies that are due"),
         ("watch", |effect| !matches!(effect.why, Reason::FiresWatch { .. }), "NodeDataChanged"),
-        ("late-joiner-broken", |_| true, "instead of Trunc"),
+        ("late-joiner-broken", |_| true, "instead of TRUNC"),
         ("committed-log-broken", |_| true, "jumps from 1:1 to 2:1"),
-        ("stale-sync-broken", |_| true, "does not propose Sync"),
+        ("stale-sync-broken", |_| true, "does not propose “sync”"),
         ("accepted-epoch-broken", |_| true, "acceptedEpoch 1 in memory"),
     ]);
 }

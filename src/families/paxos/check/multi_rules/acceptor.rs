@@ -6,6 +6,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 
 use super::log::Log;
 use super::{Step, StepExt};
+use crate::check::words::{ballot_text, multi as words};
 use crate::protocol::Ballot;
 use crate::protocol::durable::HELD_MAX;
 use crate::protocol::multi::{Message, Reason, Slot};
@@ -46,7 +47,12 @@ pub(super) fn respond(
             Message::StillFollowing { .. } | Message::WouldPromise { .. } => is_honored && step.accepts(),
             _ => true,
         };
-        require!(is_justified, "sent {message:?} to {to}, which does not follow from a request and its log");
+        require!(
+            is_justified,
+            "sent {} to {to}, which does not follow from a request and its log",
+            "向 {to} 发送了 {}，这与收到的请求和它的日志不符",
+            words::message(message)
+        );
     }
     responses.check()?;
     Ok(is_honored)
@@ -96,24 +102,36 @@ pub(super) fn check_state(step: &Step<'_>, is_honored: bool, log: &Log) -> Verdi
         return Ok(());
     }
     let (promised, slots) = (step.node.promised(), step.node.slots());
-    require!(promised == log.promise, "holds the promise {promised:?}, but its log says {:?}", log.promise);
+    require!(
+        promised == log.promise,
+        "holds the promise {}, but its log says {}",
+        "持有的承诺是 {}，日志中记录的却是 {}",
+        ballot_text(promised),
+        ballot_text(log.promise)
+    );
     let held = |slot| slots.accepted(slot).map(|accepted| (accepted.ballot, accepted.value.clone()));
     match step.message() {
         Some((_, Message::Prepare { ballot, .. })) if is_honored => {
-            require!(log.promise >= Some(*ballot), "did not log a promise for ballot {ballot}");
+            require!(
+                log.promise >= Some(*ballot),
+                "did not log a promise for ballot {ballot}",
+                "没有把对提案编号 {ballot} 的承诺写入日志"
+            );
         }
         Some((_, Message::Accept { ballot, slot, value })) if is_honored => {
             let proposal = Some((*ballot, value.clone()));
             require!(
                 log.accepted.get(slot) == proposal.as_ref() && held(*slot) == proposal,
-                "did not accept and log the proposal of ballot {ballot} for slot {slot}"
+                "did not accept and log the proposal of ballot {ballot} for slot {slot}",
+                "没有接受槽位 {slot} 的提案 {ballot} 并将其写入日志"
             );
         }
         _ if step.input.is_none() => {
             for (slot, logged) in log.accepted.range(slots.trimmed() + 1..) {
                 require!(
                     held(*slot).as_ref() == Some(logged),
-                    "did not recover what it had accepted for slot {slot}"
+                    "did not recover what it had accepted for slot {slot}",
+                    "没有恢复它在槽位 {slot} 已接受的提案"
                 );
             }
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lamplight_check::node_step::Verdict;
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
 
 use super::acceptor::AHEAD_MAX;
@@ -11,6 +11,7 @@ use super::log::Log;
 use super::replica::Chosen;
 use super::tenure::Tenure;
 use super::{Step, StepExt};
+use crate::check::words::multi as words;
 use crate::protocol::Ballot;
 use crate::protocol::multi::{Answer, Message, MultiPaxos, Reason, Report, Role, Slot, Timer};
 
@@ -102,7 +103,9 @@ impl Election {
             let answer = Answer::NotLeader { hint: self.leader };
             require!(
                 step.reply(*client, *request) == Some(&answer),
-                "does not lead, but did not reply {answer:?} to {client}"
+                "does not lead, but did not reply {} to {client}",
+                "不是领导者，却没有向 {client} 回复 {}",
+                words::reply(Some(&answer))
             );
         }
         let is_forced =
@@ -161,8 +164,13 @@ impl Election {
                     step.receivers(|sent| *sent == Message::WouldPromise { ballot }).contains(from)
                         != has_leader,
                     "{} the pre-election of {from} although it has {} live leader",
-                    if has_leader { "supported" } else { "did not support" },
-                    if has_leader { "a" } else { "no" }
+                    "{}{from} 的预选，尽管它{}存活的领导者",
+                    if has_leader {
+                        evidence_word!("supported", "支持了 ")
+                    } else {
+                        evidence_word!("did not support", "没有支持 ")
+                    },
+                    if has_leader { evidence_word!("a", "有") } else { evidence_word!("no", "没有") }
                 );
             }
             _ => {}
@@ -193,12 +201,17 @@ impl Election {
             campaign.progress_us = Some(step.clock_us());
         }
         if step.node.role().ballot() == Some(ballot) {
-            require!(!must, "kept ballot {ballot} although it was preempted or no quorum responded in time");
+            require!(
+                !must,
+                "kept ballot {ballot} although it was preempted or no quorum responded in time",
+                "已被抢占，或未及时得到法定人数的响应，却仍保留提案编号 {ballot}"
+            );
             return Ok(());
         }
         require!(
             may,
-            "gave up ballot {ballot} although it was not preempted and no deadline for a quorum had passed"
+            "gave up ballot {ballot} although it was not preempted and no deadline for a quorum had passed",
+            "既未被抢占，等待法定人数也未超时，却放弃了提案编号 {ballot}"
         );
         self.campaign = None;
         self.tenure.take().map_or(Ok(()), |tenure| tenure.end(step))
@@ -214,16 +227,18 @@ impl Election {
         require!(
             asked.is_some() == is_due,
             "{}",
+            "{}",
             if is_due {
-                "timed out, but did not start a pre-election"
+                evidence_word!("timed out, but did not start a pre-election", "已超时，却没有发起预选")
             } else {
-                "started a pre-election that was not due"
+                evidence_word!("started a pre-election that was not due", "在不该发起预选时发起了预选")
             }
         );
         if let Some(ballot) = asked {
             require!(
                 Some(ballot) > self.highest,
-                "asked about ballot {ballot}, which is not above all that it knows"
+                "asked about ballot {ballot}, which is not above all that it knows",
+                "就提案编号 {ballot} 发起预选，但该编号并不高于它所知的所有编号"
             );
             step.must_send(step.acceptors(), &Message::Canvass { ballot })?;
             self.pre_election = Some((ballot, step.accepts().then_some(step.id).into_iter().collect()));
@@ -239,16 +254,22 @@ impl Election {
 
     fn check_start(&mut self, step: &Step<'_>, must_start: bool) -> Verdict {
         let Some(ballot) = step.node.role().ballot().filter(|ballot| Some(*ballot) != self.ballot()) else {
-            require!(!must_start, "did not start a ballot although one was due");
+            require!(
+                !must_start,
+                "did not start a ballot although one was due",
+                "本应发起新一轮提案，却没有发起"
+            );
             return Ok(());
         };
         require!(
             must_start,
-            "started ballot {ballot} without the timeout, pre-election or request that calls for one"
+            "started ballot {ballot} without the timeout, pre-election or request that calls for one",
+            "在没有超时、预选或请求的情况下启用了提案编号 {ballot}"
         );
         require!(
             ballot.node == step.id && Some(ballot) > self.highest,
-            "started ballot {ballot}, which is not its own or not above all that it knows"
+            "started ballot {ballot}, which is not its own or not above all that it knows",
+            "启用了提案编号 {ballot}，但该编号不属于它，或不高于它所知的所有编号"
         );
         (self.highest, self.pre_election) = (Some(ballot), None);
         self.campaign =
@@ -262,7 +283,8 @@ impl Election {
         if matches!(step.node.role(), Role::Recording { .. }) {
             require!(
                 step.node.waiting_for_disk().len() > 0,
-                "did not send Prepare for its durable ballot {ballot}"
+                "did not send Prepare for its durable ballot {ballot}",
+                "的提案编号 {ballot} 已持久化，却没有发送 Prepare"
             );
             return Ok(());
         }
@@ -275,7 +297,8 @@ impl Election {
             let asked = step.receivers(|sent| matches!(sent, Message::Prepare { .. }));
             require!(
                 asked == silent,
-                "did not resend Prepare for {ballot} to exactly the acceptors that have not promised"
+                "did not resend Prepare for {ballot} to exactly the acceptors that have not promised",
+                "重发 {ballot} 的 Prepare 时，接收者与尚未承诺的接受者不一致"
             );
         }
         match step.message() {
@@ -310,7 +333,12 @@ impl Election {
         require!(
             leads == has_quorum,
             "{} leader with {count} usable promises for ballot {ballot}",
-            if leads { "became" } else { "did not become" }
+            "的提案编号 {ballot} 有 {count} 个可用的承诺，却{}领导者",
+            if leads {
+                evidence_word!("became", "成为了")
+            } else {
+                evidence_word!("did not become", "没有成为")
+            }
         );
         if let Some(campaign) = self.campaign.take_if(|_| leads) {
             self.tenure = Some(Tenure::new(step, ballot, campaign.reports));
@@ -332,19 +360,28 @@ impl Election {
             let is_news = self.highest > highest_before;
             require!(
                 !resets || is_news || matches!(message, Message::Refused { .. }),
-                "reset its election timer for {message:?} from {from}"
+                "reset its election timer for {} from {from}",
+                "因 {from} 发来的 {} 而重置了选举定时器",
+                words::message(message)
             );
             require!(
                 resets || !is_news || !step.proposes(),
-                "did not reset its election timer for the new ballot in {message:?}"
+                "did not reset its election timer for the new ballot in {}",
+                "没有因 {} 中的新提案编号而重置选举定时器",
+                words::message(message)
             );
             return Ok(None);
         }
         self.heard_us = step.clock_us();
-        require!(step.node.leader() == Some(from), "does not follow {from}, whose ballot it honors");
+        require!(
+            step.node.leader() == Some(from),
+            "does not follow {from}, whose ballot it honors",
+            "认可 {from} 的提案编号，却没有跟随它"
+        );
         require!(
             resets || !step.proposes(),
-            "did not reset its election timer when it heard from leader {from}"
+            "did not reset its election timer when it heard from leader {from}",
+            "收到领导者 {from} 的消息后没有重置选举定时器"
         );
         let Message::Heartbeat { ballot, chosen_through, round } = *message else { return Ok(None) };
         let confirms = step.accepts() && !self.disk_hangs(step);
@@ -353,7 +390,8 @@ impl Election {
         }
         require!(
             confirms || step.receivers(|sent| matches!(sent, Message::StillFollowing { .. })).is_empty(),
-            "confirmed leader {from} although its disk hangs"
+            "confirmed leader {from} although its disk hangs",
+            "的磁盘已停滞，却仍确认了领导者 {from}"
         );
         Ok(Some(chosen_through))
     }
@@ -368,7 +406,12 @@ fn check_timers(step: &Step<'_>) -> Verdict {
             }
             Timer::Heartbeat | Timer::PrepareAgain => after_us == options.heartbeat_interval_us,
         };
-        require!(is_right, "set its {timer:?} timer to {after_us} µs, which the options do not allow");
+        require!(
+            is_right,
+            "set its {} timer to {after_us} µs, which the options do not allow",
+            "把{}定时器设为 {after_us} µs，而选项不允许该值",
+            words::timer(timer)
+        );
     }
     match step.node.role() {
         Role::Follower if step.proposes() => step.must_run(Timer::Election),

@@ -51,7 +51,11 @@ impl Log {
         if let (Record::Promised { ballot } | Record::Accepted { ballot, .. }, Some(promise)) =
             (record, self.promise)
         {
-            require!(*ballot >= promise, "logged ballot {ballot} after it had promised {promise}");
+            require!(
+                *ballot >= promise,
+                "logged ballot {ballot} after it had promised {promise}",
+                "在承诺 {promise} 之后把提案编号 {ballot} 写入了日志"
+            );
         }
         self.read(record);
         Ok(())
@@ -62,25 +66,37 @@ impl Log {
         let Log { snapshot, trimmed, .. } = new;
         require!(
             records.first() == Some(&Record::Formatted { node: step.id }),
-            "compacted its log without the header"
+            "compacted its log without the header",
+            "压缩日志时遗漏了文件头"
         );
-        require!(new.promise == self.promise, "changed its promise during log compaction");
-        require!(trimmed <= snapshot, "discarded slot {trimmed}, but its snapshot ends at slot {snapshot}");
+        require!(
+            new.promise == self.promise,
+            "changed its promise during log compaction",
+            "在日志压缩时改变了承诺"
+        );
+        require!(
+            trimmed <= snapshot,
+            "discarded slot {trimmed}, but its snapshot ends at slot {snapshot}",
+            "丢弃了槽位 {trimmed}，但它的快照止于槽位 {snapshot}"
+        );
         require!(
             new.accepted.iter().eq(self.accepted.range(trimmed + 1..))
                 && new.chosen.iter().eq(self.chosen.range(trimmed + 1..)),
-            "compacted its log up to slot {trimmed}, but the new log does not hold exactly the later slots"
+            "compacted its log up to slot {trimmed}, but the new log does not hold exactly the later slots",
+            "把日志压缩到槽位 {trimmed}，但新日志的内容与其后的槽位不一致"
         );
         if !matches!(step.message(), Some((_, Message::Snapshot { .. }))) {
             let (every, last) = (u64::from(step.options.snapshot_every_slots), self.snapshot);
             require!(
                 every > 0 && snapshot >= last + every,
-                "took a snapshot at slot {snapshot} after one at slot {last}, with snapshot_every_slots {every}"
+                "took a snapshot at slot {snapshot} after one at slot {last}, with snapshot_every_slots {every}",
+                "在槽位 {last} 的快照之后，又在槽位 {snapshot} 生成快照，而 snapshot_every_slots 为 {every}"
             );
             let kept = u64::from(step.options.kept_slots);
             require!(
                 trimmed == snapshot.saturating_sub(kept).max(self.trimmed),
-                "took a snapshot at slot {snapshot} and discarded the slots up to {trimmed}, with kept_slots {kept}"
+                "took a snapshot at slot {snapshot} and discarded the slots up to {trimmed}, with kept_slots {kept}",
+                "在槽位 {snapshot} 生成快照并丢弃了 {trimmed} 及之前的槽位，而 kept_slots 为 {kept}"
             );
         }
         *self = new;

@@ -9,7 +9,7 @@ mod tenure;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::node_step::{NodeRules, NodeStep, Obligations, Verdict};
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, NodeId, NodeSet};
 
@@ -81,10 +81,14 @@ impl NodeRules<MultiPaxos> for Rules {
         require!(
             step.node.is_out() == self.is_quarantined,
             "{}",
+            "{}",
             if self.is_quarantined {
-                "votes although its disk was lost or damaged"
+                evidence_word!(
+                    "votes although its disk was lost or damaged",
+                    "的磁盘已丢失或损坏，却仍参与投票"
+                )
             } else {
-                "is quarantined although its disk is intact"
+                evidence_word!("is quarantined although its disk is intact", "的磁盘完好，却被隔离停用")
             }
         );
         self.election.follow_disk(step, self.responses.is_settled());
@@ -93,7 +97,7 @@ impl NodeRules<MultiPaxos> for Rules {
         for effect in step.effects {
             match &effect.body {
                 EffectBody::Append { .. } | EffectBody::Rewrite { .. } if self.is_quarantined => {
-                    return Err("wrote to its disk while quarantined".to_owned());
+                    return Err(evidence!("wrote to its disk while quarantined", "在隔离停用期间写入了磁盘"));
                 }
                 EffectBody::Append { record } => {
                     self.log.append(record)?;

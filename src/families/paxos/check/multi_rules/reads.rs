@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use lamplight_check::node_step::Verdict;
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::key_value::{Command, Outcome};
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
 
 use super::replica::Chosen;
 use super::{Step, StepExt};
+use crate::check::words::multi as words;
 use crate::protocol::Ballot;
 use crate::protocol::multi::{Answer, Message, Reason, Slot};
 
@@ -64,7 +65,12 @@ impl Reads {
                 require!(
                     (step.reply(client, request) == Some(&Answer::Overloaded)) == is_full,
                     "{} a read while {} were waiting",
-                    if is_full { "did not reject" } else { "rejected" },
+                    "{}读请求，当时有 {} 个读请求在等待",
+                    if is_full {
+                        evidence_word!("did not reject", "没有拒绝")
+                    } else {
+                        evidence_word!("rejected", "拒绝了")
+                    },
                     self.waiting.len()
                 );
                 if is_new && !is_full {
@@ -89,11 +95,15 @@ impl Reads {
                     let Some(read) =
                         self.waiting.pop_front_if(|read| (read.client, read.request) == (*client, *request))
                     else {
-                        return Err(format!("served {client} a read that is not the oldest waiting one"));
+                        return Err(evidence!(
+                            "served {client} a read that is not the oldest waiting one",
+                            "响应了 {client} 的读请求，但它不是等待最久的那个"
+                        ));
                     };
                     require!(
                         self.is_confirmed(step, read.round),
-                        "served {client} a read before a quorum had confirmed a round that began after it arrived"
+                        "served {client} a read before a quorum had confirmed a round that began after it arrived",
+                        "响应了 {client} 的读请求，但法定人数尚未确认在该请求到达之后开始的一轮心跳"
                     );
                     let slot = if let Reason::ReadConfirmed { slot, .. } = effect.why {
                         slot.min(applied)
@@ -103,11 +113,14 @@ impl Reads {
                     require!(
                         slot >= read.slot,
                         "served {client} a read at slot {slot}, before it had applied slot {}",
+                        "尚未应用槽位 {}，就用槽位 {slot} 处的状态响应了 {client} 的读请求",
                         read.slot
                     );
                     require!(
                         chosen.state(slot).is_none_or(|state| state.get(&read.key) == *value),
-                        "served {client} {value:?}, which is not the value after slot {slot}"
+                        "served {client} {}, which is not the value after slot {slot}",
+                        "向 {client} 返回了{}，这不是槽位 {slot} 之后的值",
+                        words::read_value(value.as_deref())
                     );
                 }
                 _ => {}
@@ -116,14 +129,16 @@ impl Reads {
         if let Some(Read { client, round, .. }) = self.waiting.front() {
             require!(
                 applied < awaited || !self.is_confirmed(step, *round),
-                "did not serve the confirmed read of {client}"
+                "did not serve the confirmed read of {client}",
+                "没有响应 {client} 已获确认的读请求"
             );
         }
         if let Some(Read { client, round, .. }) = self.waiting.back() {
             let is_idle = self.sent_round == 0 || self.is_confirmed(step, self.sent_round);
             require!(
                 *round <= self.sent_round || !is_idle || step.nodes == 1,
-                "did not start a heartbeat round for the read of {client}"
+                "did not start a heartbeat round for the read of {client}",
+                "没有为 {client} 的读请求发起一轮心跳"
             );
         }
         Ok(())

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lamplight_check::node_step::Verdict;
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
 
@@ -27,10 +27,16 @@ pub(in crate::check) struct Chosen {
 
 impl Chosen {
     pub(super) fn add(&mut self, slot: Slot, value: Option<&Value>) -> Verdict {
-        let Some(value) = value else { return Err(format!("logged slot {slot} as chosen without a value")) };
+        let Some(value) = value else {
+            return Err(evidence!(
+                "logged slot {slot} as chosen without a value",
+                "把槽位 {slot} 记录为已选定，却没有对应的值"
+            ));
+        };
         require!(
             self.values.entry(slot).or_insert_with(|| value.clone()) == value,
-            "logged a value as chosen for slot {slot}, but another value was logged before"
+            "logged a value as chosen for slot {slot}, but another value was logged before",
+            "记录了槽位 {slot} 选定的值，但此前已记录过另一个值"
         );
         while let Some(value) = self.values.get(&(self.prefix + 1)) {
             if let Value::Command(next) = value {
@@ -88,18 +94,30 @@ impl Replica {
         chosen: &mut Chosen,
     ) -> Verdict {
         let (applied, trimmed) = (step.node.applied(), step.node.slots().trimmed());
-        require!(applied >= self.applied, "went back from slot {} to slot {applied}", self.applied);
+        require!(
+            applied >= self.applied,
+            "went back from slot {} to slot {applied}",
+            "从槽位 {} 退回到槽位 {applied}",
+            self.applied
+        );
         if applied > self.applied || step.input.is_none() {
-            require!(applied <= chosen.prefix, "applied slot {}, which is not chosen", chosen.prefix + 1);
+            require!(
+                applied <= chosen.prefix,
+                "applied slot {}, which is not chosen",
+                "应用了尚未选定的槽位 {}",
+                chosen.prefix + 1
+            );
             require!(
                 chosen.state(applied).is_none_or(|state| state == *step.node.store()),
-                "applied the slots up to {applied}, but its keys or sessions differ from what their commands produce"
+                "applied the slots up to {applied}, but its keys or sessions differ from what their commands produce",
+                "已应用到槽位 {applied}，但它的键或会话与这些命令应产生的结果不同"
             );
             self.ignored_gaps = 0;
         }
         require!(
             !log.chosen.contains_key(&(applied + 1)),
             "did not apply slot {}, which it knows to be chosen",
+            "已知槽位 {} 被选定，却没有应用它",
             applied + 1
         );
         let (every, kept) =
@@ -108,11 +126,13 @@ impl Replica {
             require!(
                 is_rewriting || step.node.is_out() || applied < log.snapshot + every,
                 "applied slot {applied} without a snapshot since slot {}, with snapshot_every_slots {every}",
+                "已应用槽位 {applied}，自槽位 {} 起却未生成快照，而 snapshot_every_slots 为 {every}",
                 log.snapshot
             );
             require!(
                 applied < trimmed + every + kept,
                 "still keeps the applied slots {} to {applied}",
+                "仍保留已应用的槽位 {} 至 {applied}",
                 trimmed + 1
             );
         }
@@ -120,13 +140,15 @@ impl Replica {
             trimmed == self.trimmed
                 || trimmed + kept <= applied
                 || matches!(step.message(), Some((_, Message::Snapshot { .. }))),
-            "discarded the slots up to {trimmed} after applying slot {applied}, with kept_slots {kept}"
+            "discarded the slots up to {trimmed} after applying slot {applied}, with kept_slots {kept}",
+            "应用槽位 {applied} 后丢弃了 {trimmed} 及之前的槽位，而 kept_slots 为 {kept}"
         );
         if let Some((from, message)) = step.message() {
             self.on_message(step, from, message)?;
         }
         for (to, message) in step.sends() {
-            check_sent(step, message, chosen).map_err(|what| format!("sent {to} {what}"))?;
+            check_sent(step, message, chosen)
+                .map_err(|what| evidence!("sent {to} {what}", "向 {to} 发送了{what}"))?;
         }
         (self.applied, self.trimmed) = (applied, trimmed);
         self.transfer = step.node.incoming().map(|it| (it.from, it.through, it.total, it.received()));
@@ -138,7 +160,8 @@ impl Replica {
         let learn = |slot: Slot, value: &Value| -> Verdict {
             require!(
                 slot <= applied || slot > slots.last() + AHEAD_MAX || slots.chosen(slot) == Some(value),
-                "did not learn the decision for slot {slot} from {from}"
+                "did not learn the decision for slot {slot} from {from}",
+                "没有学习 {from} 发来的槽位 {slot} 的选定值"
             );
             Ok(())
         };
@@ -151,7 +174,8 @@ impl Replica {
                     applied == self.applied
                         || applied >= *chosen_through
                         || !step.receivers(is_request).is_empty(),
-                    "stopped catching up at slot {applied} of {chosen_through}"
+                    "stopped catching up at slot {applied} of {chosen_through}",
+                    "在槽位 {applied} 停止追赶，而已选定至槽位 {chosen_through}"
                 );
             }
             Message::CatchUp { from: first } if *first <= slots.trimmed() => {
@@ -159,7 +183,8 @@ impl Replica {
                     responds(
                         &|sent| matches!(sent, Message::Snapshot { through, offset: 0, .. } if through >= first)
                     ),
-                    "did not send {from} a snapshot that includes the compacted slot {first}"
+                    "did not send {from} a snapshot that includes the compacted slot {first}",
+                    "没有向 {from} 发送包含已压缩槽位 {first} 的快照"
                 );
             }
             Message::CatchUp { from: first } if *first <= applied => {
@@ -169,14 +194,16 @@ impl Replica {
                         &|sent| matches!(sent, Message::Decisions { first: start, values, chosen_through }
                         if start == first && values.len() as u64 == count && *chosen_through == applied)
                     ),
-                    "did not send {from} the {count} chosen slots from slot {first}"
+                    "did not send {from} the {count} chosen slots from slot {first}",
+                    "没有向 {from} 发送从槽位 {first} 起的 {count} 个已选定槽位"
                 );
             }
             Message::SnapshotMore { through: wanted, offset: next } => {
                 require!(
                     responds(&|sent| matches!(sent, Message::Snapshot { through, offset, .. }
                         if *offset == 0 || (through, offset) == (wanted, next))),
-                    "did not send {from} the snapshot chunk that it asked for"
+                    "did not send {from} the snapshot chunk that it asked for",
+                    "没有向 {from} 发送其请求的快照分块"
                 );
             }
             Message::Snapshot { through, total, offset, bytes } if *through > self.applied => {
@@ -185,7 +212,8 @@ impl Replica {
                 if transfer.map_or(*offset == 0, |transfer| transfer == (from, *through, *total, *offset)) {
                     require!(
                         received < *total || applied >= *through,
-                        "did not install the snapshot of slot {through}"
+                        "did not install the snapshot of slot {through}",
+                        "没有安装截至槽位 {through} 的快照"
                     );
                     if received < *total {
                         step.must_send(
@@ -198,7 +226,8 @@ impl Replica {
                 {
                     require!(
                         step.node.incoming().is_some_and(|incoming| incoming.received() == before),
-                        "did not ignore a snapshot chunk at offset {offset} while it expected offset {before}"
+                        "did not ignore a snapshot chunk at offset {offset} while it expected offset {before}",
+                        "期望的偏移量是 {before}，却没有忽略偏移量为 {offset} 的快照分块"
                     );
                 }
             }
@@ -218,6 +247,7 @@ impl Replica {
             require!(
                 self.ignored_gaps < 2,
                 "did not ask for slot {} after two heartbeats showed it chosen",
+                "从两次心跳得知槽位 {} 已选定，却没有请求补发",
                 self.applied + 1
             );
         }
@@ -232,7 +262,8 @@ fn check_sent(step: &Step<'_>, message: &Message, chosen: &Chosen) -> Verdict {
             for (slot, value) in (*first..).zip(values.iter()) {
                 require!(
                     chosen.values.get(&slot).is_none_or(|known| known == value),
-                    "a wrong value for slot {slot}"
+                    "a wrong value for slot {slot}",
+                    "槽位 {slot} 的错误值"
                 );
             }
         }
@@ -241,11 +272,16 @@ fn check_sent(step: &Step<'_>, message: &Message, chosen: &Chosen) -> Verdict {
             require!(
                 bytes.len() as u64 == size,
                 "a snapshot chunk of {} bytes instead of {size}",
+                "大小为 {} 字节而不是 {size} 字节的快照分块",
                 bytes.len()
             );
         }
         Message::CatchUp { from } => {
-            require!(*from == applied + 1, "a request for slot {from} after applying slot {applied}");
+            require!(
+                *from == applied + 1,
+                "a request for slot {from} after applying slot {applied}",
+                "对槽位 {from} 的请求，而它已应用到槽位 {applied}"
+            );
         }
         _ => {}
     }

@@ -11,6 +11,7 @@ use super::log::Log;
 use super::reads::Reads;
 use super::replica::Chosen;
 use super::{Step, StepExt};
+use crate::check::words::multi as words;
 use crate::protocol::Ballot;
 use crate::protocol::multi::{
     Answer, ClientCommand, Message, Reason, Record, Report, Role, Slot, Timer, Value,
@@ -70,7 +71,8 @@ impl Tenure {
         for (client, request) in self.writes.into_iter().chain(self.reads.waiting()) {
             require!(
                 matches!(step.reply(client, request), Some(Answer::NotLeader { .. })),
-                "stopped leading without redirecting the waiting client {client}"
+                "stopped leading without redirecting the waiting client {client}",
+                "退位时没有重定向正在等待的客户端 {client}"
             );
         }
         Ok(())
@@ -114,12 +116,14 @@ impl Tenure {
         {
             require!(
                 self.open.contains_key(&slot) || log.chosen.contains_key(&slot),
-                "became leader without proposing a value for the open slot {slot}"
+                "became leader without proposing a value for the open slot {slot}",
+                "成为领导者，却没有为未完成的槽位 {slot} 提议值"
             );
         }
         require!(
             (leading.in_flight.len(), leading.queue.len()) == (self.open.len(), self.queue.len()),
             "has {} slots in flight and {} queued commands, but its messages imply {} and {}",
+            "有 {} 个在途槽位和 {} 条排队的命令，但按它的消息推算应为 {} 个和 {} 条",
             leading.in_flight.len(),
             leading.queue.len(),
             self.open.len(),
@@ -128,6 +132,7 @@ impl Tenure {
         require!(
             self.queue.is_empty() || self.open.len() >= step.options.window_slots as usize,
             "keeps commands queued although only {} slots are in flight",
+            "只有 {} 个在途槽位，却仍让命令排队",
             self.open.len()
         );
         self.check_replies(step, applied > applied_before)?;
@@ -141,7 +146,8 @@ impl Tenure {
         });
         require!(
             told.len() + 1 == step.nodes,
-            "did not send its ballot and applied slot to every node in a heartbeat"
+            "did not send its ballot and applied slot to every node in a heartbeat",
+            "没有通过心跳把提案编号和已应用的槽位发给每个节点"
         );
         for (slot, proposal) in &mut self.open {
             if std::mem::replace(&mut proposal.is_overdue, true) {
@@ -171,7 +177,10 @@ impl Tenure {
         let reply = step.reply(client, request);
         require!(
             reply == expected.as_ref(),
-            "replied {reply:?} to a write from {client}, but its session and queue call for {expected:?}"
+            "replied {} to a write from {client}, but its session and queue call for {}",
+            "对 {client} 的写请求的回复是 {}，但按它的会话和队列应为 {}",
+            words::reply(reply),
+            words::reply(expected.as_ref())
         );
         Ok(())
     }
@@ -203,6 +212,7 @@ impl Tenure {
                     require!(
                         *ballot == self.ballot,
                         "proposed in ballot {ballot} while it leads ballot {}",
+                        "以提案编号 {} 担任领导者，却用提案编号 {ballot} 提议",
                         self.ballot
                     );
                     self.propose(step, log, *slot, value)?;
@@ -218,6 +228,7 @@ impl Tenure {
                     require!(
                         is_told,
                         "decided slot {slot} after only {} acceptors had responded",
+                        "只收到 {} 个接受者的响应就认定槽位 {slot} 已选定",
                         votes.len()
                     );
                     let is_kept = |told: &Value| *told == value;
@@ -250,23 +261,33 @@ impl Tenure {
         if let Some(reports) = &self.reports {
             require!(
                 value == reports.get(&slot).map_or(&Value::NoOp, |report| &report.value),
-                "proposed {value:?} for slot {slot}, but phase 1 reported {:?}",
-                reports.get(&slot)
+                "proposed {} for slot {slot}, but phase 1 calls for {}",
+                "为槽位 {slot} 提议了 {}，但按阶段一的报告应为 {}",
+                words::value(value),
+                words::value(reports.get(&slot).map_or(&Value::NoOp, |report| &report.value))
             );
         } else {
             require!(
                 self.queue.pop_front().as_ref() == Some(value),
-                "proposed {value:?}, which is not its oldest queued command"
+                "proposed {}, which is not its oldest queued command",
+                "提议了 {}，这不是排队最久的命令",
+                words::value(value)
             );
             require!(
                 self.open.len() < step.options.window_slots as usize,
-                "proposed slot {slot} although its window was full"
+                "proposed slot {slot} although its window was full",
+                "的窗口已满，却仍提议槽位 {slot}"
             );
             let previous = slot - 1;
-            require!(slot > self.reads.inherited, "proposed a new command for the inherited slot {slot}");
+            require!(
+                slot > self.reads.inherited,
+                "proposed a new command for the inherited slot {slot}",
+                "为继承的槽位 {slot} 提议了新命令"
+            );
             require!(
                 previous <= self.last.max(step.node.applied()) || log.chosen.contains_key(&previous),
-                "proposed slot {slot} and skipped slot {previous}"
+                "proposed slot {slot} and skipped slot {previous}",
+                "跳过槽位 {previous}，提议了槽位 {slot}"
             );
         }
         step.must_send(
@@ -290,7 +311,10 @@ impl Tenure {
             };
             require!(
                 is_right,
-                "replied {reply:?} to a write from {client} whose applied result is {result:?}"
+                "replied {} to a write from {client} whose applied result is {}",
+                "对 {client} 的写请求的回复是 {}，但应用后的结果是 {}",
+                words::reply(reply),
+                words::outcome(result)
             );
             answered.extend(reply.map(|_| *client));
         }

@@ -5,6 +5,7 @@ use lamplight_check::require;
 use lamplight_protocol::{EffectBody, NodeId, NodeSet};
 
 use super::{Step, StepExt};
+use crate::check::words::{ballot_text, synod as words};
 use crate::protocol::Ballot;
 use crate::protocol::durable::HELD_MAX;
 use crate::protocol::synod::{Message, Proposal, Reason, Record};
@@ -89,12 +90,27 @@ impl Acceptor {
         }
         self.follow_log(step)?;
         let Log { promised, accepted, .. } = &self.log;
-        require!(promises <= *promised, "did not log its promise of {promises:?}");
-        require!(proposal.is_none() || proposal == *accepted, "did not accept and log {proposal:?}");
+        require!(
+            promises <= *promised,
+            "did not log its promise of {}",
+            "没有把对 {} 的承诺写入日志",
+            ballot_text(promises)
+        );
+        require!(
+            proposal.is_none() || proposal == *accepted,
+            "did not accept and log the proposal {}",
+            "没有接受提案 {} 并将其写入日志",
+            words::proposal(proposal.as_ref())
+        );
         let held = step.node.acceptor();
         require!(
             (&held.promised, &held.accepted) == (promised, accepted),
-            "holds {held:?}, but its log has the promise {promised:?} and the proposal {accepted:?}"
+            "holds the promise {} and the proposal {}, but its log has the promise {} and the proposal {}",
+            "持有承诺 {} 和提案 {}，日志中记录的却是承诺 {} 和提案 {}",
+            ballot_text(held.promised),
+            words::proposal(held.accepted.as_ref()),
+            ballot_text(*promised),
+            words::proposal(accepted.as_ref())
         );
         for (to, message) in step.sends().filter(|(_, message)| Some(*message) != immediate.as_ref()) {
             let is_justified = match message {
@@ -108,7 +124,9 @@ impl Acceptor {
             };
             require!(
                 is_justified,
-                "sent {message:?} to {to}, which does not follow from a request and its log"
+                "sent {} to {to}, which does not follow from a request and its log",
+                "向 {to} 发送了 {}，这与收到的请求和它的日志不符",
+                words::message(message)
             );
         }
         self.responses.check()?;
@@ -120,10 +138,15 @@ impl Acceptor {
         for effect in step.effects {
             match &effect.body {
                 EffectBody::Append { record } => {
-                    require!(!step.node.is_out(), "wrote to its disk while quarantined");
+                    require!(
+                        !step.node.is_out(),
+                        "wrote to its disk while quarantined",
+                        "在隔离停用期间写入了磁盘"
+                    );
                     require!(
                         log.records < limit,
                         "did not compact its log at {} records, with records_max {limit}",
+                        "的日志已有 {} 条记录却没有压缩，而 records_max 为 {limit}",
                         log.records
                     );
                     log.read(record);
@@ -134,6 +157,7 @@ impl Acceptor {
                     require!(
                         log.records >= limit,
                         "compacted its log at {} records, with records_max {limit}",
+                        "在日志只有 {} 条记录时就进行压缩，而 records_max 为 {limit}",
                         log.records
                     );
                     require!(
@@ -141,7 +165,8 @@ impl Acceptor {
                             && new.tried >= log.tried
                             && new.promised >= log.promised
                             && ballot(&new) >= ballot(log),
-                        "lost its header, last ballot, promise or accepted proposal during log compaction"
+                        "lost its header, last ballot, promise or accepted proposal during log compaction",
+                        "在日志压缩时丢失了文件头、最后的提案编号、承诺或已接受的提案"
                     );
                     *log = new;
                 }

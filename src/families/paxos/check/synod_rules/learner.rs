@@ -7,6 +7,7 @@ use lamplight_check::require;
 use lamplight_protocol::{ClientId, Input, NodeSet, RequestId};
 
 use super::{Step, StepExt};
+use crate::check::words::synod as words;
 use crate::protocol::Ballot;
 use crate::protocol::synod::{Answer, Message, Reason, Timer};
 
@@ -68,7 +69,11 @@ impl Learner {
         };
         let quorum = step.options.quorums(step.nodes).phase_2;
         let learned = step.node.chosen().map(|proposal| proposal.ballot);
-        require!(told.is_none() || told == learned, "did not learn the value that it was told was chosen");
+        require!(
+            told.is_none() || told == learned,
+            "did not learn the value that it was told was chosen",
+            "被告知某个值已选定，却没有学习它"
+        );
         for (from, ballot) in received.into_iter().chain(own) {
             let votes = self.votes.entry(ballot).or_default();
             if votes.insert(from) {
@@ -78,12 +83,17 @@ impl Learner {
             let is_counted = proposing == Some(ballot) || (is_learner && self.votes.len() <= BALLOTS_COUNTED);
             require!(
                 !has_quorum || !is_counted || learned.is_some(),
-                "did not learn the value of ballot {ballot} from a quorum of Accepted messages"
+                "did not learn the value of ballot {ballot} from a quorum of Accepted messages",
+                "收到了法定人数的 Accepted，却没有学习提案 {ballot} 的值"
             );
         }
         if let Some(ballot) = learned.filter(|_| told.is_none()) {
             let count = self.votes.get(&ballot).map_or(0, |votes| votes.len());
-            require!(count >= quorum, "learned the value of ballot {ballot} from only {count} acceptors");
+            require!(
+                count >= quorum,
+                "learned the value of ballot {ballot} from only {count} acceptors",
+                "只凭 {count} 个接受者就学习了提案 {ballot} 的值"
+            );
         }
         if self.votes.len() > BALLOTS_MAX {
             self.votes.pop_first();
@@ -105,13 +115,19 @@ impl Learner {
                 }
                 _ => reply == Some(&Answer::Out) && step.proposers().contains(step.id),
             };
-            require!(is_right, "replied {reply:?} to {client}, which does not match its role");
+            require!(
+                is_right,
+                "replied {} to {client}, which does not match its role",
+                "对 {client} 的回复是 {}，这与它的角色不符",
+                words::reply(reply)
+            );
         }
         if let Some(chosen) = step.node.chosen() {
             for (client, request) in std::mem::take(&mut self.clients) {
                 require!(
                     step.reply(client, request) == Some(&Answer::Chosen { value: chosen.value.clone() }),
-                    "did not tell {client} the chosen value"
+                    "did not tell {client} the chosen value",
+                    "没有把选定的值告诉 {client}"
                 );
             }
         }

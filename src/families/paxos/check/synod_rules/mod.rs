@@ -5,7 +5,7 @@ mod learner;
 mod proposer;
 
 use lamplight_check::node_step::{NodeRules, NodeStep, Verdict};
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, NodeSet};
 
@@ -66,10 +66,14 @@ impl NodeRules<Synod> for Rules {
         require!(
             step.node.is_out() == self.is_quarantined,
             "{}",
+            "{}",
             if self.is_quarantined {
-                "votes although its disk was lost or damaged"
+                evidence_word!(
+                    "votes although its disk was lost or damaged",
+                    "的磁盘已丢失或损坏，却仍参与投票"
+                )
             } else {
-                "is quarantined although its disk is intact"
+                evidence_word!("is quarantined although its disk is intact", "的磁盘完好，却被隔离停用")
             }
         );
         let (logged, knew) = (self.acceptor.log.tried.max(self.acceptor.log.promised), self.learner.knows);

@@ -1,12 +1,13 @@
 //! When a proposer may and must start a ballot, propose, resend and back off, and which value it proposes.
 
 use lamplight_check::node_step::Verdict;
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{Input, NodeSet};
 
 use super::acceptor::Acceptor;
 use super::learner::Learner;
 use super::{Step, StepExt};
+use crate::check::words::synod as words;
 use crate::protocol::Ballot;
 use crate::protocol::synod::{Command, Message, Phase, Proposal, Reason, Timer, Value};
 
@@ -45,7 +46,8 @@ impl Proposer {
         if learner.knows || step.node.is_out() || !step.proposers().contains(step.id) {
             require!(
                 *phase == Phase::Idle,
-                "runs a ballot although it has learned the value or may not propose"
+                "runs a ballot although it has learned the value or may not propose",
+                "已获知选定的值或无权提议，却仍在进行一轮提案"
             );
             return self.check_timers(step);
         }
@@ -81,16 +83,21 @@ impl Proposer {
         require!(
             started.is_some() == must_start,
             "{}",
+            "{}",
             if must_start {
-                "did not start a ballot although one was due"
+                evidence_word!(
+                    "did not start a ballot although one was due",
+                    "本应发起新一轮提案，却没有发起"
+                )
             } else {
-                "started a ballot that was not due"
+                evidence_word!("started a ballot that was not due", "在不该发起提案时发起了新一轮提案")
             }
         );
         if let Some(ballot) = started {
             require!(
                 ballot.node == step.id && started > self.highest,
-                "started ballot {ballot}, which is not its own or not above all that it knows"
+                "started ballot {ballot}, which is not its own or not above all that it knows",
+                "启用了提案编号 {ballot}，但该编号不属于它，或不高于它所知的所有编号"
             );
             self.enter(started);
         } else if is_preempted {
@@ -112,7 +119,9 @@ impl Proposer {
         };
         require!(
             is_right,
-            "is in phase {phase:?}, which does not follow from the responses that it has received"
+            "is {}, which does not follow from the responses that it has received",
+            "{}，这与它收到的响应不符",
+            words::phase(phase)
         );
         timer.map_or(Ok(()), |timer| step.must_run(timer))
     }
@@ -189,7 +198,12 @@ impl Proposer {
                 Timer::BackOff => (options.back_off_us_min..=options.back_off_us_max << self.preemptions)
                     .contains(&after_us),
             };
-            require!(is_right, "set its {timer:?} timer to {after_us} µs, which the options do not allow");
+            require!(
+                is_right,
+                "set its {} timer to {after_us} µs, which the options do not allow",
+                "把{}定时器设为 {after_us} µs，而选项不允许该值",
+                words::timer(timer)
+            );
         }
         Ok(())
     }

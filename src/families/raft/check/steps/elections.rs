@@ -2,13 +2,13 @@
 
 use std::fmt;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::quorum::{is_quorum, members, names, voters};
 use super::syncs::{STALL_TIMEOUTS, Syncs};
 use super::turn::{State, Turn};
-use super::{Verdict, is_sync};
+use super::{Verdict, is_sync, words};
 use crate::group::{MessageOf, Role, Term, Timer};
 
 /// A candidate waits longer after so many consecutive elections.
@@ -34,13 +34,20 @@ impl Standing {
 impl fmt::Display for Standing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let role = match self.role {
-            Role::Follower => "a follower",
-            Role::PreCandidate => "a pre-candidate",
-            Role::Candidate => "a candidate",
-            Role::Leader => "the leader",
+            Role::Follower => evidence_word!("a follower", "跟随者"),
+            Role::PreCandidate => evidence_word!("a pre-candidate", "预候选人"),
+            Role::Candidate => evidence_word!("a candidate", "候选人"),
+            Role::Leader => evidence_word!("the leader", "领导者"),
         };
-        let name = |node: Option<NodeId>| node.map_or_else(|| "none".to_owned(), |node| node.to_string());
-        write!(f, "{role} in term {} (vote: {}, leader: {})", self.term, name(self.vote), name(self.leader))
+        let name =
+            |node: Option<NodeId>| node.map_or_else(|| evidence!("none", "无"), |node| node.to_string());
+        f.write_str(&evidence!(
+            "{role} in term {} (vote: {}, leader: {})",
+            "任期 {} 的{role}（选票：{}，领导者：{}）",
+            self.term,
+            name(self.vote),
+            name(self.leader)
+        ))
     }
 }
 
@@ -108,7 +115,11 @@ impl Elections {
         if actual.leader.is_some() {
             self.consecutive = 0;
         }
-        require!(actual == expected, "{id} is {actual}, but this step should leave it {expected}");
+        require!(
+            actual == expected,
+            "{id} is {actual}, but this step should leave it {expected}",
+            "{id} 是{actual}，但这一步之后它应是{expected}"
+        );
         self.check_requests(turn, asks)?;
         timed
     }
@@ -189,7 +200,9 @@ impl Elections {
             if matches!(message, MessageOf::PreVote { .. } | MessageOf::RequestVote { .. }) {
                 require!(
                     Some(message) == due.as_ref(),
-                    "{id} sent {to} {message:?}, which does not follow from its term {} and its log",
+                    "{id} sent {to} {}, which does not follow from its term {} and its log",
+                    "{id} 向 {to} 发送了 {}，这与它的任期 {} 和日志不符",
+                    words::message(message),
                     own.term
                 );
                 asked.insert(to);
@@ -199,6 +212,7 @@ impl Elections {
         require!(
             due.is_none() || asked == others,
             "{id} asked {} for votes, but the other voters are {}",
+            "{id} 向 {} 请求选票，但其他投票成员是 {}",
             names(asked),
             names(others)
         );
@@ -216,26 +230,33 @@ impl Elections {
         let awaits_votes = campaigns || waited_for_disk;
         let is_due = turn.leader_heard().or(granted_candidate(turn)).is_some() || awaits_votes;
         let Some(timeout_us) = turn.timer_set(Timer::Election) else {
-            require!(!is_due || !after.awaits_leader(), "{id} did not reset its election timer");
+            require!(
+                !is_due || !after.awaits_leader(),
+                "{id} did not reset its election timer",
+                "{id} 没有重置选举定时器"
+            );
             return Ok(());
         };
         let starts = turn.input.is_none() || turn.fired(Timer::Election) || !before.awaits_leader();
         require!(
             is_due || starts,
-            "{id} reset its election timer without hearing from a current leader or granting a vote"
+            "{id} reset its election timer without hearing from a current leader or granting a vote",
+            "{id} 既未收到现任领导者的消息，也未投出选票，却重置了选举定时器"
         );
         let backoff_us = self.consecutive.saturating_sub(PROMPT_ELECTIONS).saturating_mul(max_us);
         let extra_us = if awaits_votes { backoff_us.max(elapsed_us).min(STALL_TIMEOUTS * max_us) } else { 0 };
         let (least_us, most_us) = (min_us + extra_us, max_us + extra_us);
         require!(
             (least_us..=most_us).contains(&timeout_us),
-            "{id} drew an election timeout of {timeout_us} µs, which is not between {least_us} and {most_us} µs"
+            "{id} drew an election timeout of {timeout_us} µs, which is not between {least_us} and {most_us} µs",
+            "{id} 选取的选举超时为 {timeout_us} µs，不在 {least_us} 至 {most_us} µs 之间"
         );
         self.equal_timeouts = if timeout_us == self.last_timeout_us { self.equal_timeouts + 1 } else { 1 };
         self.last_timeout_us = timeout_us;
         require!(
             self.equal_timeouts < EQUAL_TIMEOUTS_MAX || max_us - min_us < RANDOM_RANGE_US_MIN,
-            "{id} drew an election timeout of {timeout_us} µs {EQUAL_TIMEOUTS_MAX} times in a row"
+            "{id} drew an election timeout of {timeout_us} µs {EQUAL_TIMEOUTS_MAX} times in a row",
+            "{id} 连续 {EQUAL_TIMEOUTS_MAX} 次选取了 {timeout_us} µs 的选举超时"
         );
         Ok(())
     }

@@ -108,6 +108,7 @@ fn check_log(turn: &Turn, expected: &Expected) -> Verdict {
     require!(
         applied == after.commit,
         "{id} has applied {applied} entries, but its commit index is {}",
+        "{id} 已应用 {applied} 个条目，但它的 commitIndex 是 {}",
         after.commit
     );
     if after.leads() || (turn.before.leads() && after.term == turn.before.term) {
@@ -116,6 +117,7 @@ fn check_log(turn: &Turn, expected: &Expected) -> Verdict {
     require!(
         after.end == expected.end,
         "{id}'s log ends with entry {} (term {}), but after this step it should end with entry {} (term {})",
+        "{id} 的日志止于条目 {}（任期 {}），但这一步之后应止于条目 {}（任期 {}）",
         after.end.index,
         after.end.term,
         expected.end.index,
@@ -124,6 +126,7 @@ fn check_log(turn: &Turn, expected: &Expected) -> Verdict {
     require!(
         after.commit == expected.commit,
         "{id}'s commit index is {}, but after this step it should be {}",
+        "{id} 的 commitIndex 是 {}，但这一步之后应为 {}",
         after.commit,
         expected.commit
     );

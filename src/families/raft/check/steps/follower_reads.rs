@@ -4,7 +4,7 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{Input, NodeId};
 
@@ -88,10 +88,17 @@ impl FollowerReads {
             _ => None,
         });
         let Some(number) = sent else {
-            return Err(format!("{id} did not ask {leader} for a read index for {call}"));
+            return Err(evidence!(
+                "{id} did not ask {leader} for a read index for {call}",
+                "{id} 没有为 {call} 向 {leader} 请求读索引"
+            ));
         };
         if let Some(read) = known {
-            require!(read.number == number, "{id} changed the number of its ReadIndex request for {call}");
+            require!(
+                read.number == number,
+                "{id} changed the number of its ReadIndex request for {call}",
+                "{id} 改变了为 {call} 发出的 ReadIndex 请求的编号"
+            );
             return Ok(());
         }
         let is_full = self.waiting.len() >= turn.options.waiting_reads_max as usize;
@@ -99,7 +106,8 @@ impl FollowerReads {
         self.waiting.push_back(Read { call, key: key.clone(), number, leader, index: None });
         require!(
             !self.numbers.contains(&number),
-            "{id} reused the number of an earlier ReadIndex request for {call}"
+            "{id} reused the number of an earlier ReadIndex request for {call}",
+            "{id} 为 {call} 重复使用了较早的 ReadIndex 请求的编号"
         );
         if self.numbers.len() < NUMBERS_MAX {
             self.numbers.insert(number);

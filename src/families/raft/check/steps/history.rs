@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::key_value::{Command, Outcome};
 use lamplight_protocol::{ClientId, RequestId};
 
@@ -62,7 +62,10 @@ impl History {
         let entry_at = |index| node.log().get(index).or_else(|| old_log.get(index));
         for index in first..=last {
             let Some(entry) = entry_at(index) else {
-                return Err(format!("{id} committed entry {index}, which was never in its log"));
+                return Err(evidence!(
+                    "{id} committed entry {index}, which was never in its log",
+                    "{id} 提交了条目 {index}，但该条目从未出现在它的日志中"
+                ));
             };
             if self.term(index) != entry.term {
                 self.terms.push((index, entry.term));
@@ -78,11 +81,13 @@ impl History {
             let key = command.key();
             require!(
                 node.store().get(key).as_ref() == self.values.get(key),
-                "{id}'s value of key {key:?} is not the one that the {last} committed entries produce"
+                "{id}'s value of key “{key}” is not the one that the {last} committed entries produce",
+                "{id} 上键“{key}”的值与 {last} 个已提交条目应产生的值不同"
             );
             require!(
                 session_of(node, *client).as_ref() == self.sessions.get(client),
-                "{id}'s session for {client} is not the one that the {last} committed entries produce"
+                "{id}'s session for {client} is not the one that the {last} committed entries produce",
+                "{id} 上 {client} 的会话与 {last} 个已提交条目应产生的会话不同"
             );
         }
         Ok(())

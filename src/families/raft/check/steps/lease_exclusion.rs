@@ -1,6 +1,7 @@
 //! While a leader's lease runs, no leader of a later term exists in true time (thesis §6.4.1).
 
 use lamplight_check::audit::Audit;
+use lamplight_check::evidence;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
 
@@ -34,8 +35,9 @@ impl StepChecker<Server> for LeaseExclusion {
             let now_us = cluster.host(holder.id())?.process_us(step.time_us);
             let remaining_us = holder.lease_expires_us()?.saturating_sub(now_us);
             (remaining_us > ROUNDING_US).then(|| {
-                format!(
+                evidence!(
                     "{} leads in term {} while {}'s lease from term {} has {remaining_us} µs left",
+                    "{} 已是任期 {} 的领导者，而 {} 在任期 {} 的租约还剩 {remaining_us} µs",
                     newest.id(),
                     newest.term(),
                     holder.id(),

@@ -21,6 +21,7 @@ mod storage;
 mod syncs;
 mod timers;
 mod turn;
+mod words;
 
 use lamplight_check::Replacement;
 use lamplight_check::audit::Audit;

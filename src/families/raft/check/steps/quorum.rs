@@ -1,5 +1,6 @@
 //! Quorums (Raft §6), computed without the protocol's own code.
 
+use lamplight_check::evidence;
 use lamplight_protocol::{NodeId, NodeSet};
 
 use crate::group::Configuration;
@@ -36,9 +37,12 @@ pub(super) fn names(nodes: NodeSet) -> String {
 
 pub(super) fn describe(configuration: Option<Configuration>) -> String {
     let Some(Configuration { voters, old_voters, learners }) = configuration else {
-        return "no configuration".to_owned();
+        return evidence!("no configuration", "无配置");
     };
-    let old =
-        if old_voters.is_empty() { String::new() } else { format!(", old voters {}", names(old_voters)) };
-    format!("voters {}{old} and learners {}", names(voters), names(learners))
+    let old = if old_voters.is_empty() {
+        String::new()
+    } else {
+        evidence!(", old voters {}", "，旧投票成员 {}", names(old_voters))
+    };
+    evidence!("voters {}{old} and learners {}", "投票成员 {}{old}，学习者 {}", names(voters), names(learners))
 }

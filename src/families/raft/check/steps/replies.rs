@@ -1,11 +1,11 @@
 //! The replies of one step. Each rule claims those that it explains, and none may be left.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::key_value::Outcome;
 use lamplight_protocol::{ClientId, EffectBody, NodeId, RequestId};
 
-use super::Verdict;
 use super::turn::Turn;
+use super::{Verdict, words};
 use crate::group::server::Answer;
 use crate::group::{Index, MessageOf};
 
@@ -18,7 +18,7 @@ pub(super) struct Call {
 
 impl std::fmt::Display for Call {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "request {} of {}", self.request.0, self.client)
+        f.write_str(&evidence!("request {} of {}", "{1} 的请求 {0}", self.request.0, self.client))
     }
 }
 
@@ -86,8 +86,17 @@ impl<'a> Replies<'a> {
         let id = turn.id;
         match self.take(call) {
             Some(answer) if answer == expected => Ok(()),
-            Some(answer) => Err(format!("{id} replied {answer:?} to {call} instead of {expected:?}")),
-            None => Err(format!("{id} did not reply {expected:?} to {call}")),
+            Some(answer) => Err(evidence!(
+                "{id} replied “{}” to {call} instead of “{}”",
+                "{id} 对 {call} 的回复是“{}”，应为“{}”",
+                words::answer(answer),
+                words::answer(expected)
+            )),
+            None => Err(evidence!(
+                "{id} did not reply “{}” to {call}",
+                "{id} 没有对 {call} 回复“{}”",
+                words::answer(expected)
+            )),
         }
     }
 
@@ -95,7 +104,8 @@ impl<'a> Replies<'a> {
         let (id, follower) = (turn.id, query.follower);
         require!(
             take(&mut self.to_followers, query) == Some(None),
-            "{id} did not refuse {follower}'s ReadIndex request, which it cannot serve"
+            "{id} did not refuse {follower}'s ReadIndex request, which it cannot serve",
+            "{id} 无法处理 {follower} 的 ReadIndex 请求，却没有拒绝它"
         );
         Ok(())
     }
@@ -103,10 +113,18 @@ impl<'a> Replies<'a> {
     pub(super) fn check_none_left(&self, turn: &Turn) -> Verdict {
         let id = turn.id;
         if let Some((call, answer)) = self.to_clients.first() {
-            return Err(format!("{id} replied {answer:?} to {call}, although no such reply was due"));
+            return Err(evidence!(
+                "{id} replied “{}” to {call}, although no such reply was due",
+                "{id} 对 {call} 回复了“{}”，但此时不该有这样的回复",
+                words::answer(answer)
+            ));
         }
         self.to_followers.first().map_or(Ok(()), |(query, _)| {
-            Err(format!("{id} sent {} a ReadIndex response that was not due", query.follower))
+            Err(evidence!(
+                "{id} sent {} a ReadIndex response that was not due",
+                "{id} 向 {} 发送了不该发送的 ReadIndex 响应",
+                query.follower
+            ))
         })
     }
 }

@@ -2,12 +2,12 @@
 
 use std::ops::RangeInclusive;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId, SyncId};
 
-use super::Verdict;
 use super::syncs::Syncs;
 use super::turn::{Message, Turn};
+use super::{Verdict, words};
 use crate::group::message::AppendResult;
 use crate::group::{Index, MessageOf, Term};
 
@@ -110,7 +110,11 @@ impl Responses {
         self.debts.retain(|debt| debt.due > finished);
         sent?;
         unpaid.map_or(Ok(()), |to| {
-            Err(format!("{} did not respond to {to}, although the response needs no further sync", turn.id))
+            Err(evidence!(
+                "{} did not respond to {to}, although the response needs no further sync",
+                "{} 没有响应 {to}，尽管该响应已无需再等待 fsync",
+                turn.id
+            ))
         })
     }
 
@@ -132,11 +136,14 @@ impl Responses {
             }
             require!(
                 is_owed,
-                "{id} sent {to} {message:?}, which is not the correct response to any of its requests"
+                "{id} sent {to} {}, which is not the correct response to any of its requests",
+                "{id} 向 {to} 发送了 {}，这不是对其任何请求的正确响应",
+                words::message(message)
             );
             require!(
                 !(is_match && turn.is_stalled),
-                "{id} acknowledged {to}'s AppendEntries while its disk was stalled"
+                "{id} acknowledged {to}'s AppendEntries while its disk was stalled",
+                "{id} 在磁盘停滞期间确认了 {to} 的 AppendEntries"
             );
         }
         Ok(())

@@ -2,6 +2,7 @@
 
 use lamplight_check::audit::Audit;
 use lamplight_check::calm::Calm;
+use lamplight_check::evidence;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::{Input, NodeId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
@@ -71,8 +72,9 @@ impl StepChecker<Server> for Stability {
             return None;
         }
         self.healthy = None;
-        Some(format!(
-            "{id} gave up on {leader}'s leadership in term {term}, although nothing had failed for {calm_us} µs"
+        Some(evidence!(
+            "{id} gave up on {leader}'s leadership in term {term}, although nothing had failed for {calm_us} µs",
+            "已有 {calm_us} µs 没有发生故障，{id} 却不再承认 {leader} 在任期 {term} 的领导权"
         ))
     }
 

@@ -61,9 +61,14 @@ impl Image {
         let id = node.id();
         require!(
             node.is_out() || !records.is_empty(),
-            "{id} started as a member from a lost or damaged disk"
+            "{id} started as a member from a lost or damaged disk",
+            "{id} 的磁盘已丢失或损坏，却以正常成员的身份启动"
         );
-        require!(!node.is_out() || records.is_empty(), "{id} is quarantined although its disk is intact");
+        require!(
+            !node.is_out() || records.is_empty(),
+            "{id} is quarantined although its disk is intact",
+            "{id} 的磁盘完好，却被隔离停用"
+        );
         let saved = records.iter().rev().find_map(|record| match record {
             RecordOf::Snapshot(snapshot) => Some(snapshot.clone()),
             _ => None,
@@ -72,17 +77,20 @@ impl Image {
         let index = saved.last_included_index;
         require!(
             *node.snapshot() == saved && *node.machine() == saved.machine && node.commit_index() == index,
-            "{id} did not start from the snapshot on its disk, which covers {index} entries"
+            "{id} did not start from the snapshot on its disk, which covers {index} entries",
+            "{id} 没有从磁盘上涵盖 {index} 个条目的快照启动"
         );
         require!(
             node.log().base_index() == self.base,
             "{id} started with a log that begins after entry {}, but the log on its disk begins after entry {}",
+            "{id} 启动后的日志从条目 {} 之后开始，但磁盘上的日志从条目 {} 之后开始",
             node.log().base_index(),
             self.base
         );
         require!(
             node.role() == Role::Follower && node.leader().is_none(),
-            "{id} did not start as a follower without a leader"
+            "{id} did not start as a follower without a leader",
+            "{id} 启动时不是没有领导者的跟随者"
         );
         Ok(())
     }
@@ -105,17 +113,23 @@ impl Image {
         }
         if !state.persists() {
             // It marks an empty disk when it starts, and keeps a damaged file as it is.
-            require!(!has_written || turn.input.is_none(), "{id} wrote to its disk while it was quarantined");
+            require!(
+                !has_written || turn.input.is_none(),
+                "{id} wrote to its disk while it was quarantined",
+                "{id} 在隔离停用期间写入了磁盘"
+            );
             return Ok(());
         }
         require!(
             (self.term, self.vote) == (state.term, state.vote),
             "{id}'s term and vote in term {} differ from the ones in its records",
+            "{id} 在任期 {} 持有的任期和选票与它写入的记录不同",
             state.term
         );
         require!(
             self.end == state.end && !self.has_gap,
             "{id}'s records do not hold its log, which ends with entry {} (term {})",
+            "{id} 写入的记录与它的日志不符，该日志止于条目 {}（任期 {}）",
             state.end.index,
             state.end.term
         );
@@ -126,12 +140,14 @@ impl Image {
             let is_current = saves(state) || (!turn.before.persists() && saves(&turn.before));
             require!(
                 is_current && term == turn.history.term(index),
-                "{id} rewrote its disk with a snapshot or a log start that differs from its own"
+                "{id} rewrote its disk with a snapshot or a log start that differs from its own",
+                "{id} 重写磁盘时使用的快照或日志起点与它持有的不同"
             );
             let latest = Some(turn.history.configuration(index)).filter(|(index, _)| *index > 0);
             require!(
                 self.configuration == latest,
-                "{id} saved the snapshot up to entry {index} without the configuration that it covers"
+                "{id} saved the snapshot up to entry {index} without the configuration that it covers",
+                "{id} 保存了截至条目 {index} 的快照，却没有保存其涵盖的配置"
             );
         }
         Ok(())
@@ -149,7 +165,8 @@ pub(super) fn check_responses(turn: &Turn, durable_term: Term) -> Verdict {
             let id = turn.id;
             require!(
                 term <= durable_term,
-                "{id} responded to {to} in term {term}, but its durable term is {durable_term}"
+                "{id} responded to {to} in term {term}, but its durable term is {durable_term}",
+                "{id} 在任期 {term} 响应了 {to}，但它已持久化的任期是 {durable_term}"
             );
         }
     }

@@ -78,16 +78,23 @@ impl Syncs {
         let count = self.unfinished.len();
         require!(
             count <= SYNCS_MAX,
-            "{id} has {count} unfinished syncs, but at most {SYNCS_MAX} are allowed"
+            "{id} has {count} unfinished syncs, but at most {SYNCS_MAX} are allowed",
+            "{id} 有 {count} 个未完成的 fsync，但最多允许 {SYNCS_MAX} 个"
         );
         require!(
             !self.has_unsynced_writes || count == SYNCS_MAX,
-            "{id} did not call fsync for the records that it wrote or recovered"
+            "{id} did not call fsync for the records that it wrote or recovered",
+            "{id} 没有为它写入或恢复的记录调用 fsync"
         );
-        require!(durable <= last, "{id} treats entry {durable} as durable, but its log ends at {last}");
+        require!(
+            durable <= last,
+            "{id} treats entry {durable} as durable, but its log ends at {last}",
+            "{id} 把条目 {durable} 视为已持久化，但它的日志止于 {last}"
+        );
         require!(
             turn.after.is_out || !self.is_idle() || (durable == last && turn.after.hard_state_is_durable),
-            "{id} still treats some of its state as not durable, although all of its syncs have finished"
+            "{id} still treats some of its state as not durable, although all of its syncs have finished",
+            "{id} 的所有 fsync 都已完成，却仍把部分状态视为未持久化"
         );
         Ok(())
     }

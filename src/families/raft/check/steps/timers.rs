@@ -4,8 +4,8 @@ use lamplight_check::require;
 use lamplight_protocol::EffectBody;
 use lamplight_sim::host::Host;
 
-use super::Verdict;
 use super::turn::Turn;
+use super::{Verdict, words};
 use crate::group::{Membership, Server, Timer};
 
 pub(super) fn check(turn: &Turn, host: &Host<Server>) -> Verdict {
@@ -28,11 +28,18 @@ pub(super) fn check(turn: &Turn, host: &Host<Server>) -> Verdict {
             _ => None,
         });
         let is_running = change.map_or_else(|| host.timer(timer).is_some(), |set| set.is_some());
-        require!(is_running || !is_needed, "{id} has no {timer:?} timer running");
+        require!(
+            is_running || !is_needed,
+            "{id} has no {} timer running",
+            "{id} 没有运行 {} 定时器",
+            words::timer(timer)
+        );
         if let (Some(Some(set_us)), Some(duration_us)) = (change, duration_us) {
             require!(
                 set_us == duration_us,
-                "{id} set its {timer:?} timer to {set_us} µs instead of {duration_us} µs"
+                "{id} set its {} timer to {set_us} µs instead of {duration_us} µs",
+                "{id} 把 {} 定时器设为 {set_us} µs，应为 {duration_us} µs",
+                words::timer(timer)
             );
             let begins = match timer {
                 Timer::Heartbeat | Timer::CheckQuorum => turn.is_elected(),
@@ -40,7 +47,9 @@ pub(super) fn check(turn: &Turn, host: &Host<Server>) -> Verdict {
             };
             require!(
                 is_needed && (begins || turn.fired(timer)) || turn.before.leads() && !leads,
-                "{id} set its {timer:?} timer although that was not due"
+                "{id} set its {} timer although that was not due",
+                "{id} 在不该设置时设置了 {} 定时器",
+                words::timer(timer)
             );
         }
     }

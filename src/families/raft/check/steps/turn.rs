@@ -201,12 +201,14 @@ impl<'a> Turn<'a> {
         require!(
             used == self.after.configuration,
             "{id} uses {}, but its log prescribes {}",
+            "{id} 使用的配置是“{}”，但按它的日志应为“{}”",
             describe(Some(used)),
             describe(Some(self.after.configuration))
         );
         require!(
             *self.node.committed_configuration().1 == self.after.committed,
             "{id}'s committed configuration is not the latest one up to its commit index {}",
+            "{id} 的已提交配置不是截至 commitIndex {} 的最新配置",
             self.after.commit
         );
         Ok(())

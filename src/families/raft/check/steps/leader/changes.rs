@@ -75,6 +75,7 @@ impl Changes {
         require!(
             appended == due,
             "{id} appended {}, but should have appended {}",
+            "{id} 追加的配置是“{}”，但应为“{}”",
             describe(appended),
             describe(due)
         );
@@ -85,6 +86,7 @@ impl Changes {
         require!(
             held == requested || !turn.after.leads(),
             "{id} is working toward {}, but the operator's commands call for {}",
+            "{id} 的目标配置是“{}”，但按运维命令应为“{}”",
             describe(held),
             describe(requested)
         );
@@ -134,6 +136,7 @@ impl Changes {
             require!(
                 peers.round > peers.previous_round,
                 "{} began no round of heartbeats for its membership change",
+                "{} 没有为成员变更发起一轮心跳",
                 turn.id
             );
         }

@@ -42,6 +42,7 @@ impl Lease {
         require!(
             expires_us <= self.allowed_until_us.max(turn.now_us),
             "{id} holds a lease for another {} µs, but the acknowledged heartbeats justify only {} µs",
+            "{id} 的租约还剩 {} µs，但已获确认的心跳只能支持 {} µs",
             expires_us - turn.now_us,
             self.allowed_until_us.saturating_sub(turn.now_us)
         );

@@ -110,6 +110,7 @@ impl Leader {
         require!(
             commit == due,
             "{id}'s commit index is {commit}, but the acknowledgments that it has received in term {} make it {due}",
+            "{id} 的 commitIndex 是 {commit}，但按它在任期 {} 收到的确认应为 {due}",
             turn.after.term
         );
         Ok(())
@@ -122,12 +123,26 @@ impl Leader {
             let own = if turn.is_stalled { NodeSet::EMPTY } else { NodeSet::of(id) };
             let active = std::mem::take(&mut self.peers.heard).union(own);
             if !is_quorum(&turn.before.configuration, active) {
-                require!(!leads, "{id} remained the leader, although only {} were active", names(active));
+                require!(
+                    !leads,
+                    "{id} remained the leader, although only {} were active",
+                    "只有 {} 仍活跃，{id} 却继续担任领导者",
+                    names(active)
+                );
                 return Ok(());
             }
         }
-        require!(!leads || !is_removed, "{id} remained the leader after its removal was committed");
-        require!(leads || is_removed, "{id} stepped down in term {} without a reason", turn.after.term);
+        require!(
+            !leads || !is_removed,
+            "{id} remained the leader after its removal was committed",
+            "移除 {id} 的配置已提交，它却继续担任领导者"
+        );
+        require!(
+            leads || is_removed,
+            "{id} stepped down in term {} without a reason",
+            "{id} 在任期 {} 无故退位",
+            turn.after.term
+        );
         Ok(())
     }
 }
@@ -142,6 +157,7 @@ pub(super) fn check_other_role(turn: &Turn, replies: &mut Replies) -> Verdict {
         require!(
             !needs_leader,
             "{} is not the leader, but sent {to} a message that only a leader sends",
+            "{} 不是领导者，却向 {to} 发送了只有领导者才能发送的消息",
             turn.id
         );
     }

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 
 use super::super::Verdict;
 use super::super::replies::{Call, Query, Replies, value_of};
@@ -23,8 +23,10 @@ pub(super) enum Reader {
 impl std::fmt::Display for Reader {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Reader::Client { call, .. } => write!(f, "read {call}"),
-            Reader::Follower(query) => write!(f, "{}'s ReadIndex request", query.follower),
+            Reader::Client { call, .. } => f.write_str(&evidence!("read {call}", "{call}（读）")),
+            Reader::Follower(query) => {
+                f.write_str(&evidence!("{}'s ReadIndex request", "{} 的 ReadIndex 请求", query.follower))
+            }
         }
     }
 }
@@ -48,11 +50,13 @@ impl Read {
             Reader::Follower(query) => (least..=turn.after.commit).contains(&replies.take_index(*query)?),
         };
         Some(match (turn.after.commit >= least, is_right) {
-            (false, _) => {
-                Err(format!("{id} served {reader} before it had committed an entry of its own term"))
-            }
-            (_, false) => Err(format!(
-                "{id} served {reader} with a result that does not reflect committed entry {least}"
+            (false, _) => Err(evidence!(
+                "{id} served {reader} before it had committed an entry of its own term",
+                "{id} 尚未提交本任期的条目，就响应了 {reader}"
+            )),
+            (_, false) => Err(evidence!(
+                "{id} served {reader} with a result that does not reflect committed entry {least}",
+                "{id} 响应了 {reader}，但结果没有反映已提交的条目 {least}"
             )),
             _ => Ok(()),
         })
@@ -98,6 +102,7 @@ impl Reads {
                         require!(
                             read.first_round <= allowed,
                             "{id} served {} before a quorum had acknowledged a heartbeat sent after it arrived",
+                            "{id} 响应了 {}，但法定人数尚未确认在该请求到达之后发出的心跳",
                             read.reader
                         );
                         Ok(())
@@ -116,14 +121,16 @@ impl Reads {
                 require!(
                     read.first_round <= peers.round,
                     "{id} began no round of heartbeats for {}",
+                    "{id} 没有发起心跳来确认 {}",
                     read.reader
                 );
             }
         }
         match self.waiting.front() {
-            Some(Read { reader, round: Some(round), .. }) if *round <= confirmed => {
-                Err(format!("{id} did not serve {reader}, although a quorum has acknowledged round {round}"))
-            }
+            Some(Read { reader, round: Some(round), .. }) if *round <= confirmed => Err(evidence!(
+                "{id} did not serve {reader}, although a quorum has acknowledged round {round}",
+                "法定人数已确认第 {round} 轮心跳，{id} 却没有响应 {reader}"
+            )),
             _ => Ok(()),
         }
     }
@@ -149,6 +156,7 @@ impl Reads {
             require!(
                 turn.now_us >= lease.required_until_us,
                 "{} did not serve {} under its lease",
+                "{} 持有租约，却没有直接响应 {}",
                 turn.id,
                 read.reader
             );
@@ -175,6 +183,7 @@ impl Reads {
                 Reader::Client { call, .. } => require!(
                     matches!(replies.take(call), Some(Answer::NotLeader { hint }) if hint.is_none() || *hint == turn.after.leader),
                     "{} stepped down without redirecting read {call}",
+                    "{} 退位时没有重定向 {call}（读）",
                     turn.id
                 ),
             }

@@ -63,28 +63,43 @@ pub(super) fn check_chunk(
     let previous = peer.sending.replace(Sending { index, confirmed_bytes: offset, round });
     require!(
         previous.is_none() || is_due,
-        "{id} sent {to} a snapshot chunk while the previous one was in flight"
+        "{id} sent {to} a snapshot chunk while the previous one was in flight",
+        "上一个快照分块仍在途，{id} 就向 {to} 发送了新的分块"
     );
     let continued = previous.filter(|sending| sending.index == index);
     let due = continued.map_or(0, |sending| sending.confirmed_bytes);
     require!(
         offset == due,
-        "{id} sent {to} the snapshot from byte {offset}, but {to} has confirmed {due} bytes"
+        "{id} sent {to} the snapshot from byte {offset}, but {to} has confirmed {due} bytes",
+        "{id} 从第 {offset} 字节起向 {to} 发送快照，但 {to} 已确认的是 {due} 字节"
     );
     if continued.is_none() {
-        require!(index == turn.after.snapshot, "{id} began to send {to} a snapshot that is not its latest");
+        require!(
+            index == turn.after.snapshot,
+            "{id} began to send {to} a snapshot that is not its latest",
+            "{id} 开始向 {to} 发送的不是最新的快照"
+        );
         let is_needed = match previous {
             Some(replaced) => replaced.confirmed_bytes == 0 && replaced.index < turn.after.base,
             None => turn.node.progress(to).is_none_or(|progress| progress.next_index <= turn.after.base),
         };
-        require!(is_needed, "{id} began to send {to} a snapshot that {to} does not need");
+        require!(
+            is_needed,
+            "{id} began to send {to} a snapshot that {to} does not need",
+            "{id} 开始向 {to} 发送它并不需要的快照"
+        );
     }
     require!(
         chunk.last_included_term == turn.history.term(index),
-        "{id} sent {to} the snapshot up to entry {index} with the wrong term"
+        "{id} sent {to} the snapshot up to entry {index} with the wrong term",
+        "{id} 发给 {to} 的截至条目 {index} 的快照带有错误的任期"
     );
     let (bytes, rest) = (chunk.data.len(), chunk.total_bytes.saturating_sub(offset));
     let due = rest.min(turn.options.snapshot_chunk_bytes_max) as usize;
-    require!(bytes == due, "{id} sent {to} a snapshot chunk of {bytes} bytes instead of {due}");
+    require!(
+        bytes == due,
+        "{id} sent {to} a snapshot chunk of {bytes} bytes instead of {due}",
+        "{id} 发给 {to} 的快照分块有 {bytes} 字节，应为 {due} 字节"
+    );
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! A leader sends TimeoutNow once, as soon as the target has its whole log (thesis §3.10), or when it is removed.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 
 use super::super::Verdict;
@@ -40,7 +40,8 @@ impl Transfer {
         if let Some(to) = due {
             require!(
                 told.next() == Some((to, &order)),
-                "{id} did not send TimeoutNow to {to}, which has its whole log"
+                "{id} did not send TimeoutNow to {to}, which has its whole log",
+                "{to} 已拥有全部日志，{id} 却没有向它发送 TimeoutNow"
             );
         }
         let eligible = || voters.iter().filter(|node| peers.counts(*node));
@@ -48,17 +49,22 @@ impl Transfer {
             let is_best = |to| eligible().any(|node| node == to) && peers.match_index(to) == best;
             require!(
                 told.next().is_some_and(|(to, message)| is_best(to) && *message == order),
-                "{id} was removed, but did not send TimeoutNow to the most up-to-date voter"
+                "{id} was removed, but did not send TimeoutNow to the most up-to-date voter",
+                "{id} 已被移除，却没有向日志最新的投票成员发送 TimeoutNow"
             );
         }
         if let Some((to, _)) = told.next() {
-            return Err(format!("{id} sent {to} a TimeoutNow that was not due"));
+            return Err(evidence!(
+                "{id} sent {to} a TimeoutNow that was not due",
+                "{id} 向 {to} 发送了不该发送的 TimeoutNow"
+            ));
         }
         require!(
             !turn.after.leads()
                 || (turn.node.transferring_to(), turn.timer_set(Timer::Transfer).is_some())
                     == (self.target, begins),
-            "{id}'s leadership transfer does not follow from the operator's commands and their timeout"
+            "{id}'s leadership transfer does not follow from the operator's commands and their timeout",
+            "{id} 的领导权移交状态与运维命令及其超时不符"
         );
         Ok(())
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::key_value::{Command, Store, TEXT_BYTES_MAX};
 use lamplight_protocol::wal::PAYLOAD_BYTES_MAX;
 use lamplight_protocol::{ClientId, Input, RequestId};
@@ -11,6 +11,7 @@ use super::super::Verdict;
 use super::super::history::session_of;
 use super::super::replies::{Call, Replies};
 use super::super::turn::Turn;
+use super::super::words;
 use super::reads::Reader;
 use crate::group::server::Answer;
 use crate::group::{MessageOf, Payload, Unavailable};
@@ -137,11 +138,16 @@ impl Writes {
             {
                 let call = Call { client, request };
                 let Some(outcome) = replies.take_result(call) else {
-                    return Err(format!("{id} committed {call} at entry {index}, but did not reply"));
+                    return Err(evidence!(
+                        "{id} committed {call} at entry {index}, but did not reply",
+                        "{id} 在条目 {index} 提交了 {call}，却没有回复"
+                    ));
                 };
                 require!(
                     turn.history.justifies(client, request, outcome),
-                    "{id} replied {outcome:?} to {call}, which is not the result of entry {index}"
+                    "{id} replied “{}” to {call}, which is not the result of entry {index}",
+                    "{id} 对 {call} 的回复是“{}”，这不是条目 {index} 的结果",
+                    words::outcome(outcome)
                 );
             }
         }
@@ -161,23 +167,29 @@ impl Writes {
 /// Apart from configurations, the log grows by exactly the entry that is due.
 fn check_appended(turn: &Turn, due: Option<&Payload<Store>>) -> Verdict {
     let (id, last) = (turn.id, turn.before.end.index);
-    require!(turn.after.end >= turn.before.end, "{id} removed entries from its log while it was the leader");
+    require!(
+        turn.after.end >= turn.before.end,
+        "{id} removed entries from its log while it was the leader",
+        "{id} 在担任领导者期间删除了日志条目"
+    );
     let mut due = due;
     for (index, entry) in turn.node.log().iter_from(last + 1) {
         require!(
             entry.term == turn.after.term,
-            "{id} appended entry {index} with a term that is not its own"
+            "{id} appended entry {index} with a term that is not its own",
+            "{id} 追加的条目 {index} 使用的不是自己的任期"
         );
         require!(
             matches!(entry.payload, Payload::Configuration(_)) || due.take() == Some(&entry.payload),
-            "{id} appended entry {index}, although no such entry was due"
+            "{id} appended entry {index}, although no such entry was due",
+            "{id} 追加了不该追加的条目 {index}"
         );
     }
     let missing = match due {
         None => return Ok(()),
-        Some(Payload::NoOp) => "the no-op entry of its term",
-        Some(Payload::Readmit { .. }) => "the requested readmission",
-        Some(_) => "a new command, although it has room",
+        Some(Payload::NoOp) => evidence_word!("the no-op entry of its term", "本任期的空操作条目"),
+        Some(Payload::Readmit { .. }) => evidence_word!("the requested readmission", "所请求的重新接纳条目"),
+        Some(_) => evidence_word!("a new command, although it has room", "新命令，尽管日志仍有空间"),
     };
-    Err(format!("{id} did not append {missing}"))
+    Err(evidence!("{id} did not append {missing}", "{id} 没有追加{missing}"))
 }
