@@ -24,7 +24,7 @@ fn what_was_false_once_is_true() {
         400,
         "n5 joins the ring with 0 keys on disk and now serves its ranges",
     );
-    says("paxos/forgotten", 300, "n3 promised ballot 1.n2 but has forgotten that promise");
+    says("paxos/forgotten", 300, "n3 promised or accepted ballot 1.n2, but now holds no promise");
     says("raft/slow-disk", 400, "An fsync on n2 now takes 35.0 ms to 45.0 ms");
     says("raft/figure-7", 400, "n2's clock runs 50 % slow");
     let mut bench = open("two-phase-commit/commit").map_err(|error| error.cause).unwrap();

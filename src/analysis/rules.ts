@@ -1,7 +1,7 @@
-// The rules that can be broken, as a filtered list of sentences. The list is one tab stop, and the arrow keys move in it.
+// The rules that can be broken, as a filtered list of sentences by topic. The list is one tab stop, and the arrow keys move in it.
 
 import { html } from "../embed/dom.ts";
-import type { Rule } from "../search/api/search.d.ts";
+import type { Rule, RuleTopic } from "../search/api/search.d.ts";
 import { textInput } from "./controls.ts";
 import { say } from "./page.ts";
 
@@ -9,14 +9,18 @@ export class RuleList {
   readonly element: HTMLElement;
   readonly #filter = textInput();
   readonly #summary = html("p", { className: "hint", role: "status" });
-  readonly #items: { box: HTMLInputElement; item: HTMLElement; text: string }[];
+  /** In display order. */
+  readonly #items: { box: HTMLInputElement; item: HTMLElement; text: string }[] = [];
+  readonly #topics: { element: HTMLElement; items: HTMLElement[] }[] = [];
 
-  constructor(rules: Rule[]) {
-    this.#items = rules.map(({ name, text }) => {
-      const box = html("input", { type: "checkbox", value: name, onchange: () => this.#update(), onfocus: () => this.#setTabStop(box) });
-      const item = html("li", {}, html("label", {}, box, html("span", {}, text, " ", html("code", {}, name))));
-      return { box, item, text: `${text} ${name}`.toLowerCase() };
-    });
+  constructor(rules: Rule[], topics: RuleTopic[]) {
+    const grouped = new Set(topics.flatMap((topic) => topic.rules));
+    const list = html(
+      "ul",
+      { className: "analysis-rules" },
+      ...rules.filter(({ name }) => !grouped.has(name)).map((rule) => this.#addRule(rule)),
+      ...topics.map((topic) => this.#addTopic(topic, rules)),
+    );
     this.#filter.ariaLabel = this.#filter.placeholder = say("Filter the rules", "筛选规则");
     this.#filter.oninput = () => this.#update();
     this.element = html(
@@ -24,7 +28,7 @@ export class RuleList {
       { hidden: !rules.length, onkeydown: (event) => this.#onKey(event) },
       html("legend", {}, say("Rules to break", "要破坏的规则")),
       this.#filter,
-      html("ul", { className: "analysis-rules" }, ...this.#items.map(({ item }) => item)),
+      list,
       this.#summary,
     );
     this.#update();
@@ -35,6 +39,22 @@ export class RuleList {
     return this.#items.filter(({ box }) => box.checked).map(({ box }) => box.value);
   }
 
+  /** The filter also matches the title of the rule's topic. */
+  #addRule({ name, text }: Rule, topic = "") {
+    const box = html("input", { type: "checkbox", value: name, onchange: () => this.#update(), onfocus: () => this.#setTabStop(box) });
+    const item = html("li", {}, html("label", {}, box, html("span", {}, text, " ", html("code", {}, name))));
+    this.#items.push({ box, item, text: `${topic} ${text} ${name}`.toLowerCase() });
+    return item;
+  }
+
+  #addTopic({ title, rules: names }: RuleTopic, rules: Rule[]) {
+    const items = names.flatMap((name) => rules.filter((rule) => rule.name === name)).map((rule) => this.#addRule(rule, title));
+    const heading = html("p", { className: "analysis-rule-topic", ariaHidden: "true" }, title);
+    const element = html("li", {}, html("div", { role: "group", ariaLabel: title }, heading, html("ul", {}, ...items)));
+    this.#topics.push({ element, items });
+    return element;
+  }
+
   get #visible() {
     return this.#items.filter(({ item }) => !item.hidden).map(({ box }) => box);
   }
@@ -42,6 +62,7 @@ export class RuleList {
   #update() {
     const words = this.#filter.value.toLowerCase().split(/\s+/);
     for (const { item, text } of this.#items) item.hidden = !words.every((word) => text.includes(word));
+    for (const { element, items } of this.#topics) element.hidden = items.every((item) => item.hidden);
     const visible = this.#visible;
     this.#setTabStop(visible.find((box) => box === document.activeElement) ?? visible[0]);
     const [shown, total, names] = [visible.length, this.#items.length, this.broken.join(say(", ", "、"))];

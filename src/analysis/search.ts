@@ -55,9 +55,9 @@ export class Search implements Tool {
     }
   }
 
-  #build({ rules, examples, words, models }: Rules) {
+  #build({ rules, topics, examples, words, models }: Rules) {
     const job = this.#job;
-    const list = new RuleList(rules);
+    const list = new RuleList(rules, topics);
     const condition = new ConditionField(say("Condition to reach (empty: any violation)", "要达到的条件（留空表示任何违反）"), words);
     const fill = (text: string) => ((condition.input.value = text), condition.input.focus());
     const method = select([

@@ -3,7 +3,7 @@
 //! Text is written as if every name were an address. [`sentence`] and [`phrase`] then fit the role names into it.
 
 use crate::lang::{Lang, Language};
-use crate::protocol::NodeId;
+use crate::protocol::{NodeId, RuleSet};
 use crate::sim::Address;
 
 /// The reader's language and the names of the nodes. A [`Lang`] by itself names every node by its address.
@@ -24,6 +24,12 @@ pub trait Names {
     /// The name of a node or a client.
     fn party(&self, address: Address) -> String {
         address.node().map_or_else(|| address.to_string(), |node| self.of(node))
+    }
+
+    /// The rules that the run breaks. A sentence must not claim what only those rules would guarantee.
+    #[doc(hidden)]
+    fn broken_rules(&self) -> RuleSet {
+        RuleSet::default()
     }
 }
 
@@ -51,6 +57,10 @@ impl Names for Delimited<'_> {
 
     fn role(&self, node: NodeId) -> Option<String> {
         self.0.role(node)
+    }
+
+    fn broken_rules(&self) -> RuleSet {
+        self.0.broken_rules()
     }
 }
 

@@ -70,6 +70,7 @@ fn terms(query: &str, roles: &RoleNames, lang: Lang) -> Vec<Term> {
 struct Mentions<'a> {
     roles: &'a RoleNames,
     lang: Lang,
+    broken_rules: crate::protocol::RuleSet,
     nodes: RefCell<Vec<NodeId>>,
 }
 
@@ -82,6 +83,10 @@ impl Names for Mentions<'_> {
         let name = self.roles.get(node, self.lang)?;
         self.nodes.try_borrow_mut().ok()?.push(node);
         Some(name.to_owned())
+    }
+
+    fn broken_rules(&self) -> crate::protocol::RuleSet {
+        self.broken_rules
     }
 }
 
@@ -105,7 +110,15 @@ pub fn find<P: Portray>(
     let mut found = None;
     for cursor in from..=to {
         let detail = Detail::next(recording, &mut cluster)?;
-        let said = everything_said(&detail, &Mentions { roles: &roles, lang, nodes: RefCell::default() });
+        let said = everything_said(
+            &detail,
+            &Mentions {
+                broken_rules: P::broken_rules(&setup.options),
+                roles: &roles,
+                lang,
+                nodes: RefCell::default(),
+            },
+        );
         if terms.iter().all(|term| term.is_in(&said)) {
             found = Some(cursor);
             if forward {

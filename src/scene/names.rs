@@ -5,7 +5,7 @@ pub use lamplight_scenario::role_names::RoleNames;
 
 use super::model::{SpaceTime, Stage, Table};
 use super::{Lang, Portray};
-use crate::protocol::NodeId;
+use crate::protocol::{NodeId, RuleSet};
 use crate::sim::{Address, ClusterSetup};
 
 /// Names nodes by [`Portray::role_name`].
@@ -43,6 +43,10 @@ impl<P: Portray> Names for Roles<'_, P> {
             Some(nodes) => P::role_name_among(node, nodes, self.options, self.lang),
             None => P::role_name(node, self.options, self.lang),
         }
+    }
+
+    fn broken_rules(&self) -> RuleSet {
+        P::broken_rules(self.options)
     }
 }
 

@@ -1,8 +1,8 @@
-//! Headings in the setup dialog.
+//! Headings in the setup dialog and in the list of breakable rules.
 
 use serde::{Deserialize, Serialize};
 
-/// Options that the setup dialog shows under one heading.
+/// Options, or the switches of `break_rules`, that a dialog shows under one heading.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct OptionGroup {
     /// The heading.

@@ -137,6 +137,18 @@ pub trait Portray: Presets {
         None
     }
 
+    /// The breakable rules by topic, for a long list. Rules that are in no group come first.
+    #[doc(hidden)]
+    fn rule_groups(_lang: Lang) -> Vec<super::option_group::OptionGroup> {
+        Vec::new()
+    }
+
+    /// The rules that these options break, for a [`Portray::named_reason`] that reads [`Names::broken_rules`].
+    #[doc(hidden)]
+    fn broken_rules(_options: &Self::Options) -> crate::protocol::RuleSet {
+        crate::protocol::RuleSet::default()
+    }
+
     /// Conditions worth searching for, each with a label that says what it means.
     fn example_conditions(_lang: Lang) -> Vec<Prompt> {
         Vec::new()

@@ -33,6 +33,8 @@ pub(crate) fn catalog(subject: &dyn Subject, lang: Lang) -> Value {
         .rules()
         .iter()
         .map(|rule| json!({ "name": rule.name, "text": subject.rule_text(rule, lang) }));
+    let topics = subject.rule_groups(lang).into_iter();
+    let topics = topics.map(|group| json!({ "title": group.heading, "rules": group.fields }));
     let examples = subject.examples(lang).into_iter();
     let examples = examples.map(|prompt| json!({ "label": prompt.label, "condition": prompt.example }));
     let models = subject.models().into_iter().map(|bounds| {
@@ -40,6 +42,7 @@ pub(crate) fn catalog(subject: &dyn Subject, lang: Lang) -> Value {
     });
     json!({
         "rules": Value::from_iter(rules),
+        "topics": Value::from_iter(topics),
         "examples": Value::from_iter(examples),
         "words": words(subject),
         "models": Value::from_iter(models),

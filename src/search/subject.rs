@@ -271,6 +271,7 @@ pub(crate) type Task<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
 pub(crate) trait Subject {
     fn rules(&self) -> &'static [RuleName];
     fn rule_text(&self, rule: &RuleName, lang: Lang) -> &'static str;
+    fn rule_groups(&self, lang: Lang) -> Vec<crate::scene::option_group::OptionGroup>;
     fn examples(&self, lang: Lang) -> Vec<Prompt>;
     fn vocabulary(&self, nodes: u16, clients: u16) -> Vocabulary;
     fn role_names(&self, setup: &Setup) -> RoleNames;

@@ -13,7 +13,8 @@ pub(super) fn list(lang: Lang) -> Vec<Property> {
                 "A node that keeps its disk never loses an increment that it acknowledged.",
                 "只要磁盘还在，节点就不会丢失它确认过的加一操作。"
             ),
-        ),
+        )
+        .client_visible(),
         Property::client_history(
             word!(lang, "Distinct increments", "加一互不重复"),
             word!(

@@ -43,6 +43,10 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
         P::rule_text(rule.name, lang).unwrap_or(rule.meaning).trim()
     }
 
+    fn rule_groups(&self, lang: Lang) -> Vec<crate::scene::option_group::OptionGroup> {
+        P::rule_groups(lang)
+    }
+
     fn examples(&self, lang: Lang) -> Vec<Prompt> {
         P::example_conditions(lang)
     }

@@ -9,6 +9,13 @@ export interface Rule {
     text: string;
 }
 
+/** Rules that belong together in a long list. */
+export interface RuleTopic {
+    title: string;
+    /** The names of the rules, in display order. */
+    rules: string[];
+}
+
 /** A word or phrase that a condition can contain. */
 export interface Word {
     text: string;
@@ -26,6 +33,8 @@ export interface Model {
 
 export interface Rules {
     rules: Rule[];
+    /** Empty if the protocol does not group its rules. */
+    topics: RuleTopic[];
     examples: { label: string; condition: string }[];
     words: Word[];
     /** Empty if the protocol cannot be explored. */

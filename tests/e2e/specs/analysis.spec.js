@@ -29,7 +29,10 @@ test("by keyboard, a rule is broken, a counterexample is found, shrunk and share
   const dialog = page.getByRole("dialog", { name: "Analyze" });
   await keyboard.press("a");
   await tabTo(dialog.getByRole("textbox", { name: "Filter the rules" }));
+  await expect(dialog.getByRole("group", { name: "Snapshots" }).getByRole("checkbox")).toHaveCount(5);
   await keyboard.type("vote_twice");
+  await expect(dialog.getByRole("group", { name: "Leader election" }).getByRole("checkbox")).toHaveCount(1);
+  await expect(dialog.getByRole("group", { name: "Snapshots" })).toBeHidden();
   await keyboard.press("ArrowDown");
   await keyboard.press("Space");
   await expect(dialog.getByRole("checkbox", { name: "vote_twice" })).toBeChecked();

@@ -86,7 +86,8 @@ pub(super) fn of_multi_paxos(lang: Lang) -> Vec<Property> {
                 "A read reflects every write that was acknowledged before the read arrived.",
                 "读操作能看到在它到达之前已确认的所有写入。"
             ),
-        ),
+        )
+        .client_visible(),
         Property::client_history(
             word!(lang, "Linearizability", "线性一致性"),
             word!(
@@ -111,10 +112,26 @@ pub(super) fn synod_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "forget_tried_at_restart" => {
             chinese("重启的提议者忘记用过哪些编号，并重复使用其中一个（违反《Paxos Made Simple》§2.5）。")
         }
-        "shorten_promise" => chinese("日志压缩丢弃了承诺。"),
-        "shorten_accepted" => chinese("日志压缩丢弃了已接受的提案。"),
-        "shorten_tried" => chinese("日志压缩丢弃了提议者用过的最高编号。"),
-        "count_mixed_ballots" => chinese("不同编号的 Accepted 响应被合在一起计数。"),
+        "shorten_promise" => Some(word!(
+            lang,
+            "An acceptor drops its promise when it compacts its log.",
+            "接受者压缩日志时丢弃自己的承诺。"
+        )),
+        "shorten_accepted" => Some(word!(
+            lang,
+            "An acceptor drops its accepted proposal when it compacts its log.",
+            "接受者压缩日志时丢弃已接受的提案。"
+        )),
+        "shorten_tried" => Some(word!(
+            lang,
+            "A proposer drops the highest ballot that it has used when it compacts its log.",
+            "提议者压缩日志时丢弃自己用过的最高编号。"
+        )),
+        "count_mixed_ballots" => Some(word!(
+            lang,
+            "A node counts Accepted responses for different ballots toward one quorum.",
+            "节点把不同编号的 Accepted 响应计入同一个法定人数。"
+        )),
         "resend_own_value" => chinese("提议者重发 Accept 时改用自己的值，使一个编号对应两个值（违反 P2b）。"),
         "learn_from_one" => {
             chinese("学习者只凭一条 Accepted 消息就学习某个值（违反《Paxos Made Simple》§2.3）。")
@@ -139,9 +156,21 @@ pub(super) fn multi_paxos_rule_text(name: &str, lang: Lang) -> Option<&'static s
         "reuse_ballot_after_restart" => {
             chinese("重启的提议者重复使用上一个编号（违反《Paxos Made Simple》§2.5）。")
         }
-        "trim_promise" => chinese("日志压缩丢弃了承诺。"),
-        "trim_accepted" => chinese("日志压缩丢弃了尚不知是否选定的已接受值。"),
-        "count_acceptance_of_older_ballot" => chinese("针对较早编号的 Accepted 响应被计入当前编号。"),
+        "trim_promise" => Some(word!(
+            lang,
+            "An acceptor drops its promise when it compacts its log.",
+            "接受者压缩日志时丢弃自己的承诺。"
+        )),
+        "trim_accepted" => Some(word!(
+            lang,
+            "When an acceptor compacts its log, it drops accepted values that it does not know to be chosen.",
+            "接受者压缩日志时，丢弃尚不知是否选定的已接受值。"
+        )),
+        "count_acceptance_of_older_ballot" => Some(word!(
+            lang,
+            "A leader counts an Accepted response for an earlier ballot toward its current one.",
+            "领导者把针对较早编号的 Accepted 响应计入当前编号。"
+        )),
         "count_trimmed_promise" => chinese(
             "接受者已压缩掉提议者尚未学习的槽位，提议者却仍计入它的 Promise，因而可能用空操作填充已选定的槽位。",
         ),
@@ -151,11 +180,21 @@ pub(super) fn multi_paxos_rule_text(name: &str, lang: Lang) -> Option<&'static s
         }
         "read_without_confirmation" => chinese("领导者不确认自己的领导地位就响应读请求。"),
         "read_before_inherited" => chinese("新领导者尚未应用前任可能已选定的槽位就响应读请求。"),
-        "confirm_by_older_round" => chinese("对较早一轮心跳的响应，被用来确认在该轮开始之后才到达的读请求。"),
-        "ignore_sessions" => {
-            chinese("在两个槽位中被选定的命令被应用两次（违反《Bridging Theory and Practice》§6.3）。")
-        }
-        "snapshot_without_sessions" => chinese("发给其他节点的快照不包含客户端会话。"),
+        "confirm_by_older_round" => Some(word!(
+            lang,
+            "A leader confirms a read with responses to a heartbeat round that began before the read arrived.",
+            "领导者用读请求到达之前就已开始的一轮心跳的响应来确认该读请求。"
+        )),
+        "ignore_sessions" => Some(word!(
+            lang,
+            "A replica applies a retried command twice if it is chosen in two slots (violates “Bridging Theory and Practice” §6.3).",
+            "重试的命令在两个槽位中被选定时，副本把它应用两次（违反《Bridging Theory and Practice》§6.3）。"
+        )),
+        "snapshot_without_sessions" => Some(word!(
+            lang,
+            "A node leaves the client sessions out of the snapshots that it sends.",
+            "节点发出的快照不包含客户端会话。"
+        )),
         "lead_unheard" => chinese("得不到法定人数的响应时，领导者不退位。"),
         _ => shared_rule_text(name, lang),
     }
@@ -166,9 +205,11 @@ fn shared_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
     let chinese = |text| (lang.language == Language::Zh).then_some(text);
     match name {
         "forget_promise_at_restart" => chinese("重启的接受者记得已接受的提案，却忘记自己的承诺。"),
-        "allow_disjoint_quorums" => chinese(
-            "第一阶段与第二阶段的法定人数不必相交（违反《Flexible Paxos》）。若未明确设置，两者各为接受者的一半。",
-        ),
+        "allow_disjoint_quorums" => Some(word!(
+            lang,
+            "A proposer uses phase 1 and phase 2 quorums that need not intersect: half of the acceptors each, unless the options set them (violates “Flexible Paxos”).",
+            "提议者使用不必相交的第一阶段与第二阶段法定人数：若选项未设置，两者各为接受者的一半（违反《Flexible Paxos》）。"
+        )),
         "promise_before_durable" => {
             chinese("接受者在承诺持久化之前就发送 Promise（违反《Paxos Made Simple》§2.5）。")
         }
@@ -183,9 +224,11 @@ fn shared_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "accept_without_promise" => chinese(
             "接受者接受提案时不提高承诺，因而之后可能接受编号更低的提案（违反《Paxos Made Simple》§2.2）。",
         ),
-        "replay_by_overwriting" => {
-            chinese("恢复时，较晚的日志记录即使编号更低也会覆盖较早的记录，因而承诺可能后退。")
-        }
+        "replay_by_overwriting" => Some(word!(
+            lang,
+            "A restarted acceptor takes its promise from the last record in its log, even if an earlier record has a higher ballot.",
+            "重启的接受者以日志中最后一条记录作为自己的承诺，即使更早的记录编号更高。"
+        )),
         "trust_page_cache" => {
             chinese("重启的节点把读到的所有数据都视为已持久化，而其中一部分可能只在页缓存中。")
         }
@@ -195,9 +238,21 @@ fn shared_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "damaged_disk_rejoins" => {
             chinese("日志损坏的节点只凭损坏处之前的记录重新加入（违反《Protocol-Aware Recovery》）。")
         }
-        "count_promise_of_older_ballot" => chinese("针对较早编号的 Promise 被计入当前编号。"),
-        "count_duplicates" => chinese("同一接受者重复的 Accepted 响应被分别计数。"),
-        "choose_before_quorum" => chinese("离法定人数还差一个接受者，值就被视为已选定。"),
+        "count_promise_of_older_ballot" => Some(word!(
+            lang,
+            "A proposer counts a Promise for an earlier ballot toward its current one.",
+            "提议者把针对较早编号的 Promise 计入当前编号。"
+        )),
+        "count_duplicates" => Some(word!(
+            lang,
+            "A node counts duplicate Accepted responses from one acceptor as if they came from several.",
+            "节点把同一接受者重复的 Accepted 响应当作来自多个接受者来计数。"
+        )),
+        "choose_before_quorum" => Some(word!(
+            lang,
+            "A proposer considers a value chosen one acceptor short of a quorum.",
+            "离法定人数还差一个接受者，提议者就认定值已选定。"
+        )),
         _ => None,
     }
 }

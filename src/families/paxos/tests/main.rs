@@ -20,4 +20,5 @@ mod paxos_synod;
 mod pictures;
 mod scenarios_multi;
 mod scenarios_synod;
+mod sentences;
 mod step_checkers;

@@ -1,9 +1,11 @@
 //! How [`Raft`] is drawn and narrated: by the code of [`Server`].
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, Participant, RuleSet};
 use lamplight_scene::circle::Circle;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Prompt, Quorum, Table, Tone};
+use lamplight_scene::names::Names;
+use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, word};
@@ -98,6 +100,14 @@ impl Portray for Raft {
         Server::reason_text(&(*why).into(), node, lang)
     }
 
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        Server::named_reason(&(*why).into(), node, names)
+    }
+
+    fn broken_rules(options: &Options) -> RuleSet {
+        options.widen_without_logs().broken_rules()
+    }
+
     fn reason_source(why: &Reason) -> &'static str {
         Server::reason_source(&(*why).into())
     }
@@ -163,6 +173,15 @@ impl Portray for Raft {
 
     fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         Server::rule_text(name, lang)
+    }
+
+    fn rule_groups(lang: Lang) -> Vec<OptionGroup> {
+        let mut groups = Server::rule_groups(lang);
+        groups.retain_mut(|group| {
+            group.fields.retain(|name| Self::RULES.iter().any(|rule| rule.name == name));
+            !group.fields.is_empty()
+        });
+        groups
     }
 
     fn example_conditions(lang: Lang) -> Vec<Prompt> {

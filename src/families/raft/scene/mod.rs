@@ -1,5 +1,6 @@
 //! Raft, drawn and told.
 
+mod broken_reasons;
 mod facts;
 mod followers;
 mod group_reasons;
@@ -10,18 +11,21 @@ mod option_labels;
 mod picture;
 mod properties;
 mod reasons;
+mod rule_groups;
 mod tables;
 pub(crate) mod trace;
 mod warnings;
 
-use lamplight_protocol::NodeId;
 use lamplight_protocol::key_value::Store;
+use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::circle::Circle;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
+use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
@@ -214,6 +218,16 @@ impl Portray for Server {
         group_reasons::text(why, node, lang)
     }
 
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        let lang = names.lang();
+        broken_reasons::text(why, node, names.broken_rules(), lang)
+            .unwrap_or_else(|| Self::reason_text(why, node, lang))
+    }
+
+    fn broken_rules(options: &Options) -> RuleSet {
+        options.broken_rules()
+    }
+
     fn reason_source(why: &Reason) -> &'static str {
         why.section()
     }
@@ -296,6 +310,10 @@ impl Portray for Server {
 
     fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         properties::rule_text(name, lang)
+    }
+
+    fn rule_groups(lang: Lang) -> Vec<OptionGroup> {
+        rule_groups::all(lang)
     }
 
     fn example_conditions(lang: Lang) -> Vec<Prompt> {

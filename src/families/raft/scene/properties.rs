@@ -67,6 +67,7 @@ pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
                 "读操作能看到在它到达之前已确认的所有写入。"
             ),
         )
+        .client_visible()
         .unless(uses_leases, drift),
         Property::client_history(
             word!(lang, "Linearizability", "线性一致性"),
@@ -145,13 +146,23 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
             chinese("领导者在提交本任期的条目之前就响应读请求（违反博士论文 §6.4 第 1 步）。")
         }
         "read_at_follower" => chinese("跟随者直接用本地状态响应读请求（违反 Raft §8）。"),
-        "count_old_rounds" => {
-            chinese("对较早任期心跳的响应被计入当前任期中编号相同的一轮心跳（违反博士论文 §6.4）。")
-        }
-        "ignore_sessions" => chinese("重试的命令被再次应用（违反博士论文 §6.3）。"),
+        "count_old_rounds" => Some(word!(
+            lang,
+            "A leader counts a response to a heartbeat from an earlier term as confirming its leadership in the current term (violates thesis §6.4).",
+            "对较早任期心跳的响应被计入当前任期中编号相同的一轮心跳（违反博士论文 §6.4）。"
+        )),
+        "ignore_sessions" => Some(word!(
+            lang,
+            "A node applies a retried command again (violates thesis §6.3).",
+            "节点再次应用重试的命令（违反博士论文 §6.3）。"
+        )),
         "answer_before_commit" => chinese("领导者在命令提交之前就响应客户端（违反 Raft §5.3）。"),
         "apply_uncommitted" => chinese("跟随者在得知条目已提交之前就应用它们（违反 Raft §5.3）。"),
-        "snapshot_without_sessions" => chinese("快照不包含客户端会话（违反博士论文 §6.3）。"),
+        "snapshot_without_sessions" => Some(word!(
+            lang,
+            "A node leaves the client sessions out of its snapshots (violates thesis §6.3).",
+            "节点生成的快照不包含客户端会话（违反博士论文 §6.3）。"
+        )),
         "snapshot_before_sync" => chinese("跟随者在快照持久化之前就确认它（违反 Raft 图 2）。"),
         "keep_log_behind_snapshot" => chinese(
             "跟随者的日志与快照的最后一个条目冲突，却仍保留快照之后的条目（违反 Raft 图 13 第 6、7 步）。",
@@ -179,12 +190,24 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
             "被隔离停用的节点一经运维人员允许就重新加入，不等重新接纳条目提交（违反 Lamplight 的重新接纳协议）。",
         ),
         "skip_joint_consensus" => chinese("领导者从旧配置直接切换到新配置（违反 Raft §6、图 10）。"),
-        "ignore_old_majority" => chinese("联合共识期间，只要新配置的多数派同意即可（违反 Raft §6）。"),
-        "count_learners" => chinese("学习者像有投票权的成员一样被计入多数派（违反 Raft §6）。"),
+        "ignore_old_majority" => Some(word!(
+            lang,
+            "During joint consensus, a node counts a majority of the new voters as a quorum and ignores the old voters (violates Raft §6).",
+            "联合共识期间，节点把新配置的多数派当作法定人数，而忽略旧配置（违反 Raft §6）。"
+        )),
+        "count_learners" => Some(word!(
+            lang,
+            "A node counts learners toward a majority as if they were voters (violates Raft §6).",
+            "节点把学习者当作投票成员计入多数派（违反 Raft §6）。"
+        )),
         "keep_deleted_configuration" => {
             chinese("跟随者从日志中删除配置条目后，仍继续使用该配置（违反 Raft §6）。")
         }
-        "snapshot_without_configuration" => chinese("快照不包含配置（违反 Raft §7）。"),
+        "snapshot_without_configuration" => Some(word!(
+            lang,
+            "A node leaves the cluster's configuration out of its snapshots (violates Raft §7).",
+            "节点生成的快照不包含集群配置（违反 Raft §7）。"
+        )),
         "heed_removed_server" => {
             chinese("领导者仍然存活，节点却接受已移除的服务器的投票请求（违反 Raft §6、博士论文 §4.2.3）。")
         }

@@ -619,18 +619,23 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
     let facts = match *violation {
         Violation::ElectionSafety { term, first, second } => say!(
             lang,
-            "{first} and {second} were both elected leader in term {term}.",
-            "{first} 和 {second} 都在任期 {term} 当选为领导者。"
+            "{first} and {second} both became leader in term {term}.",
+            "{first} 和 {second} 都在任期 {term} 成为了领导者。"
         ),
         Violation::LeaderAppendOnly { leader, term, index } => say!(
             lang,
             "{leader}, the leader in term {term}, overwrote entry {index} in its own log.",
             "任期 {term} 的领导者 {leader} 覆盖了自己日志中的条目 {index}。"
         ),
+        Violation::LogMatching { index, term, first, second } if first == second => say!(
+            lang,
+            "{first} has held two logs with term {term} at index {index} that differ at or before that index.",
+            "{first} 先后持有的两份日志在索引 {index} 处的任期都是 {term}，却在此处或之前不一致。"
+        ),
         Violation::LogMatching { index, term, first, second } => say!(
             lang,
-            "{first} and {second} both have term {term} at index {index}, but their logs differ at or before that index.",
-            "{first} 和 {second} 在索引 {index} 处的任期都是 {term}，但两份日志在此处或之前不一致。"
+            "{first} and {second} both stored an entry from term {term} at index {index}, in logs that differ at or before that index.",
+            "{first} 和 {second} 都在索引 {index} 处存储过任期 {term} 的条目，但两份日志在此处或之前不一致。"
         ),
         Violation::LeaderCompleteness { leader, term, index, committed_term, found_term } => {
             let found = match found_term {
@@ -659,7 +664,7 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
         ),
         Violation::Durability { index, term, holders, needed } => say!(
             lang,
-            "entry {index} (term {term}) was acknowledged to a client while durable on only {holders} of the {needed} disks required.",
+            "entry {index} (term {term}) was acknowledged to a client, but is durable on only {holders} of the {needed} disks required.",
             "条目 {index}（任期 {term}）已向客户端确认，但只持久化到 {holders} 块磁盘，需要 {needed} 块。"
         ),
         Violation::StaleRead { node, applied, acknowledged } => say!(

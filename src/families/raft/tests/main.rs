@@ -22,4 +22,5 @@ mod raft_rules;
 mod raft_shadow;
 mod raft_story;
 mod scenarios;
+mod sentences;
 mod step_checkers;

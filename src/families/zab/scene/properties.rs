@@ -15,8 +15,8 @@ Property::invariant("TotalOrder", word!(lang, "All servers deliver transactions 
 Property::invariant("LocalPrimaryOrder", word!(lang, "A leader's transactions are delivered in the order of its proposals, without gaps.", "同一领导者的事务按提议的顺序交付，且没有遗漏。")),
 Property::invariant("GlobalPrimaryOrder", word!(lang, "Transactions of an earlier epoch are delivered before those of a later one.", "较早纪元的事务先于较晚纪元的事务交付。")),
 Property::invariant("PrimaryIntegrity", word!(lang, "A leader has every transaction that was delivered in an earlier epoch before it broadcasts.", "领导者在开始广播之前，已拥有较早纪元中交付的所有事务。")),
-Property::invariant(word!(lang, "Session order", "会话顺序"), word!(lang, "A client never gets a result that is older than one it has already seen.", "客户端得到的结果不会比它已见过的结果更旧。")),
-Property::invariant(word!(lang, "Linearizability", "线性一致性"), word!(lang, "A write or sync is ordered after every write that completed before it was sent.", "写操作或 sync 排在其发出之前已完成的所有写操作之后。")),
+Property::invariant(word!(lang, "Session order", "会话顺序"), word!(lang, "A client never gets a result that is older than one it has already seen.", "客户端得到的结果不会比它已见过的结果更旧。")).client_visible(),
+Property::invariant(word!(lang, "Linearizability", "线性一致性"), word!(lang, "A write or sync is ordered after every write that completed before it was sent.", "写操作或 sync 排在其发出之前已完成的所有写操作之后。")).client_visible(),
 Property::client_history(word!(lang, "Real-time order", "实时顺序"), word!(lang, "A write or sync reflects every response that any client received before it was sent.", "写操作或 sync 能反映在其发出之前任何客户端已收到的所有响应。")),
 Property::fresh_reads(word!(lang, "Fresh reads", "读到最新写入"), word!(lang, "A read sees every write to its znode that was acknowledged before the read began.", "读操作能看到在它开始之前已确认的、对该 znode 的所有写入。")).unless(true, word!(lang, "A server answers reads from its local state. A client that needs a fresh read calls sync first.", "服务器用本地状态响应读请求。需要最新数据的客户端应先调用 sync。"))]
 }
@@ -35,11 +35,17 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "skip_truncation" => {
             chinese("对日志有分歧但并不超前的跟随者，领导者发送 DIFF 而不是 TRUNC（ZOOKEEPER-1154）。")
         }
-        "hole_in_committed_log" => {
-            chinese("同步期间收到的事务没有进入用来生成 DIFF 的日志（ZOOKEEPER-4925）。")
-        }
+        "hole_in_committed_log" => Some(word!(
+            lang,
+            "A follower leaves the transactions that it receives during synchronization out of the log from which it makes DIFF if it later leads (ZOOKEEPER-4925).",
+            "跟随者不把同步期间收到的事务加入它日后担任领导者时用来生成 DIFF 的日志（ZOOKEEPER-4925）。"
+        )),
         "propose_only_to_synced" => chinese("领导者只向已确认 NEWLEADER 的跟随者发送提议。"),
-        "elect_by_id" => chinese("选举和发现阶段忽略服务器的历史，因此 ID 最大的服务器获胜。"),
+        "elect_by_id" => Some(word!(
+            lang,
+            "Servers ignore each other's histories in election and discovery, so the highest server ID wins.",
+            "服务器在选举和发现阶段忽略彼此的历史，因此 ID 最大的服务器获胜。"
+        )),
         "sync_without_quorum" => {
             chinese("领导者像 ZooKeeper 那样，不询问法定人数就响应 sync（ZOOKEEPER-1675）。")
         }

@@ -170,6 +170,11 @@ impl Default for Options {
 }
 
 impl Options {
+    #[cfg(feature = "scene")]
+    pub(crate) fn broken_rules(&self) -> lamplight_protocol::RuleSet {
+        self.break_rules.broken()
+    }
+
     /// The nodes that may lead.
     pub fn proposers(&self, nodes: u16) -> NodeSet {
         self.proposers.unwrap_or(NodeSet::all(nodes))

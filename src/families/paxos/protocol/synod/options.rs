@@ -132,6 +132,11 @@ impl Default for Options {
 }
 
 impl Options {
+    #[cfg(feature = "scene")]
+    pub(crate) fn broken_rules(&self) -> lamplight_protocol::RuleSet {
+        self.break_rules.broken()
+    }
+
     /// The nodes that propose.
     pub fn proposers(&self, nodes: u16) -> NodeSet {
         self.proposers.unwrap_or(NodeSet::all(nodes))

@@ -5,6 +5,7 @@ use lamplight_scene::Lang;
 use lamplight_scene::lang::time;
 use lamplight_scene::say;
 
+use super::super::broken_rules::promise_not_kept;
 use super::super::invariant_text;
 use super::{ballot_text, value_text};
 use crate::protocol::multi::{MultiPaxos, Reason, Violation};
@@ -383,25 +384,16 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             let value = value_text(value, lang);
             say!(
                 lang,
-                "{node} learned {value} for slot {slot}, but no quorum has accepted it.",
-                "{node} 认为槽位 {slot} 选定了 {value}，但接受它的接受者未达到法定人数。"
+                "{node} learned {value} for slot {slot}, but no quorum has reported accepting that value in one ballot.",
+                "{node} 认为槽位 {slot} 选定了 {value}，但报告在同一提案编号下接受该值的接受者未达到法定人数。"
             )
         }
-        Violation::PromisesKept { node, promised, now: None } => {
-            say!(
-                lang,
-                "{node} promised ballot {promised} but has forgotten that promise.",
-                "{node} 曾承诺提案编号 {promised}，却丢失了该承诺。"
-            )
-        }
-        Violation::PromisesKept { node, promised, now } => {
-            let now = ballot_text(*now);
-            say!(
-                lang,
-                "{node} promised ballot {promised} but went back to the lower ballot {now}.",
-                "{node} 曾承诺提案编号 {promised}，却退回到更低的 {now}。"
-            )
-        }
+        Violation::PromisesKept { node, promised, now } => promise_not_kept(*node, *promised, *now, lang),
+        Violation::AcceptedNeverGoesBack { slot, node, accepted, now: None } => say!(
+            lang,
+            "{node} accepted proposal {accepted} for slot {slot}, but now holds no accepted proposal for it.",
+            "{node} 曾在槽位 {slot} 接受提案 {accepted}，现在该槽位却没有已接受的提案。"
+        ),
         Violation::AcceptedNeverGoesBack { slot, node, accepted, now } => {
             let now = ballot_text(*now);
             say!(

@@ -1,5 +1,6 @@
 //! Single-decree Paxos, drawn and told.
 
+mod broken_reasons;
 mod facts;
 pub mod headline;
 mod messages;
@@ -9,12 +10,13 @@ mod reasons;
 mod tables;
 
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
-use lamplight_protocol::{NodeId, NodeSet, Participant};
+use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
 use lamplight_scene::Lang;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
@@ -227,6 +229,16 @@ impl Portray for Synod {
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
         reasons::text(why, node, lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        let lang = names.lang();
+        broken_reasons::text(why, node, names.broken_rules(), lang)
+            .unwrap_or_else(|| Self::reason_text(why, node, lang))
+    }
+
+    fn broken_rules(options: &Options) -> RuleSet {
+        options.broken_rules()
     }
 
     fn reason_source(why: &Reason) -> &'static str {

@@ -5,6 +5,7 @@ use lamplight_scene::Lang;
 use lamplight_scene::lang::time;
 use lamplight_scene::say;
 
+use super::super::broken_rules::promise_not_kept;
 use super::super::invariant_text;
 use super::{ballot_text, proposal_text};
 use crate::protocol::synod::{Reason, Synod, Violation};
@@ -281,25 +282,16 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             let proposal = proposal_text(proposal);
             say!(
                 lang,
-                "{node} learned {proposal}, but no quorum has accepted it.",
-                "{node} 认为 {proposal} 已选定，但接受它的接受者未达到法定人数。"
+                "{node} learned {proposal}, but no quorum has reported accepting that value in one ballot.",
+                "{node} 认为 {proposal} 已选定，但报告在同一提案编号下接受该值的接受者未达到法定人数。"
             )
         }
-        Violation::PromisesKept { node, promised, now: None } => {
-            say!(
-                lang,
-                "{node} promised ballot {promised} but has forgotten that promise.",
-                "{node} 曾承诺提案编号 {promised}，却丢失了该承诺。"
-            )
-        }
-        Violation::PromisesKept { node, promised, now } => {
-            let now = ballot_text(*now);
-            say!(
-                lang,
-                "{node} promised ballot {promised} but went back to the lower ballot {now}.",
-                "{node} 曾承诺提案编号 {promised}，却退回到更低的 {now}。"
-            )
-        }
+        Violation::PromisesKept { node, promised, now } => promise_not_kept(*node, *promised, *now, lang),
+        Violation::AcceptedNeverGoesBack { node, accepted, now: None } => say!(
+            lang,
+            "{node} accepted proposal {accepted}, but now holds no accepted proposal.",
+            "{node} 曾接受提案 {accepted}，现在却不持有任何已接受的提案。"
+        ),
         Violation::AcceptedNeverGoesBack { node, accepted, now } => {
             let now = ballot_text(*now);
             say!(

@@ -85,6 +85,10 @@ impl<'a> Decree<'a> {
 
     /// The ballot that a running acceptor has accepted, if its promise is now lower.
     fn forgotten(&self, id: NodeId) -> Option<Ballot> {
+        // With this rule broken, it may never have promised the ballot.
+        if self.moment.options().break_rules.accept_without_promise {
+            return None;
+        }
         let node = self.moment.cluster.node(id).filter(|node| !node.is_out())?;
         let (proposal, _) = self.votes().filter(|(_, by)| by.contains(id)).last()?;
         (Some(proposal.ballot) > node.acceptor().promised).then_some(proposal.ballot)

@@ -1,0 +1,86 @@
+//! Findings, violations and narration state only what was observed, in the reader's language.
+
+use lamplight_check::evidence::in_language;
+use lamplight_protocol::{NodeId, Participant};
+use lamplight_raft::group::Options;
+use lamplight_raft::protocol::{Reason as BaseReason, Violation};
+use lamplight_raft::{Raft, Server};
+use lamplight_scene::names::Roles;
+use lamplight_scene::{Lang, Portray};
+use lamplight_testkit::step_checkers::{first_finding, preset};
+
+const N1: NodeId = NodeId(0);
+const N2: NodeId = NodeId(1);
+
+fn facts(violation: Violation) -> String {
+    Server::violation_text(&violation, Lang::En).1
+}
+
+#[test]
+fn a_violation_does_not_guess_how_it_came_about() {
+    // The target of a transfer can lead without an election.
+    assert!(!facts(Violation::ElectionSafety { term: 2, first: N1, second: N2 }).contains("elected"));
+    // A copy can be lost after the acknowledgment.
+    assert!(!facts(Violation::Durability { index: 3, term: 2, holders: 1, needed: 2 }).contains("while"));
+    let one_node = facts(Violation::LogMatching { index: 3, term: 2, first: N1, second: N1 });
+    assert_eq!(one_node.matches("n1").count(), 1, "{one_node}");
+}
+
+#[test]
+fn narration_does_not_claim_what_a_broken_rule_skips() {
+    for (rule, why, claim) in [
+        ("vote_not_persisted", BaseReason::VoteGranted { candidate: N2, term: 2 }, "has not voted"),
+        ("acknowledge_before_sync", BaseReason::Acknowledges { match_index: 3 }, "is durable"),
+        ("answer_before_sync", BaseReason::Durable { last_index: 3 }, "fsync completes"),
+        ("answer_before_commit", BaseReason::AppliedAndAnswered { index: 3, term: 2 }, "committed entry"),
+        ("apply_uncommitted", BaseReason::CommitLearned { leader: N2, commit: 3 }, "leaderCommit"),
+        (
+            "transfer_without_election",
+            BaseReason::ToldToTimeOutNow { leader: N2, term: 2 },
+            "starts an election",
+        ),
+        ("return_without_entry", BaseReason::Returns { leader: N2, term: 2, last_index: 3 }, "is committed"),
+    ] {
+        let mut options = Options::default();
+        let text = |options: &Options| {
+            Server::named_reason(&why.into(), N1, &Roles::<Server>::new(options, Lang::En))
+        };
+        assert!(text(&options).contains(claim), "{rule}");
+        Server::break_rule(
+            &mut options,
+            Server::RULES.iter().find(|known| known.name == rule).unwrap().index,
+        );
+        assert!(!text(&options).contains(claim), "{rule}");
+    }
+}
+
+#[test]
+fn a_finding_is_in_the_language_of_the_reader() {
+    let finding = |lang| {
+        let mut setup = preset::<Server>("calm");
+        setup.options.break_rules.campaign_before_sync = true;
+        in_language(lang, || first_finding(setup, 1, |_| true, false)).unwrap()
+    };
+    assert!(finding(Lang::En).contains("before its own vote was durable"));
+    assert!(finding(Lang::Zh).contains("选票持久化之前"));
+}
+
+fn assert_grouped<P: Portray>() {
+    let mut grouped: Vec<String> =
+        P::rule_groups(Lang::En).into_iter().flat_map(|group| group.fields).collect();
+    let mut names: Vec<&str> = P::RULES.iter().map(|rule| rule.name).collect();
+    grouped.sort_unstable();
+    names.sort_unstable();
+    assert_eq!(grouped, names);
+}
+
+#[test]
+fn every_rule_has_one_topic_and_the_manual_lists_it_there() {
+    assert_grouped::<Server>();
+    assert_grouped::<Raft>();
+    let manual = include_str!("../../../../docs/reference/protocols/raft.md");
+    for group in Server::rule_groups(Lang::En) {
+        let row = format!("| {} | `{}` |", group.heading, group.fields.join("`, `"));
+        assert!(manual.contains(&row), "{row}");
+    }
+}
