@@ -4,6 +4,7 @@ use lamplight_check::node_step::Verdict;
 use lamplight_check::require;
 use lamplight_protocol::sorted::SortedMap;
 
+use super::words;
 use crate::protocol::{Key, Lock, LockMode, LockTable, TransactionId};
 
 /// The locks that had waiters after the previous step.
@@ -23,24 +24,33 @@ impl Queues {
         let before = std::mem::take(&mut self.0);
         for (key, lock) in table.iter() {
             for (t, _) in lock.holders.iter().chain(&lock.waiters) {
-                require!(is_open(*t), "has not released the lock on {key:?} of {t}, which has ended");
+                require!(
+                    is_open(*t),
+                    "has not released the lock on {key} of {t}, which has ended",
+                    "没有释放已结束的 {t} 在 {key} 上的锁"
+                );
             }
             let is_exclusive = lock.holders.iter().any(|(_, mode)| *mode == LockMode::Exclusive);
             require!(
                 !is_exclusive || lock.holders.len() == 1,
-                "granted conflicting locks on {key:?}: {:?}",
-                lock.holders
+                "granted conflicting locks on {key}: {}",
+                "在 {key} 上授予了相互冲突的锁：{}",
+                words::list(
+                    lock.holders.iter().map(|(t, mode)| words::detailed(t, words::lock(Some(*mode))))
+                )
             );
             let Some((next, mode)) = lock.waiters.front() else { continue };
             let has_rival = lock.holders.iter().any(|(holder, _)| holder != next);
             require!(
                 has_rival && (is_exclusive || *mode == LockMode::Exclusive),
-                "has not granted {next} the available lock on {key:?}"
+                "has not granted {next} the available lock on {key}",
+                "没有把 {key} 上可用的锁授予 {next}"
             );
             let upgrades = lock.waiters.iter().map(|(waiter, _)| holds(lock, *waiter));
             require!(
                 upgrades.is_sorted_by(|first, second| first >= second),
-                "queued an upgrade of the lock on {key:?} behind a new request"
+                "queued an upgrade of the lock on {key} behind a new request",
+                "把 {key} 上的锁升级排在了新请求之后"
             );
             if let Some((_, old)) = before.iter().find(|(other, _)| other == key) {
                 // Holders come before waiters, and requests that are new in this step after all earlier ones.
@@ -49,7 +59,8 @@ impl Queues {
                 let waiting = lock.waiters.iter().filter(|(waiter, _)| !holds(lock, *waiter));
                 require!(
                     granted.map(arrival).max().into_iter().chain(waiting.map(arrival)).is_sorted(),
-                    "does not serve the requests for the lock on {key:?} in arrival order"
+                    "does not serve the requests for the lock on {key} in arrival order",
+                    "没有按到达顺序处理对 {key} 的加锁请求"
                 );
             }
             self.0.push((key.clone(), lock.clone()));
@@ -73,7 +84,10 @@ pub(super) fn must_hold<'a>(
             (if is_write { LockMode::Exclusive } else { LockMode::Shared }, table.held(t, key));
         require!(
             held == Some(needed),
-            "holds {held:?} on {key:?} for {t}, which needs a lock in mode {needed:?}"
+            "holds {} on {key} for {t}, which needs {}",
+            "上 {t} 对 {key} 的持锁状态是{}，而它需要{}",
+            words::lock(held),
+            words::lock(Some(needed))
         );
     }
     Ok(())

@@ -9,6 +9,7 @@ mod models;
 mod paxos_commit;
 mod records;
 mod rules;
+mod words;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -32,7 +33,7 @@ use lamplight_check::history::{Operation as Asked, OperationOf};
 use lamplight_check::linearizability::{self, Model, Verdict};
 use lamplight_check::node_step::EachNode;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement};
+use lamplight_check::{Checkable, FaultModel, Judgement, evidence};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Chaos, Cluster, ClusterSetup, DiskOptions, LinkOptions, Workload};
@@ -180,19 +181,43 @@ fn judge(nodes: u16, resources: &ResourceOptions, history: &[Asked<Command, Answ
         let Some((step, answer)) = answered else { continue };
         let is_refused = matches!(answer, Answer::Refused { why } if *why != Refusal::Stale);
         if is_refused == specified_operations(command, nodes).is_some() {
-            let validity = if is_refused { "a valid" } else { "an invalid" };
-            return Judgement::Broken(format!(
-                "{client}, step {step}: {answer:?} for {validity} command: {command:?}"
-            ));
+            return Judgement::Broken(if is_refused {
+                evidence!(
+                    "{client}, step {step}: the valid command “{command}” was rejected",
+                    "{client}，第 {step} 步：有效的命令“{command}”被拒绝"
+                )
+            } else {
+                evidence!(
+                    "{client}, step {step}: the invalid command “{command}” was not rejected as invalid",
+                    "{client}，第 {step} 步：无效的命令“{command}”没有因无效而被拒绝"
+                )
+            });
         }
     }
     match linearizability::check(&Accounts { nodes, resources }, &as_told(history), WORK_MAX) {
         Verdict::Linearizable => Judgement::Kept,
-        Verdict::Undecided { .. } => Judgement::Undecided("transactions".to_owned()),
+        Verdict::Undecided { .. } => Judgement::Undecided(evidence!("transactions", "事务")),
         Verdict::Contradiction(found) => {
-            let mut text = "no serial order of the transactions explains the clients' responses".to_owned();
+            let mut text = evidence!(
+                "no serial order of the transactions explains the clients' responses",
+                "事务的任何串行顺序都无法解释客户端收到的响应"
+            );
             for Asked { client, asked, command, answered, .. } in &found.operations {
-                text.push_str(&format!("\n  {client}, step {asked}: {command:?}: {answered:?}"));
+                let response = match answered {
+                    Some((step, Told::Committed(readings))) => {
+                        let values =
+                            words::list(readings.iter().map(|it| format!("{} = {}", it.at, it.value)));
+                        evidence!("committed with {values} (step {step})", "已提交，{values}（第 {step} 步）")
+                    }
+                    Some((step, Told::Nothing)) => {
+                        evidence!("did not commit (step {step})", "未提交（第 {step} 步）")
+                    }
+                    None => evidence!("no response", "没有响应"),
+                };
+                text.push_str(&evidence!(
+                    "\n  {client}, step {asked}: {command}: {response}",
+                    "\n  {client}，第 {asked} 步：{command}：{response}"
+                ));
             }
             Judgement::Broken(text)
         }
@@ -269,11 +294,13 @@ fn patience_us(resources: &ResourceOptions, protocol_us: u64) -> u64 {
 /// node that it belongs to may wait for ever.
 fn unsettled<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
     if let Some(node) = (0..).map(NodeId).zip(cluster.nodes()).find(|(_, node)| node.is_none()) {
-        return Some(format!("{} is down", node.0));
+        return Some(evidence!("{} is down", "{} 已宕机", node.0));
     }
     let undecided = cluster.monitor().undecided(cluster.nodes());
     let undecided = undecided.iter().find(|entry| !entry.with_a_disk_lost);
-    undecided.map(|entry| format!("{} has not decided {}", entry.node, entry.transaction))
+    undecided.map(|entry| {
+        evidence!("{} has not decided {}", "{} 尚未对 {} 作出决定", entry.node, entry.transaction)
+    })
 }
 
 /// A transaction that an operational node has not decided. A node that has crashed since it voted is not operational for
@@ -287,7 +314,7 @@ fn unfinished<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
             }
             (None, site) => site?.branches().find(|(_, branch)| !branch.recovered)?.0,
         };
-        Some(format!("{} has not decided {transaction}", node.id()))
+        Some(evidence!("{} has not decided {transaction}", "{} 尚未对 {transaction} 作出决定", node.id()))
     })
 }
 

@@ -5,10 +5,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 
+use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
 use lamplight_protocol::{ClientId, Effect, EffectBody, Input, NodeId, RequestId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
+use super::words;
 use crate::protocol::node::{Node, Variant};
 use crate::protocol::session::{Ending, Session};
 use crate::protocol::{
@@ -61,10 +63,19 @@ impl<V: Variant> Records<V> {
         let own = *self.decided.entry((node, transaction)).or_insert(outcome);
         let (first, decided) = *self.first.entry(transaction).or_insert((node, outcome));
         if own != outcome {
-            self.found(|| format!("AC2: {node} logged both commit and abort for {transaction}"));
+            self.found(|| {
+                evidence!(
+                    "AC2: {node} logged both commit and abort for {transaction}",
+                    "AC2：{node} 对 {transaction} 既记录了提交，又记录了中止"
+                )
+            });
         } else if decided != outcome {
             self.found(|| {
-                format!("AC1: {transaction}: {first} logged {decided:?}, but {node} logged {outcome:?}")
+                let (decided, outcome) = (words::outcome(decided), words::outcome(outcome));
+                evidence!(
+                    "AC1: {transaction}: {first} logged {decided}, but {node} logged {outcome}",
+                    "AC1：对于 {transaction}，{first} 记录了{decided}，而 {node} 记录了{outcome}"
+                )
             });
         }
     }
@@ -72,11 +83,21 @@ impl<V: Variant> Records<V> {
     fn request_committed(&mut self, request: Request, transaction: TransactionId) {
         let known = *self.committed.entry(request).or_insert(transaction);
         if known != transaction && self.writers.contains(&transaction) {
-            self.found(|| format!("{request:?} was committed as {known} and again as {transaction}"));
+            self.found(|| {
+                evidence!(
+                    "{} was committed as {known} and again as {transaction}",
+                    "{} 先作为 {known} 提交，又作为 {transaction} 再次提交",
+                    words::request(request)
+                )
+            });
         }
         if self.told_aborted.contains(&request) && self.writers.contains(&transaction) {
             self.found(|| {
-                format!("{request:?} was committed as {transaction}, but its client was told that it aborted")
+                evidence!(
+                    "{} was committed as {transaction}, but its client was told that it aborted",
+                    "{} 已作为 {transaction} 提交，客户端却被告知它已中止",
+                    words::request(request)
+                )
             });
         }
     }
@@ -104,27 +125,50 @@ impl<V: Variant> Records<V> {
                 self.writers.insert(t);
             }
             Message::Vote { vote: Vote::Yes, .. } if !self.prepared.contains(&(node, t)) => {
-                self.found(|| format!("{node} voted yes on {t} before its prepared record was durable"));
+                self.found(|| {
+                    evidence!(
+                        "{node} voted yes on {t} before its prepared record was durable",
+                        "{node} 在准备记录持久化之前就对 {t} 投了赞成票"
+                    )
+                });
             }
             Message::Vote { vote: Vote::No(_), .. } | Message::GaveUp { .. }
                 if must_be_durable && !is_durable(self, Outcome::Abort) =>
             {
-                self.found(|| format!("{node} announced that it aborted {t} before the abort was durable"));
+                self.found(|| {
+                    evidence!(
+                        "{node} announced that it aborted {t} without a durable abort record",
+                        "{node} 在没有持久化的中止记录时就宣布中止了 {t}"
+                    )
+                });
             }
             Message::Decision { outcome: Outcome::Abort, .. }
                 if must_be_durable && !is_durable(self, Outcome::Abort) =>
             {
-                self.found(|| format!("{node} told {to} that {t} aborted before the abort was durable"));
+                self.found(|| {
+                    evidence!(
+                        "{node} told {to} that {t} aborted without a durable abort record",
+                        "{node} 在没有持久化的中止记录时就告知 {to}：{t} 已中止"
+                    )
+                });
             }
             Message::Decision { outcome: Outcome::Commit, .. }
                 if !matches!(why, Reason::Presumes { .. }) && !self.is_committed(t) =>
             {
                 self.found(|| {
-                    format!("{node} told {to} that {t} committed before any commit record was durable")
+                    evidence!(
+                        "{node} told {to} that {t} committed before any commit record was durable",
+                        "{node} 在任何提交记录持久化之前就告知 {to}：{t} 已提交"
+                    )
                 });
             }
             Message::Acknowledge { .. } if must_be_durable && !self.decided.contains_key(&(node, t)) => {
-                self.found(|| format!("{node} acknowledged the decision on {t} before it was durable"));
+                self.found(|| {
+                    evidence!(
+                        "{node} acknowledged the decision on {t} before it was durable",
+                        "{node} 在 {t} 的决定持久化之前就确认了它"
+                    )
+                });
             }
             _ => {}
         }
@@ -135,8 +179,9 @@ impl<V: Variant> Records<V> {
             Answer::Committed { transaction, .. } => {
                 if self.writers.contains(transaction) && !self.is_committed(*transaction) {
                     self.found(|| {
-                        format!(
-                            "a client was told that {transaction} committed before the commit was durable"
+                        evidence!(
+                            "a client was told that {transaction} committed before the commit was durable",
+                            "客户端在提交持久化之前就被告知 {transaction} 已提交"
                         )
                     });
                 }
@@ -146,11 +191,19 @@ impl<V: Variant> Records<V> {
                 let committed = self.committed.get(&request).copied();
                 if let Some(other) = committed.filter(|other| self.writers.contains(other)) {
                     self.found(|| {
-                        format!("a client was told that {request:?} aborted, but it committed as {other}")
+                        evidence!(
+                            "a client was told that {} aborted, but it committed as {other}",
+                            "客户端被告知 {} 已中止，而它已作为 {other} 提交",
+                            words::request(request)
+                        )
                     });
                 } else if !self.refused.contains(&request) {
                     self.found(|| {
-                        format!("a client was told that {request:?} aborted as {transaction} before the abort was durable")
+                        evidence!(
+                            "a client was told that {} aborted as {transaction} before the abort was durable",
+                            "客户端在中止持久化之前就被告知 {} 已中止（{transaction}）",
+                            words::request(request)
+                        )
                     });
                 }
             }
@@ -183,7 +236,10 @@ impl<V: Variant> Records<V> {
                 }) {
                     let id = site.id();
                     self.found(|| {
-                        format!("{transaction} committed while {id} was operational and uncertain")
+                        evidence!(
+                            "{transaction} committed while {id} was operational and uncertain",
+                            "{transaction} 提交时，{id} 正常运行且仍不确定"
+                        )
                     });
                 }
             }
@@ -199,7 +255,11 @@ impl<V: Variant> Records<V> {
                     site.locks().waits_for(waiter).first().filter(|holder| **holder < waiter)
                 {
                     self.found(|| {
-                        format!("wait-die: {waiter} waits at {} for {holder}, which is older", node.id())
+                        evidence!(
+                            "wait-die: {waiter} waits at {} for {holder}, which is older",
+                            "wait-die：{waiter} 在 {} 上等待比它更早的 {holder}",
+                            node.id()
+                        )
                     });
                 }
             }
@@ -214,7 +274,11 @@ impl<V: Variant> Records<V> {
             };
             if circle.iter().any(|t| works(*t)) {
                 self.found(|| {
-                    format!("a deadlock of {} transactions was detected but not broken", circle.len())
+                    evidence!(
+                        "a deadlock of {} transactions was reported but not broken",
+                        "{} 个事务的死锁已被报告，却没有被解除",
+                        circle.len()
+                    )
                 });
             }
         }
@@ -253,7 +317,12 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
                 let unprepared =
                     participants.iter().find(|site| !self.prepared.contains(&(**site, transaction)));
                 if let Some(site) = unprepared.copied() {
-                    self.found(|| format!("AC3: {transaction} committed, but {site} was never prepared"));
+                    self.found(|| {
+                        evidence!(
+                            "AC3: {transaction} committed, but {site} had no durable prepared record",
+                            "AC3：{transaction} 已提交，而 {site} 没有持久化的准备记录"
+                        )
+                    });
                 }
             }
             Record::Abort { transaction, .. } => self.decided(node, transaction, Outcome::Abort),
@@ -273,7 +342,7 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
                     self.prepared.contains(&branch) && !self.decided.contains_key(&branch)
                 };
                 if let Some(site) = (0..self.nodes).map(NodeId).find(is_uncertain) {
-                    self.found(|| format!("{transaction} was forgotten while {site} was still in doubt"));
+                    self.found(|| evidence!("{transaction} was forgotten while {site} had a prepared record and no durable decision", "{transaction} 被遗忘时，{site} 有准备记录，却没有持久化的决定"));
                 }
             }
             Record::Started { .. } | Record::Update { .. } => {}

@@ -127,7 +127,8 @@ rules! {
     /// A participant releases its locks when it votes, before it knows the outcome (violates Bernstein et al. 1987
     /// §3.5).
     release_locks_with_the_vote => ReleaseLocksWithTheVote,
-    /// A participant that has not voted tells an in-doubt peer that the transaction aborted, and later votes yes.
+    /// A participant that has not voted tells an in-doubt peer that the transaction aborted, but does not abort, so
+    /// it can still vote yes.
     vote_after_telling_abort => VoteAfterTellingAbort,
     /// Operations that were lost in a crash and re-executed from a delayed duplicate are treated as the original
     /// execution.
@@ -144,7 +145,8 @@ rules! {
     acknowledge_abort_before_durable => AcknowledgeAbortBeforeDurable,
     /// The coordinator announces a commit before its commit record is durable (violates Gray 1978 §5.8).
     tell_commit_before_durable => TellCommitBeforeDurable,
-    /// In one-phase commit, the participant announces its decision before it is durable.
+    /// A participant that decides to commit, in one phase or as backup coordinator, announces the decision before
+    /// it is durable.
     decide_alone_before_durable => DecideAloneBeforeDurable,
     /// The coordinator sends Prepare before its begin record is durable (violates Mohan et al. 1986, presumed
     /// commit).
@@ -160,8 +162,8 @@ rules! {
     skip_undo_at_recovery => SkipUndoAtRecovery,
     /// Recovery does not redo logged updates (violates Bernstein et al. 1987 §6.4).
     skip_redo_at_recovery => SkipRedoAtRecovery,
-    /// A recovering participant does not reacquire the locks of its in-doubt transactions (violates Bernstein et
-    /// al. 1987 §7.4).
+    /// A recovering participant does not reacquire the write locks of its in-doubt transactions (violates Bernstein
+    /// et al. 1987 §7.4).
     recover_without_locks => RecoverWithoutLocks,
     /// An abort does not roll back the transaction's changes (violates Bernstein et al. 1987 §6.4).
     skip_undo_of_abort => SkipUndoOfAbort,
@@ -201,14 +203,21 @@ rules! {
     /// A backup coordinator ignores a participant that reports a decision (violates TR1 and TR2, Bernstein et al.
     /// 1987 §7.5).
     ignore_decision_as_backup => IgnoreDecisionAsBackup,
-    /// After a total failure, a recovered node aborts as soon as one other node has recovered (violates Bernstein
-    /// et al. 1987 §7.5).
+    /// A recovered node assumes a total failure and aborts as soon as one other node has also recovered (violates
+    /// Bernstein et al. 1987 §7.5).
     decide_before_all_have_recovered => DecideBeforeAllHaveRecovered,
     /// A participant forgets a transaction's outcome while the coordinator may still ask for it.
     forget_outcomes_asked_for => ForgetOutcomesAskedFor,
     /// A recovering coordinator with no logged decision aborts as in 2PC, although the participants may have
     /// committed (violates Bernstein et al. 1987 §7.5).
     abort_at_recovery => AbortAtRecovery,
+}
+
+#[cfg(feature = "scene")]
+impl BreakRules {
+    pub(crate) fn rule_set(&self) -> lamplight_protocol::RuleSet {
+        self.broken()
+    }
 }
 
 /// How many of the rules at the beginning of [`Rule::NAMES`] only two-phase commit has.

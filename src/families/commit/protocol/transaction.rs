@@ -101,6 +101,16 @@ impl Operation {
     }
 }
 
+impl fmt::Display for Operation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Operation::Read { at } => write!(f, "read {at}"),
+            Operation::Write { at, value } => write!(f, "write {at} {value}"),
+            Operation::Add { at, amount } => write!(f, "add {at} {amount}"),
+        }
+    }
+}
+
 /// A client's request.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "CommitCommand"))]
@@ -120,6 +130,18 @@ pub enum Command {
         /// The operations. Each participant executes its own in this order.
         operations: Vec<Operation>,
     },
+}
+
+/// The command as a person would type it.
+impl fmt::Display for Command {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Command::Transfer { from, to, amount } => write!(f, "transfer {amount} from {from} to {to}"),
+            Command::Transaction { operations } => {
+                f.write_str(&operations.iter().map(Operation::to_string).collect::<Vec<_>>().join("; "))
+            }
+        }
+    }
 }
 
 impl Command {

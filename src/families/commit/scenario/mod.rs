@@ -34,6 +34,10 @@ pub trait Staged: Variant {
     /// See [`Presets::POINTS`].
     const POINTS: &'static [(&'static str, &'static str)] = &[];
 
+    /// See `Portray::CHECKER`.
+    #[doc(hidden)]
+    const CHECKER: Option<lamplight_check::replay::RunChecker<Node<Self>>> = None;
+
     /// The scenarios, the calmest first.
     fn presets() -> Vec<Preset<Node<Self>>>;
 }

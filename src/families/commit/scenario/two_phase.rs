@@ -1,5 +1,6 @@
 //! The built-in scenarios of two-phase commit.
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::{Caption, Lang};
 use lamplight_scene::scenario::Preset;
@@ -19,6 +20,7 @@ use crate::protocol::{
 type Setup = ClusterSetup<TwoPhaseCommit>;
 
 impl Staged for TwoPhase {
+    const CHECKER: Option<RunChecker<TwoPhaseCommit>> = Some(findings);
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("two-phase-commit/commit", "any node committed"),
         ("two-phase-commit/no-vote", "n2 aborted and n3 aborted"),

@@ -10,25 +10,6 @@ use lamplight_scene::{say, word};
 
 use crate::protocol::{Answer, Command, Operation, Place, Reading};
 
-/// A command as a person would type it.
-pub(super) fn text(command: &Command) -> String {
-    match command {
-        Command::Transfer { from, to, amount } => format!("transfer {amount} from {from} to {to}"),
-        Command::Transaction { operations } => {
-            let texts: Vec<String> = operations.iter().map(operation_text).collect();
-            texts.join("; ")
-        }
-    }
-}
-
-fn operation_text(operation: &Operation) -> String {
-    match operation {
-        Operation::Read { at } => format!("read {at}"),
-        Operation::Write { at, value } => format!("write {at} {value}"),
-        Operation::Add { at, amount } => format!("add {at} {amount}"),
-    }
-}
-
 /// Reads a command.
 pub(super) fn parse(text: &str, lang: Lang) -> Result<Command, String> {
     read(text).ok_or_else(|| {
@@ -124,7 +105,7 @@ mod tests {
             "add a@b@n2 1",
         ];
         for example in examples {
-            assert_eq!(read(example).map(|command| text(&command)).as_deref(), Some(example));
+            assert_eq!(read(example).map(|command| command.to_string()).as_deref(), Some(example));
         }
         for prompt in prompts(Lang::En) {
             assert!(read(&prompt.example).is_some(), "{}", prompt.example);

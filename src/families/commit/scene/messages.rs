@@ -128,7 +128,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
             put(word!(lang, "request", "请求"), request.0.to_string());
             for (at, operation) in operations.iter().enumerate() {
                 let command = crate::protocol::Command::Transaction { operations: vec![operation.clone()] };
-                put(&say!(lang, "operation {}", "操作 {}", at + 1), commands::text(&command));
+                put(&say!(lang, "operation {}", "操作 {}", at + 1), command.to_string());
             }
         }
         Message::Worked { incarnation, readings, .. } => {

@@ -3,6 +3,7 @@
 //! What is drawn is the same for both, so all of it works on a `view::View` that does not know which of the two
 //! a node follows.
 
+mod broken_reasons;
 mod causes;
 mod commands;
 mod facts;
@@ -20,7 +21,8 @@ mod trace;
 mod view;
 mod violations;
 
-use lamplight_protocol::{NodeId, Watched};
+use lamplight_check::replay::RunChecker;
+use lamplight_protocol::{NodeId, RuleSet, Watched};
 use lamplight_scene::Lang;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::lang::plural;
@@ -273,6 +275,7 @@ impl<V: Staged> Portray for Node<V> {
 
     const FACTS: &'static [FactOf<Self>] = FactsOf::<V>::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = V::CHECKER;
     const NAMED_NODES: &'static [(&'static str, NodeId)] = facts::NAMED_NODES;
 
     fn title(lang: Lang) -> &'static str {
@@ -417,7 +420,12 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
-        reasons::text(why, node, &InSentence(names))
+        let names = InSentence(names);
+        broken_reasons::text(why, node, &names).unwrap_or_else(|| reasons::text(why, node, &names))
+    }
+
+    fn broken_rules(options: &Self::Options) -> RuleSet {
+        V::settings(options).break_rules.rule_set()
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -451,7 +459,7 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn command_text(command: &Command) -> String {
-        commands::text(command)
+        command.to_string()
     }
 
     fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {

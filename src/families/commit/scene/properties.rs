@@ -46,9 +46,9 @@ pub(super) fn list<V: Variant>(setup: &ClusterSetup<Node<V>>, lang: Lang) -> Vec
     vec![Property::invariant(word!(lang, "All decide alike (AC1)", "决定一致（AC1）"), agreement).unless(is_unsafe, asynchronous),
 Property::invariant(word!(lang, "What is decided stays decided (AC2)", "决定不可撤销（AC2）"), word!(lang, "A node never reverses its decision.", "节点不会推翻自己的决定。")).unless(is_unsafe, asynchronous),
 Property::invariant(word!(lang, "Commit only if all vote yes (AC3)", "全体赞成才提交（AC3）"), word!(lang, "A transaction commits only if every participant has voted yes.", "只有所有参与者都投了赞成票，事务才会提交。")),
-Property::invariant(word!(lang, "Isolation", "隔离性"), word!(lang, "Committed transactions are serializable, and read only committed data.", "已提交的事务可串行化，且只读取已提交的数据。")).unless(is_unsafe, asynchronous),
+Property::invariant(word!(lang, "Isolation", "隔离性"), word!(lang, "Committed transactions are serializable, and read only committed data.", "已提交的事务可串行化，且只读取已提交的数据。")).client_visible().unless(is_unsafe, asynchronous),
 Property::invariant(word!(lang, "Durability", "持久性"), word!(lang, "Announced decisions and committed writes survive a restart.", "已宣布的决定和已提交的写入在重启后依然存在。")),
-Property::invariant(word!(lang, "One outcome for one request", "请求结果唯一"), word!(lang, "A request commits at most once, and never after its client was told that it aborted.", "一个请求最多提交一次，且不会在客户端得知其中止之后提交。")).unless(is_unsafe, asynchronous),
+Property::invariant(word!(lang, "One outcome for one request", "请求结果唯一"), word!(lang, "A request commits at most once, and never after its client was told that it aborted.", "一个请求最多提交一次，且不会在客户端得知其中止之后提交。")).client_visible().unless(is_unsafe, asynchronous),
 Property::invariant(word!(lang, "Locks held in doubt", "存疑期间持有锁"), word!(lang, "A participant keeps a transaction's locks while it is in doubt.", "参与者在事务存疑期间一直持有它的锁。")),
 Property::client_history(word!(lang, "Strict serializability", "严格可串行化"), word!(lang, "Every committed transaction appears to take effect at one moment between its request and its response.", "每个已提交的事务都像是在其请求与响应之间的某一时刻生效。")).unless(is_unsafe, asynchronous),
 Property::non_blocking(word!(lang, "Non-blocking", "非阻塞"), word!(lang, "Operational nodes decide every transaction without waiting for crashed nodes to recover.", "正常运行的节点无需等待崩溃的节点恢复，就能决定每个事务。")).unless(V::NAME == "two-phase-commit", word!(lang, "If the coordinator crashes, participants in doubt may have to wait until it recovers.", "如果协调者崩溃，存疑的参与者可能必须等到它恢复。"))]
@@ -93,7 +93,9 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "release_locks_with_the_vote" => {
             chinese("参与者在投票时就释放锁，此时它还不知道结果（违反 Bernstein 等，1987，§3.5）。")
         }
-        "vote_after_telling_abort" => chinese("尚未投票的参与者告诉存疑的同伴事务已中止，之后却投赞成票。"),
+        "vote_after_telling_abort" => {
+            chinese("尚未投票的参与者告诉存疑的同伴事务已中止，自己却不中止，因而之后仍可能投赞成票。")
+        }
         "commit_work_done_anew" => {
             chinese("在崩溃中丢失、又因迟到的重复消息而重新执行的操作，被当作最初的那次执行。")
         }
@@ -110,7 +112,9 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "tell_commit_before_durable" => {
             chinese("协调者在提交记录持久化之前就宣布提交（违反 Gray，1978，§5.8）。")
         }
-        "decide_alone_before_durable" => chinese("在一阶段提交中，参与者在决定持久化之前就宣布它。"),
+        "decide_alone_before_durable" => {
+            chinese("参与者在一阶段提交中或作为备份协调者决定提交时，在决定持久化之前就宣布它。")
+        }
         "ask_before_initiation_is_durable" => {
             chinese("协调者在开始记录持久化之前就发送 Prepare（违反 Mohan 等，1986，推定提交）。")
         }
@@ -124,7 +128,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "skip_undo_at_recovery" => chinese("恢复时不回滚尚未投票的事务（违反 Bernstein 等，1987，§6.4）。"),
         "skip_redo_at_recovery" => chinese("恢复时不重做日志中的更新（违反 Bernstein 等，1987，§6.4）。"),
         "recover_without_locks" => {
-            chinese("恢复中的参与者不为存疑的事务重新加锁（违反 Bernstein 等，1987，§7.4）。")
+            chinese("恢复中的参与者不为存疑的事务重新获取写锁（违反 Bernstein 等，1987，§7.4）。")
         }
         "skip_undo_of_abort" => chinese("中止时不回滚事务的修改（违反 Bernstein 等，1987，§6.4）。"),
         "read_without_lock" => chinese("读操作不等待写者的锁（违反 Bernstein 等，1987，§3.5）。"),
@@ -162,7 +166,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
             chinese("备份协调者忽略报告了决定的参与者（违反 TR1 和 TR2，Bernstein 等，1987，§7.5）。")
         }
         "decide_before_all_have_recovered" => chinese(
-            "全部节点故障之后，只要另有一个节点恢复，已恢复的节点就中止事务（违反 Bernstein 等，1987，§7.5）。",
+            "只要另有一个节点也已恢复，已恢复的节点就假定所有节点都崩溃过，并中止事务（违反 Bernstein 等，1987，§7.5）。",
         ),
         "forget_outcomes_asked_for" => chinese("协调者仍可能询问时，参与者就遗忘了事务的结果。"),
         "abort_at_recovery" => chinese(

@@ -393,6 +393,11 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 从 {from} 得知 {t} 的决定：{outcome}。"
             )
         }
+        R::LearnsDecision { outcome: Outcome::Abort, from, .. } if from == id => say!(
+            lang,
+            "{node} aborts {t} by itself. It rolls back the changes and releases its locks.",
+            "{node} 自行中止 {t}，回滚修改并释放锁。"
+        ),
         R::LearnsDecision { outcome: Outcome::Commit, from, .. } => {
             let from = names.of(from);
             say!(

@@ -1,6 +1,6 @@
 //! What the machines of 2PC and 3PC are called.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::lang::Language;
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say};
@@ -44,5 +44,9 @@ impl Names for InSentence<'_> {
         let needs_article =
             lang.language == Language::En && node == COORDINATOR && self.0.role(node).is_some();
         if needs_article { format!("the {given}") } else { given }
+    }
+
+    fn broken_rules(&self) -> RuleSet {
+        self.0.broken_rules()
     }
 }

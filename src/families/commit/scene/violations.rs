@@ -5,7 +5,7 @@ use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
 use super::causes::outcome_text;
-use crate::protocol::CommitViolation;
+use crate::protocol::{COORDINATOR, CommitViolation};
 
 /// The invariant's name, and the two facts that contradict each other.
 pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, String) {
@@ -67,29 +67,38 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
                 "{reader} 已提交，但发生了脏读：它在 {site} 上读到了 {writer} 未提交的写入。"
             )
         }
+        V::LostDecision { transaction: t, node, decided } if *node != COORDINATOR => {
+            let node = names.of(*node);
+            let decided = outcome_text(*decided, lang);
+            say!(
+                lang,
+                "{node} acknowledged the decision to {decided} {t}, but does not know it after a restart.",
+                "{node} 曾确认{decided} {t} 的决定，重启后却不知道该决定。"
+            )
+        }
         V::LostDecision { transaction: t, node, decided } => {
             let node = names.of(*node);
             let decided = outcome_text(*decided, lang);
             say!(
                 lang,
-                "{node} announced its decision to {decided} {t}, but lost it in a restart.",
-                "{node} 曾宣布{decided} {t}，重启后却丢失了该决定。"
+                "{node} decided to {decided} {t}, but does not know that after a restart, while a participant is in doubt.",
+                "{node} 曾决定{decided} {t}，重启后却不知道该决定，而仍有参与者存疑。"
             )
         }
         V::LostWrite { site, key, committed, found: Some(found) } => {
             let site = names.of(*site);
             say!(
                 lang,
-                "{committed} committed the last write to {key} at {site}, but a restart restored the value written by {found}.",
-                "{site} 上的 {key} 最后由 {committed} 写入并提交，重启后却变成 {found} 写入的值。"
+                "{committed} made the last committed write to {key} at {site}, but after a restart the account holds the value written by {found}.",
+                "{site} 上的 {key} 最后一次已提交的写入来自 {committed}，重启后它却是 {found} 写入的值。"
             )
         }
         V::LostWrite { site, key, committed, found: None } => {
             let site = names.of(*site);
             say!(
                 lang,
-                "{committed} committed the last write to {key} at {site}, but a restart restored the opening balance.",
-                "{site} 上的 {key} 最后由 {committed} 写入并提交，重启后却变回初始余额。"
+                "{committed} made the last committed write to {key} at {site}, but after a restart the account holds its opening balance.",
+                "{site} 上的 {key} 最后一次已提交的写入来自 {committed}，重启后它却是初始余额。"
             )
         }
         V::TwoOutcomes { client, request, first, decided, second, outcome } => {
@@ -99,6 +108,23 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
                 lang,
                 "Request {number} from {client} has two outcomes: {decided} as {first} and {outcome} as {second}.",
                 "{client} 的请求 {number} 有两个结果：{first} {decided}，{second} {outcome}。"
+            )
+        }
+        // The monitor first counts the locks after the step of the vote, when they may already be gone.
+        V::LockReleasedInDoubt { transaction: t, site, held, left } if left == held => {
+            let site = names.of(*site);
+            say!(
+                lang,
+                "{t} is in doubt at {site}, but lacks the exclusive lock on an account that it wrote.",
+                "{t} 在 {site} 上存疑，却没有持有它写过的某个账户的排他锁。"
+            )
+        }
+        V::LockReleasedInDoubt { transaction: t, site, held, left } if left > held => {
+            let site = names.of(*site);
+            say!(
+                lang,
+                "{t} acquired a lock at {site} only after {site} had voted.",
+                "{t} 在 {site} 投票之后才在那里获得一把锁。"
             )
         }
         V::LockReleasedInDoubt { transaction: t, site, held, left } => {

@@ -18,6 +18,7 @@ mod commit_story;
 mod commit_story_three_phase;
 mod commit_synchronous;
 mod conformance;
+mod evidence;
 mod field_commit;
 mod headlines;
 mod paxos_commit;

@@ -15,12 +15,12 @@ fn the_coordinator_sends_and_logs_what_its_inputs_call_for() {
 fn a_participant_matches_its_log_and_its_locks() {
     expect_finding::<TwoPhaseCommit>("skip_undo_of_abort", "but its log says");
     expect_finding::<TwoPhaseCommit>("read_without_lock", "lock");
-    expect_finding::<TwoPhaseCommit>("vote_yes_when_overdrawn", "Abort record");
+    expect_finding::<TwoPhaseCommit>("vote_yes_when_overdrawn", "abort record that");
 }
 
 #[test]
 fn a_backup_coordinator_follows_the_termination_rules() {
-    expect_finding::<ThreePhaseCommit>("commit_though_all_are_uncertain", "forced Abort record");
+    expect_finding::<ThreePhaseCommit>("commit_though_all_are_uncertain", "forced abort record");
 }
 
 #[test]
@@ -28,7 +28,10 @@ fn the_roles_of_paxos_commit_are_checked_in_each_step() {
     expect_finding::<PaxosCommit>("choose_without_majority", "before F + 1 acceptors");
     expect_finding::<PaxosCommit>("ignore_accepted_votes", "but phase 1 reported");
     expect_finding::<PaxosCommit>("accept_below_promise", "ballot");
-    expect_finding::<PaxosCommit>("discard_before_all_finished", "which a participant has not finished");
+    expect_finding::<PaxosCommit>(
+        "discard_before_all_finished",
+        "which a participant has not reported as finished",
+    );
 }
 
 #[test]

@@ -6,11 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
 use lamplight_protocol::{ClientId, Effect, EffectBody, NodeId, RequestId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use super::freshness::Freshness;
+use super::words::{self, Content};
 use crate::protocol::disruption::has_stable_order;
 use crate::protocol::store::{
     Answer, Command, Dot, Dynamo, Entry, Message, Options, Place, Reason, Record, Ring, Sessions, Siblings,
@@ -25,7 +27,7 @@ pub struct StoreJudge {
     /// All versions of each key that ever were on a disk.
     made: BTreeMap<Place, Vec<Made>>,
     /// Where each of them belongs: a dot is never used twice.
-    dots: BTreeMap<Dot, (Place, Arc<str>)>,
+    dots: BTreeMap<Dot, (Place, Content)>,
     /// What the clients had read that wrote a value without reading it first, by key and value.
     put: BTreeMap<(Arc<str>, Arc<str>), VersionVector>,
     /// By key and client, the latest request that a put has replaced without inheriting its session. A context names no
@@ -235,13 +237,16 @@ impl StoreJudge {
     fn stored(&mut self, node: NodeId, place: &Place, siblings: &Siblings) {
         let made = self.made.entry(place.clone()).or_default();
         for version in siblings.iter() {
-            let at = (place.clone(), version.value.clone());
+            let at = (place.clone(), words::content_of(version));
             let first = self.dots.entry(version.dot).or_insert_with(|| at.clone());
             if *first != at {
                 let (writer, key) = (version.dot.writer.node, &place.key);
-                self.found.get_or_insert(format!(
-                    "{writer} used a dot twice: for {} in {} and for {} in {key}",
-                    first.1, first.0.key, version.value
+                self.found.get_or_insert(evidence!(
+                    "{writer} used a dot twice: for {0} in {1} and for {2} in {key}",
+                    "{writer} 重复使用了同一个 dot：{1} 中的{0}和 {key} 中的{2}",
+                    words::content(&first.1),
+                    first.0.key,
+                    words::version(version)
                 ));
             }
             if !made.iter().any(|known| known.dot == version.dot) {
@@ -268,9 +273,11 @@ impl StoreJudge {
                         && !gone.is_some_and(|gone| gone.covers(&known.dot))
                 };
                 if self.names_all_sessions && made.iter().any(|known| is_repeated(&known)) {
-                    let (key, value) = (&place.key, &version.value);
-                    let why =
-                        format!("{value} was written to {key} a second time and overwrote a later write");
+                    let (key, value) = (&place.key, words::version(version));
+                    let why = evidence!(
+                        "a duplicate request wrote {value} to {key} and superseded a version that already reflected that request, or a later one of its client",
+                        "重复的请求把{value}写入 {key}，而它取代的版本已经反映了该请求或同一客户端更晚的请求"
+                    );
                     self.found.get_or_insert(why);
                 }
                 let (dot, sessions) = (version.dot, version.sessions.clone());
@@ -282,8 +289,7 @@ impl StoreJudge {
                     && !read.includes(&version.context)
                 {
                     let (key, value) = value;
-                    self.found.get_or_insert(format!(
-                        "{value} in {key} superseded a version that its writer had not read"
+                    self.found.get_or_insert(evidence!("“{value}” in {key} has a context that covers a version which its writer had not read", "{key} 中“{value}”的上下文涵盖了写入者没有读过的版本"
                     ));
                 }
             }
@@ -305,8 +311,11 @@ impl StoreJudge {
         }
         let before = disk.keys.entry(place.clone()).or_insert_with(|| replaced.unwrap_or_default());
         if let Some(lost) = before.siblings.iter().find(|version| !include(siblings, &version.dot, made)) {
-            let (value, key) = (&lost.value, &place.key);
-            self.found.get_or_insert(format!("{node} lost {value} in {key}, which no version superseded"));
+            let (value, key) = (words::version(lost), &place.key);
+            self.found.get_or_insert(evidence!(
+                "{node} lost {value} in {key}, which no version superseded",
+                "{node} 丢失了 {key} 中的{value}，而没有版本取代它"
+            ));
         }
         let since =
             |version: &Version| (version.dot, before.since.get(&version.dot).copied().unwrap_or(self.count));
@@ -322,8 +331,9 @@ impl StoreJudge {
         let before = disk.entries.insert(about, entry).unwrap_or_default();
         if entry.number < before.number {
             let (number, was) = (entry.number, before.number);
-            self.found.get_or_insert(format!(
-                "{node} replaced {about}'s membership entry {was} with the older entry {number}"
+            self.found.get_or_insert(evidence!(
+                "{node} replaced {about}'s membership entry {was} with the older entry {number}",
+                "{node} 用较旧的成员记录 {number} 取代了 {about} 的成员记录 {was}"
             ));
         }
     }
@@ -369,9 +379,7 @@ impl StoreJudge {
     fn told_of_what_is_nowhere(&self, step: &Step<'_, Dynamo>) -> Option<String> {
         let unknown = |siblings: &Siblings| {
             let mut versions = siblings.iter();
-            versions
-                .find(|version| !self.dots.contains_key(&version.dot))
-                .map(|version| version.value.clone())
+            versions.find(|version| !self.dots.contains_key(&version.dot)).map(words::version)
         };
         let of_items = |items: &[(Place, Siblings)]| items.iter().find_map(|(_, siblings)| unknown(siblings));
         step.effects.iter().find_map(|effect| {
@@ -389,7 +397,10 @@ impl StoreJudge {
                 _ => None,
             }?;
             let node = step.party?;
-            Some(format!("{node} sent {value} before it was durable on any node"))
+            Some(evidence!(
+                "{node} sent {value} before it was durable on any node",
+                "{node} 发送了尚未在任何节点上持久化的{value}"
+            ))
         })
     }
 
@@ -417,7 +428,10 @@ impl StoreJudge {
             let (needed, count) = (usize::from(self.options.write_quorum), disks.len());
             let key = &place.key;
             if count < needed {
-                return Some(format!("a write of {key} was acknowledged on only {count} of {needed} disks"));
+                return Some(evidence!(
+                    "a write of {key} was acknowledged on only {count} of {needed} disks",
+                    "对 {key} 的写入已确认，却只在 {count} 块磁盘上（需 {needed} 块）"
+                ));
             }
             // A node that has given its range up knows it, and no read looks there.
             let keeps = |node: &NodeId| {
@@ -425,8 +439,12 @@ impl StoreJudge {
             };
             let owners = self.holders(place, dot).filter(keeps).count();
             let is_gone = self.gone.get(place).is_some_and(|gone| gone.covers(dot));
-            (self.is_on_owners && owners < needed && !is_gone)
-                .then(|| format!("a write of {key} was acknowledged on only {owners} of {needed} replicas"))
+            (self.is_on_owners && owners < needed && !is_gone).then(|| {
+                evidence!(
+                    "a write of {key} was acknowledged on only {owners} of {needed} replicas",
+                    "对 {key} 的写入已确认，却只在 {owners} 个副本上（需 {needed} 个）"
+                )
+            })
         })
     }
 
@@ -468,7 +486,11 @@ impl StoreJudge {
                 let count = owners.len().saturating_sub(lacking);
                 let (key, value) = (&place.key, &self.dots.get(dot)?.1);
                 (!is_gone && count < needed).then(|| {
-                    format!("{by} joined, but only {count} of {needed} replicas have {value} in {key}")
+                    let value = words::content(value);
+                    evidence!(
+                        "{by} joined, but only {count} of {needed} replicas have {value} in {key}",
+                        "{by} 已加入，而 {key} 中的{value}只在 {count} 个副本上（需 {needed} 个）"
+                    )
                 })
             },
         )
@@ -495,8 +517,18 @@ impl StoreJudge {
                         && !gone.is_some_and(|gone| gone.covers(dot))
                         && !read.includes(dot)
                 })?;
-                let value = &self.dots.get(dot)?.1;
-                Some(format!("a read of {key} missed {value}, acknowledged before it began"))
+                let value = words::content(&self.dots.get(dot)?.1);
+                Some(if dot.is_initial() {
+                    evidence!(
+                        "a read of {key} missed the initial value {value}, which counts as acknowledged before it began",
+                        "对 {key} 的读取漏掉了初始值{value}，它视同在读取开始之前已确认"
+                    )
+                } else {
+                    evidence!(
+                        "a read of {key} missed {value}, acknowledged before it began",
+                        "对 {key} 的读取漏掉了在它开始之前已确认的{value}"
+                    )
+                })
             }
             _ => None,
         }
@@ -516,8 +548,12 @@ impl StoreJudge {
                     return None;
                 }
                 let (dot, _) = stored.since.iter().find(|(dot, at)| older.covers(dot) && **at < since)?;
-                let value = &self.dots.get(dot)?.1;
-                Some(format!("{node} dropped the tombstone of {} while {owner} still had {value}", place.key))
+                let value = words::content(&self.dots.get(dot)?.1);
+                Some(evidence!(
+                    "{node} dropped the tombstone of {} while {owner} still had {value}",
+                    "{node} 清除了 {} 的墓碑，而 {owner} 上仍有{value}",
+                    place.key
+                ))
             })
         })
     }

@@ -9,6 +9,7 @@ mod commands;
 mod freshness;
 mod judge;
 mod rules;
+mod words;
 
 use std::collections::BTreeSet;
 
@@ -17,7 +18,7 @@ use lamplight_check::audit::Audit;
 use lamplight_check::checkable::Tolerance;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement};
+use lamplight_check::{Checkable, FaultModel, Judgement, evidence};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
@@ -307,9 +308,10 @@ impl Checkable for Dynamo {
                     Command::Get { .. } => false,
                 };
                 if !history.iter().any(wrote) {
-                    let (client, value) = (read.client, &version.value);
-                    return Judgement::Broken(format!(
-                        "{client} read {value} from {key}, but no client wrote it"
+                    let (client, value) = (read.client, words::version(version));
+                    return Judgement::Broken(evidence!(
+                        "{client} read {value} from {key}, but no client had written it",
+                        "{client} 从 {key} 读到了{value}，而此前没有客户端写入过它"
                     ));
                 }
             }
@@ -332,36 +334,66 @@ impl Checkable for Dynamo {
         let options = &cluster.setup().options;
         let mut nodes: Vec<&Dynamo> = Vec::new();
         for (id, node) in (0..).map(NodeId).zip(cluster.nodes()) {
-            let Some(node) = node else { return Some(format!("{id} is down")) };
+            let Some(node) = node else { return Some(evidence!("{id} is down", "{id} 已宕机")) };
             let entry = node.entry();
             if entry.refilling || !node.knows_the_ring() {
-                return Some(format!("{id} has not refilled its lost disk"));
+                return Some(evidence!(
+                    "{id} has not refilled its lost disk",
+                    "{id} 尚未补齐丢失磁盘上的数据"
+                ));
             }
             if entry.owns() && node.transfer().is_some() {
-                return Some(format!("{id} has not fetched its new ranges: {:?}", node.transfer()));
+                return Some(evidence!(
+                    "{id} has not fetched its new ranges ({})",
+                    "{id} 尚未拉取完新的区间（{}）",
+                    words::transfer(node)
+                ));
             }
             if matches!(entry.status, Status::Joining | Status::Leaving) {
-                return Some(format!("{id} has not yet joined or left: {:?}", node.transfer()));
+                return Some(evidence!(
+                    "{id} is still {} ({})",
+                    "{id} 仍处于“{}”状态（{}）",
+                    words::status(entry.status),
+                    words::transfer(node)
+                ));
             }
             nodes.push(node);
         }
         let first = nodes.first()?;
         for node in &nodes {
             if node.membership() != first.membership() {
-                return Some(format!("{} and {} disagree on the membership", first.id(), node.id()));
+                return Some(evidence!(
+                    "{} and {} disagree on the membership",
+                    "{} 与 {} 的成员视图不一致",
+                    first.id(),
+                    node.id()
+                ));
             }
             for (place, held) in node.data() {
                 if !node.keeps_for_itself(place, options) || !held.hints.is_empty() {
-                    return Some(format!("{} has not handed off {}", node.id(), place.key));
+                    return Some(evidence!(
+                        "{} has not handed off {}",
+                        "{} 尚未移交 {}",
+                        node.id(),
+                        place.key
+                    ));
                 }
                 let goes_soon = (1..=GRACE_US_MAX).contains(&options.tombstone_grace_us);
                 if goes_soon && held.siblings.are_deleted() {
-                    return Some(format!("{} still has the tombstone of {}", node.id(), place.key));
+                    return Some(evidence!(
+                        "{} still has the tombstone of {}",
+                        "{} 仍保留着 {} 的墓碑",
+                        node.id(),
+                        place.key
+                    ));
                 }
             }
         }
         if first.membership().nodes_with(Entry::owns) != cluster.monitor().ring().members() {
-            return Some("the nodes agree on a membership that differs from the actual one".to_owned());
+            return Some(evidence!(
+                "the nodes agree on a membership that differs from the actual one",
+                "各节点一致认可的成员视图与实际不符"
+            ));
         }
         None
     }
@@ -379,8 +411,9 @@ impl Checkable for Dynamo {
                 let siblings = if siblings.are_deleted() { Siblings::default() } else { siblings };
                 match &held {
                     Some((other, same)) if *same != siblings => {
-                        return Some(format!(
+                        return Some(evidence!(
                             "replicas {other} and {owner} have not converged on {}",
+                            "副本 {other} 与 {owner} 在 {} 上尚未收敛",
                             place.key
                         ));
                     }

@@ -1,5 +1,6 @@
 //! The store of consistent hashing, drawn and told.
 
+mod broken_reasons;
 mod circle;
 pub mod comparison;
 mod facts;
@@ -12,8 +13,9 @@ mod properties;
 mod reasons;
 mod tables;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
-use lamplight_protocol::{NodeId, Participant};
+use lamplight_protocol::{NodeId, Participant, RuleSet};
 use lamplight_scene::Lang;
 use lamplight_scene::circle::{Circle, position_text};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
@@ -21,6 +23,7 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Field, Inspection, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
@@ -103,6 +106,7 @@ impl Portray for Dynamo {
 
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
 
     fn title(lang: Lang) -> &'static str {
@@ -236,6 +240,16 @@ impl Portray for Dynamo {
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
         reasons::text(why, node, lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        let lang = names.lang();
+        broken_reasons::text(why, node, names.broken_rules(), lang)
+            .unwrap_or_else(|| reasons::text(why, node, lang))
+    }
+
+    fn broken_rules(options: &Options) -> RuleSet {
+        options.broken_rules()
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -415,6 +429,18 @@ impl Portray for Dynamo {
             Operation::Leave => "leave".to_owned(),
             Operation::Remove { node } => format!("remove {node}"),
         }
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(
+            why,
+            Reason::NothingToJoin
+                | Reason::NothingToLeave
+                | Reason::LeaveRefused { .. }
+                | Reason::NothingToRemove { .. }
+                | Reason::RemovalOfTheLiving { .. }
+                | Reason::RemovalRefused { .. }
+        )
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

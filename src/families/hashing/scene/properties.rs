@@ -40,7 +40,8 @@ pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
                 "An acknowledged write survives unless W of its disks are lost.",
                 "除非存有它的磁盘丢失了 W 块，否则已确认的写入不会丢失。"
             ),
-        ),
+        )
+        .client_visible(),
         Property::invariant(
             word!(lang, "What was acknowledged is on disk", "确认的写入已持久化"),
             word!(
@@ -114,7 +115,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
             chinese("协调节点在自己的副本持久化之前就复制新版本，因而崩溃可能抹掉其他节点已有的版本。")
         }
         "acknowledged_by_too_few" => {
-            chinese("连同协调节点在内只有 W − 1 个节点保存了写入，写入就被确认（违反 Dynamo §4.5）。")
+            chinese("只要有 W − 1 个节点保存了写入，写入就被确认（违反 Dynamo §4.5）。")
         }
         "read_of_too_few" => chinese("读操作只收到 R − 1 个响应就返回（违反 Dynamo §4.5）。"),
         "same_replica_counted_twice" => chinese("重复的响应在法定人数中被计算两次（违反 Dynamo §4.5）。"),
@@ -132,7 +133,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "handover_confirmed_before_durable" => chinese("节点在键持久化之前就确认移交。"),
         "older_ring_accepted" => chinese("较旧的成员记录取代较新的记录（违反 Dynamo §4.8.1）。"),
         "starts_not_counted" => chinese("重启的节点重复使用版本计数器，使两个版本得到相同的标识（dot）。"),
-        "comparing_deletes" => chinese("反熵删除对方副本所缺少的版本（违反 Dynamo §4.7）。"),
+        "comparing_deletes" => chinese("反熵删除对方副本所缺少的键（违反 Dynamo §4.7）。"),
         "tombstone_dropped_too_early" => {
             chinese("墓碑在所有副本确认之前就被清除，因而已删除的键可能重新出现。")
         }
@@ -149,7 +150,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "update_repeated" => chinese("重复的更新被再次执行，并覆盖之后的写入。"),
         "old_tombstone_brought_back" => chinese("副本把已过期的墓碑发回给已将其清除的副本。"),
         "refilling_answers_reads" => chinese("节点仍在为丢失的磁盘回填数据，却响应读请求。"),
-        "read_from_memory" => chinese("节点发送尚未在任何节点上持久化的版本。"),
+        "read_from_memory" => chinese("副本用尚未在本地持久化的版本响应读请求。"),
         "read_at_start_counts_as_durable" => {
             chinese("重启的进程假定读到的日志已持久化，而之前的进程可能在 fsync 之前就被终止。")
         }

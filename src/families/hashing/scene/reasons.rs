@@ -610,8 +610,8 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             word!(lang, "A key is always owned", "键始终有节点负责").to_owned(),
             say!(
                 lang,
-                "{owner} became a replica for the key at {} without having its data.",
-                "{owner} 成为 {} 处的键的副本，却没有它的数据。",
+                "{owner} took over the key at {} without a version that other nodes have on disk.",
+                "{owner} 接管了 {} 处的键，却缺少其他节点磁盘上已有的一个版本。",
                 at(position)
             ),
         ),
@@ -619,8 +619,8 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             word!(lang, "A key is always owned", "键始终有节点负责").to_owned(),
             say!(
                 lang,
-                "{by} deleted the key at {} before {owner} had stored it durably.",
-                "{by} 删除了 {} 处的键，而 {owner} 尚未将它持久化。",
+                "{by} gave up the key at {} before {owner} had stored all its versions durably.",
+                "{by} 放弃了 {} 处的键，而 {owner} 尚未将它的所有版本持久化。",
                 at(position)
             ),
         ),
@@ -630,6 +630,15 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
                 lang,
                 "{changed} joined or left, but the key at {} moved from {from} to {to}.",
                 "加入或离开的是 {changed}，{} 处的键却从 {from} 迁到 {to}。",
+                at(position)
+            ),
+        ),
+        Violation::AcknowledgedWriteLost { position, dot, lost, needed } if dot.is_initial() => (
+            word!(lang, "No acknowledged write is lost", "已确认的写入不丢失").to_owned(),
+            say!(
+                lang,
+                "The initial value at {} is gone, although only {lost} of its disks were lost (W = {needed}).",
+                "{} 处的初始值丢失，而存有它的磁盘只丢失了 {lost} 块（W = {needed}）。",
                 at(position)
             ),
         ),
@@ -646,8 +655,8 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             word!(lang, "What was acknowledged is on disk", "确认的写入已持久化").to_owned(),
             say!(
                 lang,
-                "{node} acknowledged a write at {}, but it is missing from {node}'s intact disk.",
-                "{node} 确认过 {} 处的写入，完好的磁盘上却没有它。",
+                "{node} treated a write at {} as durable, but it is missing from {node}'s intact disk after a restart.",
+                "{node} 曾把 {} 处的写入视为已持久化，重启后完好的磁盘上却没有它。",
                 at(position)
             ),
         ),

@@ -11,6 +11,7 @@
 mod check_hashing;
 mod circle;
 mod conformance;
+mod evidence;
 mod field_hashing;
 mod fresh_reads;
 mod hashing_balance;

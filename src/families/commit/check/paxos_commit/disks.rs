@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
+use super::words;
 use crate::protocol::TransactionId;
 use crate::protocol::paxos_commit::message::client_of;
 use crate::protocol::paxos_commit::{Accepted, Ballot, Message, PaxosCommit, Record, Vote};
@@ -79,9 +81,11 @@ impl Judge<PaxosCommit> for Disks {
     fn step(&mut self, _: &Cluster<PaxosCommit>, step: &Step<'_, PaxosCommit>) -> Option<String> {
         let node = step.party?.node()?;
         step.effects.iter().find_map(|effect| match &effect.body {
-            EffectBody::Send { message, .. } if !self.backs(node, message) => {
-                Some(format!("{node} sent a message that its disk does not back: {message:?}"))
-            }
+            EffectBody::Send { message, .. } if !self.backs(node, message) => Some(evidence!(
+                "{node} sent a message that its disk does not back: {}",
+                "{node} 发送了没有持久化记录支持的消息：{}",
+                words::message(message)
+            )),
             _ => None,
         })
     }

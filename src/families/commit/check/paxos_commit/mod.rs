@@ -2,6 +2,7 @@
 
 mod disks;
 mod rules;
+mod words;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::expectations::round_trip_us;
@@ -9,7 +10,7 @@ use lamplight_check::faults::LateMessages;
 use lamplight_check::history::OperationOf;
 use lamplight_check::node_step::EachNode;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup};
@@ -84,7 +85,7 @@ impl Checkable for PaxosCommit {
     fn unfinished(cluster: &Cluster<Self>) -> Option<String> {
         let open = |node: &PaxosCommit| {
             let t = node.manager.branches.keys().chain(node.leader.open.keys()).next()?;
-            Some(format!("{} has not decided {t}", node.id))
+            Some(evidence!("{} has not decided {t}", "{} 尚未对 {t} 作出决定", node.id))
         };
         has_quorum(cluster).then(|| working(cluster).find_map(open)).flatten()
     }
@@ -137,7 +138,7 @@ impl Checkable for PaxosCommit {
             let txn = stored.find(|txn| {
                 txn.participants.without(all).is_empty() && node.acceptor.is_superseded(txn.id)
             })?;
-            Some(format!("{} has not discarded {}", node.id, txn.id))
+            Some(evidence!("{} has not discarded {}", "{} 尚未丢弃 {}", node.id, txn.id))
         };
         Self::unfinished(cluster)
             .or_else(|| working(cluster).filter(|_| has_quorum(cluster)).find_map(leftover))

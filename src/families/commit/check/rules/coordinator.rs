@@ -5,12 +5,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lamplight_check::node_step::{Obligations, Verdict};
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
 use super::coordinator_log::{self, Request, Sessions};
 use super::{Config, Step, appended, rewritten, set_of, subject};
 use crate::check::commands::specified_operations;
+use crate::check::words;
 use crate::protocol::{
     Answer, Command, GaveUp, Message, NoVote, Operation, Outcome, Phase, Presumption, ProcessState, Record,
     Timer, TransactionId, Variant, Vote,
@@ -20,11 +21,32 @@ use crate::protocol::{
 const OPEN_MAX: usize = 512;
 
 /// A record of the commit protocol, without its payload.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, Copy, PartialEq)]
 enum Entry {
     Initiation { sites: NodeSet },
     Decision { outcome: Outcome, sites: NodeSet, is_forced: bool },
     End,
+}
+
+fn entries_text(entries: &[(TransactionId, Entry)]) -> String {
+    words::list(entries.iter().map(|(t, entry)| match *entry {
+        Entry::Initiation { sites } => {
+            evidence!(
+                "begin of {t} (participants: {})",
+                "{t} 的开始记录（参与者：{}）",
+                words::list(sites.iter())
+            )
+        }
+        Entry::Decision { outcome, sites, is_forced } => {
+            let (outcome, write, sites) =
+                (words::outcome(outcome), words::write(is_forced), words::list(sites.iter()));
+            evidence!(
+                "{outcome} of {t} ({write}, participants: {sites})",
+                "{t} 的{outcome}记录（{write}，参与者：{sites}）"
+            )
+        }
+        Entry::End => evidence!("end of {t}", "{t} 的结束记录"),
+    }))
 }
 
 #[derive(Default)]
@@ -395,6 +417,7 @@ impl Coordinator {
             require!(
                 step.reply(request.0, request.1).is_some(),
                 "did not reject a request from {} that it cannot run",
+                "没有拒绝来自 {} 的无法执行的请求",
                 request.0
             );
         }
@@ -414,6 +437,7 @@ impl Coordinator {
         require!(
             !is_cancelled || !appended(step).any(|(record, _)| matches!(record, Record::Refused(_))),
             "recorded {} as aborted although its only participant may have committed the request",
+            "把 {} 记录为已中止，而唯一的参与者可能已提交该请求",
             due.t
         );
         Ok(())
@@ -436,6 +460,7 @@ impl Coordinator {
                 (*t, Some((*client, *request))) == (due.t, transaction.request)
                     && share.eq(operations.iter()),
                 "sent {site} other work than its share of {}",
+                "发给 {site} 的操作不是它在 {} 中的那部分",
                 due.t
             );
             for (other, open) in
@@ -447,7 +472,8 @@ impl Coordinator {
                 };
                 require!(
                     !due.config.is_three_phase || has_voted && unacknowledged.contains(other),
-                    "let {site} forget {other}, which a node may still ask about"
+                    "let {site} forget {other}, which a node may still ask about",
+                    "允许 {site} 遗忘 {other}，而仍可能有节点询问它"
                 );
             }
         }
@@ -476,6 +502,7 @@ impl Coordinator {
                 require!(
                     self.is_in_cycle(due.t, Some(due.t)),
                     "aborted {}, which is not the youngest in a deadlock",
+                    "中止了 {}，而它不是某个死锁中最晚开始的事务",
                     due.t
                 );
                 self.open.get_mut(&due.t).into_iter().for_each(|victim| victim.cancel(due));
@@ -487,7 +514,8 @@ impl Coordinator {
             .is_some_and(|(from, _)| self.open.get(&waiter).is_some_and(|it| it.waits.contains_key(&from)));
         require!(
             !is_new || !self.is_in_cycle(waiter, None),
-            "did not break the reported deadlock of {waiter}"
+            "did not break the reported deadlock of {waiter}",
+            "没有解除已报告的 {waiter} 的死锁"
         );
         Ok(())
     }
@@ -498,12 +526,19 @@ impl Coordinator {
         require!(
             sent().count() == due.sends.len()
                 && due.sends.iter().all(|(to, message)| sent().any(|it| it == (*to, message))),
-            "sent {:?}, but the protocol calls for {:?}",
-            sent().collect::<Vec<_>>(),
-            due.sends
+            "sent these messages: {}; but the protocol calls for: {}",
+            "发送的消息：{}；而协议要求：{}",
+            words::sends(sent()),
+            words::sends(due.sends.iter().map(|(to, message)| (*to, message)))
         );
         let working = step.receivers(is_work);
-        require!(working == due.work, "sent work to the nodes {working:?} instead of {:?}", due.work);
+        require!(
+            working == due.work,
+            "sent operations to these nodes: {}; but the protocol calls for: {}",
+            "把操作发给了这些节点：{}；而协议要求：{}",
+            words::list(working.iter()),
+            words::list(due.work.iter())
+        );
         let mut entries = Vec::new();
         for (record, sync) in appended(step) {
             let decision = |outcome, sites: &[NodeId]| Entry::Decision {
@@ -541,7 +576,13 @@ impl Coordinator {
             ));
             self.forced.extend(sync.filter(|_| !is_lazy).map(|sync| (sync, *t)));
         }
-        require!(entries == due.entries, "logged {entries:?}, but the protocol calls for {:?}", due.entries);
+        require!(
+            entries == due.entries,
+            "logged these records: {}; but the protocol calls for: {}",
+            "写入的记录：{}；而协议要求：{}",
+            entries_text(&entries),
+            entries_text(&due.entries)
+        );
         let held = || {
             step.node
                 .coordinator()
@@ -549,12 +590,14 @@ impl Coordinator {
                 .flat_map(|it| it.transactions())
                 .map(|(t, book)| (t, Some(book.phase)))
         };
+        let with_phase = |(t, phase): (TransactionId, Option<Phase>)| words::detailed(t, words::phase(phase));
         let expected = || self.open.iter().map(|(t, transaction)| (*t, transaction.phase));
         require!(
             held().eq(expected()),
-            "has the open transactions {:?}, but its log and inputs imply {:?}",
-            held().collect::<Vec<_>>(),
-            expected().collect::<Vec<_>>()
+            "has these open transactions: {}; but its log and inputs imply: {}",
+            "未结束的事务：{}；而由它的日志和输入应得出：{}",
+            words::list(held().map(with_phase)),
+            words::list(expected().map(with_phase))
         );
         Ok(())
     }
@@ -567,7 +610,9 @@ impl Coordinator {
                 let is_final = matches!(answer, Answer::Committed { .. } | Answer::Aborted { .. });
                 require!(
                     !is_final || self.sessions.has_ended((*client, *request)),
-                    "told {client} {answer:?} before the request had ended"
+                    "reported an outcome of {} before the request had ended",
+                    "在 {} 结束之前就报告了它的结果",
+                    words::request((*client, *request))
                 );
                 self.replies.release(|owed| *owed == (*client, *request));
             }
@@ -579,14 +624,21 @@ impl Coordinator {
             outstanding.is_none_or(|outstanding| outstanding.request != *request)
         });
         self.replies.check().map_err(|_| {
-            "has not replied to a request that has ended, although its log is durable".to_owned()
+            evidence!(
+                "has not replied to a request that has ended, although its log is durable",
+                "的日志已持久化，却没有响应已结束的请求"
+            )
         })
     }
 
     fn check_checkpoint(&self, records: &[Record], config: Config<'_>) -> Verdict {
         let (logged, sessions) = coordinator_log::read(records, config);
         for (client, request) in &self.sessions.0 {
-            require!(sessions.has_ended((*client, *request)), "lost the session of {client} in a checkpoint");
+            require!(
+                sessions.has_ended((*client, *request)),
+                "lost the session of {client} in a checkpoint",
+                "在检查点中丢失了 {client} 的会话"
+            );
         }
         for (t, transaction) in self.open.iter().filter(|(_, transaction)| !transaction.voters.is_empty()) {
             let is_kept = match transaction.phase {
@@ -597,7 +649,11 @@ impl Coordinator {
                 Some(Phase::Working | Phase::OnePhase) => true,
                 _ => !config.logs_initiation() || logged.contains_key(t),
             };
-            require!(is_kept, "lost the records of the open transaction {t} in a checkpoint");
+            require!(
+                is_kept,
+                "lost the records of the open transaction {t} in a checkpoint",
+                "在检查点中丢失了未结束的事务 {t} 的记录"
+            );
         }
         Ok(())
     }

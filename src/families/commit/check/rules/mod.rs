@@ -7,12 +7,13 @@ mod site_log;
 mod termination;
 
 use lamplight_check::node_step::{NodeRules, NodeStep, Obligations, Verdict};
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
 use self::coordinator::Coordinator;
 use self::participant::Participant;
+use crate::check::words;
 use crate::protocol::node::Node;
 use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::two_phase::TwoPhase;
@@ -164,13 +165,15 @@ impl<V: Configured> NodeRules<Node<V>> for Rules {
         if matches!(self.role, Role::Quarantined) {
             require!(
                 matches!(duty, Duty::Out(_)) && step.sends().next().is_none(),
-                "takes part although its disk was lost or damaged"
+                "takes part although its disk was lost or damaged",
+                "在磁盘丢失或损坏后仍参与协议"
             );
             return Ok(());
         }
         require!(
             step.input.is_some() || self.start.is_some(),
             "did not force a record of its incarnation {}",
+            "没有强制写入第 {} 次启动的记录",
             self.incarnation
         );
         let resumes = self
@@ -179,10 +182,20 @@ impl<V: Configured> NodeRules<Node<V>> for Rules {
             .is_some();
         let is_ready = self.start.is_none();
         require!(
-            duty == if is_ready { Duty::TakesPart } else { Duty::Starting }
-                && (is_ready || step.sends().next().is_none()),
-            "is in state {duty:?} while the record of its start is {}durable",
-            if is_ready { "" } else { "not " }
+            duty == if is_ready { Duty::TakesPart } else { Duty::Starting },
+            "{} while the record of its start is {}",
+            "{}，而它的启动记录{}",
+            words::duty(duty),
+            if is_ready {
+                evidence_word!("durable", "已持久化")
+            } else {
+                evidence_word!("not durable", "尚未持久化")
+            }
+        );
+        require!(
+            is_ready || step.sends().next().is_none(),
+            "sent a message before the record of its start was durable",
+            "在启动记录持久化之前就发送了消息"
         );
         if !is_ready && step.input.is_some() {
             return Ok(());
@@ -198,7 +211,9 @@ impl<V: Configured> NodeRules<Node<V>> for Rules {
             };
             require!(
                 after_us == configured_us,
-                "set its {timer:?} timer to {after_us} µs instead of {configured_us} µs"
+                "set its {} to {after_us} µs instead of {configured_us} µs",
+                "把 {}设为 {after_us} µs，而不是 {configured_us} µs",
+                words::timer(timer)
             );
         }
         match &mut self.role {
@@ -221,6 +236,7 @@ impl Rules {
             require!(
                 !is_due || was_rewriting,
                 "did not write a checkpoint that was due after {} records",
+                "在 {} 条记录之后没有写入应写的检查点",
                 self.records
             );
             return Ok(());
@@ -228,11 +244,13 @@ impl Rules {
         require!(
             is_due,
             "wrote a checkpoint after {} records, with checkpoint_records {limit}",
+            "在 {} 条记录之后写入了检查点，而 checkpoint_records 为 {limit}",
             self.records
         );
         require!(
             last_incarnation(records) == self.incarnation,
-            "lost its incarnation number in a checkpoint"
+            "lost its incarnation number in a checkpoint",
+            "在检查点中丢失了启动计数"
         );
         self.records = 0;
         Ok(())

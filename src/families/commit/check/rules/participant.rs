@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use lamplight_check::node_step::{Obligations, Verdict};
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId, NodeSet};
 
 use super::coordinator_log::Request;
@@ -12,7 +12,7 @@ use super::site_log::SiteLog;
 use super::termination::{Doubt, Due};
 use super::{Config, Step, appended, rewritten, subject};
 use crate::check::locks::{Queues, must_hold};
-use crate::check::{objection, opening_balance};
+use crate::check::{objection, opening_balance, words};
 use crate::protocol::{
     BranchState, COORDINATOR, DeadlockHandling, Ended, GaveUp, Key, Message, NoVote, Operation, Outcome,
     Record, Site, Timer, TransactionId, Variant, Vote,
@@ -58,10 +58,12 @@ fn logged_outcome<V: Variant>(step: &Step<'_, V>, t: TransactionId) -> Option<(O
 }
 
 fn must_log<V: Variant>(step: &Step<'_, V>, t: TransactionId, outcome: Outcome, is_forced: bool) -> Verdict {
-    let kind = if is_forced { "forced" } else { "lazy" };
     require!(
         logged_outcome(step, t) == Some((outcome, is_forced)),
-        "did not write the {kind} {outcome:?} record that {t} calls for"
+        "did not write the {} {} record that {t} calls for",
+        "没有按 {t} 的要求以{}的方式写入{}记录",
+        words::write(is_forced),
+        words::outcome(outcome)
     );
     Ok(())
 }
@@ -139,7 +141,8 @@ impl Participant {
         doubt.step(step, config, due);
         require!(
             !due.resets_timer || step.sets(Timer::Decision(t)),
-            "did not restart its decision timer for {t} when its leader was heard"
+            "did not restart its decision timer for {t} when its leader was heard",
+            "收到领导者的消息后，没有重启 {t} 的等待决定定时器"
         );
         let everyone = doubt.peers.union(NodeSet::of(COORDINATOR));
         let told = match step.message() {
@@ -155,7 +158,8 @@ impl Participant {
             None => {
                 require!(
                     logged_outcome(step, t).is_none(),
-                    "decided {t} while in doubt, although no termination rule applied"
+                    "decided {t} while in doubt, although no termination rule applied",
+                    "在存疑期间对 {t} 作出了决定，而没有任何终止规则适用"
                 );
             }
         }
@@ -188,12 +192,17 @@ impl Participant {
                 self.on_prepare(step, config, site, t, *incarnation, None)?
             }
             Message::Decision { outcome, acknowledge, .. } if before != Some(BranchState::Committing) => {
-                require!(after.is_none(), "did not end {t} when it received the decision");
+                require!(
+                    after.is_none(),
+                    "did not end {t} when it received the decision",
+                    "收到决定后没有结束 {t}"
+                );
                 require!(
                     before.is_none() && *outcome == Outcome::Commit
                         || site.has_forgotten(t)
                         || site.ended(t).is_some(),
-                    "does not remember that {t} has ended"
+                    "does not remember that {t} has ended",
+                    "没有记住 {t} 已经结束"
                 );
                 if before == Some(BranchState::Preparing) {
                     must_log(step, t, *outcome, config.acknowledges(*outcome))?;
@@ -211,7 +220,11 @@ impl Participant {
                     !self.ended.contains(&t) && !self.log.outcomes.contains_key(&t) && !site.has_forgotten(t);
                 if before.is_some() || is_unknown && site.ended(t) != Some(Ended::DroppedOut) {
                     must_log(step, t, Outcome::Abort, true)?;
-                    require!(after.is_none(), "may still vote on {t} after it was asked for the outcome");
+                    require!(
+                        after.is_none(),
+                        "may still vote on {t} after it was asked for the outcome",
+                        "在被询问结果之后仍可能对 {t} 投票"
+                    );
                 }
                 outcome.into_iter().for_each(|outcome| self.owe_decision(NodeSet::of(from), t, outcome));
             }
@@ -243,11 +256,16 @@ impl Participant {
         let session = self.log.sessions.get(&client).filter(|(latest, _)| *latest >= request);
         let is_committing = session.is_some_and(|(_, earlier)| self.branches.contains_key(earlier));
         if !is_open && after.is_some() {
-            require!(is_current, "executed {t} for a former incarnation of the coordinator");
-            require!(!has_ended, "executed {t} again after it had ended");
+            require!(
+                is_current,
+                "executed {t} for a former incarnation of the coordinator",
+                "执行了协调者重启之前的事务 {t}"
+            );
+            require!(!has_ended, "executed {t} after it had ended", "在 {t} 结束之后仍执行了它");
             require!(
                 session.is_none_or(|(latest, _)| is_committing && *latest > request),
-                "executed {t} for a request of {client} that is not newer than one that it has committed"
+                "executed {t} for a request of {client} that is not newer than one that it has committed",
+                "执行了 {t}，而 {client} 的这个请求并不比它已提交的请求更新"
             );
             self.branches.insert(
                 t,
@@ -281,7 +299,11 @@ impl Participant {
                 has_ended || site.has_forgotten(t) || is_busy || is_known
             }
         };
-        require!(is_right, "did not execute the work of {t} or report on it as the protocol requires");
+        require!(
+            is_right,
+            "did not execute the work of {t} or report on it as the protocol requires",
+            "没有按协议要求执行或报告 {t} 的操作"
+        );
         Ok(())
     }
 
@@ -324,7 +346,8 @@ impl Participant {
                     });
                     require!(
                         is_forced,
-                        "did not force a prepared record with the participants and read locks of {t}"
+                        "did not force a prepared record with the participants and read locks of {t}",
+                        "没有强制写入包含 {t} 的参与者和读锁的准备记录"
                     );
                     Vote::Yes
                 } else {
@@ -358,7 +381,8 @@ impl Participant {
         };
         require!(
             vote == Vote::Yes || state_of(site, t).is_none(),
-            "keeps {t} open although it must vote no or read-only"
+            "keeps {t} open although it must vote no or read-only",
+            "必须投反对票或只读票，却没有结束 {t}"
         );
         self.responses.owe((COORDINATOR, Message::Vote { transaction: t, incarnation, vote }));
         Ok(())
@@ -371,7 +395,8 @@ impl Participant {
                 let value = self.value(step.id, config, key);
                 require!(
                     before.value == value,
-                    "logged {} as the old value of {key:?}, which was {value}",
+                    "logged {} as the old value of {key}, but its log says {value}",
+                    "把 {} 记为 {key} 的旧值，而它的日志给出的是 {value}",
                     before.value
                 );
                 touched.push(key.clone());
@@ -391,27 +416,42 @@ impl Participant {
         }
         for key in touched {
             let (held, logged) = (site.store().get(&key).value, self.value(step.id, config, &key));
-            require!(held == logged, "holds {held} for {key:?}, but its log says {logged}");
+            require!(
+                held == logged,
+                "holds {held} for {key}, but its log says {logged}",
+                "上 {key} 的值是 {held}，而它的日志给出的是 {logged}"
+            );
         }
         Ok(())
     }
 
     fn check_recovery<V: Variant>(&mut self, step: &Step<'_, V>, site: &Site) -> Verdict {
         let log = &self.log;
-        let loser = log.writes.keys().find(|t| !log.prepared.contains_key(t));
-        require!(loser.is_none(), "did not log the abort of {loser:?}, which had not voted before the crash");
+        for t in log.writes.keys() {
+            require!(
+                log.prepared.contains_key(t),
+                "did not log the abort of {t}, which has no prepared record",
+                "没有记录 {t} 的中止，而它没有准备记录"
+            );
+        }
         require!(
             site.branches().map(|(t, _)| t).eq(log.prepared.keys().copied()),
-            "is not in doubt about exactly the transactions that its log has prepared"
+            "is not in doubt about exactly the transactions that its log has prepared",
+            "存疑的事务与日志中已准备的事务不一致"
         );
         for (t, outcome) in &log.outcomes {
-            require!(site.ended(*t) == Some((*outcome).into()), "did not recover the outcome of {t}");
+            require!(
+                site.ended(*t) == Some((*outcome).into()),
+                "did not recover the outcome of {t}",
+                "没有恢复 {t} 的结果"
+            );
         }
         require!(
             log.forgotten == TransactionId::default()
                 || site.has_forgotten(log.forgotten)
                 || log.prepared.contains_key(&log.forgotten),
-            "did not recover which transactions it has forgotten"
+            "did not recover which transactions it has forgotten",
+            "没有恢复哪些事务已被遗忘的信息"
         );
         for (t, (participants, reads)) in &log.prepared {
             let writes = log.writes.get(t).into_iter().flat_map(BTreeMap::keys).map(|key| (key, true));
@@ -434,24 +474,31 @@ impl Participant {
         let mut before = std::mem::take(&mut self.branches);
         for (t, held) in site.branches() {
             let Some(mut branch) = before.remove(&t) else {
-                return Err(format!("opened {t} without a request"));
+                return Err(evidence!("opened {t} without a request", "没有收到请求就开始了 {t}"));
             };
             let is_changed = std::mem::replace(&mut branch.state, held.state) != held.state;
             require!(
                 !is_unvoted(held.state)
                     || t.incarnation >= self.coordinator_incarnation && !step.fired(Timer::Prepare(t)),
-                "did not abort {t}, whose Prepare is overdue or whose coordinator has restarted"
+                "did not abort {t}, whose Prepare is overdue or whose coordinator has restarted",
+                "没有中止 {t}，而它的 Prepare 已超时或协调者已重启"
             );
             require!(
                 (held.state == BranchState::Working) == site.locks().awaited_by(t).is_some(),
-                "has {t} in state {:?}, which does not match its lock requests",
-                held.state
+                "has {t} in the state “{}”, which does not match its lock requests",
+                "上的 {t} 处于“{}”状态，与它的加锁请求不符",
+                words::branch(held.state)
             );
             match (held.state.is_in_doubt(), self.log.prepared.get(&t)) {
                 (true, Some((participants, _))) => {
                     branch.doubt.get_or_insert_with(|| Doubt::new(t, step.id, *participants, false));
                 }
-                (true, None) => return Err(format!("is in doubt about {t} without a prepared record")),
+                (true, None) => {
+                    return Err(evidence!(
+                        "is in doubt about {t} without a prepared record",
+                        "对 {t} 存疑，却没有准备记录"
+                    ));
+                }
                 (false, _) => branch.doubt = None,
             }
             if is_changed
@@ -483,10 +530,16 @@ impl Participant {
                         || dies && state == BranchState::Working && gives_up
                 }
             };
-            require!(is_justified, "ended {t} in state {state:?} without a cause");
+            require!(
+                is_justified,
+                "ended {t} in the state “{}” without a cause",
+                "无故结束了处于“{}”状态的 {t}",
+                words::branch(state)
+            );
             require!(
                 !self.log.writes.contains_key(&t) && !self.log.prepared.contains_key(&t),
-                "ended {t} without logging its outcome"
+                "ended {t} without logging its outcome",
+                "结束了 {t}，却没有记录其结果"
             );
             self.ended.insert(t);
         }
@@ -515,12 +568,18 @@ impl Participant {
             let is_reported = step.sends().any(|(_, sent)| {
                 matches!(sent, Message::Worked { transaction, incarnation, .. } if (*transaction, *incarnation) == (t, self.incarnation))
             });
-            require!(is_reported, "did not report that it executed {t} in incarnation {}", self.incarnation);
+            require!(
+                is_reported,
+                "did not report that it executed {t} in incarnation {}",
+                "没有报告它在第 {} 次启动中执行了 {t}",
+                self.incarnation
+            );
             let is_logged =
                 |key: &Key| self.log.writes.get(&t).is_some_and(|written| written.contains_key(key));
             require!(
                 branch.operations.iter().all(|it| it.is_read() || is_logged(&it.at().key)),
-                "did not log a write of {t}"
+                "did not log a write of {t}",
+                "没有把 {t} 的一次写入记入日志"
             );
         }
         match &branch.doubt {
@@ -557,9 +616,19 @@ impl Participant {
                     due.sends.iter().any(|(receiver, message)| (*receiver, message) == (to, sent))
                 }
             };
-            require!(is_justified, "sent {sent:?} to {to}, which the protocol does not call for");
+            require!(
+                is_justified,
+                "sent {} to {to}, which the protocol does not call for",
+                "向 {to} 发送了协议没有要求的 {}",
+                words::message(sent)
+            );
         }
-        require!(termination == due.sends.len(), "did not send all of {:?}", due.sends);
+        require!(
+            termination == due.sends.len(),
+            "did not send exactly these messages: {}",
+            "没有恰好发送这些消息：{}",
+            words::sends(due.sends.iter().map(|(to, message)| (*to, message)))
+        );
         // A yes vote lapses if the transaction aborts first, and a response if the outcome is forgotten first.
         let is_overloaded = self.responses.in_flight() >= BACKLOG;
         self.responses.release(|(_, owed)| match owed {

@@ -79,20 +79,35 @@ impl SiteLog {
         may_forget: impl Fn(TransactionId) -> bool,
     ) -> Verdict {
         let new = SiteLog::of(records);
-        let changed = self.values.iter().find(|(key, value)| new.values.get(*key) != Some(value));
-        require!(changed.is_none(), "lost the value {changed:?} in a checkpoint");
+        for (key, value) in &self.values {
+            require!(
+                new.values.get(key) == Some(value),
+                "lost the value {value} of {key} in a checkpoint",
+                "在检查点中丢失了 {key} 的值 {value}"
+            );
+        }
         require!(
             (&new.writes, &new.prepared) == (&self.writes, &self.prepared),
-            "lost the records of an open transaction in a checkpoint"
+            "lost the records of an open transaction in a checkpoint",
+            "在检查点中丢失了未结束事务的记录"
         );
-        require!(new.sessions == self.sessions, "lost a client session in a checkpoint");
-        require!(new.forgotten >= self.forgotten, "lost track of the forgotten transactions in a checkpoint");
+        require!(
+            new.sessions == self.sessions,
+            "lost a client session in a checkpoint",
+            "在检查点中丢失了客户端会话"
+        );
+        require!(
+            new.forgotten >= self.forgotten,
+            "lost track of the forgotten transactions in a checkpoint",
+            "在检查点中丢失了哪些事务已被遗忘的信息"
+        );
         for (t, outcome) in &self.outcomes {
             require!(
                 new.outcomes
                     .get(t)
                     .map_or_else(|| *t <= new.forgotten && may_forget(*t), |kept| kept == outcome),
-                "forgot the outcome of {t} in a checkpoint, although a node may still ask for it"
+                "forgot the outcome of {t} in a checkpoint, although a node may still ask for it",
+                "在检查点中遗忘了 {t} 的结果，而仍可能有节点询问它"
             );
         }
         *self = new;

@@ -140,7 +140,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     let (ballot_name, leader_name) = (word!(lang, "ballot", "提案编号"), word!(lang, "leader", "领导者"));
     fields.extend(match message {
         Message::Execute { leader, operations, .. } => {
-            let operations = commands::text(&Command::Transaction { operations: operations.to_vec() });
+            let operations = Command::Transaction { operations: operations.to_vec() }.to_string();
             vec![named(leader, leader_name), named(&operations, word!(lang, "operations", "操作"))]
         }
         Message::BeginCommit { vote, .. } => vec![votes_field(std::slice::from_ref(vote))],

@@ -10,6 +10,7 @@ mod reasons;
 mod roles;
 mod votes;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
@@ -36,6 +37,7 @@ impl Portray for PaxosCommit {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = super::facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(_: Lang) -> &'static str {
         "Paxos Commit"
@@ -208,7 +210,7 @@ impl Portray for PaxosCommit {
     }
 
     fn command_text(command: &Command) -> String {
-        commands::text(command)
+        command.to_string()
     }
 
     fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {

@@ -1,7 +1,7 @@
 //! Anti-entropy (Dynamo §4.7): a node compares trees over the durable keys that it shares with each member in turn, and exchanges
 //! the keys of the leaves that differ.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId};
 
 use super::facts::Facts;
@@ -70,6 +70,7 @@ fn check_leaves(to: NodeId, leaves: &[u16], items: &[Item], facts: &Facts) -> Ve
         require!(
             is_shared(place, to, facts) && facts.log.synced.get(place) == Some(siblings),
             "sent {to} versions of {} that are not durable, or not shared with it",
+            "向 {to} 发送了 {} 的版本，而它们尚未持久化或并非双方共有",
             place.key
         );
     }
@@ -83,6 +84,7 @@ fn check_leaves(to: NodeId, leaves: &[u16], items: &[Item], facts: &Facts) -> Ve
                     || may_be_left_out(siblings, facts)
                     || !is_shared(place, to, facts),
                 "left {} out of a leaf that it sent to {to}",
+                "在发给 {to} 的叶节点中漏掉了 {}",
                 place.key
             );
         }
@@ -125,13 +127,15 @@ impl AntiEntropyRules {
             (Message::Tree { level, nodes, .. }, Some((_, Due::Hashes(due, parents)))) if *level == due => {
                 require!(
                     self.tree.as_ref().is_none_or(|tree| tree.differing(*level, nodes).is_empty()),
-                    "sent {to} a Merkle tree that does not match their shared durable keys"
+                    "sent {to} a Merkle tree that does not match their shared durable keys",
+                    "发给 {to} 的 Merkle 树与双方共有的已持久化的键不符"
                 );
                 let has_children =
                     |parent: &u16| nodes.iter().filter(|(index, _)| index / 16 == *parent).count() == 16;
                 require!(
                     !nodes.is_empty() && parents.iter().all(has_children),
-                    "did not descend into every subtree that differs from {to}'s"
+                    "did not descend into every subtree that differs from {to}'s",
+                    "没有深入比较每棵与 {to} 不同的子树"
                 );
                 Ok(())
             }
@@ -140,7 +144,10 @@ impl AntiEntropyRules {
             {
                 check_leaves(to, leaves, items, facts)
             }
-            _ => Err(format!("sent {to} an anti-entropy message that was not due")),
+            _ => Err(evidence!(
+                "sent {to} an anti-entropy message that was not due",
+                "向 {to} 发送了不应发送的反熵消息"
+            )),
         }
     }
 }
@@ -190,7 +197,8 @@ impl Rules for AntiEntropyRules {
                 let mean_us = facts.options().anti_entropy_interval_us;
                 require!(
                     mean_us > 0 && (mean_us / 2..=mean_us * 3 / 2).contains(after_us),
-                    "compares trees next in {after_us} µs, but the interval is {mean_us} µs"
+                    "compares trees next in {after_us} µs, but the interval is {mean_us} µs",
+                    "把下一轮反熵安排在 {after_us} µs 之后，而间隔是 {mean_us} µs"
                 );
             }
             _ => {}
@@ -200,11 +208,15 @@ impl Rules for AntiEntropyRules {
 
     fn finish(&mut self, _: &Dynamo, facts: &Facts) -> Verdict {
         if let Some((peer, _)) = self.due.take().filter(|_| !self.is_optional) {
-            return Err(format!("did not begin or continue anti-entropy with {peer}"));
+            return Err(evidence!(
+                "did not begin or continue anti-entropy with {peer}",
+                "没有开始或继续与 {peer} 的反熵"
+            ));
         }
         require!(
             facts.options().anti_entropy_interval_us == 0 || facts.is_running(Timer::AntiEntropy),
-            "stopped running anti-entropy"
+            "stopped running anti-entropy",
+            "停止了反熵"
         );
         self.intake.finish(facts)
     }

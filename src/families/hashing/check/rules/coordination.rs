@@ -3,12 +3,13 @@
 //! Until the first timeout or ring change, the expected outcome is exact, and the coordinator must act as soon as it can. After
 //! that it may have discarded responses, so they only bound what it may do.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::facts::{Facts, START_SHIFT};
 use super::gate::Call;
 use super::{Verdict, versions};
+use crate::check::words;
 use crate::protocol::store::{Answer, Command, Dot, Place, Siblings, Version, Writer};
 
 /// A coordinator gives up after this many timeouts.
@@ -182,10 +183,18 @@ impl Coordination {
     }
 
     fn require_quorum(&self, votes: u16, facts: &Facts) -> Verdict {
-        let (quorum, what) = (self.quorum(facts), if self.is_write() { "write" } else { "read" });
+        let (quorum, what) = (
+            self.quorum(facts),
+            if self.is_write() {
+                evidence_word!("write", "写入")
+            } else {
+                evidence_word!("read", "读取")
+            },
+        );
         require!(
             votes >= quorum,
             "completed a {what} of {} with {votes} of the {quorum} distinct eligible replicas that it needs",
+            "只得到 {votes} 个不同的合格副本（需 {quorum} 个）就完成了对 {} 的{what}",
             self.place.key
         );
         Ok(())
@@ -202,9 +211,17 @@ impl Coordination {
 
     pub(super) fn retry(&mut self, number: u64, facts: &Facts) -> Verdict {
         let key = self.place.key.clone();
-        require!(self.timeouts < TIMEOUTS_MAX, "retried a request for {key} after {TIMEOUTS_MAX} timeouts");
+        require!(
+            self.timeouts < TIMEOUTS_MAX,
+            "retried a request for {key} after {TIMEOUTS_MAX} timeouts",
+            "在 {TIMEOUTS_MAX} 次超时之后仍重试对 {key} 的请求"
+        );
         let is_sent = self.is_sent(facts);
-        require!(!is_sent || facts.is_current(number), "retried a request for {key} under an outdated ring");
+        require!(
+            !is_sent || facts.is_current(number),
+            "retried a request for {key} under an outdated ring",
+            "按过时的环重试了对 {key} 的请求"
+        );
         self.is_over = false;
         if std::mem::replace(&mut self.number, number) != number {
             self.plan(facts);
@@ -226,7 +243,11 @@ impl Coordination {
         facts: &Facts,
     ) -> Verdict {
         let (key, round) = (&self.place.key, &self.round);
-        require!(write.is_some() == self.is_write(), "sent {to} a request for {key} in the wrong phase");
+        require!(
+            write.is_some() == self.is_write(),
+            "sent {to} a request for {key} in the wrong phase",
+            "在错误的阶段向 {to} 发送了对 {key} 的请求"
+        );
         let (is_planned, hint) = (self.planned().contains(to), write.and_then(|(_, hint, _)| hint));
         let is_allowed = if round.is_exact {
             round.targets.iter().any(|(node, owner)| *node == to && (write.is_none() || *owner == hint))
@@ -235,17 +256,31 @@ impl Coordination {
                 && (write.is_none()
                     || hint.map_or(is_planned, |owner| !is_planned && round.owners.contains(owner)))
         };
-        require!(is_allowed, "asked {to} for {key}, contrary to the healthy nodes of its preference list");
+        require!(
+            is_allowed,
+            "asked {to} for {key}, contrary to the healthy nodes of its preference list",
+            "就 {key} 向 {to} 发出请求，与偏好列表中的健康节点不符"
+        );
         if let Some((siblings, _, named)) = write {
-            require!(self.is_sent(facts), "sent a write of {key} before its own copy was durable");
-            require!(named == self.planned(), "named the wrong replicas in a write of {key}");
+            require!(
+                self.is_sent(facts),
+                "sent a write of {key} before its own copy was durable",
+                "在自己的副本持久化之前就发送了对 {key} 的写入"
+            );
+            require!(
+                named == self.planned(),
+                "named the wrong replicas in a write of {key}",
+                "在对 {key} 的写入中列出了错误的副本"
+            );
             require!(
                 self.dot.is_none_or(|dot| versions::includes(siblings, dot)),
-                "sent a write of {key} without the new version"
+                "sent a write of {key} without the new version",
+                "发送的对 {key} 的写入不含新版本"
             );
             require!(
                 !round.asked.contains(to) || *siblings == facts.log.on_disk(&self.place),
-                "retried a write of {key} with other versions than its durable ones"
+                "retried a write of {key} with other versions than its durable ones",
+                "重试对 {key} 的写入时，发送的不是它已持久化的版本"
             );
         }
         if hint.is_some() {
@@ -258,7 +293,12 @@ impl Coordination {
 
     /// An update or a delete has finished reading.
     pub(super) fn begin_write(&mut self, facts: &Facts) -> Verdict {
-        require!(!self.is_write() && !self.call.is_get(), "began an unrequested write of {}", self.place.key);
+        require!(
+            !self.is_write() && !self.call.is_get(),
+            "began an unrequested write of {}",
+            "开始了没有请求要求的对 {} 的写入",
+            self.place.key
+        );
         self.require_quorum(self.votes(|_| true), facts)?;
         (self.read, self.barrier) = (Some(std::mem::take(&mut self.round)), facts.log.written);
         self.just_asked = NodeSet::EMPTY;
@@ -278,6 +318,7 @@ impl Coordination {
         require!(
             self.known(&local).iter().any(|siblings| siblings.iter().any(is_applied)),
             "skipped a write of {} as a retry, but no version records that request",
+            "把对 {} 的写入当作重试而跳过，但没有版本记录过该请求",
             self.place.key
         );
         Ok(())
@@ -299,7 +340,8 @@ impl Coordination {
             writer == Writer { node: facts.id, life: facts.log.image.life }
                 && counter > std::mem::replace(last_counter, counter)
                 && counter >> START_SHIFT == facts.log.image.starts,
-            "gave a new version of {key} a dot that is not its next one"
+            "gave a new version of {key} a dot that is not its next one",
+            "给 {key} 的新版本分配的 dot 不是它的下一个"
         );
         let (value, given) = match command {
             Command::Put { value, context, .. } => (Some(value), Some(context)),
@@ -309,7 +351,8 @@ impl Coordination {
         require!(
             (!new.is_deleted).then_some(&new.value) == value
                 && new.sessions.own() == Some((*client, *request)),
-            "wrote a version of {key} that does not match {client}'s request"
+            "wrote a version of {key} that does not match {client}'s request",
+            "写入的 {key} 的版本与 {client} 的请求不符"
         );
         let read = known.get(1..).unwrap_or_default();
         let was_read = |dot| read.iter().any(|siblings| versions::has(siblings, dot));
@@ -321,7 +364,8 @@ impl Coordination {
         };
         require!(
             new.context.iter().all(was_seen),
-            "gave a version of {key} a context beyond what its writer had read"
+            "gave a version of {key} a context beyond what its writer had read",
+            "给 {key} 的版本设定的上下文超出了写入者读过的内容"
         );
         let is_exact = self.read.as_ref().is_some_and(|read| read.is_exact);
         let certain =
@@ -333,60 +377,75 @@ impl Coordination {
         let limit = facts.options().vector_entries_max as usize;
         require!(
             limit == 0 || new.sessions.latest().len() <= limit,
-            "recorded more than {limit} requests in a version of {key}"
+            "recorded more than {limit} requests in a version of {key}",
+            "在 {key} 的一个版本中记录了超过 {limit} 个请求"
         );
         let mut beside = 0;
         for old in latest {
             require!(
                 !versions::records(old, *client, *request),
-                "applied {client}'s write of {key} a second time"
+                "applied {client}'s write of {key}, although a version records that request or a later one",
+                "应用了 {client} 对 {key} 的写入，而已有版本记录了该请求或更晚的请求"
             );
             let is_replaced = versions::covers(&new.context, old.dot);
             let must_replace =
                 given.map_or(is_exact && was_read(old.dot), |given| versions::covers(given, old.dot));
             require!(
                 is_replaced || !must_replace,
-                "did not replace {:?} in {key}, which the writer had read",
-                old.value
+                "did not replace {} in {key}, which the writer had read",
+                "没有取代写入者已读过的 {key} 中的{}",
+                words::version(old)
             );
             let may_be_cut = (1..=new.context.iter().len()).contains(&limit);
             let inherits = |seen: Dot| seen.writer == writer || versions::covers(&new.context, seen);
             require!(
                 !must_replace || given.is_some() || may_be_cut || old.context.iter().all(inherits),
-                "replaced {:?} in {key} without replacing its ancestors",
-                old.value
+                "replaced {} in {key} without replacing its ancestors",
+                "取代了 {key} 中的{}，却没有取代它的祖先版本",
+                words::version(old)
             );
             let has_room = limit == 0 || limit >= facts.shared.clients.into();
             require!(
                 !is_replaced
                     || !has_room
                     || old.sessions.latest().iter().all(|(of, last)| versions::records(new, *of, *last)),
-                "forgot a request that led to {:?} in {key}",
-                old.value
+                "forgot a request that led to {} in {key}",
+                "遗忘了产生 {key} 中的{}的某个请求",
+                words::version(old)
             );
             beside += usize::from(!is_replaced);
         }
-        require!(beside < SIBLINGS_MAX, "gave {key} more than {SIBLINGS_MAX} siblings");
+        require!(
+            beside < SIBLINGS_MAX,
+            "gave {key} more than {SIBLINGS_MAX} siblings",
+            "使 {key} 的并发版本超过 {SIBLINGS_MAX} 个"
+        );
         let is_pinned = |seen: Dot| {
             known.iter().flat_map(|siblings| siblings.iter()).any(|old| old.dot.writer == seen.writer)
         };
         let entries = new.context.iter().len();
         require!(
             limit == 0 || entries <= limit || new.context.iter().all(is_pinned),
-            "gave a version of {key} {entries} vector entries, but the limit is {limit}"
+            "gave a version of {key} {entries} vector entries, but the limit is {limit}",
+            "给 {key} 的版本设定了 {entries} 个向量项，而上限是 {limit}"
         );
         let offered = given
             .map_or(0, |given| given.iter().filter(|seen| seen.writer != writer && seen.counter > 0).count());
         require!(
             entries >= if limit == 0 { offered } else { offered.min(limit) },
-            "truncated the vector of a version of {key} needlessly"
+            "truncated the vector of a version of {key} needlessly",
+            "不必要地截断了 {key} 某个版本的向量"
         );
         let created = Siblings::of(new.clone());
         let inputs: Vec<&Siblings> = known.iter().copied().chain([&created]).collect();
         let flaw =
             if is_exact { versions::flaw(stored, &inputs) } else { versions::surplus(stored, &inputs) };
-        let verdict =
-            flaw.map_or(Ok(()), |flaw| Err(format!("merged a new version into {key} wrongly: {flaw}")));
+        let verdict = flaw.map_or(Ok(()), |flaw| {
+            Err(evidence!(
+                "merged a new version into {key} wrongly: {flaw}",
+                "错误地把新版本合并进 {key}：{flaw}"
+            ))
+        });
         self.dot = Some(new.dot);
         verdict
     }
@@ -398,6 +457,7 @@ impl Coordination {
         require!(
             hint.map_or(is_own, |owner| hints.contains(&owner)),
             "did not record correctly for whom it keeps {}",
+            "没有正确记录它替谁保存 {}",
             self.place.key
         );
         Ok(())
@@ -411,14 +471,18 @@ impl Coordination {
         let check = if self.round.is_exact { versions::flaw } else { versions::surplus };
         let flaw = check(merged, &self.responses());
         flaw.map_or(Ok(()), |flaw| {
-            Err(format!("merged the responses for {} wrongly: {flaw}", self.place.key))
+            Err(evidence!(
+                "merged the responses for {} wrongly: {flaw}",
+                "错误地合并了关于 {} 的响应：{flaw}",
+                self.place.key
+            ))
         })
     }
 
     pub(super) fn answer(&mut self, answer: &Answer, facts: &Facts) -> Verdict {
         self.write_locally(facts);
         let (key, was_answered) = (self.place.key.clone(), std::mem::replace(&mut self.is_answered, true));
-        require!(!was_answered, "responded twice to a request for {key}");
+        require!(!was_answered, "responded twice to a request for {key}", "对 {key} 的同一个请求响应了两次");
         match answer {
             Answer::Versions { siblings } if self.call.is_get() => {
                 self.check_merge(siblings)?;
@@ -430,7 +494,8 @@ impl Coordination {
             Answer::Written { place, dot } if self.is_write() => {
                 require!(
                     *place == self.place && self.dot.is_none_or(|own| own == *dot) && self.is_sent(facts),
-                    "acknowledged a write of {key} that it has not replicated"
+                    "acknowledged a write of {key} that it has not replicated",
+                    "确认了它尚未复制的对 {key} 的写入"
                 );
                 self.require_quorum(self.votes(|_| true), facts)
             }
@@ -443,7 +508,11 @@ impl Coordination {
                 };
                 let dots = known.iter().flat_map(|siblings| siblings.iter().map(|version| version.dot));
                 let count = dots.filter(is_beside).collect::<std::collections::BTreeSet<_>>().len();
-                require!(count >= SIBLINGS_MAX, "refused a write of {key}, which has only {count} siblings");
+                require!(
+                    count >= SIBLINGS_MAX,
+                    "refused a write of {key}, which would have had only {count} siblings",
+                    "拒绝了对 {key} 的写入，而与之并存的并发版本只有 {count} 个"
+                );
                 Ok(())
             }
             Answer::Unavailable => {
@@ -452,11 +521,15 @@ impl Coordination {
                     self.timeouts >= TIMEOUTS_MAX
                         || self.is_write() && (has_lost_copy || facts.is_full_of_hints(&self.place)),
                     "gave up a request for {key} after {} of {TIMEOUTS_MAX} timeouts",
+                    "在 {} 次超时（应为 {TIMEOUTS_MAX} 次）之后就放弃了对 {key} 的请求",
                     self.timeouts
                 );
                 Ok(())
             }
-            _ => Err(format!("gave the wrong kind of response to a request for {key}")),
+            _ => Err(evidence!(
+                "gave the wrong kind of response to a request for {key}",
+                "对 {key} 的请求返回了错误类型的响应"
+            )),
         }
     }
 
@@ -479,6 +552,7 @@ impl Coordination {
                 && self.round.owners.contains(to)
                 && self.round.responses.iter().any(is_stale),
             "repaired {} on {to} without a cause",
+            "无故修复了 {to} 上的 {}",
             self.place.key
         );
         self.repaired.insert(to);
@@ -499,6 +573,7 @@ impl Coordination {
             require!(
                 !self.round.owners.contains(*from) || self.repaired.contains(*from) || !all().any(lacks),
                 "did not repair {} on {from}, which had returned stale versions",
+                "没有修复 {from} 上的 {}，而它返回了过时的版本",
                 self.place.key
             );
         }
@@ -515,12 +590,16 @@ impl Coordination {
         for node in self.just_asked.without(self.round.joiners).iter() {
             require!(
                 !has_spare || self.may_ask(node, facts),
-                "asked {node} for {key} again instead of a healthy fallback node"
+                "asked {node} for {key} again instead of a healthy fallback node",
+                "再次就 {key} 请求 {node}，而没有改用健康的后备节点"
             );
         }
         let unasked = facts.others(self.planned()).without(self.responders()).without(self.just_asked);
         if let Some(node) = unasked.first().filter(|_| !is_sloppy) {
-            return Err(format!("did not retry its request for {key} at {node}"));
+            return Err(evidence!(
+                "did not retry its request for {key} at {node}",
+                "没有向 {node} 重试对 {key} 的请求"
+            ));
         }
         Ok(())
     }
@@ -532,17 +611,25 @@ impl Coordination {
         let targets: NodeSet = self.round.targets.iter().map(|(node, _)| *node).collect();
         let is_complete = targets.without(self.responders()).is_empty();
         if self.is_over {
-            require!(self.is_answered, "ended a request for {key} without responding");
+            require!(
+                self.is_answered,
+                "ended a request for {key} without responding",
+                "没有响应就结束了对 {key} 的请求"
+            );
             if is_exact && self.may_repair(facts) {
                 require!(
                     has_timed_out || is_complete,
-                    "ended a read of {key} before it could repair every replica"
+                    "ended a read of {key} before it could repair every replica",
+                    "在能够修复每个副本之前就结束了对 {key} 的读取"
                 );
                 self.require_repairs(facts)?;
             }
         } else if is_exact && self.is_sent(facts) {
             if let Some(node) = facts.others(targets).without(self.round.asked).first() {
-                return Err(format!("did not send its request for {key} to {node}"));
+                return Err(evidence!(
+                    "did not send its request for {key} to {node}",
+                    "没有把对 {key} 的请求发给 {node}"
+                ));
             }
             // The coordinator counts its own copy of a write only after all earlier records are durable, too.
             let is_own_certain = !self.is_write()
@@ -550,11 +637,13 @@ impl Coordination {
             let votes = self.votes(|response| response.from != facts.id || is_own_certain);
             require!(
                 self.is_answered || votes < self.quorum(facts),
-                "did not complete a request for {key} although {votes} eligible replicas had responded"
+                "did not complete a request for {key} although {votes} eligible replicas had responded",
+                "在 {votes} 个合格副本已响应之后仍没有完成对 {key} 的请求"
             );
             require!(
                 self.is_write() || !self.is_answered || !is_complete,
-                "did not end a complete read of {key}"
+                "did not end a complete read of {key}",
+                "没有结束已完成的对 {key} 的读取"
             );
         } else if has_timed_out && !is_exact && self.is_sent(facts) {
             self.require_retries(facts)?;

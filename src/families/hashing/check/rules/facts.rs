@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::{self, Tail};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
 use lamplight_sim::ClusterSetup;
@@ -98,17 +98,23 @@ impl Facts {
                 EffectBody::Rewrite { records } => Some(Image::of(records, shared.nodes)),
                 _ => None,
             });
-            image = rewritten.ok_or("went on with a lost or damaged disk")?;
+            image = rewritten
+                .ok_or(evidence_word!("went on with a lost or damaged disk", "在磁盘丢失或损坏后照常运行"))?;
             require!(
                 image.entries.get(id.index()).is_some_and(|own| own.refilling) && image.life != 0,
-                "lost its disk, but did not record that it must refill it as a new writer"
+                "lost its disk, but did not record that it must refill it as a new writer",
+                "丢失了磁盘，却没有记下必须以新的写入者标识补齐数据"
             );
         }
         let is_counted = |effect: &Effect<Dynamo>| {
             matches!(effect.body, EffectBody::Append { record: Record::Started { starts, life } }
                 if life == image.life && starts >= image.starts + u64::from(!is_lost))
         };
-        require!(effects.iter().any(is_counted), "did not record a new start, so it can reuse a dot");
+        require!(
+            effects.iter().any(is_counted),
+            "did not record a new start, so it can reuse a dot",
+            "没有记录新的启动，因而可能重复使用 dot"
+        );
         let is_new = image.starts == 0 && disk.harms() == 0;
         let mut facts = Facts {
             id,
@@ -126,6 +132,7 @@ impl Facts {
             require!(
                 facts.log.image.keys.contains_key(&place) == facts.owners(&place).contains(id),
                 "is a replica of the initial key {} without having it, or the reverse",
+                "是初始键 {} 的副本却没有它，或者相反",
                 place.key
             );
         }
@@ -178,7 +185,8 @@ impl Facts {
             (EffectBody::Rewrite { records }, Reason::LogCompacted { .. }) => {
                 require!(
                     Image::of(records, self.shared.nodes) == self.log.image,
-                    "compacted its log into one that describes another state"
+                    "compacted its log into one that describes another state",
+                    "压缩后的日志描述的是另一个状态"
                 );
             }
             (EffectBody::Sync { sync }, _) => self.log.begin_sync(*sync),
@@ -197,10 +205,11 @@ impl Facts {
     /// The node's memory must equal its log after every step, the first one included.
     pub(super) fn compare(&self, node: &Dynamo) -> Verdict {
         let image = &self.log.image;
-        require!(self.log.is_syncing_all(), "wrote a record without syncing it");
+        require!(self.log.is_syncing_all(), "wrote a record without syncing it", "写入了记录却没有同步");
         require!(
             node.life() == image.life,
             "writes as incarnation {}, but its log says {}",
+            "以写入者标识 {} 写入，而它的日志给出的是 {}",
             node.life(),
             image.life
         );
@@ -208,24 +217,36 @@ impl Facts {
             require!(
                 entry == *logged,
                 "has entry {} of {of} in memory, which differs from its log",
+                "内存中 {of} 的记录 {} 与日志不符",
                 entry.number
             );
         }
         require!(
             node.ring().members().iter().copied().eq(self.roles.members.iter()),
-            "uses a ring that differs from its membership"
+            "uses a ring that differs from its membership",
+            "使用的环与它的成员视图不符"
         );
         let (held, logged) = (node.data().len(), image.keys.len());
-        require!(held == logged, "holds {held} keys, but its log has {logged}");
+        require!(
+            held == logged,
+            "holds {held} keys, but its log has {logged}",
+            "保存着 {held} 个键，而它的日志中有 {logged} 个"
+        );
         for place in &self.log.touched {
             let held =
                 node.held(place).map(|held| (&held.siblings, held.hints.iter().copied().collect(), held.own));
             let logged = image.keys.get(place).map(|key| (&key.siblings, key.hints, key.is_own));
-            require!(held == logged, "holds versions or hints of {} that differ from its log", place.key);
+            require!(
+                held == logged,
+                "holds versions or hints of {} that differ from its log",
+                "保存的 {} 的版本或提示与日志不符",
+                place.key
+            );
             require!(
                 node.held(place).map(|held| &held.durable).filter(|durable| !durable.is_empty())
                     == self.log.synced.get(place),
                 "treats other versions of {} as durable than its finished syncs cover",
+                "视为已持久化的 {} 的版本，与已完成的同步所涵盖的不符",
                 place.key
             );
         }
@@ -234,7 +255,12 @@ impl Facts {
             require!(
                 suspects.contains(peer) != self.seems_up(peer),
                 "{} {peer}, contrary to its messages, heartbeats and timeouts",
-                if suspects.contains(peer) { "suspects" } else { "does not suspect" }
+                "{} {peer}，与它收到的消息、心跳和超时不符",
+                if suspects.contains(peer) {
+                    evidence_word!("suspects", "怀疑")
+                } else {
+                    evidence_word!("does not suspect", "没有怀疑")
+                }
             );
         }
         Ok(())

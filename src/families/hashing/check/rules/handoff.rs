@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
 
 use super::facts::Facts;
@@ -101,10 +101,14 @@ impl HandoffRules {
         heirs(place, facts).without(self.acknowledged.get(place).copied().unwrap_or_default())
     }
 
-    fn require_acknowledged(&self, action: &str, place: &Place, facts: &Facts) -> Verdict {
+    fn require_acknowledged(&self, action: impl FnOnce() -> String, place: &Place, facts: &Facts) -> Verdict {
         let missing = self.unacknowledged(place, facts).first();
         missing.map_or(Ok(()), |node| {
-            Err(format!("{action} {} before {node} had acknowledged its versions", place.key))
+            Err(evidence!(
+                "{} before {node} had acknowledged its versions",
+                "在 {node} 确认相应版本之前就{}",
+                action()
+            ))
         })
     }
 
@@ -146,31 +150,39 @@ impl HandoffRules {
     fn on_chunk_sent(&mut self, to: NodeId, number: u64, keys: Vec<(Place, u64)>, facts: &Facts) -> Verdict {
         require!(
             keys.len() <= facts.options().chunk_keys as usize,
-            "sent {to} a chunk of {} keys",
+            "sent {to} a chunk of {} keys, which exceeds chunk_keys",
+            "向 {to} 发送了一批 {} 个键，超过了 chunk_keys",
             keys.len()
         );
         for (place, sent) in &keys {
             require!(
                 facts.log.synced.get(place).map(digest) == Some(*sent),
                 "offered {to} versions of {} that are not its durable ones",
+                "提议移交给 {to} 的 {} 的版本不是它已持久化的版本",
                 place.key
             );
         }
         let previous = self.in_flight.insert(to, Chunk { number, sent_us: facts.now_us, keys });
         require!(
             previous.is_none_or(|chunk| chunk.number != number),
-            "gave two chunks for {to} the same number"
+            "gave two chunks for {to} the same number",
+            "给发往 {to} 的两批键分配了相同的编号"
         );
         Ok(())
     }
 
     fn check_offer(&self, to: NodeId, offered: &Offered, facts: &Facts) -> Verdict {
         let (place, key) = (&offered.place, &offered.place.key);
-        require!(heirs(place, facts).contains(to), "offered {key} to {to}, which does not need it");
+        require!(
+            heirs(place, facts).contains(to),
+            "offered {key} to {to}, which does not need it",
+            "提议把 {key} 移交给并不需要它的 {to}"
+        );
         let is_own = !facts.is_leaving() && facts.keeps(place) && facts.log.key(place).hints.is_empty();
         require!(
             is_own || !offered.may_go,
-            "told {to} that it need not store {key}, which it is handing off"
+            "told {to} that it need not store {key}, which it is handing off",
+            "正在移交 {key}，却告知 {to} 无需保存它"
         );
         if !offered.may_go {
             return Ok(());
@@ -182,7 +194,8 @@ impl HandoffRules {
         };
         require!(
             is_ring_settled(facts) && self.tombstones.get(&offered.digest).is_some_and(is_ripe),
-            "began to collect the tombstone of {key} before its grace period had ended with no handoff pending"
+            "began to collect the tombstone of {key} before its grace period had ended with no handoff pending",
+            "没有等到宽限期结束且没有待移交的键，就开始回收 {key} 的墓碑"
         );
         Ok(())
     }
@@ -196,22 +209,25 @@ impl HandoffRules {
                 && aged_us
                     .is_some_and(|aged_us| facts.now_us >= aged_us + facts.options().tombstone_grace_us),
             "collected {} before a second grace period had passed in a stable ring",
+            "没有在稳定的环中等满第二个宽限期，就回收了 {}",
             place.key
         );
-        self.require_acknowledged("collected the tombstone of", place, facts)
+        self.require_acknowledged(
+            || evidence!("collected the tombstone of {}", "回收了 {} 的墓碑", place.key),
+            place,
+            facts,
+        )
     }
 
     fn check_departure(&self, facts: &Facts) -> Verdict {
         require!(
             facts.may_go() && !facts.staying().is_empty(),
-            "left while it still had ranges to fetch, or no heir"
+            "left while it still had ranges to fetch, or no node to hand off to",
+            "在仍有区间待拉取或没有节点可接手时就离开了"
         );
-        facts
-            .log
-            .image
-            .keys
-            .keys()
-            .try_for_each(|place| self.require_acknowledged("left with", place, facts))?;
+        facts.log.image.keys.keys().try_for_each(|place| {
+            self.require_acknowledged(|| evidence!("left with {}", "带着 {} 离开了", place.key), place, facts)
+        })?;
         let refilling = facts.nodes_with(|entry| entry.refilling);
         let full = facts.roles.members.without(refilling);
         let needed = facts
@@ -222,7 +238,8 @@ impl HandoffRules {
         let informed = 1 + self.know_of_leave.iter().filter(|node| full.contains(*node)).count();
         require!(
             informed >= needed.into(),
-            "left when only {informed} of {needed} members knew of its leave"
+            "left when it knew of only {informed} of {needed} members that had heard of its leave",
+            "只确知 {informed} 个成员（需 {needed} 个）已得知它要离开，就离开了"
         );
         Ok(())
     }
@@ -235,9 +252,14 @@ impl HandoffRules {
                     require!(
                         *own && facts.keeps(place),
                         "dropped the hints of {}, which is not its own",
+                        "删除了 {} 的提示，而该键不属于它",
                         place.key
                     );
-                    self.require_acknowledged("dropped the hints of", place, facts)?;
+                    self.require_acknowledged(
+                        || evidence!("dropped the hints of {}", "删除了 {} 的提示", place.key),
+                        place,
+                        facts,
+                    )?;
                     self.acknowledged.remove(place);
                 }
                 if before.siblings != *siblings {
@@ -254,9 +276,14 @@ impl HandoffRules {
                         require!(
                             facts.knows_the_ring() && !facts.keeps(place) && !heirs(place, facts).is_empty(),
                             "dropped {}, for which it is still responsible",
+                            "删除了仍由它负责的 {}",
                             place.key
                         );
-                        self.require_acknowledged("dropped", place, facts)?;
+                        self.require_acknowledged(
+                            || evidence!("dropped {}", "删除了 {}", place.key),
+                            place,
+                            facts,
+                        )?;
                     }
                     let siblings = facts.log.key(place).siblings;
                     let mut dots =
@@ -264,6 +291,7 @@ impl HandoffRules {
                     require!(
                         *life != own.life || dots.all(|dot| dot.writer != own),
                         "forgot its own versions of {} without becoming a new writer",
+                        "遗忘了自己生成的 {} 的版本，却没有换用新的写入者标识",
                         place.key
                     );
                 }
@@ -314,7 +342,8 @@ impl HandoffRules {
                     .take(&facts.log, |(from, number, due)| (*from, number, due) == (to, chunk, wanted));
                 require!(
                     offer.is_some(),
-                    "responded to {to}'s offer contrary to the keys that it owns and has durably"
+                    "responded to {to}'s offer contrary to the keys that it owns and has durably",
+                    "对 {to} 的移交提议的响应，与它负责且已持久化的键不符"
                 );
             }
             Message::HandoffAnswer { chunk } => {
@@ -323,7 +352,10 @@ impl HandoffRules {
                 };
                 let handoff = self.handoffs.take(&facts.log, is_it);
                 let (.., items) = handoff.ok_or_else(|| {
-                    format!("acknowledged keys from {to} that it does not own and have durably")
+                    evidence!(
+                        "acknowledged keys from {to} that it is not a replica of, or that are not durable",
+                        "确认了来自 {to} 的键，而它不是这些键的副本或尚未将其持久化"
+                    )
                 })?;
                 items.iter().for_each(|(place, _)| self.vouch_for(place));
             }
@@ -336,7 +368,8 @@ impl HandoffRules {
                     } else {
                         !has_values
                     },
-                    "told {to} wrongly whether it holds keys for others"
+                    "told {to} wrongly whether it holds keys for others",
+                    "错误地告知 {to} 自己是否替其他节点保存着键"
                 );
             }
             _ => {}
@@ -385,7 +418,8 @@ impl Rules for HandoffRules {
             EffectBody::SetTimer { timer: Timer::Handoff, after_us } => {
                 require!(
                     *after_us == facts.options().handoff_interval_us && !facts.is_running(Timer::Handoff),
-                    "postponed its next handoff, or did not keep to handoff_interval_us"
+                    "postponed its next handoff, or did not keep to handoff_interval_us",
+                    "推迟了下一次移交，或没有遵守 handoff_interval_us"
                 );
             }
             _ => {}
@@ -398,12 +432,13 @@ impl Rules for HandoffRules {
         self.note_gossip(facts);
         self.gossip = None;
         if let Some((from, ..)) = self.offers.overdue(&facts.log).first() {
-            return Err(format!("did not respond to {from}'s offer"));
+            return Err(evidence!("did not respond to {from}'s offer", "没有响应 {from} 的移交提议"));
         }
         for (from, _, items) in self.handoffs.overdue(&facts.log) {
             require!(
                 facts.has_ring_changed || !has_taken(&items, facts),
-                "did not acknowledge the durable keys from {from}"
+                "did not acknowledge the durable keys from {from}",
+                "没有确认来自 {from} 的已持久化的键"
             );
         }
         let keys = &facts.log.image.keys;
@@ -420,7 +455,8 @@ impl Rules for HandoffRules {
         }
         require!(
             self.foreign.is_empty() || facts.is_running(Timer::Handoff),
-            "holds keys for others, but plans no handoff"
+            "holds keys for others, but plans no handoff",
+            "替其他节点保存着键，却没有安排移交"
         );
         if self.must_offer && !facts.has_ring_changed {
             let patience_us = RETRY_TIMEOUTS_MAX * facts.options().replica_timeout_us;
@@ -431,6 +467,7 @@ impl Rules for HandoffRules {
                             .get(&heir)
                             .is_some_and(|chunk| facts.now_us < chunk.sent_us + patience_us),
                         "offers nothing to {heir}, although it holds {} for it",
+                        "替 {heir} 保存着 {}，却没有向它提议移交",
                         place.key
                     );
                 }

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId};
 
 use super::facts::{EPOCH, Facts, START_SHIFT};
 use super::{Rules, Verdict};
+use crate::check::words;
 use crate::protocol::store::message::Rumour;
 use crate::protocol::store::{Dynamo, Entry, Message, Operation, Reason, Record, Status, Timer};
 
@@ -85,7 +86,9 @@ impl MembershipRules {
             };
             require!(
                 node == facts.id && done.map(|status| next_entry(node, status, facts)) == Some(entry),
-                "recorded {node} as {status:?} with entry {number}, which does not follow from entry {} and its input",
+                "recorded {node} as {} with entry {number}, which does not follow from entry {} and its input",
+                "把 {node} 记为“{}”（记录 {number}），这无法由记录 {} 和它的输入得出",
+                words::status(status),
                 known.number
             );
         }
@@ -98,7 +101,9 @@ impl MembershipRules {
         };
         require!(
             !gains || unfilled.contains_key(&node),
-            "did not record that it may lack ranges after {node} became {status:?}"
+            "did not record that it may lack ranges now that {node} is {}",
+            "在 {node} 变为“{}”之后，没有记下自己可能缺少区间",
+            words::status(status)
         );
         Ok(())
     }
@@ -108,23 +113,30 @@ impl MembershipRules {
             require!(
                 rumor.entry.number <= facts.log.synced_entries.get(&node).copied().unwrap_or(0),
                 "gossiped entry {} of {node} before it was durable",
+                "在 {node} 的记录 {} 持久化之前就通过 gossip 传播了它",
                 rumor.entry.number
             );
             if self.is_release {
                 continue;
             }
-            require!(rumor.entry == facts.entry(node), "gossiped an entry of {node} that is not its latest");
+            require!(
+                rumor.entry == facts.entry(node),
+                "gossiped an entry of {node} that is not its latest",
+                "通过 gossip 传播的 {node} 的记录不是它所知最新的"
+            );
             if node == facts.id {
                 require!(
                     rumor.heartbeat >= self.heartbeat
                         && rumor.heartbeat >> START_SHIFT == facts.log.image.starts,
-                    "did not raise its heartbeat"
+                    "did not raise its heartbeat",
+                    "没有增加自己的心跳计数"
                 );
                 self.heartbeat = rumor.heartbeat;
             } else {
                 require!(
                     rumor.heartbeat == peer.heartbeat,
-                    "gossiped a heartbeat of {node} that is not its latest"
+                    "gossiped a heartbeat of {node} that is not its latest",
+                    "通过 gossip 传播的 {node} 的心跳不是它所知最新的"
                 );
             }
         }
@@ -188,7 +200,7 @@ impl Rules for MembershipRules {
                 self.check_entry(*node, *entry, effect.why, facts)?
             }
             EffectBody::Send { to, message: Message::Gossip { rumours, asks, .. } } => {
-                require!(*to != facts.id, "gossiped with itself");
+                require!(*to != facts.id, "gossiped with itself", "向自己发送了 gossip");
                 self.must_gossip.take_if(|due| due.map_or(*asks, |due| due == *to && !asks));
                 self.check_gossip(rumours, facts)?;
             }
@@ -201,7 +213,8 @@ impl Rules for MembershipRules {
                 };
                 require!(
                     (least_us..=mean_us * 3 / 2).contains(after_us),
-                    "gossips next in {after_us} µs, but the interval is {mean_us} µs"
+                    "gossips next in {after_us} µs, but the interval is {mean_us} µs",
+                    "把下一轮 gossip 安排在 {after_us} µs 之后，而间隔是 {mean_us} µs"
                 );
             }
             _ => {}
@@ -211,18 +224,25 @@ impl Rules for MembershipRules {
 
     fn finish(&mut self, _: &Dynamo, facts: &Facts) -> Verdict {
         if let Some((node, entry)) = self.due.first() {
-            return Err(format!("did not record {node} as {:?} with entry {}", entry.status, entry.number));
+            return Err(evidence!(
+                "did not record {node} as {} with entry {}",
+                "没有把 {node} 记为“{}”（记录 {}）",
+                words::status(entry.status),
+                entry.number
+            ));
         }
         require!(
             self.must_gossip.take().is_none() || !facts.log.is_clean(),
-            "did not gossip when it was due"
+            "did not gossip when it was due",
+            "没有按时发送 gossip"
         );
-        require!(facts.is_running(Timer::Gossip), "stopped gossiping");
+        require!(facts.is_running(Timer::Gossip), "stopped gossiping", "停止了 gossip");
         let heard =
             self.rumors.take().and_then(|rumors| rumors.get(facts.id.index()).map(|own| own.heartbeat));
         require!(
             heard.unwrap_or(0) >> START_SHIFT <= facts.log.image.starts,
-            "did not overtake the heartbeat of an earlier process"
+            "did not overtake the heartbeat of an earlier process",
+            "的心跳计数没有超过先前进程的心跳"
         );
         Ok(())
     }

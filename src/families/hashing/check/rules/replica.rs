@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
 
 use super::facts::Facts;
 use super::log::{Deferred, Key};
 use super::{Rules, Verdict, versions};
+use crate::check::words;
 use crate::protocol::store::{Dynamo, Message, Place, Reason, Record, Siblings};
 
 /// The versions that a step must merge into the node's keys. It may store no others.
@@ -42,6 +43,7 @@ impl Intake {
             require!(
                 due.iter().any(|merge| merge.place == *place),
                 "stored {} from a message that it must refuse",
+                "保存了本应拒绝的消息中的 {}",
                 place.key
             );
         }
@@ -54,12 +56,16 @@ impl Intake {
             if (after.siblings != incoming || before.siblings != incoming)
                 && let Some(flaw) = versions::flaw(&after.siblings, &[&before.siblings, &incoming])
             {
-                return Err(format!("merged received versions into {key} wrongly: {flaw}"));
+                return Err(evidence!(
+                    "merged received versions into {key} wrongly: {flaw}",
+                    "错误地把收到的版本合并进 {key}：{flaw}"
+                ));
             }
             require!(
                 after.hints == before.hints.union(hint.into_iter().collect())
                     && after.is_own == (before.is_own || hint.is_none()),
-                "did not record correctly for whom it keeps {key}"
+                "did not record correctly for whom it keeps {key}",
+                "没有正确记录它替谁保存 {key}"
             );
         }
         Ok(())
@@ -114,24 +120,34 @@ impl Rules for ReplicaRules {
     fn effect(&mut self, effect: &Effect<Dynamo>, facts: &Facts) -> Verdict {
         match (&effect.body, effect.why) {
             (EffectBody::Note, Reason::LeavesWritesToOthers) => {
-                require!(facts.may_go(), "refused a write although it is not about to leave");
+                require!(
+                    facts.may_go(),
+                    "refused a write although it is not about to leave",
+                    "并非即将离开，却拒绝了写入"
+                );
                 (self.arrived, self.intake) = Default::default();
             }
             (EffectBody::Send { to, message: Message::ReadAnswer { number, siblings, is_owner } }, _) => {
                 let read = self.read.take().filter(|(from, asked, _)| (from, asked) == (to, number));
-                let (.., place) =
-                    read.ok_or_else(|| format!("sent {to} a response to a read that it may not serve"))?;
+                let (.., place) = read.ok_or_else(|| {
+                    evidence!(
+                        "sent {to} a response to a read that it may not serve",
+                        "向 {to} 响应了它不应处理的读请求"
+                    )
+                })?;
                 let key = &place.key;
                 require!(
                     *siblings == facts.log.on_disk(&place),
-                    "returned versions of {key} that are not its durable ones"
+                    "returned versions of {key} that are not its durable ones",
+                    "返回的 {key} 的版本不是它已持久化的版本"
                 );
                 let counts = facts.counts_in_read(*number, &place);
                 let may_decline = facts.may_go() && facts.options().read_quorum < facts.options().replicas;
                 require!(
                     *is_owner == counts || counts && may_decline,
                     "told {to} wrongly that it {} toward the read quorum of {key}",
-                    if counts { "does not count" } else { "counts" }
+                    "错误地告知 {to}，自己{} {key} 的读法定人数",
+                    words::counts(*is_owner)
                 );
             }
             (EffectBody::Send { to, message: Message::WriteAnswer { number, is_owner, missed } }, _) => {
@@ -139,12 +155,17 @@ impl Rules for ReplicaRules {
                 let is_it =
                     |write: &Write| (write.from, write.number) == (*to, *number) && write.is_durable(facts);
                 let write = self.unacknowledged.take(&facts.log, is_it);
-                let Write { place, named, .. } = write
-                    .ok_or_else(|| format!("acknowledged a write of {to} that is not durable on its disk"))?;
+                let Write { place, named, .. } = write.ok_or_else(|| {
+                    evidence!(
+                        "acknowledged a write from {to} that is not durable on its disk",
+                        "确认了来自 {to} 的写入，而它尚未在本地持久化"
+                    )
+                })?;
                 require!(
                     *is_owner == facts.counts_in_write(*number, &place),
                     "told {to} wrongly that it {} toward the write quorum of {}",
-                    if *is_owner { "counts" } else { "does not count" },
+                    "错误地告知 {to}，自己{} {} 的写法定人数",
+                    words::counts(*is_owner),
                     place.key
                 );
                 let replicas = facts.others(facts.owners(&place).union(facts.joiners(&place)));
@@ -152,6 +173,7 @@ impl Rules for ReplicaRules {
                     missed.iter().copied().collect::<NodeSet>()
                         == replicas.without(named.iter().copied().collect()),
                     "did not tell {to} exactly which replicas of {} its write had left out",
+                    "没有准确告知 {to} 它的写入漏掉了 {} 的哪些副本",
                     place.key
                 );
             }
@@ -162,7 +184,11 @@ impl Rules for ReplicaRules {
 
     fn finish(&mut self, _: &Dynamo, facts: &Facts) -> Verdict {
         if let Some((from, _, place)) = self.read.take() {
-            return Err(format!("did not respond to {from}'s read of {}", place.key));
+            return Err(evidence!(
+                "did not respond to {from}'s read of {}",
+                "没有响应 {from} 对 {} 的读取",
+                place.key
+            ));
         }
         self.intake.finish(facts)?;
         self.arrived.take().into_iter().for_each(|write| self.unacknowledged.push(write));
@@ -170,6 +196,7 @@ impl Rules for ReplicaRules {
             require!(
                 !write.is_durable(facts),
                 "did not acknowledge {}'s durable write of {}",
+                "没有确认 {} 对 {} 的已持久化的写入",
                 write.from,
                 write.place.key
             );

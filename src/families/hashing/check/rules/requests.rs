@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{ClientId, Effect, EffectBody, Input, NodeId, NodeSet, RequestId};
 
 use super::coordination::Coordination;
@@ -84,11 +84,14 @@ impl RequestRules {
     }
 
     fn route(&mut self, to: NodeId, facts: &Facts) -> Result<Call, String> {
-        let call =
-            self.turn.arrival.take().ok_or("took on a request that it should have refused or ignored")?;
+        let call = self.turn.arrival.take().ok_or(evidence_word!(
+            "took on a request that it should have refused or ignored",
+            "受理了本应拒绝或忽略的请求"
+        ))?;
         require!(
             self.coordinators(&call, facts).contains(to),
             "chose {to} to coordinate a request for {}, contrary to its preference list, health and load",
+            "选择 {to} 协调对 {} 的请求，与偏好列表、健康状况和负载不符",
             call.command.key()
         );
         Ok(call)
@@ -96,19 +99,28 @@ impl RequestRules {
 
     fn subject(&mut self) -> Result<&mut Coordination, String> {
         let subject = self.turn.subject.and_then(|number| self.open.get_mut(&number));
-        subject.ok_or_else(|| "acted on a request that this step does not concern".into())
+        subject.ok_or_else(|| {
+            evidence!("acted on a request that this step does not concern", "处理了与这一步无关的请求")
+        })
     }
 
     fn numbered(&mut self, number: u64) -> Result<&mut Coordination, String> {
-        self.open
-            .get_mut(&number)
-            .ok_or_else(|| "sent a message for a request that it does not coordinate".into())
+        self.open.get_mut(&number).ok_or_else(|| {
+            evidence!(
+                "sent a message for a request that it does not coordinate",
+                "为并非由它协调的请求发送了消息"
+            )
+        })
     }
 
     fn on_timer_set(&mut self, number: u64, after_us: u64, why: Reason, facts: &Facts) -> Verdict {
         let is_forward = self.turn.untimed.take_if(|untimed| *untimed == number).is_some();
         let due_us = facts.options().replica_timeout_us * if is_forward { 5 } else { 2 } / 2;
-        require!(after_us == due_us, "waits {after_us} µs instead of {due_us} µs for a response");
+        require!(
+            after_us == due_us,
+            "waits {after_us} µs instead of {due_us} µs for a response",
+            "等待响应的时间是 {after_us} µs，而不是 {due_us} µs"
+        );
         if is_forward {
             return Ok(());
         }
@@ -119,9 +131,14 @@ impl RequestRules {
                 let key = call.command.key();
                 require!(
                     !self.open.values().any(|open| open.call.is_same(&call)),
-                    "coordinates a request for {key} twice"
+                    "coordinates a request for {key} twice",
+                    "重复协调了对 {key} 的同一个请求"
                 );
-                require!(facts.is_current(number), "began a request for {key} under an outdated ring");
+                require!(
+                    facts.is_current(number),
+                    "began a request for {key} under an outdated ring",
+                    "按过时的环开始了对 {key} 的请求"
+                );
                 Coordination::begin(call, number, facts)
             }
         };
@@ -129,7 +146,11 @@ impl RequestRules {
             coordination.retry(number, facts)?;
         }
         (coordination.number, coordination.is_over, self.turn.subject) = (number, false, Some(number));
-        require!(self.open.insert(number, coordination).is_none(), "gave two requests the same number");
+        require!(
+            self.open.insert(number, coordination).is_none(),
+            "gave two requests the same number",
+            "给两个请求分配了相同的编号"
+        );
         Ok(())
     }
 
@@ -138,7 +159,11 @@ impl RequestRules {
             return Ok(());
         }
         let open = self.open.values_mut().find(|open| Recipient::of(&open.call) == to);
-        open.ok_or("sent a response that no request or coordinator called for")?.answer(answer, facts)
+        open.ok_or(evidence_word!(
+            "sent a response that no request or coordinator called for",
+            "发送了没有任何请求或协调者需要的响应"
+        ))?
+        .answer(answer, facts)
     }
 }
 
@@ -209,7 +234,8 @@ impl Rules for RequestRules {
             (EffectBody::CancelTimer { timer: Timer::Request(number) }, _) => {
                 require!(
                     !self.forwarded.contains_key(number),
-                    "stopped waiting for a request that it had forwarded"
+                    "stopped waiting for a request that it had forwarded",
+                    "不再等待它已转发的请求"
                 );
                 self.open.get_mut(number).into_iter().for_each(|open| open.is_over = true);
             }
@@ -224,12 +250,14 @@ impl Rules for RequestRules {
                     let mut call = self.route(*to, facts)?;
                     require!(
                         (call.client, call.request, &call.command) == (*client, *request, command),
-                        "forwarded another request than {client}'s"
+                        "forwarded another request than {client}'s",
+                        "转发的不是 {client} 的请求"
                     );
                     call.tried.push(*to);
                     require!(
                         self.forwarded.insert(*number, call).is_none(),
-                        "gave two requests the same number"
+                        "gave two requests the same number",
+                        "给两个请求分配了相同的编号"
                     );
                     self.turn.untimed = Some(*number);
                 }
@@ -254,7 +282,8 @@ impl Rules for RequestRules {
             (EffectBody::Note, Reason::FoundSilent { node }) => {
                 require!(
                     self.turn.may_silence.contains(node),
-                    "suspects {node}, which has not failed to respond"
+                    "suspects {node}, which has not failed to respond",
+                    "怀疑 {node}，而对方并没有响应超时"
                 );
             }
             (EffectBody::Append { record: Record::Stored { .. } }, Reason::ReadRepair { .. }) => {
@@ -293,20 +322,33 @@ impl Rules for RequestRules {
 
     fn finish(&mut self, node: &Dynamo, facts: &Facts) -> Verdict {
         let turn = std::mem::take(&mut self.turn);
-        require!(turn.response.is_none(), "did not pass on or send the response that a request was due");
-        require!(turn.untimed.is_none(), "forwarded a request without setting a timer");
+        require!(
+            turn.response.is_none(),
+            "did not pass on or send the response that a request was due",
+            "没有转发或发送某个请求应得的响应"
+        );
+        require!(
+            turn.untimed.is_none(),
+            "forwarded a request without setting a timer",
+            "转发了请求却没有设置定时器"
+        );
         if let Some(call) = turn.arrival {
             let is_duplicate = self.open.values().any(|open| open.call.is_same(&call));
             let is_declined = call.gate.is_some() && !call.is_get() && facts.may_go();
             require!(
                 is_declined || is_duplicate && self.coordinators(&call, facts).contains(facts.id),
                 "ignored {}'s request for {}",
+                "忽略了 {} 对 {} 的请求",
                 call.client,
                 call.command.key()
             );
         }
         for peer in turn.must_silence.iter() {
-            require!(!facts.seems_up(peer), "does not suspect {peer}, which has failed to respond");
+            require!(
+                !facts.seems_up(peer),
+                "does not suspect {peer}, which has failed to respond",
+                "没有怀疑响应超时的 {peer}"
+            );
         }
         if turn.is_sync {
             self.open.values_mut().try_for_each(|open| open.finish(false, facts))?;
@@ -315,12 +357,14 @@ impl Rules for RequestRules {
             let (number, key) = (open.number, &open.place.key);
             require!(
                 !turn.has_begun_write || facts.is_current(number),
-                "began a write of {key} under an outdated ring"
+                "began a write of {key} under an outdated ring",
+                "按过时的环开始了对 {key} 的写入"
             );
             let walk = facts.walk(&open.place);
             require!(
                 *node.ring().walk(&open.place, walk.len()) == *walk,
-                "computes the wrong preference list for {key}"
+                "computes the wrong preference list for {key}",
+                "为 {key} 算出了错误的偏好列表"
             );
             open.finish(turn.has_timed_out && !turn.has_begun_write, facts)?;
             if open.is_over {
@@ -328,7 +372,11 @@ impl Rules for RequestRules {
             }
         }
         let (held, open) = (node.requests().count(), self.open.len());
-        require!(held == open, "holds {held} requests, but {open} are in flight");
+        require!(
+            held == open,
+            "holds {held} requests, but {open} are in flight",
+            "保存着 {held} 个请求，而在途的有 {open} 个"
+        );
         Ok(())
     }
 

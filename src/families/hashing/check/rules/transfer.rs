@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
 
 use super::facts::{Facts, Roles};
@@ -97,7 +97,11 @@ impl Progress {
     fn check_end(&mut self, facts: &Facts) -> Verdict {
         self.count_durable(facts);
         let (options, roles, own) = (facts.options(), facts.roles, facts.own());
-        require!(self.roles == roles, "finished a transfer that began under another ring");
+        require!(
+            self.roles == roles,
+            "finished a transfer that began under another ring",
+            "完成了在另一个环下开始的传输"
+        );
         let is_changing = roles.version != 0 || !roles.joining.union(roles.leaving).is_empty();
         let quorum = match facts.shared.is_fenced && is_changing {
             true => options.write_quorum.min(options.read_quorum).min(options.replicas.div_ceil(2)),
@@ -111,11 +115,13 @@ impl Progress {
         let spared = (quorum - 1).saturating_sub(gone(self.lacking_before));
         require!(
             missing <= spared,
-            "took over its ranges while {missing} sources had not sent theirs, of which it may miss {spared}"
+            "took over its ranges before enough sources had finished (missing: {missing}, allowed: {spared})",
+            "在足够多的数据源发完之前就接管了区间（缺少 {missing} 个，最多允许 {spared} 个）"
         );
         require!(
             !departed.contains(facts.id) || facts.others(roles.leaving).without(self.done).is_empty(),
-            "took back its leave before every leaving member had heard of that"
+            "took back its leave before every leaving member had confirmed hearing of that",
+            "在每个正在离开的成员确认得知之前就取消了离开"
         );
         let members = roles.members.without(excused);
         let informed = members.len() - members.without(self.done).len();
@@ -123,7 +129,8 @@ impl Progress {
         require!(
             !roles.joining.contains(facts.id)
                 || informed + self.lacking.without(self.lacking_before).len() >= needed,
-            "joined when only {informed} of {needed} members knew of its join"
+            "joined when it knew of only {informed} of {needed} members that had heard of its join",
+            "只确知 {informed} 个成员（需 {needed} 个）已得知它要加入，就加入了"
         );
         Ok(())
     }
@@ -193,20 +200,23 @@ impl Rules for TransferRules {
             ) => {
                 require!(
                     self.has_ended || facts.roles.members.is_empty(),
-                    "took over ranges without a transfer"
+                    "took over ranges without a transfer",
+                    "没有经过传输就接管了区间"
                 );
             }
             (EffectBody::Send { to, message: Message::Fetch { entry, .. } }, _) => {
                 require!(
                     facts.log.synced_entries.get(&facts.id).is_some_and(|number| *number >= entry.number),
-                    "asked {to} for ranges before its own entry was durable"
+                    "asked {to} for ranges before its own entry was durable",
+                    "在自己的成员记录持久化之前就向 {to} 请求区间"
                 );
             }
             (EffectBody::Send { to, message: range @ Message::Range { .. } }, _) => {
                 self.settle_fetch(facts);
                 require!(
                     self.ranges.take(&facts.log, |(from, due)| (from, due) == (to, range)).is_some(),
-                    "sent {to} a range that does not follow from its ring and its durable records"
+                    "sent {to} a range that does not follow from its ring and its durable records",
+                    "发给 {to} 的区间与它的环和已持久化的记录不符"
                 );
             }
             _ => {}
@@ -218,7 +228,10 @@ impl Rules for TransferRules {
         self.intake.finish(facts)?;
         self.settle_fetch(facts);
         if let Some((from, _)) = self.ranges.overdue(&facts.log).first() {
-            return Err(format!("did not send {from} the range that it had asked for"));
+            return Err(evidence!(
+                "did not send {from} the range that it had asked for",
+                "没有把 {from} 请求的区间发给它"
+            ));
         }
         self.progress.count_durable(facts);
         self.progress.number = node.transfer().map(|transfer| transfer.number());
@@ -228,15 +241,18 @@ impl Rules for TransferRules {
         if lacks_ranges && facts.knows_the_ring() || self.progress.number.is_some() {
             require!(
                 self.progress.number.is_some() && facts.is_running(Timer::Transfer),
-                "lacks ranges, but is not fetching them"
+                "lacks ranges, but is not fetching them",
+                "缺少区间，却没有在拉取"
             );
             require!(
                 self.progress.roles == facts.roles,
-                "goes on with a transfer that began under another ring"
+                "goes on with a transfer that began under another ring",
+                "仍在继续另一个环下开始的传输"
             );
             require!(
                 self.progress.done != self.progress.sources(facts) || !self.progress.lacking.is_empty(),
-                "did not finish a transfer that every source has completed"
+                "did not finish a transfer that every source has completed",
+                "没有结束所有数据源都已完成的传输"
             );
         }
         Ok(())

@@ -1,8 +1,10 @@
 //! What a correct merge of versions looks like (Dynamo §4.4).
 
+use lamplight_check::evidence;
 use lamplight_protocol::{ClientId, RequestId};
 
 use super::placement::hash;
+use crate::check::words;
 use crate::protocol::store::{Dot, Siblings, Version, VersionVector};
 
 pub(super) fn covers(context: &VersionVector, dot: Dot) -> bool {
@@ -44,21 +46,31 @@ pub(super) fn lost<'a>(merged: &Siblings, input: &'a Siblings, inputs: &[&Siblin
 pub(super) fn surplus(merged: &Siblings, inputs: &[&Siblings]) -> Option<String> {
     let is_input = |version| inputs.iter().any(|input| input.iter().any(|other| other == version));
     if let Some(version) = merged.iter().find(|version| !is_input(*version)) {
-        return Some(format!("it has {:?}, which none of its inputs had", version.value));
+        return Some(evidence!(
+            "it has {}, which none of its inputs had",
+            "结果中含有任何输入都没有的{}",
+            words::version(version)
+        ));
     }
     // Made-up contexts can form a cycle of versions that replace each other, and all of those stay.
     let replaces_sibling = |later: &&Version| {
         merged.iter().any(|version| covers(&later.context, version.dot)) && !is_replaced(later.dot, &[merged])
     };
     let later = merged.iter().find(replaces_sibling)?;
-    Some(format!("it keeps a version that {:?} replaces", later.value))
+    Some(evidence!(
+        "it keeps a version that {} replaces",
+        "结果中保留了已被{}取代的版本",
+        words::version(later)
+    ))
 }
 
 /// Describes why `merged` is not the merge of `inputs`.
 pub(super) fn flaw(merged: &Siblings, inputs: &[&Siblings]) -> Option<String> {
     let lost = inputs.iter().find_map(|input| lost(merged, input, inputs));
-    lost.map(|version| format!("it lacks {:?}, which nothing replaces", version.value))
-        .or_else(|| surplus(merged, inputs))
+    lost.map(|version| {
+        evidence!("it lacks {}, which nothing replaces", "结果中缺少未被取代的{}", words::version(version))
+    })
+    .or_else(|| surplus(merged, inputs))
 }
 
 pub(super) fn digest(siblings: &Siblings) -> u64 {

@@ -121,7 +121,7 @@ rules! {
     /// A coordinator replicates a new version before its own copy is durable, so a crash can erase a version that
     /// other nodes have.
     told_before_own_disk => ToldBeforeOwnDisk,
-    /// A write is acknowledged when only W − 1 nodes, including the coordinator, have it (violates Dynamo §4.5).
+    /// A write is acknowledged as soon as W − 1 nodes have stored it (violates Dynamo §4.5).
     acknowledged_by_too_few => AcknowledgedByTooFew,
     /// A read returns after only R − 1 responses (violates Dynamo §4.5).
     read_of_too_few => ReadOfTooFew,
@@ -148,7 +148,7 @@ rules! {
     older_ring_accepted => OlderRingAccepted,
     /// A restarted node reuses its version counters, so two versions get the same identifier (dot).
     starts_not_counted => StartsNotCounted,
-    /// Anti-entropy deletes versions that the other replica lacks (violates Dynamo §4.7).
+    /// Anti-entropy deletes keys that the other replica lacks (violates Dynamo §4.7).
     comparing_deletes => ComparingDeletes,
     /// A tombstone is deleted before all replicas have acknowledged it, so the deleted key can reappear.
     tombstone_dropped_too_early => TombstoneDroppedTooEarly,
@@ -171,7 +171,7 @@ rules! {
     old_tombstone_brought_back => OldTombstoneBroughtBack,
     /// A node serves reads while it is still refilling a lost disk.
     refilling_answers_reads => RefillingAnswersReads,
-    /// A node sends a version that is not yet durable on any node.
+    /// A replica answers a read with versions that are not yet durable on its disk.
     read_from_memory => ReadFromMemory,
     /// A restarted process assumes that the log it reads is durable, although the previous process may have been
     /// killed before fsync.
@@ -208,6 +208,11 @@ impl Default for Options {
 }
 
 impl Options {
+    #[cfg(feature = "scene")]
+    pub(crate) fn broken_rules(&self) -> lamplight_protocol::RuleSet {
+        self.break_rules.broken()
+    }
+
     /// The settings of the placement.
     pub fn settings(&self) -> Settings {
         let virtual_nodes = Some(self.virtual_nodes).filter(|number| *number > 0 && self.has_virtual_nodes());

@@ -2,11 +2,12 @@
 //! exactly when every participant has finished it.
 
 use lamplight_check::node_step::Verdict;
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId, NodeSet};
 
 use super::log::Log;
 use super::{Responses, Step, StepExt};
+use crate::check::paxos_commit::words;
 use crate::protocol::TransactionId;
 use crate::protocol::paxos_commit::{Accepted, Ballot, Message, Timer, Txn};
 
@@ -67,7 +68,8 @@ pub(super) fn after(
         let held = stored.get(&t).map(|instances| instances.votes.clone()).unwrap_or_default();
         require!(
             votes.unwrap_or_default().iter().all(|vote| held.contains(vote)),
-            "did not accept the votes on {t} in ballot {ballot}"
+            "did not accept the votes on {t} in ballot {ballot}",
+            "没有接受 {t} 在提案 {ballot} 中的投票"
         );
         // In ballot 0, one forced write and one message cover all instances.
         let is_due = votes.is_none()
@@ -76,7 +78,8 @@ pub(super) fn after(
         if is_due {
             require!(
                 log.instances.get(&t).is_some_and(|it| it.promised >= ballot && it.votes == held),
-                "did not log ballot {ballot} and its votes on {t}"
+                "did not log ballot {ballot} and its votes on {t}",
+                "没有记录 {t} 的提案 {ballot} 及其投票"
             );
             let response = match votes {
                 Some(_) => Message::Phase2b { txn, votes: held },
@@ -92,6 +95,7 @@ pub(super) fn after(
         require!(
             held == log.promised(t),
             "holds the promise {held} for {t}, but its log says {}",
+            "对 {t} 持有的承诺是 {held}，而它的日志给出的是 {}",
             log.promised(t)
         );
     }
@@ -106,12 +110,18 @@ pub(super) fn after(
             Message::Cleanup { up_to } => up_to.iter().all(|t| is_superseded(step, *t)),
             _ => true,
         };
-        require!(is_justified, "sent {sent:?} to {to}, which does not follow from its log");
+        require!(
+            is_justified,
+            "sent {} to {to}, which does not follow from its log",
+            "向 {to} 发送了与其日志不符的 {}",
+            words::message(sent)
+        );
     }
     if let Some((from, Message::Finished { up_to })) = step.message() {
         require!(
             step.node.backlog() >= super::BACKLOG || up_to.iter().all(|t| log.has_finished(from, *t)),
-            "did not log what {from} has finished"
+            "did not log what {from} has finished",
+            "没有记录 {from} 已完成的事务"
         );
         check_stored(step, log)?;
     }
@@ -130,7 +140,12 @@ pub(super) fn after(
                 .without(asked)
                 .iter()
                 .find(|site| *site != step.id && !log.has_finished(*site, *t));
-            require!(missing.is_none(), "did not ask {missing:?} whether it has finished {t}");
+            if let Some(site) = missing {
+                return Err(evidence!(
+                    "did not ask {site} whether it has finished {t}",
+                    "没有询问 {site} 是否已完成 {t}"
+                ));
+            }
         }
     }
     Ok(())
@@ -150,11 +165,17 @@ pub(super) fn check_stored(step: &Step<'_>, log: &Log) -> Verdict {
         });
         require!(
             is_kept,
-            "does not hold the promise and votes that it logged for {t}, which a participant has not finished"
+            "does not hold the promise and votes that it logged for {t}, which a participant has not reported as finished",
+            "不再持有它为 {t} 记录的承诺和投票，而仍有参与者尚未报告完成该事务"
         );
     }
-    let leftover =
-        stored.values().find(|instances| log.is_finished(instances.txn)).map(|instances| instances.txn.id);
-    require!(leftover.is_none(), "has not discarded {leftover:?}, which every participant has finished");
+    for txn in stored.values().map(|instances| instances.txn) {
+        require!(
+            !log.is_finished(txn),
+            "has not discarded {}, which every participant has finished",
+            "没有丢弃所有参与者都已完成的 {}",
+            txn.id
+        );
+    }
     Ok(())
 }

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use lamplight_check::node_step::Verdict;
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{ClientId, Input, NodeId, NodeSet, RequestId};
 
 use super::log::Log;
 use super::{Step, StepExt};
+use crate::check::paxos_commit::words;
 use crate::protocol::paxos_commit::leader::Phase;
 use crate::protocol::paxos_commit::{Accepted, Ballot, Message, Reason, Timer, Txn};
 use crate::protocol::{Answer, Outcome, TransactionId};
@@ -49,7 +50,8 @@ impl Leader {
                     open.contains_key(&t)
                         || step.reply(*client, *request).is_some()
                         || step.options.faults == 0,
-                    "ignored a request from {client}"
+                    "ignored a request from {client}",
+                    "忽略了 {client} 的请求"
                 );
                 subject = Some(t);
             }
@@ -62,6 +64,7 @@ impl Leader {
                 require!(
                     is_answered || leads || log.is_finished(*txn),
                     "did not lead {} when {from} asked it to",
+                    "在 {from} 提出请求后没有领导 {}",
                     txn.id
                 );
             }
@@ -152,7 +155,8 @@ impl Lead {
         if let Some((_, Message::Preempted { promised, .. })) = message {
             require!(
                 ballot >= *promised && (is_backing_off || self.ballot >= *promised),
-                "did not back off from {t} when ballot {promised} preempted it"
+                "did not back off from {t} when ballot {promised} preempted it",
+                "在 {t} 上被提案 {promised} 抢占后没有退避"
             );
         }
         if let Some((from, Message::BeginCommit { txn, .. })) = message.filter(|_| self.is_executing)
@@ -163,13 +167,15 @@ impl Lead {
         require!(
             ballot >= self.ballot && (ballot > self.ballot || !step.fired(Timer::Ballot(t))),
             "did not move to a ballot above {} for {t}",
+            "没有为 {t} 改用高于 {} 的提案",
             self.ballot
         );
         if ballot > self.ballot && !is_backing_off {
             let is_due = step.fired(Timer::Ballot(t)) || self.ballot == Ballot::ZERO;
             require!(
                 is_due && ballot.leader == step.id,
-                "started ballot {ballot} for {t}, which was not due or is not its own"
+                "started ballot {ballot} for {t}, which was not due or is not its own",
+                "为 {t} 发起了提案 {ballot}，而它时机未到或不属于该节点"
             );
             (self.promises, self.is_promising) = (NodeSet::EMPTY, true);
             // Its own acceptor promises in this step, and reports these votes once the promise is durable.
@@ -220,14 +226,16 @@ impl Lead {
         let Phase::Proposing(votes) = phase else {
             require!(
                 !has_quorum || self.is_incomplete,
-                "did not propose for {t} after a quorum promised ballot {ballot}"
+                "did not propose for {t} after a quorum promised ballot {ballot}",
+                "在法定人数承诺提案 {ballot} 之后没有为 {t} 提议"
             );
             return Ok(());
         };
         require!(
             has_quorum,
-            "proposed for {t} in ballot {ballot} with the promises of only the nodes {:?}",
-            self.promises
+            "proposed for {t} in ballot {ballot} without a quorum that includes itself (promises: {})",
+            "没有得到包含自己的法定人数，就在提案 {ballot} 中为 {t} 提议（承诺者：{}）",
+            words::list(self.promises.iter())
         );
         for proposed in votes.iter() {
             let is_right = match self.reported.get(&proposed.site) {
@@ -236,10 +244,13 @@ impl Lead {
             };
             require!(
                 is_right || self.is_incomplete,
-                "proposed {:?} for {} on {t}, but phase 1 reported {:?}",
-                proposed.vote,
+                "proposed {0} for {1} on {t}, but phase 1 reported {2}",
+                "在 {t} 中为 {1} 提议了 {0}，而阶段 1 的报告是：{2}",
+                words::vote(&proposed.vote),
                 proposed.site,
-                self.reported.get(&proposed.site)
+                self.reported
+                    .get(&proposed.site)
+                    .map_or_else(|| evidence!("no vote", "没有投票"), words::accepted)
             );
         }
         Ok(())
@@ -264,7 +275,11 @@ impl Lead {
         };
         let votes = || txn.participants.iter().map(chosen);
         let is_decided = votes().any(|vote| vote == Some(false)) || votes().all(|vote| vote == Some(true));
-        require!(!is_decided, "did not decide {t} although a quorum has reported its outcome");
+        require!(
+            !is_decided,
+            "did not decide {t} although a quorum has reported its outcome",
+            "在法定人数已报告结果后仍没有对 {t} 作出决定"
+        );
         Ok(())
     }
 
@@ -277,7 +292,10 @@ impl Lead {
             _ => None,
         });
         let Some(outcome) = outcome else {
-            return Err(format!("stopped leading {t} before its outcome was chosen"));
+            return Err(evidence!(
+                "stopped leading {t} without deciding its outcome",
+                "没有决定结果就停止领导 {t}"
+            ));
         };
         step.must_send(txn.participants, &Message::Decision { txn, outcome })?;
         // Its own acceptor's report does not use the network, so it counts for any ballot that this node has logged.
@@ -299,14 +317,20 @@ impl Lead {
         };
         require!(
             is_justified,
-            "decided {outcome:?} for {t} before F + 1 acceptors had reported the votes for it in one ballot"
+            "decided to {} {t} before F + 1 acceptors had reported the votes for it in one ballot",
+            "在 F + 1 个接受者于同一提案中报告相应投票之前，就决定{} {t}",
+            words::outcome(outcome)
         );
         if let Some((client, request)) = self.client {
             let is_answered = match step.reply(client, request) {
                 Some(Answer::Committed { .. }) => outcome == Outcome::Commit,
                 reply => matches!(reply, Some(Answer::Aborted { .. })) && outcome == Outcome::Abort,
             };
-            require!(is_answered, "did not tell {client} the outcome of {t}");
+            require!(
+                is_answered,
+                "did not tell {client} the outcome of {t}",
+                "没有把 {t} 的结果告知 {client}"
+            );
         }
         Ok(())
     }
@@ -329,7 +353,12 @@ fn check_timers(step: &Step<'_>) -> Verdict {
             Timer::Cleanup => after_us == options.cleanup_us,
             Timer::Decision(_) => true,
         };
-        require!(is_right, "set its {timer:?} timer to {after_us} µs, which the options do not allow");
+        require!(
+            is_right,
+            "set its {} to {after_us} µs, which the options do not allow",
+            "把 {}设为 {after_us} µs，而选项不允许这个值",
+            words::timer(timer)
+        );
     }
     Ok(())
 }

@@ -96,30 +96,47 @@ impl Log {
         match record {
             Record::Instances { txn, promised, votes } => {
                 let t = txn.id;
-                require!(!self.is_finished(*txn), "voted again on {t}, which it had discarded");
-                require!(*promised >= self.promised(t), "lowered its promise for {t} to {promised}");
+                require!(
+                    !self.is_finished(*txn),
+                    "voted again on {t}, which it had discarded",
+                    "对已丢弃的 {t} 再次投票"
+                );
+                require!(
+                    *promised >= self.promised(t),
+                    "lowered its promise for {t} to {promised}",
+                    "把对 {t} 的承诺降低到 {promised}"
+                );
                 let old = self.instances.get(&t).map_or(&[][..], |old| &old.votes);
                 for vote in old {
                     let is_kept = votes
                         .iter()
                         .any(|new| new == vote || (new.site == vote.site && new.ballot > vote.ballot));
-                    require!(is_kept, "lost the vote of {} on {t} from ballot {}", vote.site, vote.ballot);
+                    require!(
+                        is_kept,
+                        "lost the vote of {} on {t} from ballot {}",
+                        "丢失了 {} 对 {t} 的投票（提案 {}）",
+                        vote.site,
+                        vote.ballot
+                    );
                 }
                 for Accepted { ballot, .. } in votes.iter().filter(|vote| !old.contains(vote)) {
                     require!(
                         (self.promised(t)..=*promised).contains(ballot),
-                        "accepted a vote on {t} in ballot {ballot}, with the promise {promised}"
+                        "accepted a vote on {t} in ballot {ballot}, with the promise {promised}",
+                        "在承诺为 {promised} 时接受了 {t} 在提案 {ballot} 中的投票"
                     );
                 }
             }
             Record::Finished { site, up_to } => {
                 require!(
                     !self.has_finished(*site, *up_to),
-                    "moved the finished transactions of {site} back to {up_to}"
+                    "logged that {site} finished {up_to}, which its log already covers",
+                    "记录了 {site} 已完成 {up_to}，而它的日志早已涵盖该事务"
                 );
                 require!(
                     *site == step.id || step.message().is_some_and(|(from, _)| from == *site),
-                    "logged that {site} finished {up_to} without a report"
+                    "logged that {site} finished {up_to} without a report",
+                    "没有收到报告就记录了 {site} 已完成 {up_to}"
                 );
             }
             _ => {}
@@ -144,6 +161,7 @@ impl Log {
                     require!(
                         std::mem::take(&mut is_asked) || is_long(self),
                         "wrote a checkpoint that was not due, after {} records",
+                        "在 {} 条记录之后写入了时机未到的检查点",
                         self.records
                     );
                     let new = Log { checkpointed: records.len(), ..Log::of(records) };
@@ -155,13 +173,15 @@ impl Log {
                     };
                     require!(
                         self.instances.iter().all(keeps) && new.finished == self.finished,
-                        "lost acceptor state in a checkpoint"
+                        "lost acceptor state in a checkpoint",
+                        "在检查点中丢失了接受者状态"
                     );
                     require!(
                         records.first() == Some(&Record::Header)
                             && (&new.prepared, &new.closed) == (&self.prepared, &self.closed)
                             && self.values.iter().all(|(key, value)| new.values.get(key) == Some(value)),
-                        "lost its header, a value, a vote or an ended transaction in a checkpoint"
+                        "lost its header, a value, a vote or an ended transaction in a checkpoint",
+                        "在检查点中丢失了日志头、某个值、投票或已结束的事务"
                     );
                     *self = new;
                 }
@@ -171,6 +191,7 @@ impl Log {
         require!(
             !is_asked && !is_long(self),
             "did not write a checkpoint that was due after {} records",
+            "在 {} 条记录之后没有写入应写的检查点",
             self.records
         );
         Ok(())

@@ -89,7 +89,8 @@ impl NodeRules<PaxosCommit> for Rules {
         if self.is_quarantined {
             require!(
                 matches!(duty, Duty::Out(_)) && is_silent,
-                "takes part although its disk was lost or damaged"
+                "takes part although its disk was lost or damaged",
+                "在磁盘丢失或损坏后仍参与协议"
             );
             return Ok(());
         }
@@ -99,7 +100,8 @@ impl NodeRules<PaxosCommit> for Rules {
         if !self.is_ready {
             require!(
                 duty == Duty::Starting && is_silent && self.responses.in_flight() > 0,
-                "does not wait until its recovered log is durable"
+                "does not wait until its recovered log is durable",
+                "没有等待恢复出的日志持久化"
             );
             return match step.input {
                 Some(_) => Ok(()),
@@ -109,7 +111,11 @@ impl NodeRules<PaxosCommit> for Rules {
                     .and_then(|()| acceptor::check_stored(step, &self.log)),
             };
         }
-        require!(duty == Duty::TakesPart, "does not take part although its recovered log is durable");
+        require!(
+            duty == Duty::TakesPart,
+            "does not take part although its recovered log is durable",
+            "恢复出的日志已持久化，却不参与协议"
+        );
         let is_busy = step.node.backlog() >= BACKLOG;
         let message = step.message().filter(|_| !is_busy);
         let accepted = acceptor::before(step, message, &self.log)?;

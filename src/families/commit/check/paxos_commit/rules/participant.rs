@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lamplight_check::node_step::Verdict;
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
 use super::log::Log;
 use super::{BACKLOG, Responses, Step, StepExt};
 use crate::check::locks::{Queues, must_hold};
 use crate::check::objection;
+use crate::check::paxos_commit::words;
 use crate::protocol::paxos_commit::manager::State;
 use crate::protocol::paxos_commit::{Ballot, Message, Record, Timer, Vote};
 use crate::protocol::{AbortCause, Key, NoVote, Operation, TransactionId};
@@ -18,13 +19,24 @@ use crate::protocol::{AbortCause, Key, NoVote, Operation, TransactionId};
 /// The decision timeout doubles this many times.
 const DOUBLINGS_MAX: u32 = 3;
 
-#[derive(Clone, Copy, PartialEq, PartialOrd, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, PartialOrd, Default)]
 enum Stage {
     #[default]
     Waiting,
     Executed,
     Forcing,
     InDoubt,
+}
+
+impl Stage {
+    fn text(self) -> &'static str {
+        match self {
+            Stage::Waiting => evidence_word!("waiting for a lock", "等待锁"),
+            Stage::Executed => evidence_word!("executed", "已执行"),
+            Stage::Forcing => evidence_word!("forcing its vote", "正在强制写入投票"),
+            Stage::InDoubt => evidence_word!("in doubt", "存疑"),
+        }
+    }
 }
 
 fn stage_of(state: &State) -> Stage {
@@ -66,7 +78,11 @@ fn value(step: &Step<'_>, log: &Log, key: &Key) -> i64 {
 
 fn check_value(step: &Step<'_>, log: &Log, key: &Key) -> Verdict {
     let (held, logged) = (step.node.manager.store.get(key).value, value(step, log, key));
-    require!(held == logged, "holds {held} for {key:?}, but its log says {logged}");
+    require!(
+        held == logged,
+        "holds {held} for {key}, but its log says {logged}",
+        "上 {key} 的值是 {held}，而它的日志给出的是 {logged}"
+    );
     Ok(())
 }
 
@@ -83,7 +99,8 @@ impl Participant {
     pub(super) fn recover(&mut self, step: &Step<'_>, log: &Log) -> Verdict {
         require!(
             step.node.manager.branches.keys().eq(log.prepared.keys()),
-            "is not in doubt about exactly the transactions that its log has prepared"
+            "is not in doubt about exactly the transactions that its log has prepared",
+            "存疑的事务与日志中已准备的事务不一致"
         );
         for t in log.prepared.keys() {
             check_locks(step, log, *t)?;
@@ -107,7 +124,8 @@ impl Participant {
             let is_closing = later.any(|(_, branch)| branch.stage == Stage::Forcing);
             require!(
                 !log.is_closed(*t) || is_closing,
-                "opened {t} again after it had ended or been reported as finished"
+                "opened {t} after it had ended or been reported as finished",
+                "在 {t} 已结束或已报告完成之后又开始了它"
             );
         }
         if matches!(step.input, Some(Input::Request { .. })) {
@@ -126,7 +144,12 @@ impl Participant {
                 }
             }
             Some((_, Message::Decision { txn, .. })) => {
-                require!(!held.contains_key(&txn.id), "did not end {} when it received the decision", txn.id);
+                require!(
+                    !held.contains_key(&txn.id),
+                    "did not end {} when it received the decision",
+                    "收到决定后没有结束 {}",
+                    txn.id
+                );
             }
             Some((_, Message::Prepare { txn })) if stage(txn.id) == Some(Stage::InDoubt) => {
                 let told =
@@ -134,6 +157,7 @@ impl Participant {
                 require!(
                     told == step.acceptors().without(NodeSet::of(step.id)),
                     "did not repeat its vote on {} to every acceptor",
+                    "没有把对 {} 的投票重发给每个接受者",
                     txn.id
                 );
             }
@@ -145,7 +169,11 @@ impl Participant {
                 let has_ended = step.effects.iter().any(|effect| {
                     matches!(effect.body, EffectBody::Append { record: Record::Ended { id, .. } } if id == t)
                 });
-                require!(after.is_some() || has_ended || log.is_closed(t), "ignored a request for {t}");
+                require!(
+                    after.is_some() || has_ended || log.is_closed(t),
+                    "ignored a request for {t}",
+                    "忽略了关于 {t} 的请求"
+                );
                 if let Some((_, Message::Execute { leader, operations, .. })) = message {
                     let next = txn.participants.iter().find(|site| *site > step.id);
                     if let Some(next) = next.filter(|_| after > Some(Stage::Waiting)) {
@@ -156,7 +184,8 @@ impl Participant {
                     }
                     require!(
                         next.is_some() || after != Some(Stage::Executed),
-                        "is the last to execute {t}, but did not prepare"
+                        "is the last to execute {t}, but did not prepare",
+                        "最后一个执行 {t}，却没有进入准备阶段"
                     );
                     let share = operations.iter().filter(|operation| operation.at().site == step.id).cloned();
                     if after.is_some() {
@@ -166,7 +195,11 @@ impl Participant {
                         });
                     }
                 } else {
-                    require!(after != Some(Stage::Executed), "did not vote on {t} when it received Prepare");
+                    require!(
+                        after != Some(Stage::Executed),
+                        "did not vote on {t} when it received Prepare",
+                        "收到 Prepare 后没有对 {t} 投票"
+                    );
                 }
             }
             _ => {}
@@ -176,7 +209,11 @@ impl Participant {
 
     fn check_vote(&self, step: &Step<'_>, log: &Log, t: TransactionId, vote: &Vote) -> Verdict {
         let branch = self.branches.get(&t);
-        require!(branch.is_none_or(|branch| branch.stage < Stage::Forcing), "voted twice on {t}");
+        require!(
+            branch.is_none_or(|branch| branch.stage < Stage::Forcing),
+            "voted twice on {t}",
+            "对 {t} 投了两次票"
+        );
         let operations = branch.and_then(|branch| branch.operations.as_ref());
         let objects = operations.map(|operations| {
             objection(operations, |key| {
@@ -194,7 +231,12 @@ impl Participant {
             Vote::Aborted(AbortCause::VotedNo { .. }) => objects != Some(false),
             Vote::Aborted(_) => step.fired(Timer::Prepare(t)),
         };
-        require!(is_justified, "voted {vote:?} on {t}, which its operations and timers do not call for");
+        require!(
+            is_justified,
+            "voted {} on {t}, which its operations and timers do not call for",
+            "对 {t} 投了 {}，与它的操作和定时器不符",
+            words::vote(vote)
+        );
         Ok(())
     }
 
@@ -209,7 +251,12 @@ impl Participant {
                         .prepared
                         .keys()
                         .find(|open| up_to.iter().any(|t| t.incarnation == open.incarnation && *open <= t));
-                    require!(open.is_none(), "reported {open:?} as finished while it is in doubt");
+                    if let Some(t) = open {
+                        return Err(evidence!(
+                            "reported {t} as finished while it is in doubt",
+                            "在对 {t} 存疑期间报告它已完成"
+                        ));
+                    }
                 }
                 _ => {}
             }
@@ -220,11 +267,18 @@ impl Participant {
             let (known, stage) = (before.remove(t), stage_of(&held.state));
             let old = known.as_ref().map(|branch| branch.stage);
             let mut branch = Branch { stage, ..known.unwrap_or_default() };
-            require!(old <= Some(stage), "moved {t} back to state {stage:?}");
+            require!(
+                old <= Some(stage),
+                "moved {t} back to the state “{}”",
+                "把 {t} 退回到“{}”状态",
+                stage.text()
+            );
             require!(
                 stage == Stage::Forcing
                     || (stage == Stage::Waiting) == manager.locks.awaited_by(*t).is_some(),
-                "has {t} in state {stage:?}, which does not match its lock requests"
+                "has {t} in the state “{}”, which does not match its lock requests",
+                "上的 {t} 处于“{}”状态，与它的加锁请求不符",
+                stage.text()
             );
             if old != Some(stage) || resumes || step.subject() == Some(*t) {
                 branch.check(step, log, *t, old != Some(stage))?;
@@ -234,7 +288,8 @@ impl Participant {
         for (t, branch) in before {
             require!(
                 log.is_closed(t) && !log.prepared.contains_key(&t),
-                "ended {t} without logging its outcome"
+                "ended {t} without logging its outcome",
+                "结束了 {t}，却没有记录其结果"
             );
             branch
                 .operations
@@ -251,7 +306,8 @@ impl Branch {
         if self.stage < Stage::Forcing {
             require!(
                 !step.fired(Timer::Prepare(t)),
-                "did not vote Aborted on {t} when its prepare timer expired"
+                "did not vote Aborted on {t} when its prepare timer expired",
+                "在等待准备定时器到期后没有对 {t} 投 Aborted"
             );
             return step.must_run(Timer::Prepare(t));
         }
@@ -266,7 +322,9 @@ impl Branch {
             let count = told.len() + u16::from(step.acceptors().contains(step.id));
             require!(
                 count >= step.quorum() && told.without(step.acceptors()).is_empty(),
-                "sent its vote on {t} to the nodes {told:?}, which are not F + 1 acceptors"
+                "did not send its vote on {t} to F + 1 acceptors and no other node (receivers: {})",
+                "没有把对 {t} 的投票发给 F + 1 个接受者且只发给接受者（接收方：{}）",
+                words::list(told.iter())
             );
         }
         if step.fired(Timer::Decision(t)) {
@@ -274,11 +332,13 @@ impl Branch {
                 step.receivers(|sent| matches!(sent, Message::TakeOver { .. })).first().unwrap_or(step.id);
             require!(
                 step.acceptors().contains(asked),
-                "did not ask an acceptor to lead {t} when its decision timer expired"
+                "did not ask an acceptor to lead {t} when its decision timer expired",
+                "在等待决定定时器到期后没有请接受者领导 {t}"
             );
             require!(
                 self.asked.replace(asked) != Some(asked) || step.options.faults == 0,
-                "asked {asked} twice in a row to lead {t}"
+                "asked {asked} twice in a row to lead {t}",
+                "连续两次请 {asked} 领导 {t}"
             );
             self.takeovers = (self.takeovers + 1).min(DOUBLINGS_MAX);
         } else {
@@ -288,7 +348,8 @@ impl Branch {
         for (_, after_us) in step.timers_set().filter(|(timer, _)| *timer == Timer::Decision(t)) {
             require!(
                 after_us == expected_us,
-                "set its decision timer for {t} to {after_us} µs instead of {expected_us} µs"
+                "set its decision timer for {t} to {after_us} µs instead of {expected_us} µs",
+                "把 {t} 的等待决定定时器设为 {after_us} µs，而不是 {expected_us} µs"
             );
         }
         step.must_run(Timer::Decision(t))

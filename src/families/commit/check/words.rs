@@ -1,0 +1,143 @@
+//! How findings name outcomes, states, messages and timers.
+
+use std::fmt::Display;
+
+use lamplight_check::{evidence, evidence_word};
+use lamplight_protocol::{ClientId, NodeId, RequestId};
+
+use crate::protocol::message::MESSAGE_KINDS;
+use crate::protocol::{BranchState, Duty, LockMode, Message, Outcome, Phase, ProcessState, Timer, Vote};
+
+/// The items, or a word that says that there are none.
+pub(super) fn list(items: impl IntoIterator<Item = impl Display>) -> String {
+    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    if items.is_empty() { evidence!("none", "无") } else { items.join(evidence_word!(", ", "、")) }
+}
+
+/// A name, followed by its details in parentheses.
+pub(super) fn detailed(name: impl Display, details: impl Display) -> String {
+    evidence!("{name} ({details})", "{name}（{details}）")
+}
+
+pub(super) fn request((client, RequestId(number)): (ClientId, RequestId)) -> String {
+    evidence!("{client}'s request {number}", "{client} 的请求 {number}")
+}
+
+pub(super) fn outcome(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Commit => evidence_word!("commit", "提交"),
+        Outcome::Abort => evidence_word!("abort", "中止"),
+    }
+}
+
+pub(super) fn write(is_forced: bool) -> &'static str {
+    if is_forced {
+        evidence_word!("forced", "强制写入")
+    } else {
+        evidence_word!("lazy", "非强制写入")
+    }
+}
+
+pub(super) fn lock(mode: Option<LockMode>) -> &'static str {
+    match mode {
+        None => evidence_word!("no lock", "无锁"),
+        Some(LockMode::Shared) => evidence_word!("a shared lock", "共享锁"),
+        Some(LockMode::Exclusive) => evidence_word!("an exclusive lock", "排他锁"),
+    }
+}
+
+pub(super) fn duty(duty: Duty) -> &'static str {
+    match duty {
+        Duty::Starting => evidence_word!("is still starting", "仍在启动"),
+        Duty::TakesPart => evidence_word!("takes part", "已参与协议"),
+        Duty::Out(_) => evidence_word!("is quarantined", "已被隔离停用"),
+    }
+}
+
+pub(super) fn branch(state: BranchState) -> &'static str {
+    match state {
+        BranchState::Working => evidence_word!("executing", "执行中"),
+        BranchState::Worked => evidence_word!("executed", "已执行"),
+        BranchState::Preparing => evidence_word!("preparing", "准备中"),
+        BranchState::Prepared => evidence_word!("in doubt", "存疑"),
+        BranchState::PreCommitted => evidence_word!("committable", "可提交"),
+        BranchState::Committing => evidence_word!("committing", "提交中"),
+    }
+}
+
+/// `None` is the phase of a transaction that the coordinator has forgotten.
+pub(super) fn phase(phase: Option<Phase>) -> &'static str {
+    match phase {
+        Some(Phase::Working) => evidence_word!("executing", "执行中"),
+        Some(Phase::Initiating) => evidence_word!("initiating", "发起中"),
+        Some(Phase::OnePhase) => evidence_word!("one-phase", "一阶段"),
+        Some(Phase::Voting) => evidence_word!("voting", "投票中"),
+        Some(Phase::PreCommitting) => evidence_word!("pre-commit", "预提交"),
+        Some(Phase::Deciding(Outcome::Commit)) => evidence_word!("committing", "提交中"),
+        Some(Phase::Deciding(Outcome::Abort)) => evidence_word!("aborting", "中止中"),
+        Some(Phase::Completing(Outcome::Commit)) => evidence_word!("committed", "已提交"),
+        Some(Phase::Completing(Outcome::Abort)) => evidence_word!("aborted", "已中止"),
+        Some(Phase::Asking) => evidence_word!("inquiring", "询问中"),
+        None => evidence_word!("forgotten", "已遗忘"),
+    }
+}
+
+pub(super) fn timer(timer: Timer) -> String {
+    let name = match timer {
+        Timer::Work(_) => evidence_word!("execution", "执行"),
+        Timer::Answers(_) => evidence_word!("response", "响应"),
+        Timer::Retransmit(_) => evidence_word!("retry", "重试"),
+        Timer::Prepare(_) => evidence_word!("prepare", "等待准备"),
+        Timer::Decision(_) => evidence_word!("decision", "等待决定"),
+        Timer::Election(_) => evidence_word!("election", "选举"),
+        Timer::Backup(_) => evidence_word!("backup", "备份协调者"),
+    };
+    let t = timer.transaction();
+    evidence!("{name} timer for {t}", "{t} 的{name}定时器")
+}
+
+fn vote(vote: Vote) -> &'static str {
+    match vote {
+        Vote::Yes => evidence_word!("yes", "赞成"),
+        Vote::No(_) => evidence_word!("no", "反对"),
+        Vote::ReadOnly => evidence_word!("read-only", "只读"),
+    }
+}
+
+fn process_state(state: ProcessState) -> &'static str {
+    match state {
+        ProcessState::Uncertain => evidence_word!("uncertain", "不确定"),
+        ProcessState::Committable => evidence_word!("committable", "可提交"),
+        ProcessState::Recovered => evidence_word!("recovered", "崩溃后恢复"),
+    }
+}
+
+/// Its kind and the fields that the rules compare, so that a wrong message reads differently from the right one.
+pub(super) fn message(message: &Message) -> String {
+    let mut details = vec![message.transaction().to_string()];
+    match message {
+        Message::Vote { vote: cast, .. } => details.push(vote(*cast).to_owned()),
+        Message::State { state, .. } => details.push(process_state(*state).to_owned()),
+        Message::Prepare { participants, .. } => {
+            details.push(evidence!("participants {}", "参与者 {}", list(participants.iter())));
+        }
+        Message::Decision { outcome: decided, acknowledge, .. } => {
+            details.push(outcome(*decided).to_owned());
+            details.extend(acknowledge.then(|| evidence!("to be acknowledged", "需要确认")));
+        }
+        _ => {}
+    }
+    if let Message::Worked { incarnation, .. }
+    | Message::GaveUp { incarnation, .. }
+    | Message::Prepare { incarnation, .. }
+    | Message::CommitOnePhase { incarnation, .. }
+    | Message::Vote { incarnation, .. } = message
+    {
+        details.push(evidence!("incarnation {incarnation}", "第 {incarnation} 次启动"));
+    }
+    detailed(MESSAGE_KINDS.get(usize::from(message.kind())).copied().unwrap_or_default(), list(details))
+}
+
+pub(super) fn sends<'a>(sends: impl Iterator<Item = (NodeId, &'a Message)>) -> String {
+    list(sends.map(|(to, sent)| evidence!("{} to {to}", "发给 {to} 的 {}", message(sent))))
+}
