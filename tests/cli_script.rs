@@ -66,3 +66,60 @@ fn a_mistake_exits_with_2_and_names_its_place() {
         assert!(errors.contains("mistake.lamp: ") && errors.contains(said), "{errors}");
     }
 }
+
+fn run_field(name: &str, flags: &[&str]) -> (i32, String, String) {
+    lamplight(&[&["run", &format!("tests/field/verdicts/{name}.lamp")], flags].concat())
+}
+
+#[test]
+fn scripts_that_people_wrote_pass() {
+    for name in ["client-result", "letter-case-a", "quotes-a", "restart-the-crashed-leader", "time-a"] {
+        let (status, summary, errors) = run_field(name, &[]);
+        assert!(status == 0 && summary.ends_with("expectations_failed: 0\n"), "{name}: {errors}");
+    }
+}
+
+#[test]
+fn a_misplaced_flag_is_refused_and_a_refused_operation_is_a_warning() {
+    let (status, _, errors) = run_field("quotes-c-flag", &[]);
+    assert!(status == 2 && errors.contains("Line 4") && errors.contains("before the path"), "{errors}");
+    let (status, _, errors) = run_field("refused-operation-a", &[]);
+    assert!(status == 0 && errors.contains("warning: Line 3: `n2 fail 100` is refused"), "{errors}");
+}
+
+#[test]
+fn an_expectation_that_is_not_reached_is_not_met() {
+    assert_eq!(run_field("expectation-not-reached", &[]).0, 0);
+    for flags in [["--steps", "5"], ["--until-us", "2999999"], ["--until", "any node leads"]] {
+        let (status, summary, errors) = run_field("expectation-not-reached", &flags);
+        let tally = "expectations_met: 0\nexpectations_failed: 1\nexpectations_not_reached: 1\n";
+        assert!(status == 1 && summary.ends_with(tally), "{summary}");
+        assert!(errors.contains("Line 4: `expect now any node leads` is not reached"), "{errors}");
+    }
+}
+
+#[test]
+fn a_counterexample_shows_its_failure_whichever_checker_found_it() {
+    for (name, property) in [
+        ("replay-says-0-hdfs-grant_second_lease", "Read after hsync"),
+        ("replay-says-0-zab-ack_before_fsync", "Durability and protocol rules"),
+    ] {
+        let (status, summary, _) = run_field(name, &[]);
+        assert!(status == 0 && !summary.contains("violations: 0"), "{summary}");
+        assert!(summary.contains(&format!("“{property}” is violated")), "{summary}");
+        assert!(summary.contains("\nproperties_violated: ") && summary.contains("\nevidence: "), "{summary}");
+    }
+}
+
+#[test]
+fn narration_comes_before_an_unchanged_summary() {
+    let text = "protocol raft\nnodes 3\nc1 {\"put\": {\"key\": \"a\", \"value\": \"\\u001b[2J\"}}\nat 1s: crash leader\n";
+    let path = file("narrated.lamp", text);
+    let summary = lamplight(&["run", &path]).1;
+    let [notable, all] = [["--narrate", &path], [&path, "--narrate=all"]].map(|[first, second]| {
+        lamplight(&["run", first, second]).1.strip_suffix(&summary).unwrap().to_owned()
+    });
+    assert!(summary.contains(&format!("steps: {}\n", all.lines().count())), "{all}");
+    assert!(notable.lines().count() * 2 < all.lines().count(), "{notable}");
+    assert!(notable.contains(" crashes. ") && notable.contains("put a \\u001b[2J"), "{notable}");
+}

@@ -83,6 +83,7 @@ fn what_is_found_on_the_way_is_what_each_moment_says() {
             "at least 2 nodes.commit_index >= 2 and any node is down or any node is paused",
         ),
         ("raft/lossy", "a majority.last_applied >= 3 and c1.waiting"),
+        ("raft/leader-crash", "any node.commit_index < leader.commit_index"),
         ("raft/minority", "delivers RequestVote or sends AppendEntries to n2"),
         ("multi-paxos/leader-crash", "no node leads and step > 50"),
         ("two-phase-commit/crash-before-decision", "2 nodes are in doubt"),

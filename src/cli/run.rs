@@ -5,7 +5,8 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use super::notices::{notice, warn};
+use super::narrate::{self, Narration};
+use super::notices::{notice, warn, warn_all};
 use super::progress::{Progress, interrupted};
 use super::simulate::{self, Stop};
 use super::{CliError, Ending, file_of, open_with_expectations, values, write_file};
@@ -14,6 +15,7 @@ use crate::scene::export::prometheus;
 use crate::scene::model::MarkKind;
 use crate::scene::script::Expectation;
 use crate::scene::trace;
+use crate::scene::verdict::Review;
 use crate::scene::{Workbench, condition};
 use crate::sim::limits;
 
@@ -55,14 +57,21 @@ pub struct RunArgs {
 /// # Errors
 /// The scenario or the condition cannot be used, or a file cannot be written.
 pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+    run_narrated(args, None, output)
+}
+
+/// [`run`] with the flag that the released [`RunArgs`] has no field for.
+pub(super) fn run_narrated(
+    args: &RunArgs,
+    narration: Option<Narration>,
+    output: &mut dyn Write,
+) -> Result<Ending, CliError> {
     if let Some(steps) = args.steps.filter(|steps| *steps > limits::STEPS_MAX && args.until.is_none()) {
         let most = limits::STEPS_MAX;
         return Err(CliError::Input(format!("--steps: a run has at most {most} steps, not {steps}")));
     }
     let (mut bench, expectations) = open_with_expectations(&args.scenario, args.seed)?;
     let end = if expectations.is_some() { "the script ends here" } else { "the run was saved at this step" };
-    let expectations = expectations.unwrap_or_default();
-    let failures = expectations.iter().filter(|expectation| !expectation.holds).count();
     let bench = bench.as_mut();
     let stop = match (&args.until, args.steps, args.until_us) {
         (Some(condition), steps_max, _) => {
@@ -76,7 +85,10 @@ pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
         (None, None, None) => None,
     };
     let holds = matches!(stop, Some(Stop::Condition));
-    let written = write_results(args, bench, holds, &expectations, output).and_then(|()| Ok(output.flush()?));
+    let tally = Tally::of(&expectations.unwrap_or_default(), bench.cursor(), args.until_us);
+    let failures = tally.failed;
+    let written =
+        write_results(args, narration, bench, holds, &tally, output).and_then(|()| Ok(output.flush()?));
     match written {
         // A reader that closes the pipe must not hide a failed expectation.
         Err(CliError::Output(error)) if failures > 0 && error.kind() == io::ErrorKind::BrokenPipe => {
@@ -91,7 +103,35 @@ pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
         notice(format_args!("stopped at step {step} ({now}): {cause}"));
     }
     unperformed.iter().for_each(notice);
+    warn_all(&tally.not_reached);
     Ok(if failures > 0 || args.until.is_some() && !holds { Ending::Never } else { Ending::Well })
+}
+
+/// A script's expectations, in a run that may stop before the script's end.
+#[derive(Default)]
+struct Tally {
+    met: usize,
+    /// This includes those that were not reached.
+    failed: usize,
+    /// One sentence for each expectation that is decided only after the run has stopped.
+    not_reached: Vec<String>,
+}
+
+impl Tally {
+    fn of(expectations: &[Expectation], cursor: u32, until_us: Option<u64>) -> Tally {
+        let mut tally = Tally::default();
+        for Expectation { line, text, holds, step, time_us, .. } in expectations {
+            let is_reached = *step <= cursor && until_us.is_none_or(|until_us| *time_us <= until_us);
+            if !is_reached {
+                let due = time(*time_us, Lang::En);
+                tally.not_reached.push(format!(
+                    "Line {line}: `expect {text}` is not reached. It is decided at step {step} ({due})."
+                ));
+            }
+            *(if is_reached && *holds { &mut tally.met } else { &mut tally.failed }) += 1;
+        }
+        tally
+    }
 }
 
 fn stop_text(stop: &Stop, args: &RunArgs) -> String {
@@ -111,9 +151,10 @@ fn stop_text(stop: &Stop, args: &RunArgs) -> String {
 /// Writes the trace, the metrics and the summary, as far as they were asked for.
 fn write_results(
     args: &RunArgs,
+    narration: Option<Narration>,
     bench: &mut dyn Workbench,
     holds: bool,
-    expectations: &[Expectation],
+    tally: &Tally,
     output: &mut dyn Write,
 ) -> Result<(), CliError> {
     let [prints_trace, prints_metrics] =
@@ -126,6 +167,13 @@ fn write_results(
             warn("--trace and --metrics name the same file, so the metrics replace the trace");
         }
         write_file(path, |file| file.write_all(prometheus::write(bench).as_bytes()))?;
+    }
+    match narration {
+        Some(_) if prints_trace || prints_metrics => {
+            warn("the trace or the metrics use standard output, so no steps are narrated; give them a file");
+        }
+        Some(narration) => narrate::write_steps(bench, narration, output)?,
+        None => {}
     }
     if prints_trace {
         if prints_metrics {
@@ -145,8 +193,18 @@ fn write_results(
     writeln!(output, "nodes: {}", bench.nodes())?;
     writeln!(output, "steps: {cursor}")?;
     writeln!(output, "time_us: {}", bench.now_us())?;
-    writeln!(output, "violations: {}", violations.count())?;
-    // The digest replays the whole run, so the lines above are shown first, and a partial report omits it.
+    // The checkers and the digest replay the whole run, so the lines above are shown first, and a partial report omits both.
+    output.flush()?;
+    let review = if interrupted() {
+        notice("interrupted by Ctrl-C: only the monitor's violations are counted");
+        Review::default()
+    } else {
+        bench.review(cursor, Lang::En)
+    };
+    // Releases printed the monitor's count here. It stays, unless it would hide what another checker found.
+    let count = Some(violations.count()).filter(|count| *count > 0).unwrap_or(review.verdicts.len());
+    writeln!(output, "violations: {count}")?;
+    narrate::write_review(&review, output)?;
     output.flush()?;
     if interrupted() {
         return Ok(());
@@ -155,10 +213,12 @@ fn write_results(
     if args.until.is_some() {
         writeln!(output, "condition: {}", if holds { "holds" } else { "never" })?;
     }
-    if !expectations.is_empty() {
-        let met = expectations.iter().filter(|expectation| expectation.holds).count();
-        writeln!(output, "expectations_met: {met}")?;
-        writeln!(output, "expectations_failed: {}", expectations.len() - met)?;
+    if tally.met + tally.failed > 0 {
+        writeln!(output, "expectations_met: {}", tally.met)?;
+        writeln!(output, "expectations_failed: {}", tally.failed)?;
+    }
+    if !tally.not_reached.is_empty() {
+        writeln!(output, "expectations_not_reached: {}", tally.not_reached.len())?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! Scripts as scenario arguments (`docs/reference/SCRIPTS.md`).
 
-use super::notices::warn;
+use super::notices::{warn, warn_all};
 use super::{CliError, Source};
 use crate::lang::Lang;
 use crate::scene::Workbench;
@@ -23,6 +23,7 @@ pub(super) fn run(
     match (report.run, report.error) {
         (Some(bench), None) => Ok((bench, report.expectations)),
         (_, error) => {
+            warn_all(&report.warnings);
             report
                 .expectations
                 .iter()

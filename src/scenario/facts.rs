@@ -297,6 +297,17 @@ pub const OF_EVERY_CLIENT: &[FactName] = &[
             word!(lang, "whether the client is waiting for a final response", "客户端是否在等待最终响应")
         }),
     },
+    FactName {
+        key: "result",
+        kind: FactKind::Text,
+        says: Caption::new(|lang| {
+            word!(
+                lang,
+                "its last final response: the value that was read, or else the response in English",
+                "最近一次最终响应：读到的值，或该响应的英文表述"
+            )
+        }),
+    },
 ];
 
 /// What is said of clients.
@@ -305,7 +316,20 @@ pub const VERBS_OF_EVERY_CLIENT: &[Verb] = &[
     Verb { one: "waits", many: "wait", fact: "waiting", test: VerbTest::Flag(true) },
 ];
 
-/// A fact of a client.
+/// Writes a response as the `result` of its client.
+#[doc(hidden)]
+pub type ResultText<P> = fn(&<P as Participant>::Answer) -> String;
+
+/// Any fact of a client.
+#[doc(hidden)]
+pub fn client_fact<P: Participant>(client: &Client<P>, key: &str, result_text: ResultText<P>) -> FactValue {
+    match (key, &client.result) {
+        ("result", Some(answer)) => FactValue::Text(result_text(answer)),
+        _ => of_client(client, key),
+    }
+}
+
+/// A fact of a client that does not depend on the protocol.
 #[doc(hidden)]
 pub fn of_client<P: Participant>(client: &Client<P>, key: &str) -> FactValue {
     match key {

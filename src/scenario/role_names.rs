@@ -10,6 +10,8 @@ use crate::{say, word};
 
 /// The most words of a role name.
 const WORDS_MAX: usize = 4;
+/// How far a role name is looked for in a text, in bytes.
+const NAME_BYTES_MAX: usize = 64;
 
 /// The role names of a cluster, in both languages. A cluster of equal peers has none.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -82,6 +84,9 @@ impl RoleNames {
 
     /// The text with an address for each name that follows one of these characters. `None` if it has no such name.
     pub(crate) fn addressed(&self, text: &str, before_name: &[char]) -> Option<String> {
+        if self.is_empty() {
+            return None;
+        }
         let (mut addressed, mut rest) = (String::new(), text);
         while let Some((head, tail)) = rest.find(before_name).and_then(|at| rest.split_at_checked(at + 1)) {
             addressed.push_str(head);
@@ -96,8 +101,8 @@ impl RoleNames {
 
     /// The longest name that a text starts with: its node, and the text after it.
     fn at_start<'t>(&self, text: &'t str) -> Option<(NodeId, &'t str)> {
-        let is_gap = |letter: char| matches!(letter, ' ' | ',' | ';');
-        let ends = text.match_indices(is_gap).map(|(at, _)| at).chain([text.len()]);
+        let is_end = |at: &usize| matches!(text.as_bytes().get(*at), None | Some(b' ' | b',' | b';'));
+        let ends = (0..=text.len().min(NAME_BYTES_MAX)).filter(is_end);
         let splits = ends.take(WORDS_MAX).filter_map(|end| text.split_at_checked(end));
         let names = splits.filter(|(name, _)| name.trim() == *name);
         names.filter_map(|(name, after)| Some((self.find(name)?, after))).last()

@@ -5,7 +5,10 @@ const CHANGES_MAX: usize = 2;
 
 /// Of these names the one that was probably meant.
 pub fn nearest<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    let near = known.into_iter().map(|other| (strsim::osa_distance(name, other), other));
+    // The distance takes time in proportion to both lengths, and `name` can be as long as a whole file.
+    let known =
+        known.into_iter().filter(|other| name.len() <= other.len() + CHANGES_MAX * char::MAX.len_utf8());
+    let near = known.map(|other| (strsim::osa_distance(name, other), other));
     // Of a short name, so many changes leave nothing.
     let is_near = |(changes, _): &(usize, &str)| *changes <= CHANGES_MAX.min(name.chars().count() / 2);
     near.filter(is_near).min_by_key(|(changes, _)| *changes).map(|(_, other)| other)

@@ -64,6 +64,19 @@ pub fn duration_us(text: &str) -> Option<u64> {
     scaled(number, unit_us)
 }
 
+/// An operation whose duration has become a number of milliseconds, if it has this verb: `ttl 2s` is `ttl 2000`.
+#[doc(hidden)]
+pub fn with_milliseconds(text: &str, verb: &str) -> String {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let converted = |count: usize| {
+        let (first, rest) = words.split_first()?;
+        let (duration, rest) = rest.split_at_checked(count).filter(|_| first.eq_ignore_ascii_case(verb))?;
+        let us = duration_us(&duration.join(" ")).filter(|us| us.is_multiple_of(1_000))?;
+        Some(format!("{verb} {} {}", us / 1_000, rest.join(" ")))
+    };
+    converted(1).or_else(|| converted(2)).unwrap_or_else(|| text.to_owned())
+}
+
 /// A decimal number times `factor`, if that is a whole number.
 pub fn scaled(number: &str, factor: u64) -> Option<u64> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));

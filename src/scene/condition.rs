@@ -71,7 +71,7 @@ pub fn read(bench: &dyn Workbench, text: &str, lang: Lang) -> Result<Condition, 
 }
 
 pub(crate) fn tables<P: Portray>() -> FactTables<P> {
-    (P::FACTS, P::CLUSTER_FACTS)
+    (P::FACTS, P::CLUSTER_FACTS, P::result_text)
 }
 
 /// The facts of all parties: first the nodes, then the clients. Of a node that is down there are only those that every
@@ -87,7 +87,7 @@ pub(crate) fn facts<P: Portray>(cluster: &Cluster<P>) -> Vec<(Address, Vec<Fact>
     });
     let clients = cluster.clients().iter().map(|client| {
         let of_client =
-            |name: &facts::FactName| Fact { key: name.key, value: facts::of_client(client, name.key) };
+            |name: &facts::FactName| Fact { key: name.key, value: facts::client_fact(client, name.key, P::result_text) };
         (Address::Client(client.id), OF_EVERY_CLIENT.iter().map(of_client).collect())
     });
     nodes.chain(clients).collect()

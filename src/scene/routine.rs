@@ -83,7 +83,7 @@ fn activity<P: Portray>(step: &Step<'_, P>) -> Option<Activity<P::Reason>> {
 }
 
 /// The cursor positions in `after + 1..=last` that follow a notable step.
-fn notable_between<P: Portray>(recording: &Recording<P>, after: u32, last: u32) -> Vec<u32> {
+pub(super) fn notable_between<P: Portray>(recording: &Recording<P>, after: u32, last: u32) -> Vec<u32> {
     let mut classifier = Classifier { recording, seen: Vec::new(), notable: Vec::new() };
     recording.run_on(&mut recording.at(after.saturating_sub(REMEMBERED_STEPS)), last, &mut classifier);
     classifier.notable.retain(|cursor| *cursor > after);

@@ -42,6 +42,14 @@ fn what_is_said_in_short_stands_for_a_comparison_of_facts() {
         ("n2 is precandidate", "n2.role = pre-candidate"),
         ("n1 voted for n3", "n1.voted_for = n3"),
         ("n1.votes >= 2", "n1.votes >= 2"),
+        ("the Leader.term > N2.lastLogTerm", "leader.term > n2.last_log_term"),
+        ("n1 voted for leader and n1.role = leader", "n1.voted_for = leader and n1.role = leader"),
+        ("n1.votes has n2.leader", "n1.votes has n2.leader"),
+        ("n1.votes < cluster.running", "n1.votes < cluster.running"),
+        ("sends Heartbeat from the leader", "sends Heartbeat from leader"),
+        ("c1.result = c2.result", "c1.result = c2.result"),
+        ("c1.result = 'c2.result'", "c1.result = \"c2.result\""),
+        ("c1.result = n1.example", "c1.result = \"n1.example\""),
         ("n1.votes has n2", "n1.votes has n2"),
         ("all nodes.term==2", "every node.term = 2"),
         ("a majority.commit_index ≥ 1", "a majority.commit_index >= 1"),
@@ -111,6 +119,11 @@ fn what_is_wrong_is_said_with_its_place_and_with_what_there_is() {
     assert_eq!(problem("at n1"), (4, unexpected(Some("n1"), Wanted::Word("least"))));
     assert_eq!(problem("n1.term"), (8, unexpected(None, Wanted::Comparison)));
     assert_eq!(problem("n1.term = 1s"), (11, unexpected(Some("1s"), Wanted::Value(FactKind::Number))));
+    assert_eq!(
+        problem("n1.term = n2.role"),
+        (11, unexpected(Some("n2.role"), Wanted::Value(FactKind::Number)))
+    );
+    assert!(matches!(problem("n1.term = n2.trem"), (14, ConditionProblem::UnknownFact { .. })));
     assert_eq!(problem("time > 5"), (8, unexpected(Some("5"), Wanted::Time)));
     assert_eq!(problem("step > -1"), (8, unexpected(Some("-1"), Wanted::Number)));
     assert_eq!(problem("sends"), (6, unexpected(None, Wanted::Kind)));

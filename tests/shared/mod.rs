@@ -15,6 +15,7 @@ mod replay;
 mod role_names;
 mod saved;
 mod script;
+mod script_language;
 mod settings;
 mod stage;
 mod typed_input;

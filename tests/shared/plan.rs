@@ -34,7 +34,9 @@ fn plan_of(script: &str) -> Plan {
 
 #[test]
 fn a_printed_plan_is_read_back() {
-    for script in [AROUND_THE_LEADER, include_str!("every-statement.lamp")] {
+    let labels = "protocol raft\nwhen any node leads: clock leader as old n1 as first\nresume all\ncut c1 and old\n\
+        expect old.term = first.term\nexpect violation\nexpect violation \"Log Matching\"";
+    for script in [AROUND_THE_LEADER, labels, include_str!("every-statement.lamp")] {
         let report = run_script(PROTOCOLS, script, None, Lang::En);
         let file = json::read::<Server>(&report.run.unwrap().json()).unwrap();
         let (nodes, clients) = (file.setup.nodes, file.setup.clients);

@@ -215,7 +215,11 @@ fn every_script_of_the_manual_passes() {
 /// Prints a scenario, and checks that the script has the same setup, interventions and steps.
 fn assert_round_trip<P: Portray>(scenario: &Scenario<P>) -> String {
     let text = print(scenario);
-    let (mut original, mut again) = (reopened(&json::write(scenario)), passed(&text));
+    let Report { run, warnings, error, .. } = report(&text);
+    assert_eq!(error, None, "{text}");
+    let (mut original, mut again) = (reopened(&json::write(scenario)), run.unwrap());
+    // The checker also makes requests that nodes refuse.
+    assert_eq!(again.notices(Lang::En), warnings, "{text}");
     original.seek(original.recorded());
     assert_eq!(again.json(), original.json(), "{text}");
     assert_eq!(again.digest(), original.digest(), "{text}");

@@ -3,13 +3,15 @@
 //! A cluster is run on step by step, and after each one only the party that it happened to is looked at anew: no other
 //! one has changed.
 
-use super::{Condition, Letter, Operator, Test, Tree, Who, Whom};
-use crate::facts::{self, ClusterFactOf, Fact, FactOf, FactValue, OF_EVERY_CLUSTER};
+use std::borrow::Cow;
+
+use super::{Condition, Letter, Operand, Operator, Tree, Who, Whom};
+use crate::facts::{self, ClusterFactOf, Fact, FactOf, FactValue, OF_EVERY_CLUSTER, ResultText};
 use crate::protocol::{ClientId, Commands, EffectBody, Input, NodeId, Participant, Watched};
 use crate::sim::{Address, Cluster, Happening, History, InputKind, Recording, Step, Watcher};
 
-/// The facts of a protocol: those of its nodes, and those of the whole cluster.
-pub type FactTables<P> = (&'static [FactOf<P>], &'static [ClusterFactOf<P>]);
+/// The facts of a protocol: those of its nodes, those of the whole cluster, and the results of its clients.
+pub type FactTables<P> = (&'static [FactOf<P>], &'static [ClusterFactOf<P>], ResultText<P>);
 
 /// The first cursor position at or after `from` at which a condition holds, among so many that follow. Records what is
 /// not yet recorded, one step after the other, as seeking does; where it is asked whether all is at rest, one more.
@@ -58,15 +60,21 @@ pub fn until<P: Watched + Commands>(
 
 /// Whether a condition holds after the last step of a recording. `trail` is any cluster of that recording. It replays the
 /// step if the condition asks about messages, which is cheap if it was left at the step before.
+///
+/// A condition about the time is evaluated at `clock_us` if that is later than the last step. No message comes or goes then.
 pub fn holds_at_head<P: Watched + Commands>(
     recording: &Recording<P>,
     trail: &mut Cluster<P>,
     condition: &Condition,
     tables: FactTables<P>,
+    clock_us: u64,
 ) -> bool {
     let head = recording.head();
     let mut walk = Walk::new(condition, tables, recording, head.steps());
-    if condition.asks_for_steps() {
+    walk.clock_us = clock_us;
+    let is_between_steps =
+        clock_us > head.now_us() && condition.claims(|tree| matches!(tree, Tree::Time(..)));
+    if condition.asks_for_steps() && !is_between_steps {
         recording.move_to(trail, head.steps().saturating_sub(1));
         recording.run_on(trail, head.steps(), &mut walk);
     }
@@ -94,14 +102,19 @@ pub fn of_every_node<P: Participant>(cluster: &Cluster<P>, node: NodeId, key: &s
 
 impl Condition {
     fn asks_for_rest(&self) -> bool {
-        fn is_in(tree: &Tree) -> bool {
+        self.claims(|tree| *tree == Tree::AtRest)
+    }
+
+    /// Whether it has such a claim.
+    fn claims(&self, is_wanted: fn(&Tree) -> bool) -> bool {
+        fn is_in(tree: &Tree, is_wanted: fn(&Tree) -> bool) -> bool {
             match tree {
-                Tree::All(parts) | Tree::Any(parts) => parts.iter().any(is_in),
-                Tree::Not(part) => is_in(part),
-                tree => *tree == Tree::AtRest,
+                Tree::All(parts) | Tree::Any(parts) => parts.iter().any(|part| is_in(part, is_wanted)),
+                Tree::Not(part) => is_in(part, is_wanted),
+                tree => is_wanted(tree),
             }
         }
-        is_in(&self.tree)
+        is_in(&self.tree, is_wanted)
     }
 }
 
@@ -117,8 +130,11 @@ enum Touched {
 pub struct Walk<'c, P: Participant> {
     condition: &'c Condition,
     cluster_facts: &'static [ClusterFactOf<P>],
-    /// The facts that are asked for; `None` for those that do not come from the protocol.
-    facts: Vec<Option<&'static FactOf<P>>>,
+    result_text: ResultText<P>,
+    /// The two facts that each test compares; `None` where that is not one of the protocol's node facts.
+    facts: Vec<[Option<&'static FactOf<P>>; 2]>,
+    /// The time, in µs, if it is later than the last step.
+    clock_us: u64,
     /// Which parties pass each test.
     passes: Vec<Vec<bool>>,
     /// Which messages come or go in the last step.
@@ -144,15 +160,21 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
     /// Before the first step that it watches.
     pub fn starting(
         condition: &'c Condition,
-        (node_facts, cluster_facts): FactTables<P>,
+        (node_facts, cluster_facts, result_text): FactTables<P>,
         is_violated: bool,
     ) -> Self {
-        let fact =
-            |test: &Test| node_facts.iter().find(|fact| test.of == Whom::Nodes && fact.name.key == test.fact);
+        let find =
+            |of: Whom, key: &str| node_facts.iter().find(|fact| of == Whom::Nodes && fact.name.key == key);
+        let facts = condition.tests.iter().map(|test| match test.value {
+            Operand::Fact { of, fact, .. } => [find(test.of, test.fact), find(of, fact)],
+            _ => [find(test.of, test.fact), None],
+        });
         Walk {
             condition,
             cluster_facts,
-            facts: condition.tests.iter().map(fact).collect(),
+            result_text,
+            facts: facts.collect(),
+            clock_us: 0,
             passes: vec![Vec::new(); condition.tests.len()],
             letters: vec![false; condition.letters.len()],
             is_violated,
@@ -160,22 +182,43 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
         }
     }
 
-    /// Whether a party passes a test.
-    fn passes(&self, cluster: &Cluster<P>, at: usize, party: u16) -> bool {
-        let Some(test) = self.condition.tests.get(at) else { return false };
-        let value = match (test.of, self.facts.get(at).copied().flatten()) {
-            (Whom::Cluster, _) => Some(facts::of_cluster(cluster, self.cluster_facts, test.fact)),
+    /// A fact of one party. `None` for a node that is down.
+    fn read(
+        &self,
+        cluster: &Cluster<P>,
+        (of, party): (Whom, u16),
+        key: &str,
+        of_protocol: Option<&FactOf<P>>,
+    ) -> Option<FactValue> {
+        match (of, of_protocol) {
+            (Whom::Cluster, _) => Some(facts::of_cluster(cluster, self.cluster_facts, key)),
             (Whom::Clients, _) => {
                 let client = cluster.clients().get(ClientId(party).index());
-                client.map(|client| facts::of_client(client, test.fact))
+                client.map(|client| facts::client_fact(client, key, self.result_text))
             }
             (Whom::Nodes, Some(fact)) => {
                 let process = cluster.node(NodeId(party));
                 process.map(|process| (fact.read)(process, &cluster.setup().options))
             }
-            (Whom::Nodes, None) => of_every_node(cluster, NodeId(party), test.fact),
+            (Whom::Nodes, None) => of_every_node(cluster, NodeId(party), key),
+        }
+    }
+
+    /// Whether a party passes a test.
+    fn passes(&self, cluster: &Cluster<P>, at: usize, party: u16) -> bool {
+        let Some((test, [own, other])) = self.condition.tests.get(at).zip(self.facts.get(at).copied()) else {
+            return false;
         };
-        value.is_some_and(|value| test.operator.holds_for(&value, &test.value))
+        let operand = match &test.value {
+            Operand::Value(value) => Some(Cow::Borrowed(value)),
+            Operand::Node(who) => who.position(cluster).map(|node| Cow::Owned(FactValue::Node(NodeId(node)))),
+            Operand::Fact { who, of, fact } => who
+                .position(cluster)
+                .and_then(|party| self.read(cluster, (*of, party), fact, other))
+                .map(Cow::Owned),
+        };
+        let value = self.read(cluster, (test.of, party), test.fact, own);
+        value.zip(operand).is_some_and(|(value, operand)| test.operator.holds_for(&value, &operand))
     }
 
     /// Looks at all parties.
@@ -202,6 +245,8 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
         };
         for (at, test) in self.condition.tests.iter().enumerate() {
             let (first, count) = match (test.of, node) {
+                // What each node is compared with may have changed.
+                (Whom::Nodes, _) if !matches!(test.value, Operand::Value(_)) => (0, cluster.setup().nodes),
                 (Whom::Nodes, Some(node)) => (node.0, 1),
                 (Whom::Nodes, None) => (0, 0),
                 (Whom::Clients, _) => (0, cluster.setup().clients),
@@ -225,10 +270,10 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
             Tree::Any(parts) => parts.iter().any(|part| self.holds(part, cluster, is_at_rest)),
             Tree::Not(part) => !self.holds(part, cluster, is_at_rest),
             Tree::Parties { who, test } => {
-                self.passes.get(*test).is_some_and(|passes| who.are_enough(passes))
+                self.passes.get(*test).is_some_and(|passes| who.are_enough(passes, cluster))
             }
             Tree::Letter(at) => self.letters.get(*at).copied().unwrap_or_default(),
-            Tree::Time(operator, us) => figure(operator, cluster.now_us(), us),
+            Tree::Time(operator, us) => figure(operator, cluster.now_us().max(self.clock_us), us),
             Tree::Step(operator, step) => figure(operator, u64::from(cluster.steps()), step),
             Tree::Answers(operator, count) => {
                 let answers = cluster.clients().iter().map(|client| client.done);
@@ -241,11 +286,22 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
 }
 
 impl Who {
+    /// The position of the one party that is meant, if there is one.
+    fn position<P: Watched>(self, cluster: &Cluster<P>) -> Option<u16> {
+        match self {
+            Who::One(party) => Some(party),
+            Who::Leader => cluster.leader().map(|node| node.0),
+            _ => None,
+        }
+    }
+
     /// Whether those who pass are those who are meant.
-    fn are_enough(self, passes: &[bool]) -> bool {
+    fn are_enough<P: Watched>(self, passes: &[bool], cluster: &Cluster<P>) -> bool {
         let count = passes.iter().filter(|passes| **passes).count();
         match self {
-            Who::One(party) => passes.get(usize::from(party)).copied().unwrap_or_default(),
+            Who::One(_) | Who::Leader | Who::Label(_) => {
+                self.position(cluster).is_some_and(|party| passes.get(usize::from(party)) == Some(&true))
+            }
             Who::Every => count == passes.len(),
             Who::Majority => count * 2 > passes.len(),
             Who::Count(operator, asked) => operator.holds_for_order(count.cmp(&usize::from(asked))),
@@ -255,9 +311,11 @@ impl Who {
 
 impl Letter {
     /// Whether it comes or goes in this step.
-    fn is_in<P: Participant>(&self, step: &Step<'_, P>) -> bool {
+    fn is_in<P: Watched>(&self, cluster: &Cluster<P>, step: &Step<'_, P>) -> bool {
         let Some(party) = step.party.and_then(Address::node) else { return false };
-        let is = |asked: Option<NodeId>, node: NodeId| asked.is_none_or(|asked| asked == node);
+        let is = |asked: Option<Who>, node: NodeId| {
+            asked.is_none_or(|asked| asked.position(cluster) == Some(node.0))
+        };
         if self.is_delivered {
             let Happening::Input { kind: InputKind::Message(kind), input } = step.happening else {
                 return false;
@@ -282,8 +340,8 @@ impl<P: Watched + Commands> Watcher<P> for Walk<'_, P> {
         self.condition.letters.iter().any(|letter| letter.is_delivered && letter.from.is_some())
     }
 
-    fn step(&mut self, _: &Cluster<P>, step: &Step<'_, P>) {
-        self.letters = self.condition.letters.iter().map(|letter| letter.is_in(step)).collect();
+    fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
+        self.letters = self.condition.letters.iter().map(|letter| letter.is_in(cluster, step)).collect();
         self.is_violated |= step.violation.is_some();
         self.touched = match (step.happening, step.party) {
             (Happening::Input { .. } | Happening::Boot, Some(Address::Node(node))) => Touched::Node(node),

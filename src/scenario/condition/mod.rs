@@ -8,23 +8,26 @@
 //! condition = both { "or" both }
 //! both      = single { "and" single }
 //! single    = "not" single | "(" condition ")" | claim
-//! claim     = parties "." FACT [ compare VALUE ]      only a fact that is yes or no stands alone
-//!           | parties VERB [ VALUE ]                  leads, is down, is in doubt, accepted tea
+//! claim     = parties "." FACT [ compare operand ]    only a fact that is yes or no stands alone
+//!           | parties VERB [ operand ]                leads, is down, is in doubt, accepted tea
 //!           | parties "is" [ "a" | "an" | "the" ] WORD     a word of a fact: n2 is candidate
 //!           | "time" compare TIME | "step" compare NUMBER | "answers" compare NUMBER
 //!           | "violated" | "at rest"
 //!           | ( "delivers" | "sends" ) KIND { "to" NODE | "from" NODE }
+//! operand   = VALUE | ( NODE | CLIENT | "cluster" ) "." FACT
 //! parties   = NODE | CLIENT | "cluster" | "any" noun | "every" noun | "no" noun | "a majority"
 //!           | [ "at least" | "at most" | "exactly" ] NUMBER noun
 //! noun      = "node" | "nodes" | "client" | "clients"
 //! compare   = "=" | "!=" | "<" | "<=" | ">" | ">=" | "has"
 //! ```
 //!
-//! A number without more is exactly so many: `2 nodes lead`. Nothing is true of a node that is down, but that it is
-//! down. `docs/reference/CONDITIONS.md` is the same for readers, with the facts and verbs of each protocol.
+//! A NODE can also be `leader`, or a label that a script has given to a node. A number without more is exactly so many:
+//! `2 nodes lead`. Nothing is true of a node that is down, but that it is down.
+//! `docs/reference/CONDITIONS.md` is the same for readers, with the facts and verbs of each protocol.
 
 mod evaluate;
 mod parse;
+mod plan;
 mod problem;
 mod tokens;
 mod values;
@@ -39,6 +42,8 @@ use crate::role_names::RoleNames;
 pub use evaluate::{FactTables, Walk, cluster_facts, holds_at_head, of_every_node, until};
 #[doc(hidden)]
 pub use parse::parse;
+pub(crate) use parse::parse_with_labels;
+pub(crate) use plan::label_name;
 pub use problem::{ConditionError, ConditionProblem, Wanted};
 
 /// The longest condition, in bytes.
@@ -105,7 +110,21 @@ struct Test {
     of: Whom,
     fact: &'static str,
     operator: Operator,
-    value: FactValue,
+    value: Operand,
+}
+
+/// What a fact is compared with.
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Operand {
+    Value(FactValue),
+    /// The leader, or a node with a label.
+    Node(Who),
+    /// A fact of one party.
+    Fact {
+        who: Who,
+        of: Whom,
+        fact: &'static str,
+    },
 }
 
 /// A message that comes or goes in the step.
@@ -115,8 +134,8 @@ struct Letter {
     kind: u8,
     /// Its name, to be written again.
     name: &'static str,
-    from: Option<NodeId>,
-    to: Option<NodeId>,
+    from: Option<Who>,
+    to: Option<Who>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -132,6 +151,10 @@ enum Whom {
 enum Who {
     /// This one, by its position.
     One(u16),
+    /// The node that leads at the moment, if there is one.
+    Leader,
+    /// The node that a script gave this label. A plan replaces it before the condition is evaluated.
+    Label(u8),
     Every,
     Majority,
     /// So many, compared in this way.
@@ -247,15 +270,30 @@ impl Condition {
 }
 
 fn write_claim(who: Who, test: &Test, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let (one, many) = match test.of {
+    write_parties(who, test.of, f)?;
+    write!(f, ".{} {} ", test.fact, test.operator.text())?;
+    match &test.value {
+        Operand::Value(value) => write!(f, "{value}"),
+        Operand::Node(who) => write_parties(*who, Whom::Nodes, f),
+        Operand::Fact { who, of, fact } => {
+            write_parties(*who, *of, f)?;
+            write!(f, ".{fact}")
+        }
+    }
+}
+
+fn write_parties(who: Who, of: Whom, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    let (one, many) = match of {
         Whom::Nodes => ("node", "nodes"),
         Whom::Clients => ("client", "clients"),
         Whom::Cluster => ("cluster", "clusters"),
     };
-    match (who, test.of) {
+    match (who, of) {
         (Who::One(at), Whom::Nodes) => write!(f, "{}", NodeId(at)),
         (Who::One(at), Whom::Clients) => write!(f, "{}", ClientId(at)),
         (Who::One(_), Whom::Cluster) => f.write_str("cluster"),
+        (Who::Leader, _) => f.write_str("leader"),
+        (Who::Label(label), _) => f.write_str(&label_name(label)),
         (Who::Every, _) => write!(f, "every {one}"),
         (Who::Majority, _) => write!(f, "a majority"),
         (Who::Count(Operator::AtLeast, 1), _) => write!(f, "any {one}"),
@@ -263,18 +301,19 @@ fn write_claim(who: Who, test: &Test, f: &mut fmt::Formatter<'_>) -> fmt::Result
         (Who::Count(Operator::AtLeast, count), _) => write!(f, "at least {count} {many}"),
         (Who::Count(Operator::AtMost, count), _) => write!(f, "at most {count} {many}"),
         (Who::Count(_, count), _) => write!(f, "{count} {many}"),
-    }?;
-    write!(f, ".{} {} {}", test.fact, test.operator.text(), test.value)
+    }
 }
 
 impl fmt::Display for Letter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", if self.is_delivered { "delivers" } else { "sends" }, self.name)?;
         if let Some(to) = self.to {
-            write!(f, " to {to}")?;
+            f.write_str(" to ")?;
+            write_parties(to, Whom::Nodes, f)?;
         }
         if let Some(from) = self.from {
-            write!(f, " from {from}")?;
+            f.write_str(" from ")?;
+            write_parties(from, Whom::Nodes, f)?;
         }
         Ok(())
     }

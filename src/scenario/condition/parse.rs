@@ -2,7 +2,7 @@
 
 use super::problem::{ConditionError, ConditionProblem, Wanted, comparisons, echo};
 use super::tokens::{Token, TokenKind, tokens};
-use super::{CLAIMS_MAX, Condition, DEPTH_MAX, Letter, Names, Operator, Test, Tree, Who, Whom};
+use super::{CLAIMS_MAX, Condition, DEPTH_MAX, Letter, Names, Operand, Operator, Test, Tree, Who, Whom};
 use crate::facts::{
     FactKind, FactName, FactValue, OF_EVERY_CLIENT, OF_EVERY_CLUSTER, OF_EVERY_NODE, VERBS_OF_EVERY_CLIENT,
     VERBS_OF_EVERY_NODE, Verb, VerbTest,
@@ -17,6 +17,11 @@ type Read<T> = Result<T, ConditionError>;
 /// # Errors
 /// What is wrong with it, and where.
 pub fn parse(text: &str, vocabulary: Names<'_>) -> Result<Condition, ConditionError> {
+    parse_with_labels(text, vocabulary, &[])
+}
+
+/// [`parse`] in a script that has given these labels to nodes.
+pub(crate) fn parse_with_labels(text: &str, vocabulary: Names<'_>, labels: &[String]) -> Read<Condition> {
     let mut tokens = tokens(text)?;
     // The Windows command prompt passes single quotes on as part of an argument.
     if let [Token { kind: TokenKind::Quoted, text, at }] = *tokens.as_slice() {
@@ -32,6 +37,7 @@ pub fn parse(text: &str, vocabulary: Names<'_>) -> Result<Condition, ConditionEr
         next: 0,
         end,
         vocabulary,
+        labels,
         claims: 0,
         tests: Vec::new(),
         letters: Vec::new(),
@@ -49,6 +55,7 @@ struct Parser<'t> {
     /// The position behind the last character.
     end: usize,
     vocabulary: Names<'t>,
+    labels: &'t [String],
     claims: usize,
     tests: Vec<Test>,
     letters: Vec<Letter>,
@@ -72,6 +79,18 @@ fn number_of(name: &str, letter: char) -> Option<u16> {
 
 fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Whether a fact of one kind can be compared in this way with a fact of another.
+fn are_comparable(kind: FactKind, operator: Operator, other: FactKind) -> bool {
+    use FactKind as K;
+    match (kind, other) {
+        (K::Nodes, K::Node) | (K::Names, K::Text) => operator == Operator::Has,
+        _ if operator == Operator::Has => false,
+        (K::Nodes | K::Names, K::Number) | (K::Word(_), K::Word(_)) => true,
+        (K::Nodes | K::Names, _) => kind == other && !operator.orders(),
+        _ => kind == other,
+    }
 }
 
 impl<'t> Parser<'t> {
@@ -296,11 +315,21 @@ impl<'t> Parser<'t> {
         Ok(self.node_of(name, self.at())?.or_else(|| self.role(false)))
     }
 
-    fn node(&mut self) -> Read<NodeId> {
+    /// `leader` or a label. Every other name takes precedence.
+    fn variable(&self, name: &str) -> Option<Who> {
+        if name.eq_ignore_ascii_case("leader") {
+            return Some(Who::Leader);
+        }
+        let label = self.labels.iter().position(|label| same_name(label, name))?;
+        u8::try_from(label).ok().map(Who::Label)
+    }
+
+    fn node(&mut self) -> Read<Who> {
         // An article is nothing but polite: `to the coordinator`.
         self.takes("the");
         let Some(name) = self.peek_name() else { return Err(self.unexpected(Wanted::Node)) };
-        let node = self.next_node(name)?.ok_or_else(|| self.unexpected(Wanted::Node))?;
+        let node = self.next_node(name)?.map(|node| Who::One(node.0)).or_else(|| self.variable(name));
+        let node = node.ok_or_else(|| self.unexpected(Wanted::Node))?;
         self.next += 1;
         Ok(node)
     }
@@ -375,7 +404,7 @@ impl<'t> Parser<'t> {
                 Err(ConditionProblem::NoSuchClient { name: echo(name), clients }.at(at))
             }
             Some(number) => Ok((Who::One(number), Whom::Clients)),
-            None => Err(self.unexpected(Wanted::Claim)),
+            None => Ok((self.variable(name).ok_or_else(|| self.unexpected(Wanted::Claim))?, Whom::Nodes)),
         }
     }
 
@@ -401,11 +430,15 @@ impl<'t> Parser<'t> {
         common.iter().chain(own)
     }
 
-    fn comparison(&mut self, of: Whom, name: &str, at: usize) -> Read<Test> {
-        let Some(fact) = self.facts(of).find(|fact| same_name(fact.key, name)) else {
+    fn fact_named(&self, of: Whom, name: &str, at: usize) -> Read<FactName> {
+        self.facts(of).find(|fact| same_name(fact.key, name)).ok_or_else(|| {
             let known = self.facts(of).map(|fact| fact.key).collect();
-            return Err(ConditionProblem::UnknownFact { name: echo(name), known }.at(at));
-        };
+            ConditionProblem::UnknownFact { name: echo(name), known }.at(at)
+        })
+    }
+
+    fn comparison(&mut self, of: Whom, name: &str, at: usize) -> Read<Test> {
+        let fact = self.fact_named(of, name, at)?;
         let place = self.at();
         let operator = match self.peek().map(|token| token.kind) {
             Some(TokenKind::Compare(operator)) => {
@@ -414,7 +447,7 @@ impl<'t> Parser<'t> {
             }
             _ if self.takes(Operator::Has.text()) => Operator::Has,
             _ if fact.kind == FactKind::Flag => {
-                let value = FactValue::Flag(true);
+                let value = Operand::Value(FactValue::Flag(true));
                 return Ok(Test { of, fact: fact.key, operator: Operator::Is, value });
             }
             _ => return Err(self.unexpected(Wanted::Comparison)),
@@ -427,9 +460,9 @@ impl<'t> Parser<'t> {
             return Err(not_comparable.at(place));
         }
         let value_at = self.at();
-        let value = self.value(fact, operator)?;
+        let value = self.operand(fact, operator)?;
         // Nothing is larger than `none`, and nothing smaller.
-        if value == FactValue::None && operator.orders() {
+        if value == Operand::Value(FactValue::None) && operator.orders() {
             let problem = ConditionProblem::Unexpected {
                 found: Some("none".to_owned()),
                 wanted: Wanted::Value(fact.kind),
@@ -437,6 +470,47 @@ impl<'t> Parser<'t> {
             return Err(problem.at(value_at));
         }
         Ok(Test { of, fact: fact.key, operator, value })
+    }
+
+    /// What a fact is compared with.
+    fn operand(&mut self, fact: FactName, operator: Operator) -> Read<Operand> {
+        let start = self.next;
+        if let Some(other) = self.other_fact(fact, operator)? {
+            return Ok(other);
+        }
+        self.next = start;
+        let takes_node = are_comparable(fact.kind, operator, FactKind::Node);
+        let variable = self.peek_name().filter(|_| takes_node).and_then(|name| self.variable(name));
+        match (self.value(fact, operator), variable) {
+            (Err(_), Some(who)) => {
+                self.next = start + 1;
+                Ok(Operand::Node(who))
+            }
+            (value, _) => value.map(Operand::Value),
+        }
+    }
+
+    /// A fact of one party, if that comes next. Otherwise the caller restores the position.
+    fn other_fact(&mut self, fact: FactName, operator: Operator) -> Read<Option<Operand>> {
+        let Some(first) = self.peek().filter(|token| token.kind == TokenKind::Word) else { return Ok(None) };
+        let Ok(Subject {
+            who: who @ (Who::One(_) | Who::Leader | Who::Label(_)),
+            of,
+            fact: Some((name, at)),
+        }) = self.subject()
+        else {
+            return Ok(None);
+        };
+        let other = match self.fact_named(of, name, at) {
+            // A value such as `n1.example` is text.
+            Err(_) if are_comparable(fact.kind, operator, FactKind::Text) => return Ok(None),
+            other => other?,
+        };
+        if !are_comparable(fact.kind, operator, other.kind) {
+            let (found, wanted) = (Some(echo(first.text)), Wanted::Value(fact.kind));
+            return Err(ConditionProblem::Unexpected { found, wanted }.at(first.at));
+        }
+        Ok(Some(Operand::Fact { who, of, fact: other.key }))
     }
 
     fn value(&mut self, fact: FactName, operator: Operator) -> Read<FactValue> {
@@ -520,7 +594,8 @@ impl<'t> Parser<'t> {
             });
             if let Some((fact, word)) = found {
                 self.next += 1;
-                return Ok(Test { of, fact, operator: Operator::Is, value: FactValue::Word(word) });
+                let value = Operand::Value(FactValue::Word(word));
+                return Ok(Test { of, fact, operator: Operator::Is, value });
             }
             self.next -= 1 + usize::from(article);
         }
@@ -543,12 +618,12 @@ impl<'t> Parser<'t> {
         };
         let is_list = matches!(fact.kind, FactKind::Nodes | FactKind::Names);
         let (operator, value) = match verb.test {
-            VerbTest::Is(word) => (Operator::Is, FactValue::Word(word)),
-            VerbTest::Flag(flag) => (Operator::Is, FactValue::Flag(flag)),
-            VerbTest::Some => (Operator::AtLeast, FactValue::Number(1)),
+            VerbTest::Is(word) => (Operator::Is, Operand::Value(FactValue::Word(word))),
+            VerbTest::Flag(flag) => (Operator::Is, Operand::Value(FactValue::Flag(flag))),
+            VerbTest::Some => (Operator::AtLeast, Operand::Value(FactValue::Number(1))),
             VerbTest::Object => {
                 let operator = if is_list { Operator::Has } else { Operator::Is };
-                (operator, self.value(fact, operator)?)
+                (operator, self.operand(fact, operator)?)
             }
         };
         Ok(Test { of, fact: fact.key, operator, value })

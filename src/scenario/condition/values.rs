@@ -1,7 +1,7 @@
 //! The current values of the facts in a condition, to say why it does not hold.
 
-use super::{Condition, Tree, Who, Whom};
-use crate::facts::Fact;
+use super::{Condition, Operand, Tree, Who, Whom};
+use crate::facts::{Fact, FactValue};
 use crate::protocol::{ClientId, NodeId};
 use crate::sim::Address;
 
@@ -43,6 +43,12 @@ impl Condition {
             if of == Whom::Cluster {
                 return add(value("cluster", moment.cluster, key));
             }
+            let leader = moment.cluster.iter().find(|fact| fact.key == "leader").map(|fact| &fact.value);
+            let who = match (who, leader) {
+                (Who::Leader, Some(FactValue::Node(node))) => Who::One(node.0),
+                (Who::Leader, _) => return add(value("cluster", moment.cluster, "leader")),
+                _ => who,
+            };
             for (party, facts) in moment.parties {
                 let (kind, index) = match *party {
                     Address::Node(NodeId(index)) => (Whom::Nodes, index),
@@ -60,6 +66,12 @@ impl Condition {
             Tree::Not(part) => self.collect(part, moment, add),
             Tree::Parties { who, test } => {
                 if let Some(test) = self.tests.get(*test) {
+                    // This comes first, because the facts of many parties can fill the list.
+                    match test.value {
+                        Operand::Fact { who, of, fact } => of_parties(of, who, fact),
+                        Operand::Node(Who::Leader) => of_parties(Whom::Cluster, Who::One(0), "leader"),
+                        _ => {}
+                    }
                     of_parties(test.of, *who, test.fact);
                 }
             }

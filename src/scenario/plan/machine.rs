@@ -22,6 +22,9 @@ pub trait Machine {
 
     fn timers(&self) -> &'static [&'static str];
 
+    /// The names of the protocol's built-in scenarios, without the protocol's own.
+    fn presets(&self) -> Vec<&'static str>;
+
     /// Adds timed actions to the setup, and starts again.
     fn schedule(&mut self, timed: &[Scripted<Action>], lang: Lang) -> Result<(), String>;
 
@@ -36,13 +39,24 @@ pub trait Machine {
     /// Acts after the last step, or at a later time before which no step is due.
     fn act(&mut self, action: Action, at_us: u64, lang: Lang) -> Result<(), String>;
 
+    /// The node's reason, as a sentence, if the last step is an operation that it refused or ignored.
+    fn refusal(&mut self, lang: Lang) -> Option<String>;
+
+    fn is_up(&self, node: NodeId) -> bool;
+
+    fn is_paused(&self, node: NodeId) -> bool;
+
     /// The pending events from this ID on. An event keeps its ID here, although a timed action renumbers it in the run.
     fn pending(&self, first: u32) -> Vec<Pending>;
 
     /// An idle client whose next request goes to this node.
     fn client_of(&self, node: NodeId) -> Option<ClientId>;
 
-    fn holds(&mut self, condition: &Condition) -> bool;
+    /// Whether a condition holds after the last step, or at a later time before which no step is due.
+    fn holds(&mut self, condition: &Condition, at_us: u64) -> bool;
+
+    /// The names of the properties that any checker finds violated. This replays the run.
+    fn violated(&self, lang: Lang) -> Vec<String>;
 
     /// The current values of the facts that a condition mentions.
     fn values(&self, condition: &Condition, lang: Lang) -> Vec<String>;

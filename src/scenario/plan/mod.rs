@@ -15,7 +15,7 @@ mod saved;
 pub(crate) use events::{CLIENT_KINDS, OTHER_KINDS};
 pub use events::{Pattern, Pending, Treatment, pending};
 pub use machine::{Machine, Position};
-pub use run::{Halt, HaltCause, Observation, Outcome};
+pub use run::{Halt, HaltCause, Observation, Outcome, Refusal};
 
 use crate::condition::Condition;
 use crate::protocol::NodeId;
@@ -49,8 +49,14 @@ pub enum Statement {
     Until { condition: Condition, within_us: u64 },
     /// Like `Until`, but the condition is expected to come true, or expected not to. Without a time, nothing runs.
     Expect { condition: Condition, is_wanted: bool, within_us: Option<u64> },
-    /// Apply an action. `leader_at` has the positions in [`Intervention::parties`] that stand for the current leader.
-    Act { action: Action, leader_at: Vec<usize> },
+    /// By the end of the plan, some checker is expected to find this property violated, or any property.
+    ExpectViolation { property: Option<String> },
+    /// Apply an action. `variables` replaces parties at these positions of [`Intervention::parties`], in ascending order.
+    Act { action: Action, variables: Vec<(usize, Party)> },
+    /// Apply an action on one node to every node whose state allows it.
+    OnAll(Action),
+    /// Give a label to a node. Labels are numbered in the order of their first use.
+    Remember { node: Party, label: u8 },
     /// Have a client send a command to this node.
     Request { node: Party, command: String },
     /// Wait for the matching event at this position, counted from 0, and treat it.
@@ -66,34 +72,59 @@ pub enum Party {
     Fixed(Address),
     /// The node that leads when its statement begins.
     Leader,
+    /// The node that [`Statement::Remember`] last gave this label.
+    Label(u8),
+}
+
+impl Party {
+    fn address(self, leader: Option<NodeId>, labels: &[NodeId]) -> Option<Address> {
+        match self {
+            Party::Fixed(address) => Some(address),
+            Party::Leader => leader.map(Address::Node),
+            Party::Label(label) => labels.get(usize::from(label)).copied().map(Address::Node),
+        }
+    }
 }
 
 impl Statement {
-    /// An action that names no leader.
+    /// An action whose parties are all fixed.
     pub fn act(action: Action) -> Statement {
-        Statement::Act { action, leader_at: Vec::new() }
+        Statement::Act { action, variables: Vec::new() }
     }
 
-    /// The same statement with this node as its leader. `None` if it names the leader and there is none.
-    fn resolved(&self, leader: Option<NodeId>) -> Option<Statement> {
+    /// An action on one node, applied to this node instead.
+    pub(crate) fn on(node: Party, mut action: Action) -> Statement {
+        let Party::Fixed(Address::Node(node)) = node else {
+            return Statement::Act { action, variables: vec![(0, node)] };
+        };
+        nodes_mut(&mut action).into_iter().flatten().for_each(|own| *own = node);
+        Statement::act(action)
+    }
+
+    /// The same statement with fixed parties. `None` if it names the leader and there is none.
+    fn resolved(&self, leader: Option<NodeId>, labels: &[NodeId]) -> Option<Statement> {
         let mut statement = self.clone();
         let parties = match &mut statement {
-            Statement::Act { action, leader_at } => {
-                let nodes = nodes_mut(action).into_iter().enumerate();
-                for (_, node) in nodes.filter(|(at, _)| leader_at.contains(at)) {
-                    *node? = leader?;
+            Statement::Act { action, variables } => {
+                let mut nodes = nodes_mut(action);
+                for (at, party) in variables.drain(..) {
+                    *nodes.get_mut(at)?.take()? = party.address(leader, labels)?.node()?;
                 }
-                leader_at.clear();
                 Vec::new()
             }
-            Statement::Request { node, .. } => vec![node],
+            Statement::Request { node, .. } | Statement::Remember { node, .. } => vec![node],
             Statement::Once { pattern, .. } | Statement::Rule { pattern, .. } => {
                 pattern.from.iter_mut().chain(&mut pattern.to).collect()
             }
+            // In a condition, `leader` means the leader of each moment.
+            Statement::Until { condition, .. } | Statement::Expect { condition, .. } => {
+                condition.resolve_labels(labels);
+                Vec::new()
+            }
             _ => Vec::new(),
         };
-        for party in parties.into_iter().filter(|party| **party == Party::Leader) {
-            *party = Party::Fixed(Address::Node(leader?));
+        for party in parties {
+            *party = Party::Fixed(party.address(leader, labels)?);
         }
         Some(statement)
     }

@@ -1,6 +1,8 @@
 //! Executes a plan.
 
-use super::{Action, Machine, Party, Pattern, Plan, Statement, Treatment};
+use std::cell::LazyCell;
+
+use super::{Action, Machine, Party, Pattern, Plan, STEPS_MAX, Statement, Treatment};
 use crate::condition::Condition;
 use crate::lang::Lang;
 use crate::protocol::NodeId;
@@ -18,8 +20,10 @@ const REWIND_STEPS: u32 = 400;
 /// What happened when a plan ran.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Outcome {
-    /// The result of each [`Statement::Expect`] that was reached.
+    /// The result of each expectation that was reached, in the order of the statements.
     pub observations: Vec<Observation>,
+    /// The operations that a node refused. The plan continues after each.
+    pub refusals: Vec<Refusal>,
     /// Why the plan did not run to its end.
     pub halt: Option<Halt>,
 }
@@ -35,6 +39,17 @@ pub struct Observation {
     pub time_us: u64,
     /// If it is not met, the values of the facts that it mentions.
     pub found: Vec<String>,
+}
+
+/// An operation that a node refused or ignored.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Refusal {
+    /// Its index in the sequence.
+    pub statement: usize,
+    pub step: u32,
+    pub time_us: u64,
+    /// The node's reason, as a sentence.
+    pub reason: String,
 }
 
 /// A statement that could not be executed.
@@ -83,7 +98,9 @@ impl Plan {
             unseen: 0,
             clock_us: 0,
             replayed: 0,
+            labels: Vec::new(),
             observations: Vec::new(),
+            refusals: Vec::new(),
         };
         let halt = runner.run(self).err().map(|cause| Halt {
             statement: runner.statement,
@@ -91,7 +108,7 @@ impl Plan {
             time_us: runner.now_us(),
             cause,
         });
-        Outcome { observations: runner.observations, halt }
+        Outcome { observations: runner.observations, refusals: runner.refusals, halt }
     }
 }
 
@@ -107,7 +124,10 @@ struct Runner<'m> {
     /// The end of the last timed wait, in µs. It can be later than the last step.
     clock_us: u64,
     replayed: u32,
+    /// The node of each label.
+    labels: Vec<NodeId>,
     observations: Vec<Observation>,
+    refusals: Vec<Refusal>,
 }
 
 impl Runner<'_> {
@@ -117,7 +137,8 @@ impl Runner<'_> {
         }
         for (index, statement) in plan.sequence.iter().enumerate() {
             self.statement = index;
-            let statement = statement.resolved(self.machine.position().leader).ok_or(HaltCause::NoLeader)?;
+            let leader = self.machine.position().leader;
+            let statement = statement.resolved(leader, &self.labels).ok_or(HaltCause::NoLeader)?;
             // The nodes start first, unless the plan counts the steps itself.
             if index == 0 && !matches!(statement, Statement::UntilStep(_)) {
                 self.execute(Statement::UntilStep(self.machine.names().nodes.into()))?;
@@ -127,7 +148,37 @@ impl Runner<'_> {
                 return Err(HaltCause::TooManyReplays);
             }
         }
-        self.enforce().map(drop)
+        self.enforce()?;
+        self.expect_violations(plan);
+        Ok(())
+    }
+
+    /// Decides every [`Statement::ExpectViolation`], from the whole run.
+    fn expect_violations(&mut self, plan: &Plan) {
+        let (machine, lang, time_us) = (&*self.machine, self.lang, self.now_us());
+        // Each language takes a replay, so the second is consulted only if the first has no match.
+        let violated = LazyCell::new(|| machine.violated(lang));
+        let translated = LazyCell::new(|| machine.violated(lang.other()));
+        for (statement, expectation) in plan.sequence.iter().enumerate() {
+            let Statement::ExpectViolation { property } = expectation else { continue };
+            let is_meant =
+                |name: &String| property.as_ref().is_none_or(|meant| meant.eq_ignore_ascii_case(name));
+            let is_met =
+                !violated.is_empty() && (violated.iter().any(is_meant) || translated.iter().any(is_meant));
+            let found = match violated.as_slice() {
+                _ if is_met => Vec::new(),
+                [] => vec!["not violated".to_owned()],
+                names => names.iter().map(|name| format!("violated ({name})")).collect(),
+            };
+            self.observations.push(Observation {
+                statement,
+                is_met,
+                step: machine.position().steps,
+                time_us,
+                found,
+            });
+        }
+        self.observations.sort_by_key(|observation| observation.statement);
     }
 
     fn now_us(&self) -> u64 {
@@ -164,9 +215,23 @@ impl Runner<'_> {
                     found: if is_met { Vec::new() } else { self.machine.values(&condition, self.lang) },
                 });
             }
+            Statement::ExpectViolation { .. } => {}
             Statement::Act { action, .. } => {
                 self.enforce()?;
+                let is_operation = matches!(action, Action::Operation { .. });
                 self.act(action, self.clock_us)?;
+                if is_operation && let Some(reason) = self.machine.refusal(self.lang) {
+                    let (statement, step) = (self.statement, self.machine.position().steps);
+                    self.refusals.push(Refusal { statement, step, time_us: now_us, reason });
+                }
+            }
+            Statement::OnAll(action) => self.act_on_all(&action)?,
+            Statement::Remember { node, label } => {
+                let Party::Fixed(Address::Node(node)) = node else { return Err(HaltCause::NoLeader) };
+                match self.labels.get_mut(usize::from(label)) {
+                    Some(known) => *known = node,
+                    None => self.labels.push(node),
+                }
             }
             Statement::Request { node, command } => {
                 self.enforce()?;
@@ -175,7 +240,7 @@ impl Runner<'_> {
                         self.machine.client_of(node).ok_or(HaltCause::NoClient(node))?
                     }
                     Party::Fixed(Address::Client(client)) => client,
-                    Party::Leader => return Err(HaltCause::NoLeader),
+                    Party::Leader | Party::Label(_) => return Err(HaltCause::NoLeader),
                 };
                 self.act(Action::Command { client, command }, self.clock_us)?;
             }
@@ -216,10 +281,37 @@ impl Runner<'_> {
     /// Whether a condition holds now, or comes to hold by the deadline.
     fn reach(&mut self, condition: &Condition, deadline_us: Option<u64>) -> Executed<bool> {
         self.replayed += REWIND_STEPS;
-        match deadline_us {
-            Some(deadline_us) => self.advance(deadline_us, &mut |machine| machine.holds(condition)),
-            None => Ok(self.machine.holds(condition)),
+        let Some(deadline_us) = deadline_us else { return Ok(self.machine.holds(condition, self.clock_us)) };
+        // A claim about the time can come true between two steps, so the clock stops at each time that it names.
+        loop {
+            let stop_us = condition.next_time_us(self.now_us()).filter(|us| *us <= deadline_us);
+            let clock_us = self.clock_us;
+            let holds = self
+                .advance(stop_us.unwrap_or(deadline_us), &mut |machine| machine.holds(condition, clock_us))?;
+            if holds || stop_us.is_none() {
+                return Ok(holds);
+            }
         }
+    }
+
+    fn act_on_all(&mut self, action: &Action) -> Executed<()> {
+        if self.machine.position().steps >= STEPS_MAX {
+            return Err(HaltCause::Limit(Problem::Full { what: "steps".into(), limit: STEPS_MAX.into() }));
+        }
+        for node in (0..self.machine.names().nodes).map(NodeId) {
+            let (is_up, is_paused) = (self.machine.is_up(node), self.machine.is_paused(node));
+            let applies = match action {
+                Action::Crash { .. } => is_up,
+                Action::Restart { .. } => !is_up,
+                Action::Pause { .. } => is_up && !is_paused,
+                Action::Resume { .. } => is_up && is_paused,
+                _ => true,
+            };
+            if applies {
+                self.execute(Statement::on(Party::Fixed(Address::Node(node)), action.clone()))?;
+            }
+        }
+        Ok(())
     }
 
     fn act(&mut self, action: Action, at_us: u64) -> Executed<()> {

@@ -17,47 +17,54 @@ use crate::word;
 #[derive(Default)]
 pub(super) struct NamedParties {
     count: usize,
-    leader_at: Vec<usize>,
+    variables: Vec<(usize, Party)>,
 }
 
 impl NamedParties {
-    /// The address to put into the action. That of the leader is replaced when the plan runs.
+    /// The address to put into the action. That of the leader or a label is replaced when the plan runs.
     pub(super) fn add(&mut self, party: Party) -> Address {
         self.count += 1;
         match party {
             Party::Fixed(address) => address,
-            Party::Leader => {
-                self.leader_at.push(self.count - 1);
+            Party::Leader | Party::Label(_) => {
+                self.variables.push((self.count - 1, party));
                 Address::Node(NodeId(0))
             }
         }
     }
 
     pub(super) fn statement(self, action: Action) -> Statement {
-        Statement::Act { action, leader_at: self.leader_at }
+        Statement::Act { action, variables: self.variables }
     }
 }
 
 impl<'t> Parser<'_, 't> {
     /// What follows the verb of a fault.
     pub(super) fn fault(&self, verb: &str, words: &mut Words<'t>) -> Parsed<Statement> {
+        let is_all_disks = verb == "disk" && words.peek().eq_ignore_ascii_case("all");
+        if let Some(action) = on_one_node(verb).filter(|_| !is_all_disks) {
+            return self.node_fault(verb, action, words);
+        }
         let mut named = NamedParties::default();
         let action = self.required_part(verb, words, &mut named)?;
-        // Where a scenario file has the fields that can follow as `name=value`.
-        let holder = match &action {
-            Action::Crash { .. } | Action::Clock { .. } => verb.to_owned(),
-            Action::Network { .. } | Action::Disk { .. } | Action::Link { options: Some(_), .. } => {
-                format!("{verb}.options")
-            }
-            Action::Workload { workload: Some(_) } | Action::Chaos { chaos: Some(_) } => {
-                format!("{verb}.{verb}")
-            }
-            _ => return Ok(named.statement(action)),
-        };
-        Ok(named.statement(with_fields(action, &holder, words)?))
+        Ok(named.statement(optional_part(verb, action, words)?))
     }
 
-    /// The action with its parties, and with defaults for everything else.
+    /// `all` or a list of nodes, and then the action's fields.
+    fn node_fault(&self, verb: &str, action: Action, words: &mut Words<'t>) -> Parsed<Statement> {
+        if words.takes("all") {
+            return Ok(Statement::OnAll(optional_part(verb, action, words)?));
+        }
+        let (mut earlier, mut last) = (Vec::new(), self.labeled_node(words)?);
+        while words.takes("and") || self.party(&mut { *words })?.is_some() {
+            earlier.push(std::mem::replace(&mut last, self.labeled_node(words)?));
+        }
+        let action = optional_part(verb, action, words)?;
+        self.leading.borrow_mut().extend(earlier.into_iter().map(|node| Statement::on(node, action.clone())));
+        Ok(Statement::on(last, action))
+    }
+
+    /// An action that is not on one node, with its parties, and defaults for everything else.
     fn required_part(&self, verb: &str, words: &mut Words<'t>, named: &mut NamedParties) -> Parsed<Action> {
         fn unless_off<T: Default>(words: &mut Words<'_>) -> Option<T> {
             (!words.takes("off")).then(T::default)
@@ -70,7 +77,7 @@ impl<'t> Parser<'_, 't> {
                 while groups.is_empty() && group.is_empty() || !words.rest.is_empty() {
                     match words.takes("|") {
                         true => groups.push(std::mem::take(&mut group)),
-                        false => group.push(self.node(words, named)?),
+                        false => group.extend(named.add(self.labeled_node(words)?).node()),
                     }
                 }
                 groups.push(group);
@@ -95,28 +102,55 @@ impl<'t> Parser<'_, 't> {
             "workload" => Action::Workload { workload: unless_off(words) },
             "chaos" => Action::Chaos { chaos: unless_off(words) },
             "disk" if words.takes("all") => Action::Disk { node: None, options: Default::default() },
-            _ => {
-                let node = self.node(words, named)?;
-                match verb {
-                    "crash" => Action::Crash { node, unsynced: Default::default(), unsent: 0 },
-                    "restart" => Action::Restart { node },
-                    "pause" => Action::Pause { node },
-                    "resume" => Action::Resume { node },
-                    "wipe" => Action::LoseDisk { node },
-                    "corrupt" => Action::CorruptTail { node },
-                    "clock" => Action::Clock { node, skew_us: 0, drift_ppm: 0 },
-                    "disk" => Action::Disk { node: Some(node), options: Default::default() },
-                    _ => return Err(words.expected(word!(words.lang, "a statement", "语句"))),
-                }
-            }
+            _ => return Err(words.expected(word!(words.lang, "a statement", "语句"))),
         })
     }
 
-    fn node(&self, words: &mut Words<'t>, named: &mut NamedParties) -> Parsed<NodeId> {
+    pub(super) fn node(&self, words: &mut Words<'t>) -> Parsed<Party> {
         let start = *words;
-        let node = self.party(words)?.and_then(|party| named.add(party).node());
+        let node = self.party(words)?.filter(|party| !matches!(party, Party::Fixed(Address::Client(_))));
         node.ok_or_else(|| self.no_party(start, word!(start.lang, "a node", "节点")))
     }
+
+    /// `NODE` or `NODE as LABEL`.
+    fn labeled_node(&self, words: &mut Words<'t>) -> Parsed<Party> {
+        let node = self.node(words)?;
+        if words.takes("as") {
+            let statement = self.remember(node, words)?;
+            self.leading.borrow_mut().push(statement);
+        }
+        Ok(node)
+    }
+}
+
+/// The action of a verb that takes one node, with defaults for its node and its fields.
+fn on_one_node(verb: &str) -> Option<Action> {
+    let node = NodeId(0);
+    Some(match verb {
+        "crash" => Action::Crash { node, unsynced: Default::default(), unsent: 0 },
+        "restart" => Action::Restart { node },
+        "pause" => Action::Pause { node },
+        "resume" => Action::Resume { node },
+        "wipe" => Action::LoseDisk { node },
+        "corrupt" => Action::CorruptTail { node },
+        "clock" => Action::Clock { node, skew_us: 0, drift_ppm: 0 },
+        "disk" => Action::Disk { node: Some(node), options: Default::default() },
+        _ => return None,
+    })
+}
+
+/// The action with the fields that follow, if it takes any.
+fn optional_part(verb: &str, action: Action, words: &mut Words<'_>) -> Parsed<Action> {
+    // Where a scenario file has these fields.
+    let holder = match &action {
+        Action::Crash { .. } | Action::Clock { .. } => verb.to_owned(),
+        Action::Network { .. } | Action::Disk { .. } | Action::Link { options: Some(_), .. } => {
+            format!("{verb}.options")
+        }
+        Action::Workload { workload: Some(_) } | Action::Chaos { chaos: Some(_) } => format!("{verb}.{verb}"),
+        _ => return Ok(action),
+    };
+    with_fields(action, &holder, words)
 }
 
 /// Reads `name=value` to the end of the line. Each field is checked as it is set, so that an error has its column.

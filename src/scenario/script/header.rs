@@ -6,12 +6,15 @@ use super::{BYTES_MAX, FORMAT};
 use crate::json::{FileError, JsonError, preset_of, value_of};
 use crate::lang::Lang;
 use crate::overrides::{self, Given, Override};
+use crate::plan::Machine;
 use crate::problems::errors_text;
 use crate::spelling::{join_words, unquote};
 use crate::{Presets, Scenario, say, word};
 
 /// The most settings and broken rules of a header.
 const SETTINGS_MAX: usize = 256;
+/// The longest path of a setting, in bytes. An error about an unknown field repeats it.
+const PATH_BYTES_MAX: usize = 256;
 
 /// The words that start a header line, each with an example.
 pub(super) const KEYWORDS: [(&str, &str); 8] = [
@@ -149,7 +152,7 @@ impl<'t, M> Header<'t, M> {
         let start = *words;
         let id = unquote(words.take());
         let name = id.split('/').next().unwrap_or(id);
-        let found = among.iter().find(|(known, _)| crate::spelling::same_name(known, name));
+        let found = crate::aliases::find(among, name, |(known, _)| known);
         if found.is_none() {
             let known: Vec<&str> = among.iter().map(|(name, _)| *name).collect();
             let message = say!(start.lang, "Unknown protocol `{}`.", "未知协议 `{}`。", echo(name));
@@ -183,7 +186,7 @@ impl<'t, M> Header<'t, M> {
 
     /// Adds a setting. Of several for one field, the last counts.
     fn push(&mut self, at: Words<'t>, path: &str, value: Given) -> Parsed<()> {
-        if self.changes.len() >= SETTINGS_MAX || path.split('.').count() > 8 {
+        if self.changes.len() >= SETTINGS_MAX || path.len() > PATH_BYTES_MAX || path.split('.').count() > 8 {
             return Err(at.expected(word!(at.lang, "fewer or shorter settings", "更少或更短的设置")));
         }
         self.places.push(at);
@@ -196,7 +199,10 @@ impl<'t, M> Header<'t, M> {
     }
 
     /// A cluster in which nothing has happened yet. `first` is the start of the script.
-    pub(super) fn start(&self, first: Words<'t>) -> Parsed<M> {
+    pub(super) fn start(&self, first: Words<'t>) -> Parsed<M>
+    where
+        M: AsMut<dyn Machine>,
+    {
         let lang = first.lang;
         let Some(start) = self.start else {
             let first = first.with_example("protocol raft");
@@ -206,7 +212,13 @@ impl<'t, M> Header<'t, M> {
         let with = |changes| start(&Source { preset, seed: self.seed, changes });
         with(&self.changes).map_err(|error| {
             if let (FileError::Other(JsonError::Preset(id)), Some(at)) = (&error, self.preset) {
-                return at.invalid(say!(lang, "Unknown scenario `{}`.", "未知场景 `{}`。", echo(id)));
+                let default = start(&Source { preset: None, seed: None, changes: &[] });
+                let names = default.map(|mut machine| machine.as_mut().presets()).unwrap_or_default();
+                let protocol = echo(id.split('/').next().unwrap_or(id));
+                let ids: Vec<String> = names.iter().map(|name| format!("{protocol}/{name}")).collect();
+                let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
+                let message = say!(lang, "Unknown scenario `{}`.", "未知场景 `{}`。", echo(id));
+                return at.error(message, at.suggest(id, &ids));
             }
             // The first setting that leads to this very error is the one to correct.
             let is_cause =

@@ -4,6 +4,7 @@
 
 mod fault;
 mod header;
+mod labels;
 mod print;
 mod report;
 mod run;

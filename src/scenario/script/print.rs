@@ -3,6 +3,7 @@
 use serde::Serialize;
 use serde_json::Value;
 
+use crate::condition::label_name;
 use crate::json::value_of;
 use crate::plan::{Action, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
 use crate::sim::{
@@ -48,7 +49,19 @@ fn line(statement: &Statement) -> String {
         Statement::Expect { condition, is_wanted, within_us: Some(us) } => {
             format!("expect {}{condition} within {}", if *is_wanted { "" } else { "never " }, duration(*us))
         }
-        Statement::Act { action, leader_at } => action_line(action, leader_at),
+        Statement::ExpectViolation { property: None } => "expect violation".to_owned(),
+        Statement::ExpectViolation { property: Some(name) } => format!("expect violation \"{name}\""),
+        Statement::Act { action, variables } => {
+            let mut parties: Vec<Party> = action.parties().into_iter().map(Party::Fixed).collect();
+            for (at, variable) in variables {
+                if let Some(party) = parties.get_mut(*at) {
+                    *party = *variable;
+                }
+            }
+            action_line(action, parties)
+        }
+        Statement::OnAll(action) => action_line(action, Vec::new()),
+        Statement::Remember { node, label } => format!("remember {} as {}", name(*node), label_name(*label)),
         Statement::Request { node, command } => format!("{} {command}", name(*node)),
         Statement::Once { treatment, pattern, position } => {
             let ordinal = match position + 1 {
@@ -149,20 +162,18 @@ fn name(party: Party) -> String {
     match party {
         Party::Fixed(address) => address.to_string(),
         Party::Leader => "leader".to_owned(),
+        Party::Label(label) => label_name(label),
     }
 }
 
-fn action_line(action: &Action, leader_at: &[usize]) -> String {
+/// A party that is missing from `parties` is written `all`.
+fn action_line(action: &Action, parties: Vec<Party>) -> String {
     use Intervention as I;
     if let Some((treatment, event)) = Treatment::of(action) {
         return treatment_line(treatment, &format!("event {}", event.0));
     }
-    let mut parties = action.parties().into_iter().enumerate();
-    let mut party = || match parties.next() {
-        Some((at, _)) if leader_at.contains(&at) => name(Party::Leader),
-        Some((_, address)) => address.to_string(),
-        None => "all".to_owned(),
-    };
+    let mut parties = parties.into_iter();
+    let mut party = || parties.next().map_or_else(|| "all".to_owned(), name);
     match action {
         I::Crash { unsynced, unsent, .. } => {
             let unsynced = match unsynced {

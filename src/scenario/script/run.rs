@@ -4,11 +4,13 @@ use super::BYTES_MAX;
 use super::header::{Header, Start, protocol_of};
 use super::report::{Expectation, Parsed, ScriptError};
 use super::statement::{Origin, parse};
-use super::words::{Line, raw_lines};
+use super::words::{Line, echo, raw_lines};
 use crate::condition::Names;
 use crate::lang::{Lang, time};
 use crate::names::sentence;
-use crate::plan::{Action, Halt, HaltCause, Machine, Observation, Party, Plan, STEPS_MAX, Statement};
+use crate::plan::{
+    Action, Halt, HaltCause, Machine, Observation, Party, Plan, Refusal, STEPS_MAX, Statement,
+};
 use crate::problems::refusal::problem_text;
 use crate::protocol::NodeId;
 use crate::role_names::RoleNames;
@@ -24,6 +26,8 @@ pub struct Execution<M> {
     /// What follows its header.
     pub plan: Plan,
     pub expectations: Vec<Expectation>,
+    /// One sentence for each operation that a node refused.
+    pub warnings: Vec<String>,
     pub error: Option<ScriptError>,
 }
 
@@ -36,8 +40,14 @@ pub fn run<M: AsMut<dyn Machine>>(
 ) -> Execution<M> {
     let only = among.first().filter(|_| among.len() == 1).map(|(name, _)| (*name).to_owned());
     let protocol = protocol_of(text).or(only).unwrap_or_default();
-    let mut execution =
-        Execution { protocol, machine: None, plan: Plan::default(), expectations: Vec::new(), error: None };
+    let mut execution = Execution {
+        protocol,
+        machine: None,
+        plan: Plan::default(),
+        expectations: Vec::new(),
+        warnings: Vec::new(),
+        error: None,
+    };
     execution.error = run_into(&mut execution, among, text, seed, lang).err().map(|error| *error);
     execution
 }
@@ -78,6 +88,8 @@ fn run_into<M: AsMut<dyn Machine>>(
     (execution.machine, execution.plan) = (Some(started), plan);
     execution.expectations =
         outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();
+    execution.warnings =
+        outcome.refusals.iter().map(|refusal| warning(refusal, origin(refusal.statement))).collect();
     outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))
 }
 
@@ -118,7 +130,23 @@ fn expectation(seen: &Observation, origin: Origin<'_>) -> Expectation {
     };
     let message =
         say!(lang, "Line {line}: `expect {text}` {outcome}", "第 {line} 行：`expect {text}` {outcome}");
-    Expectation { line, text: text.to_owned(), holds: seen.is_met, step: seen.step, message }
+    Expectation {
+        line,
+        text: text.to_owned(),
+        holds: seen.is_met,
+        step: seen.step,
+        time_us: seen.time_us,
+        message,
+    }
+}
+
+fn warning(Refusal { step, time_us, reason, .. }: &Refusal, Origin { start: at, .. }: Origin<'_>) -> String {
+    let (line, text, now) = (at.line(), echo(at.rest), moment(*step, *time_us, at.lang));
+    say!(
+        at.lang,
+        "Line {line}: `{text}` is refused at {now}. {reason}",
+        "第 {line} 行：`{text}` 在{now}被拒绝。{reason}"
+    )
 }
 
 fn error(halt: &Halt, Origin { start: at, leader }: Origin<'_>, roles: &RoleNames) -> Box<ScriptError> {

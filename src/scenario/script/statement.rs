@@ -1,6 +1,6 @@
 //! Parses the statements that follow a script's header.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 use super::fault::NamedParties;
 use super::header::KEYWORDS;
@@ -18,7 +18,7 @@ use crate::{say, word};
 const WITHIN_US_DEFAULT: u64 = 5_000_000;
 
 /// The verbs, each with an example.
-const VERBS: [(&str, &str); 30] = [
+pub(super) const VERBS: [(&str, &str); 31] = [
     ("when", "when n1 leads: crash n1"),
     ("at", "at 500ms: crash n1"),
     ("wait", "wait 500ms"),
@@ -29,6 +29,7 @@ const VERBS: [(&str, &str); 30] = [
     ("resume", "resume n1"),
     ("wipe", "wipe n1"),
     ("corrupt", "corrupt n1"),
+    ("remember", "remember leader as old"),
     ("partition", "partition n1 n2 | n3"),
     ("cut", "cut n1 and n2"),
     ("mend", "mend n1 and n2"),
@@ -66,14 +67,21 @@ pub(super) fn parse<'t>(
     names: Names<'_>,
     lang: Lang,
 ) -> Parsed<(Plan, Vec<Origin<'t>>)> {
-    let parser = Parser { machine, vocabulary: names, leader: Cell::new(None) };
+    let parser = Parser {
+        machine,
+        vocabulary: names,
+        leader: Cell::new(None),
+        labels: RefCell::default(),
+        leading: RefCell::default(),
+    };
     let (mut plan, mut origins) = (Plan::default(), Vec::new());
     for line in body {
         let mut words = line.words(lang);
         while !words.rest.is_empty() {
             let start = words;
-            plan.sequence.push(parser.statement(&mut words)?);
-            origins.push(Origin { start, leader: parser.leader.take() });
+            let last = parser.statement(&mut words)?;
+            plan.sequence.extend(parser.leading.take().into_iter().chain([last]));
+            origins.resize(plan.sequence.len(), Origin { start, leader: parser.leader.take() });
         }
     }
     Ok((plan, origins))
@@ -84,6 +92,10 @@ pub(super) struct Parser<'m, 't> {
     vocabulary: Names<'m>,
     /// Where the current statement first says `leader`.
     leader: Cell<Option<Words<'t>>>,
+    /// The names of the labels so far.
+    pub labels: RefCell<Vec<String>>,
+    /// If the current statement stands for several, all but the last: `crash n1 n2`.
+    pub leading: RefCell<Vec<Statement>>,
 }
 
 /// The position of a party by its name: 0 for `n1`.
@@ -148,6 +160,17 @@ impl<'t> Parser<'_, 't> {
                 }
             }
             "wait" => Statement::Wait(words.duration_us()?),
+            "expect" if words.takes("violation") => {
+                let property = unquote(&words.take_raw()).to_owned();
+                Statement::ExpectViolation { property: Some(property).filter(|name| !name.is_empty()) }
+            }
+            "remember" => {
+                let node = self.node(words)?;
+                if !words.takes("as") {
+                    return Err(words.expected("`as`"));
+                }
+                self.remember(node, words)?
+            }
             "expect" => {
                 let is_now = words.takes("now");
                 let is_wanted = is_now || !words.takes("never");
@@ -179,7 +202,7 @@ impl<'t> Parser<'_, 't> {
     fn condition(&self, words: &mut Words<'t>) -> Parsed<Condition> {
         let mut at = *words;
         let text = words.take_until(|mut words| words.takes(":") || words.takes("within"));
-        condition::parse(text, self.vocabulary).map_err(|error| {
+        condition::parse_with_labels(text, self.vocabulary, &self.labels.borrow()).map_err(|error| {
             let mut letters = at.rest.chars();
             letters.by_ref().take(error.at.saturating_sub(1)).for_each(drop);
             at.rest = letters.as_str();
@@ -229,7 +252,7 @@ impl<'t> Parser<'_, 't> {
         }
     }
 
-    /// Takes the next word if it is an address, one of the protocol's fixed names, or `leader`.
+    /// Takes the next word if it is an address, one of the protocol's fixed names, `leader` or a label.
     fn addressed_party(&self, words: &mut Words<'t>) -> Parsed<Option<Party>> {
         let (name, Names { nodes, clients, named, .. }) = (words.peek(), self.vocabulary);
         let checked = |index: u64, count: u16| {
@@ -256,6 +279,8 @@ impl<'t> Parser<'_, 't> {
         } else if same_name(name, "leader") {
             self.leader.set(self.leader.get().or(Some(*words)));
             Party::Leader
+        } else if let Some(party) = self.labeled(name) {
+            party
         } else {
             return Ok(None);
         };
@@ -275,7 +300,7 @@ impl<'t> Parser<'_, 't> {
         let typed = words.take_raw();
         let (verb, arguments) = typed.split_once(char::is_whitespace).unwrap_or((&typed, ""));
         // `n1 proposes X` is `propose X`.
-        let plain = [verb.strip_suffix('s').unwrap_or(verb), " ", arguments].concat();
+        let plain = [verb.strip_suffix(['s', 'S']).unwrap_or(verb), " ", arguments].concat();
         let mut named = NamedParties::default();
         let address = named.add(party);
         let mut hint = String::new();

@@ -10,18 +10,24 @@ use lamplight_scenario::plan::{self, Machine, Pending, Position, STEPS_MAX};
 use lamplight_scenario::problems::errors_text;
 use lamplight_scenario::problems::refusal::{bounds_text, named_problem};
 use lamplight_scenario::script::Source;
+use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::condition::{self, Condition, Vocabulary};
+use crate::detail::Detail;
 use crate::lang::Lang;
-use crate::names::{RoleNames, role_names};
+use crate::names::{self, RoleNames, Roles, role_names};
 use crate::open_run::OpenRun;
 use crate::portray::Portray;
 use crate::protocol::{ClientId, NodeId};
 use crate::scenario::Scenario;
-use crate::sim::{Cluster, Doer, EventId, InterventionOf, Problem, Recording, Scratch, Scripted};
+use crate::sim::{
+    Cluster, Doer, EventId, Happening, InputKind, InterventionOf, Problem, Recording, Scratch, Scripted,
+};
+use crate::typed::{self, Parse};
 use crate::workbench::{Action, Workbench};
+use crate::{say, verdict};
 
 /// A [`Machine`] whose run can be opened.
 trait Finish: Machine {
@@ -86,19 +92,15 @@ struct MachineOf<P: Portray> {
     vocabulary: Vocabulary,
     roles: RoleNames,
     recording: Recording<P>,
-    /// Follows the recording, to replay its last step for a condition about messages.
+    /// Follows the recording, to replay its last step for a refusal or a condition about messages.
     trail: Cluster<P>,
     /// How many timed actions were added to the setup.
     timed: u32,
 }
 
 /// Text in the protocol's own syntax, or else JSON as in a scenario file.
-fn read<T: DeserializeOwned>(
-    text: &str,
-    lang: Lang,
-    parse: fn(&str, Lang) -> Result<T, String>,
-) -> Result<T, String> {
-    parse(text, lang).or_else(|why| {
+fn read<T: Serialize + DeserializeOwned>(text: &str, lang: Lang, parse: Parse<T>) -> Result<T, String> {
+    typed::read(text, lang, parse).or_else(|why| {
         text.parse::<Value>().ok().and_then(|value| serde_json::from_value(value).ok()).ok_or(why)
     })
 }
@@ -162,6 +164,10 @@ impl<P: Portray> Machine for MachineOf<P> {
         P::TIMERS
     }
 
+    fn presets(&self) -> Vec<&'static str> {
+        P::presets().iter().map(|preset| preset.name).collect()
+    }
+
     fn schedule(&mut self, timed: &[Scripted<Action>], lang: Lang) -> Result<(), String> {
         let mut scenario = Scenario::of_setup((*self.scenario.setup).clone(), self.scenario.seed);
         schedule(&mut scenario, timed, lang)?;
@@ -202,6 +208,34 @@ impl<P: Portray> Machine for MachineOf<P> {
         self.recording.intervene(act).map_err(|problem| named_problem(&problem, &self.roles.names(lang)))
     }
 
+    fn refusal(&mut self, lang: Lang) -> Option<String> {
+        self.recording.move_to(&mut self.trail, self.recording.steps().checked_sub(1)?);
+        let step = Detail::next(&self.recording, &mut self.trail)?;
+        let is_operation = matches!(step.happening, Happening::Input { kind: InputKind::Operation, .. });
+        let node = step.party.filter(|_| is_operation)?.node()?;
+        let refusal = step.effects.iter().find(|effect| P::refuses_operation(&effect.why));
+        let is_ignored = step.effects.is_empty() && step.before == step.after;
+        (refusal.is_some() || is_ignored).then(|| {
+            names::sentence(&Roles::in_cluster(&self.scenario.setup, lang), &|names| match refusal {
+                Some(effect) => P::named_reason(&effect.why, node, names),
+                None => say!(
+                    lang,
+                    "{} ignores it in its current state.",
+                    "{} 在当前状态下忽略该命令。",
+                    names.of(node)
+                ),
+            })
+        })
+    }
+
+    fn is_up(&self, node: NodeId) -> bool {
+        self.recording.head().node(node).is_some()
+    }
+
+    fn is_paused(&self, node: NodeId) -> bool {
+        self.recording.head().host(node).is_some_and(|host| host.paused)
+    }
+
     fn pending(&self, first: u32) -> Vec<Pending> {
         let mut all = plan::pending(self.recording.head(), first + self.timed);
         all.iter_mut().for_each(|event| event.id.0 -= self.timed);
@@ -219,8 +253,13 @@ impl<P: Portray> Machine for MachineOf<P> {
         found.map(|client| client.id)
     }
 
-    fn holds(&mut self, condition: &Condition) -> bool {
-        holds_at_head(&self.recording, &mut self.trail, condition, condition::tables())
+    fn holds(&mut self, condition: &Condition, at_us: u64) -> bool {
+        holds_at_head(&self.recording, &mut self.trail, condition, condition::tables(), at_us)
+    }
+
+    fn violated(&self, lang: Lang) -> Vec<String> {
+        let verdicts = verdict::verdicts(&self.recording, self.recording.steps(), lang);
+        verdicts.into_iter().map(|verdict| verdict.property).collect()
     }
 
     fn values(&self, condition: &Condition, lang: Lang) -> Vec<String> {

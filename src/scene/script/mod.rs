@@ -12,6 +12,7 @@ use lamplight_scenario::plan::{Outcome, Plan};
 use lamplight_scenario::script::{self as language, Execution};
 pub use lamplight_scenario::script::{BYTES_MAX, Expectation, FORMAT, ScriptError, protocol_of};
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 pub(crate) use self::machine::{schedule, start};
 use crate::lang::Lang;
@@ -19,6 +20,7 @@ use crate::portray::Portray;
 use crate::scenario::Scenario;
 use crate::scenario::json::text_of;
 use crate::sim::ClusterSetup;
+use crate::typed::{self, Parse};
 use crate::workbench::Workbench;
 
 /// Starts a cluster of one protocol from a script's header.
@@ -34,6 +36,8 @@ pub struct Report {
     pub run: Option<Box<dyn Workbench>>,
     /// The result of each `expect` line that was reached.
     pub expectations: Vec<Expectation>,
+    /// One sentence for each operation that a node refused, with its line and the node's reason.
+    pub warnings: Vec<String>,
     /// Why the script did not run to its end.
     pub error: Option<ScriptError>,
     /// Its statements, which `run_plan` can run under another seed.
@@ -43,11 +47,14 @@ pub struct Report {
 
 /// Runs a script for one of these protocols. A seed replaces the script's own.
 pub(crate) fn run(among: &[(&'static str, Start)], text: &str, seed: Option<u64>, lang: Lang) -> Report {
-    let Execution { protocol, machine, plan, expectations, error } = language::run(among, text, seed, lang);
+    let Execution { protocol, machine, plan, expectations, warnings, error } =
+        language::run(among, text, seed, lang);
     let failed = expectations.iter().filter(|expectation| !expectation.holds);
-    let run = machine.map(|machine| machine.finish(failed.map(|failed| failed.message.clone()).collect()));
-    let protocol = run.as_ref().map_or(protocol, |run| run.protocol().to_owned());
-    Report { protocol, run, expectations, error, plan }
+    let notices = warnings.iter().chain(failed.map(|failed| &failed.message)).cloned().collect();
+    let run = machine.map(|machine| machine.finish(notices));
+    let protocol =
+        run.as_ref().map_or(lamplight_scenario::aliases::resolve(&protocol), |run| run.protocol()).to_owned();
+    Report { protocol, run, expectations, warnings, error, plan }
 }
 
 /// Runs a fault plan on a valid setup, and returns the run with its cursor at the last step.
@@ -78,13 +85,13 @@ pub fn print<P: Portray>(scenario: &Scenario<P>) -> String {
 }
 
 /// A command or an operation as a person would type it, or as JSON if that text would not be read back the same.
-fn typed<T: Serialize>(
-    value: &T,
-    write: fn(&T) -> String,
-    read: fn(&str, Lang) -> Result<T, String>,
-) -> String {
+fn typed<T: Serialize + DeserializeOwned>(value: &T, write: fn(&T) -> String, parse: Parse<T>) -> String {
     let (text, json) = (write(value), text_of(value));
     let is_plain = text.trim() == text
         && text.bytes().all(|byte| matches!(byte, b' '..=b'~') && !matches!(byte, b'#' | b'"'));
-    if is_plain && read(&text, Lang::En).is_ok_and(|again| text_of(&again) == json) { text } else { json }
+    if is_plain && typed::read(&text, Lang::En, parse).is_ok_and(|again| text_of(&again) == json) {
+        text
+    } else {
+        json
+    }
 }

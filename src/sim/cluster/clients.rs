@@ -136,6 +136,7 @@ impl<P: Participant> Cluster<P> {
                 actor.outstanding = None;
                 actor.target = from;
                 actor.done += 1;
+                actor.result = Some(answer.clone());
                 actor.wake = None;
             }
             // A redirect is followed at once a few times; nodes that point at each other are left to settle.

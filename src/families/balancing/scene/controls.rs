@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Prompt;
+use lamplight_scene::scenario::spelling::with_milliseconds;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
@@ -45,7 +46,8 @@ pub(super) fn operation_text(operation: Operation) -> String {
 }
 
 pub(super) fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {
-    let (verb, value) = words(text).unwrap_or_default();
+    let text = with_milliseconds(text, "timeout");
+    let (verb, value) = words(&text).unwrap_or_default();
     let Some(make) = OPERATIONS.into_iter().find(|make| verb.eq_ignore_ascii_case(make(0).parts().0)) else {
         return Err(say!(
             lang,

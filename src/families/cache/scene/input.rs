@@ -1,6 +1,7 @@
 //! Commands and operations as people type them.
 
 use lamplight_scene::model::Prompt;
+use lamplight_scene::scenario::spelling::with_milliseconds;
 use lamplight_scene::{Lang, word};
 
 use crate::protocol::{Cache, Command, Key, Operation, Role};
@@ -39,7 +40,8 @@ pub(super) fn operation_text(operation: Operation) -> String {
 }
 
 pub(super) fn parse_operation(text: &str) -> Option<Operation> {
-    let operation = match text.to_ascii_lowercase().split_whitespace().collect::<Vec<_>>().as_slice() {
+    let text = with_milliseconds(text, "ttl").to_ascii_lowercase();
+    let operation = match text.split_whitespace().collect::<Vec<_>>().as_slice() {
         ["rate", rate] => Operation::Rate(rate.parse().ok()?),
         ["writes", percent] => Operation::Writes(percent.parse().ok()?),
         ["ttl", ms] => Operation::Ttl(ms.parse().ok()?),

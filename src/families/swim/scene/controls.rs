@@ -2,6 +2,7 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Prompt;
+use lamplight_scene::scenario::spelling::with_milliseconds;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
@@ -26,7 +27,7 @@ pub(super) fn operation_text(operation: Operation) -> String {
 pub(super) fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {
     let slow =
         |ms: &str, stalls: &str| Some(Operation::Slow { ms: ms.parse().ok()?, stalls: stalls.parse().ok()? });
-    let text = text.to_ascii_lowercase();
+    let text = with_milliseconds(text, "slow").to_ascii_lowercase();
     let operation = match text.split_whitespace().collect::<Vec<_>>().as_slice() {
         ["leave"] => Some(Operation::Leave),
         ["join"] => Some(Operation::Join),

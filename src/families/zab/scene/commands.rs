@@ -59,10 +59,24 @@ fn read(mut rest: &str) -> Option<Request> {
     })
 }
 
+/// Whether a flag follows the path. ZooKeeper's shell would read it as a flag, so it must not silently become data.
+fn has_flag_in_data(request: &Request) -> bool {
+    match request {
+        Request::Create { data, .. } => data.split_whitespace().any(|word| matches!(word, "-e" | "-s")),
+        Request::SetData { data, .. } => data.split_whitespace().any(|word| word == "-v"),
+        _ => false,
+    }
+}
+
 pub(super) fn parse(text: &str, lang: Lang) -> Result<Request, String> {
     const FORMS: &str = "create [-e] [-s] PATH [DATA], set [-v VERSION] PATH DATA, delete [-v VERSION] PATH, \
                          get [-w] PATH, exists [-w] PATH, ls [-w] PATH, sync, close";
     match read(text.trim()) {
+        Some(request) if has_flag_in_data(&request) => Err(say!(
+            lang,
+            "Flags come before the path, as in “create -e /a”. Put quotes around data that looks like a flag.",
+            "选项应写在路径之前，例如“create -e /a”。形似选项的数据请加引号。"
+        )),
         Some(request) if request.is_valid() => Ok(request),
         Some(_) => Err(say!(
             lang,
