@@ -3,12 +3,17 @@
 
 mod attributes;
 mod markup;
+mod rendered;
 
 use std::ops::Range;
 
+use lamplight_scenario::aliases;
 pub use markup::find;
+pub(super) use markup::find_with;
+pub(super) use rendered::MDBOOK_OPTIONS;
 use serde_json::Value;
 
+use self::rendered::Damage;
 use crate::lang::Lang;
 use crate::scene::registry::PROTOCOLS;
 use crate::scene::{catalogue, protocols};
@@ -57,8 +62,12 @@ pub struct Figure {
     attributes: Vec<(String, String)>,
     /// The text of its `<script type="application/json">` or `<script type="text/lamplight">` child.
     file: Option<String>,
+    /// What Markdown does to that text.
+    damage: Option<Damage>,
     /// Whether it has an end tag.
     is_closed: bool,
+    /// Whether its end tag starts an HTML block, which it does only while it is alone on its line.
+    end_starts_block: bool,
     /// The start tag, in the text.
     pub tag: Range<usize>,
     /// Where a picture can be put that is shown until the element runs: nowhere if its author gave one.
@@ -84,6 +93,20 @@ impl Figure {
             .filter(|value| !value.is_empty())
     }
 
+    /// The offset in the text at which to report an error.
+    pub(super) fn error_offset(&self) -> usize {
+        self.damage.map_or(self.tag.start, |damage| damage.at)
+    }
+
+    /// What must follow a picture that is put at [`Figure::room`], so that Markdown does not make a paragraph of it.
+    pub(super) fn after_poster(&self, markdown: &str) -> String {
+        let before = self.room.filter(|_| self.end_starts_block).and_then(|room| markdown.get(..room));
+        before
+            .and_then(|before| before.rsplit('\n').next())
+            .map(|prefix| format!("\n{prefix}"))
+            .unwrap_or_default()
+    }
+
     /// Opens the run as the element would, goes to where the figure ends and back to where it begins, and draws that.
     ///
     /// # Errors
@@ -94,6 +117,9 @@ impl Figure {
 
     /// Like [`Figure::try_out`], and says where a saved run replays differently.
     pub(super) fn try_with_notices(&self, lang: Lang) -> Result<(Poster, Vec<String>), String> {
+        if let Some(damage) = self.damage {
+            return Err(damage.cause.to_string());
+        }
         self.attributes.iter().try_for_each(|(name, value)| attributes::check(name, value))?;
         let lang = self.get("lang").map_or(lang, Lang::from_tag);
         let mut host = Host::new(PROTOCOLS, || 0.0);
@@ -145,8 +171,10 @@ impl Figure {
     fn source(&self) -> Result<String, String> {
         if let Some(scenario) = self.get("scenario") {
             let scenario = &*match self.get("protocol") {
-                Some(protocol) if !scenario.contains('/') => format!("{protocol}/{scenario}"),
-                _ => scenario.to_owned(),
+                Some(protocol) if !scenario.contains('/') => {
+                    format!("{}/{scenario}", aliases::resolve(protocol))
+                }
+                _ => aliases::resolve_scenario(scenario),
             };
             let all: Vec<String> = catalogue(Lang::En).into_iter().map(|card| card.id).collect();
             let protocol = scenario.split('/').next().unwrap_or_default();
@@ -167,7 +195,7 @@ impl Figure {
             return Ok(source.to_owned());
         }
         let protocol = self.get("protocol").unwrap_or("raft");
-        let first = catalogue(Lang::En).into_iter().find(|card| card.protocol == protocol);
+        let first = catalogue(Lang::En).into_iter().find(|card| aliases::names(protocol, card.protocol));
         first.map(|card| card.id).ok_or_else(|| {
             let all: Vec<_> = protocols(Lang::En).into_iter().map(|(name, _)| name).collect();
             format!("unknown protocol {protocol:?}; expected one of {}", all.join(", "))

@@ -10,9 +10,13 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
+use pulldown_cmark::Options;
 use serde_json::Value;
 
-use super::{CliError, Ending, figure, poster};
+use self::includes::Expanded;
+use super::figure::{self, Figure};
+use super::notices::print_line;
+use super::{CliError, Ending, poster};
 use crate::lang::Lang;
 
 /// Where the files of the package are, from the book's sources, if `book.toml` does not say so.
@@ -47,6 +51,9 @@ struct Book {
     /// The script of the element, from the book's sources or as a whole address; none where the book brings its own.
     script: Option<String>,
     lang: Lang,
+    markdown: Options,
+    /// Whether mdBook has already expanded `{{#include …}}`.
+    is_expanded: bool,
     wrong: Vec<String>,
 }
 
@@ -69,9 +76,7 @@ pub fn run(args: &MdbookArgs, output: &mut dyn Write) -> Result<Ending, CliError
     let mut book = Book::new(&context);
     book.walk(&mut content);
     if !book.wrong.is_empty() {
-        for wrong in &book.wrong {
-            eprintln!("{wrong}");
-        }
+        book.wrong.iter().for_each(print_line);
         return Err(CliError::Input(format!("errors in this book's figures: {}", book.wrong.len())));
     }
     serde_json::to_writer(output, &content).map_err(|error| CliError::Output(error.into()))?;
@@ -86,10 +91,13 @@ impl Book {
         let has_own =
             scripts.into_iter().flatten().filter_map(Value::as_str).any(|name| name.contains("lamplight"));
         let script = text("/config/preprocessor/lamplight/script").map_or(SCRIPT, |script| script);
+        let after = context.pointer("/config/preprocessor/lamplight/after").and_then(Value::as_array);
         Book {
             sources,
             script: (!has_own).then(|| script.to_owned()),
             lang: text("/config/book/language").map_or(Lang::En, Lang::from_tag),
+            markdown: markdown_options(context),
+            is_expanded: after.into_iter().flatten().any(|name| name == "links"),
             wrong: Vec::new(),
         }
     }
@@ -113,73 +121,47 @@ impl Book {
         }
     }
 
-    /// Tries the figures of a chapter. Each gets its picture, and the chapter the script.
+    /// Tries the figures of a chapter and of the files that it includes. Those in the chapter itself get their pictures,
+    /// and the chapter gets the script.
     fn chapter(&mut self, path: &str, content: &mut String) {
-        let figures = figure::find(content);
-        let mut protocols = self.check_included(path, content);
-        if figures.is_empty() && protocols.is_empty() {
+        let file = self.sources.join(path);
+        let page = if self.is_expanded {
+            Expanded::unchanged(content, &file)
+        } else {
+            Expanded::new(content, &file)
+        };
+        let figures = figure::find_with(&page.text, self.markdown);
+        if figures.is_empty() {
             return;
         }
-        let (mut changed, mut wrong) = (content.clone(), Vec::new());
-        // From the last one on, so that what is put in moves none that is yet to come.
-        for figure in figures.iter().rev() {
-            let place = || {
-                let tag = content.get(figure.tag.clone()).unwrap_or_default();
-                self.locate(path, tag, content, figure.tag.start)
-            };
+        let (mut protocols, mut pictures) = (BTreeSet::new(), Vec::new());
+        for figure in &figures {
             match figure.try_with_notices(self.lang) {
                 Ok((poster, notices)) => {
                     if !notices.is_empty() {
-                        eprintln!("{}: warning: {}", place(), notices.join(" "));
+                        print_line(format_args!(
+                            "{}: warning: {}",
+                            locate(figure, &page, &file),
+                            notices.join(" ")
+                        ));
                     }
-                    protocols.insert(poster.protocol.clone());
-                    if let Some(room) = figure.room {
-                        changed.insert_str(room, &poster::as_image(&poster.svg, &poster.text));
+                    if let Some(room) = figure.room.and_then(|room| page.own_offset(room)) {
+                        let image = poster::as_image(&poster.svg, &poster.text);
+                        pictures.push((room, image + &figure.after_poster(&page.text)));
                     }
+                    protocols.insert(poster.protocol);
                 }
-                Err(why) => wrong.push(format!("{}: {}", place(), why.replace('\n', " "))),
+                Err(why) => self.wrong.push(format!("{}: {why}", locate(figure, &page, &file))),
             }
         }
-        self.wrong.extend(wrong.into_iter().rev());
+        // From the last one on, so that an insertion moves none of the others.
+        for (room, picture) in pictures.iter().rev() {
+            content.insert_str(*room, picture);
+        }
         let script = self.script_from(path, &protocols);
         // Its first line is a comment.
         let style: String = STYLE.lines().skip(1).collect();
-        *content = format!("<style>{style}</style>\n{script}\n\n{changed}");
-    }
-
-    /// Tries the figures of the files that mdBook will include in a chapter later, and returns their protocols.
-    fn check_included(&mut self, path: &str, content: &str) -> BTreeSet<String> {
-        let chapter = self.sources.join(path);
-        let mut protocols = BTreeSet::new();
-        for file in includes::of(content, chapter.parent().unwrap_or(&self.sources)) {
-            for figure in figure::find(&file.text) {
-                let line = 1 + file.text.bytes().take(figure.tag.start).filter(|byte| *byte == b'\n').count();
-                let place = format!("{}:{line}", file.path.display());
-                match figure.try_out(self.lang).map_err(|why| why.replace('\n', " ")) {
-                    Ok(poster) => drop(protocols.insert(poster.protocol)),
-                    Err(why) if file.is_whole => self.wrong.push(format!("{place}: {why}")),
-                    Err(why) => eprintln!("{place}: warning: {why}"),
-                }
-            }
-        }
-        protocols
-    }
-
-    /// The file and line of a tag: in the chapter's file, or in one that mdBook has already included. A tag that another
-    /// preprocessor generated is located in the chapter's expanded content.
-    fn locate(&self, path: &str, tag: &str, content: &str, at: usize) -> String {
-        let place = |path: &Path, text: &str, at: usize| {
-            format!("{}:{}", path.display(), 1 + text.bytes().take(at).filter(|byte| *byte == b'\n').count())
-        };
-        let chapter = self.sources.join(path);
-        let text = std::fs::read_to_string(&chapter).unwrap_or_default();
-        if let Some(at) = text.find(tag) {
-            return place(&chapter, &text, at);
-        }
-        includes::of(&text, chapter.parent().unwrap_or(&self.sources))
-            .into_iter()
-            .find_map(|file| Some(place(&file.path, &file.text, file.text.find(tag)?)))
-            .unwrap_or_else(|| place(&chapter, content, at))
+        *content = format!("<style>{style}</style>\n{script}\n\n{content}");
     }
 
     /// The script as an element, with its address from a chapter that needs the engines of these protocols.
@@ -211,6 +193,35 @@ impl Book {
              for(const file of isFile?{singles}:[{module}])\
              document.head.append(Object.assign(document.createElement(\"script\"),{{src:root+file,type:isFile?\"\":\"module\"}}))}}</script>"
         )
+    }
+}
+
+/// The Markdown extensions that this book is rendered with.
+fn markdown_options(context: &Value) -> Options {
+    let is_0_4 =
+        context.get("mdbook_version").and_then(Value::as_str).is_some_and(|it| it.starts_with("0.4."));
+    let mut options = figure::MDBOOK_OPTIONS;
+    for (extension, keys) in [
+        (Options::ENABLE_SMART_PUNCTUATION, &["smart-punctuation", "curly-quotes"][..]),
+        (Options::ENABLE_DEFINITION_LIST, &["definition-lists"]),
+        (Options::ENABLE_GFM, &["admonitions"]),
+    ] {
+        let chosen = keys.iter().find_map(|key| context.pointer("/config/output/html")?.get(key)?.as_bool());
+        options.set(extension, chosen.unwrap_or(!is_0_4));
+    }
+    options
+}
+
+/// The file and line to report for a figure. Preprocessors that ran earlier may have moved it, so its start tag is looked
+/// up in the files. A figure that one of them generated is located in the text that this one received.
+fn locate(figure: &Figure, page: &Expanded, chapter: &Path) -> String {
+    let tag = page.text.get(figure.tag.clone()).unwrap_or_default();
+    let earlier = page.text.match_indices(tag).take_while(|(at, _)| *at < figure.tag.start).count();
+    let written = Expanded::new(&std::fs::read_to_string(chapter).unwrap_or_default(), chapter);
+    let start = written.text.match_indices(tag).nth(earlier).map(|(start, _)| start);
+    match start {
+        Some(start) => written.place(start + figure.error_offset().saturating_sub(figure.tag.start)),
+        None => page.place(figure.error_offset()),
     }
 }
 

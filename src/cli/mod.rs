@@ -6,13 +6,15 @@
 //! After Ctrl-C it exits with 130.
 
 use std::fs::File;
-use std::io::{self, BufWriter, Read, Write};
+use std::io::{self, BufWriter, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use lamplight_scenario::aliases;
 
-use self::notices::{notice, warn};
+use self::notices::{notice, print_line, warn};
+use self::printable::Printable;
 use self::simulate::Stop;
 use crate::families::each_protocol;
 use crate::lang::Lang;
@@ -37,9 +39,11 @@ pub mod hash;
 mod keys;
 pub mod manifest;
 pub mod mdbook;
+mod narrate;
 mod notices;
 mod pipe;
 pub mod poster;
+mod printable;
 mod progress;
 pub mod run;
 mod script;
@@ -61,7 +65,13 @@ enum Command {
     /// List the built-in scenarios: name and description, separated by a tab
     List,
     /// Run a scenario and print a summary, optionally with a trace or metrics
-    Run(run::RunArgs),
+    Run {
+        #[command(flatten)]
+        args: run::RunArgs,
+        /// Print what happened before the summary: the notable steps, or with --narrate=all every step
+        #[arg(long, value_name = "STEPS", num_args = 0..=1, require_equals = true, default_missing_value = "notable", ignore_case = true)]
+        narrate: Option<narrate::Narration>,
+    },
     /// Inject random faults into a protocol or scenario and check safety and liveness
     Check {
         #[command(flatten)]
@@ -179,7 +189,7 @@ pub fn main() -> ExitCode {
             if error.use_stderr()
                 && error.kind() != clap::error::ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand =>
         {
-            eprintln!("{}", first_lines(&error.to_string()));
+            print_line(first_lines(&error.to_string()));
             return ExitCode::from(2);
         }
         Err(help) => {
@@ -194,11 +204,20 @@ pub fn main() -> ExitCode {
         | Command::Experiment(_)
         | Command::Grade(_)
         | Command::Shrink(_)
-        | Command::Run(run::RunArgs { until: Some(_), .. }) => {
+        | Command::Run { args: run::RunArgs { until: Some(_), .. }, .. } => {
             Box::new(pipe::IgnoreClosed(io::stdout().lock()))
         }
         _ => Box::new(io::stdout().lock()),
     };
+    // Another program must get the keys of `hash` byte for byte, and SVG has its own escapes.
+    let is_verbatim = matches!(
+        arguments.command,
+        Command::Hash(_)
+            | Command::Render { .. }
+            | Command::Export(export::ExportArgs { format: export::Format::Stage | export::Format::Diagram, .. })
+    );
+    let stdout: Box<dyn Write> =
+        if is_verbatim && !io::stdout().is_terminal() { stdout } else { Box::new(Printable(stdout)) };
     let mut output = BufWriter::new(stdout);
     progress::enable();
     let result = execute(arguments.command, &mut output).and_then(|ending| match output.flush() {
@@ -212,7 +231,7 @@ pub fn main() -> ExitCode {
         // Whoever reads our output has seen enough.
         Err(CliError::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(error) => {
-            notice(error.to_string().replace('\n', " "));
+            notice(error);
             ExitCode::from(if progress::interrupted() { progress::EXIT_INTERRUPTED } else { 2 })
         }
     }
@@ -242,9 +261,9 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
                 writeln!(output, "{}\t{}", card.id, card.look_for)?;
             }
         }
-        Command::Run(args) => return run::run(&args, output),
+        Command::Run { args, narrate } => return run::run_narrated(&args, narrate, output),
         Command::Check { mut args, report } => {
-            let named = PROTOCOLS.iter().find(|protocol| same_name(protocol.name, unquote(&args.subject)));
+            let named = aliases::find(PROTOCOLS, unquote(&args.subject), |protocol| protocol.name);
             if let Some(protocol) = named.filter(|_| !Path::new(&args.subject).is_file()) {
                 protocol.name.clone_into(&mut args.subject);
             }
@@ -342,10 +361,16 @@ fn source_of(argument: &str) -> Result<Source, CliError> {
     // The page writes an unchanged built-in scenario as `#raft/calm?seed=7&step=40`.
     let fragment = argument.rsplit('#').next().unwrap_or(argument);
     let is_address = fragment == argument || !Path::new(argument).exists();
-    if is_address && catalogue(Lang::En).iter().any(|card| fragment.split('?').next() == Some(&card.id)) {
+    let is_built_in =
+        |address: &str| catalogue(Lang::En).iter().any(|card| address.split('?').next() == Some(&card.id));
+    if is_address && is_built_in(fragment) {
         return Ok(Source::Text(fragment.to_owned()));
     }
     let path = Path::new(argument);
+    let resolved = aliases::resolve_scenario(fragment);
+    if resolved != fragment && !path.exists() && is_built_in(&resolved) {
+        return Ok(Source::Text(resolved));
+    }
     let failed = |error| CliError::File { path: path.to_owned(), error };
     let mut bytes = Vec::new();
     let most = FILE_BYTES_READ as u64;
@@ -364,12 +389,14 @@ fn source_of(argument: &str) -> Result<Source, CliError> {
 /// The built-in scenario with this name, whatever its case and word separators.
 fn built_in_named(name: &str) -> Result<String, CliError> {
     let cards = catalogue(Lang::En);
-    if let Some(card) = cards.iter().find(|card| same_name(&card.id, name)) {
+    let id = aliases::resolve_scenario(name);
+    if let Some(card) = cards.iter().find(|card| same_name(&card.id, &id)) {
         return Ok(card.id.clone());
     }
     let name: String = name.chars().take(80).collect();
-    let of_protocol = cards.iter().find(|card| same_name(card.protocol, &name)).map(|card| card.id.as_str());
-    let meant = of_protocol.or_else(|| slips::nearest(&name, cards.iter().map(|card| card.id.as_str())));
+    let of_protocol = cards.iter().find(|card| aliases::names(&name, card.protocol)).map(|card| card.id.as_str());
+    let id = aliases::resolve_scenario(&name);
+    let meant = of_protocol.or_else(|| slips::nearest(&id, cards.iter().map(|card| card.id.as_str())));
     let hint = meant.map(|id| format!(" (did you mean {id}?)")).unwrap_or_default();
     Err(CliError::Unknown(format!(
         "unknown scenario or file {name:?}{hint}; run `lamplight list` to see the built-in scenarios"

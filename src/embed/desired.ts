@@ -1,5 +1,6 @@
 // Reads the state that an element's attributes ask for. attributes.json defines them, for `lamplight mdbook` too.
 
+import { resolveAlias, resolveScenario } from "./aliases.ts";
 import DEFINITIONS from "./attributes.json";
 import { scriptProtocol } from "./script-source.ts";
 
@@ -107,7 +108,9 @@ export function readDesired(element: HTMLElement, scenarioFile: string | undefin
     return words.includes(view) || SUBJECT_VIEW.test(view) || warn(`Ignoring the unknown view "${view}". Use ${words.join(", ")}, table:1, inspector:n1 or key:NAME.`);
   });
 
-  const [protocol, scenario, nodes] = [text("protocol"), text("scenario"), integer("nodes")];
+  const protocol = resolveAlias(text("protocol") ?? "") || undefined;
+  const scenario = resolveScenario(text("scenario") ?? "") || undefined;
+  const nodes = integer("nodes");
   const values = {
     scenario: protocol && scenario && !scenario.includes("/") ? `${protocol}/${scenario}` : scenario,
     link: text("link"),

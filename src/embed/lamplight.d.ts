@@ -2,7 +2,7 @@
 
 import type { KnownClientFacts, KnownClusterFacts, KnownNodeFacts } from "./facts.js";
 import "./jsx.js";
-import type { Checked, CheckedScenario } from "./literals.js";
+import type { Checked, CheckedScenario, ProtocolAlias } from "./literals.js";
 import type { LamplightAttributes, LamplightProperties } from "./properties.js";
 import type { ScenarioFile, ScenarioId, Settings } from "./scenarios.js";
 
@@ -10,7 +10,7 @@ export type { LamplightAttributes, ScenarioFile, ScenarioId, Settings };
 
 /** What is opened: one of `scenario`, `link` and `file`, or `protocol` alone for its first scenario. */
 export interface Source {
-  protocol?: Protocol;
+  protocol?: Protocol | ProtocolAlias;
   /** A built-in scenario: "raft/leader-crash", or "leader-crash" beside `protocol`. */
   scenario?: string;
   /** A link as *Share run* makes it, whole or from "#run=" on. */

@@ -67,8 +67,23 @@ export type Checked<Given, Strict, Wide> = "charAt" extends keyof Given
 
 type ShortName<Id> = Id extends `${string}/${infer Name}` ? Name : never;
 
+type Aliases = {
+  "2pc": "two-phase-commit";
+  "3pc": "three-phase-commit";
+  dynamo: "consistent-hashing";
+  glusterfs: "gluster";
+  kafka: "queue";
+  zk: "zab";
+  zookeeper: "zab";
+};
+
+/** Another name for a protocol, such as "kafka" for "queue". */
+export type ProtocolAlias = keyof Aliases;
+
+type AliasedId = { [Alias in ProtocolAlias]: `${Alias}/${ShortName<Extract<ScenarioId, `${Aliases[Alias]}/${string}`>>}` }[ProtocolAlias];
+
 /** The texts that open a run: a name, a protocol's first scenario, an address, a link and a scenario file. */
-type Openable = ScenarioId | ShortName<ScenarioId> | `${string}${"#" | "?" | "=" | "%" | "{"}${string}` | `${string}/`;
+type Openable = ScenarioId | AliasedId | ShortName<ScenarioId> | `${string}${"#" | "?" | "=" | "%" | "{"}${string}` | `${string}/`;
 
 /** A scenario's name. `Name` is inferred through the template, so it is `never` for anything but a literal. */
 export type CheckedScenario<Name extends string> = [Name] extends [never] ? string : MayFit<Name, Openable> extends true ? `${Name}` : ScenarioId;

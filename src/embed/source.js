@@ -1,6 +1,7 @@
 // What a run is opened from: a scenario by name, a link, a scenario file or a script. The engine reads it; here it is only
 // looked at for the protocol that it belongs to.
 
+import { letters, resolveAlias } from "./aliases.ts";
 import { ENGINES } from "./engines.js";
 import { scriptProtocol } from "./script-source.ts";
 
@@ -16,10 +17,8 @@ const CHECKSUM_BYTES = 4;
 /** The names of the protocols that there are. */
 export const protocols = () => Object.keys(ENGINES);
 
-const letters = (name) => String(name).toLowerCase().replace(/[-_ ]/g, "");
-
-/** The protocol of this name, whatever its case and word separators; undefined if there is none. */
-export const knownProtocol = (name) => protocols().find((protocol) => letters(protocol) === letters(name));
+/** The protocol of this name or alias, whatever its case and word separators; undefined if there is none. */
+export const knownProtocol = (name) => protocols().find((protocol) => letters(protocol) === letters(resolveAlias(name)));
 
 /** How many times a link may have been percent-encoded, as in `src/scenario/link.rs`. */
 const ENCODINGS_MAX = 4;

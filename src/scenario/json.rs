@@ -9,7 +9,7 @@ use super::form_error::{FormCause, FormError};
 use super::normalize::{self, FieldKinds};
 use super::saved::{Evidence, Fingerprint};
 use super::text::NotText;
-use super::{About, Preset, Presets, Scenario, first_release, numbers, slips, spelling};
+use super::{About, Preset, Presets, Scenario, aliases, first_release, numbers, slips, spelling};
 use crate::protocol::{Invalid, OptionError, Participant, Problem};
 use crate::sim::{ClusterSetup, InterventionOf, Target, limits};
 use crate::sorted::SortedMap;
@@ -239,7 +239,7 @@ fn error_in_setup(error: serde_path_to_error::Error<serde_json::Error>) -> FormE
 /// Reads a canonical text in which whole numbers are written as digits.
 fn read_plain<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileError> {
     let protocol = protocol_of_plain(text)?;
-    if !spelling::same_name(&protocol, P::NAME) {
+    if !aliases::names(&protocol, P::NAME) {
         return Err(JsonError::Protocol(protocol, P::NAME.to_owned()).into());
     }
     let form = |error: serde_json::Error| FormError::in_text(text, &error);
@@ -307,7 +307,7 @@ fn evidence_of<P: Participant>(file: &File<P>, given: &Value) -> Evidence {
 
 /// The preset of this name, with or without the protocol's in front of it: `calm` and `raft/calm`.
 pub(crate) fn preset_of<P: Presets>(name: &str) -> Option<Preset<P>> {
-    let full = name.split_once('/').filter(|(protocol, _)| spelling::same_name(protocol, P::NAME));
+    let full = name.split_once('/').filter(|(protocol, _)| aliases::names(protocol, P::NAME));
     P::preset(full.map_or(name, |(_, own)| own))
 }
 

@@ -22,6 +22,8 @@ use crate::protocol::{Commands, Participant, Watched};
 use crate::sim::{ClusterSetup, InterventionOf, Problem, Recording};
 use crate::sorted::SortedMap;
 
+#[doc(hidden)]
+pub mod aliases;
 mod compat;
 pub mod condition;
 mod envelope;

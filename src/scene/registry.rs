@@ -1,6 +1,6 @@
 //! What can be opened: one line for each protocol.
 
-use lamplight_scenario::starts_with_object;
+use lamplight_scenario::{aliases, starts_with_object};
 
 pub use super::compat::{begin_among, begin_file_among, open_among};
 use super::condition::Vocabulary;
@@ -154,8 +154,9 @@ pub fn protocol_of(source: &str) -> Option<String> {
     Some(registered_spelling(source.split_once('/').map_or(source, |(protocol, _)| protocol)))
 }
 
-/// `multi-paxos` for `MultiPaxos` or `Multi Paxos`.
+/// `multi-paxos` for `MultiPaxos` or `Multi Paxos`, and `queue` for `Kafka`.
 fn registered_spelling(name: &str) -> String {
+    let name = aliases::resolve(name);
     let is_plain = !name.contains(|letter: char| letter.is_ascii_uppercase() || letter == ' ');
     if is_plain { name.to_owned() } else { spelling::join_words(name, '-') }
 }

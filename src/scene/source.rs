@@ -5,7 +5,7 @@ use std::sync::Arc;
 use lamplight_scenario::json::FileError;
 use lamplight_scenario::overrides::{self, Override};
 use lamplight_scenario::saved::Evidence;
-use lamplight_scenario::{SavedReplay, starts_with_object};
+use lamplight_scenario::{SavedReplay, aliases, starts_with_object};
 
 use super::open_error::OpenCause;
 pub use super::open_error::{Rejected, SourceError};
@@ -103,7 +103,7 @@ fn begin_json(among: &[Protocol], file: &str, variation: Option<Variation<'_>>) 
 }
 
 fn find<'a>(among: &'a [Protocol], name: &str) -> Option<&'a Protocol> {
-    among.iter().find(|protocol| spelling::same_name(protocol.name, name))
+    aliases::find(among, name, |protocol| protocol.name)
 }
 
 /// A built-in scenario of this protocol, by the part of its name behind `raft/`; with this seed instead of its own.
@@ -251,7 +251,7 @@ fn read<P: Portray>(source: &str) -> Result<(Scenario<P>, Evidence), SourceError
         return Ok(json::read_saved(source)?);
     }
     match source.trim_start_matches('#').split_once('/') {
-        Some((protocol, name)) if spelling::same_name(protocol, P::NAME) => {
+        Some((protocol, name)) if aliases::names(protocol, P::NAME) => {
             Ok((preset_at(name, None)?, evidence))
         }
         _ => Err(OpenCause::Unknown(source.chars().take(80).collect()).into()),

@@ -90,6 +90,20 @@ test("mdbook: a commented-out figure is ignored", async (t) => {
   });
 });
 
+const fieldBook = (name) => ({
+  "election.md": readFileSync(`tests/field/mdbook/${name}/src/a.md`, "utf8"),
+  "figure.lamp": readFileSync("tests/field/mdbook/included-script/src/figure.lamp", "utf8"),
+});
+
+test("mdbook: a blank line in a script fails the build", () => {
+  assertRefused(build(fieldBook("blank-line")), /election\.md:9: this blank line/);
+  assertRefused(build(fieldBook("included-script")), /figure\.lamp:4: this blank line/);
+});
+
+test("mdbook: a script in an admonition runs", async (t) => {
+  await visit(`${await published(t, build(fieldBook("quote")))}election.html`, step);
+});
+
 for (const [name, pattern] of [
   ["misspelt-setting", /election\.md:3: .*write_qourum/],
   ["script-other-quotes", /election\.md:3: /],

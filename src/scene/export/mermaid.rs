@@ -16,7 +16,7 @@ use crate::{say, word};
 pub const STEPS_MAX: u32 = 500;
 
 /// The most characters; Mermaid draws no text that is longer than 50,000.
-const CHARS_MAX: usize = 48_000;
+pub(super) const CHARS_MAX: usize = 48_000;
 
 /// Draws the steps from one to another, both included and counted from 1; no more than [`STEPS_MAX`].
 pub fn write(bench: &dyn Workbench, from: u32, to: u32, lang: Lang) -> String {
@@ -75,11 +75,7 @@ pub fn write(bench: &dyn Workbench, from: u32, to: u32, lang: Lang) -> String {
             }
         }
         if text.len() + lines.len() > CHARS_MAX {
-            let end = word!(
-                lang,
-                "Truncated at Mermaid's text size limit.",
-                "已达到 Mermaid 的文本长度上限，后续内容被截断。"
-            );
+            let end = truncation_note(lang);
             if let Some(first) = parties.first() {
                 let _ = writeln!(text, "    Note over {first}:wrap: {end}");
             }
@@ -90,23 +86,30 @@ pub fn write(bench: &dyn Workbench, from: u32, to: u32, lang: Lang) -> String {
     text
 }
 
-fn arrow(told: &Told, lost: bool) -> String {
-    let line = match (told.answer, lost) {
+pub(super) fn truncation_note(lang: Lang) -> &'static str {
+    word!(lang, "Truncated at Mermaid's text size limit.", "已达到 Mermaid 的文本长度上限，后续内容被截断。")
+}
+
+pub(super) fn connector(is_response: bool, is_lost: bool) -> &'static str {
+    match (is_response, is_lost) {
         (false, false) => "->>",
         (true, false) => "-->>",
         (false, true) => "-x",
         (true, true) => "--x",
-    };
-    format!("    {}{line}{}: {}\n", told.from, told.to, escape(&told.text))
+    }
+}
+
+fn arrow(told: &Told, lost: bool) -> String {
+    format!("    {}{}{}: {}\n", told.from, connector(told.answer, lost), told.to, escape(&told.text))
 }
 
 /// A text in which no character means anything to Mermaid. A text that is empty becomes a space that can be seen by
 /// the parser.
 pub fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
-    for character in text.chars() {
+    for (at, character) in text.char_indices() {
         match character {
-            '#' | ';' | '%' | '<' | '>' | '&' | '{' | '}' | '\\' | '`' => {
+            _ if is_special(character, text.get(at..).unwrap_or_default()) => {
                 let _ = write!(escaped, "#{};", u32::from(character));
             }
             c if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}') => escaped.push(' '),
@@ -117,6 +120,14 @@ pub fn escape(text: &str) -> String {
         escaped.push_str("#160;");
     }
     escaped
+}
+
+/// Whether Mermaid would interpret the character that `rest` starts with.
+fn is_special(character: char, rest: &str) -> bool {
+    // `$$` delimits math. Mermaid spells entities with `ﬂ°` and `¶ß` while it parses.
+    matches!(character, '#' | ';' | '%' | '<' | '>' | '&' | '{' | '}' | '\\' | '`' | '$' | 'ﬂ' | '¶')
+        // `wrap:` and `nowrap:` are directives. After `style` or `classDef`, it takes `:#35;` for a color and drops a `;`.
+        || ["wrap:", "style", "classDef"].iter().any(|keyword| rest.starts_with(keyword))
 }
 
 #[cfg(test)]

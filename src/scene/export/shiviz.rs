@@ -52,8 +52,9 @@ pub fn write(
     true
 }
 
+/// In JavaScript, the `.` of [`PARSER`] also stops at U+2028 and U+2029.
 fn one_line(text: &str) -> String {
-    text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
+    text.replace(|c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}'), " ")
 }
 
 /// The vector clocks of all hosts, and those of all events so far.
