@@ -10,6 +10,7 @@ use super::annotations::Annotations;
 use super::history::Operation;
 use super::linearizability::{self, Contradiction, Model, Verdict};
 use crate::protocol::key_value::{Command, Outcome};
+use crate::{evidence, evidence_word};
 
 /// The model of [`crate::protocol::key_value`].
 #[derive(Clone, Copy, Debug)]
@@ -60,7 +61,7 @@ impl Model for KeyValue {
 pub fn judge<A>(history: &[Operation<Command, A>], outcome: impl Fn(&A) -> Option<Outcome>) -> Judgement {
     match linearizability::check(&KeyValue, &outcomes(history, outcome), linearizability::WORK_MAX) {
         Verdict::Linearizable => Judgement::Kept,
-        Verdict::Undecided { part } => Judgement::Undecided(format!("key {part}")),
+        Verdict::Undecided { part } => Judgement::Undecided(evidence!("key {}", "键 {}", quoted(&part))),
         Verdict::Contradiction(contradiction) => Judgement::Broken(tell(&contradiction)),
     }
 }
@@ -90,35 +91,72 @@ fn outcomes<A>(
         .collect()
 }
 
+/// A key or value in quotes. Control characters are escaped, because users choose the text.
+fn quoted(text: &str) -> String {
+    format!("{text:?}")
+}
+
 /// A contradiction as a few lines that name each operation with its steps.
 fn tell(contradiction: &Contradiction<KeyValue>) -> String {
     let value =
-        |value: &Option<Arc<str>>| value.as_ref().map_or("nothing".into(), |value| format!("{value:?}"));
+        |value: &Option<Arc<str>>| value.as_deref().map_or_else(|| evidence!("nothing", "（无）"), quoted);
     let before: Vec<String> = contradiction.before.iter().map(value).collect();
-    let mut text = format!(
-        "not linearizable: {:?} initially held {}, and no sequential order explains these operations:",
-        contradiction.part,
-        before.join(" or ")
+    // These values date from where the explanation begins, which can be long after the start of the run.
+    let mut text = evidence!(
+        "not linearizable: key {} earlier held {}, and no sequential order explains these operations:",
+        "不满足线性一致性：键 {} 先前的值为 {}，任何顺序执行都无法解释以下操作：",
+        quoted(&contradiction.part),
+        before.join(evidence_word!(" or ", " 或 "))
     );
     for Operation { client, command, asked, answered, .. } in &contradiction.operations {
         let command = match command {
-            Command::Get { .. } => "get".to_owned(),
-            Command::Put { value, .. } => format!("put {value:?}"),
-            Command::Delete { .. } => "delete".to_owned(),
+            Command::Get { .. } => evidence!("get", "读取"),
+            Command::Put { value, .. } => evidence!("put {}", "写入 {}", quoted(value)),
+            Command::Delete { .. } => evidence!("delete", "删除"),
             Command::CompareAndSet { expected, value: new, .. } => {
-                format!("compare {} and set {new:?}", value(expected))
+                evidence!("compare {} and set {}", "若值为 {} 则设为 {}", value(expected), quoted(new))
             }
         };
         let answer = match answered.as_ref().map(|(_, outcome)| outcome) {
             Some(Outcome::Value(found)) => value(found),
-            Some(Outcome::Applied) => "done".to_owned(),
-            Some(Outcome::Swapped(true)) => "swapped".to_owned(),
-            Some(Outcome::Swapped(false)) => "not swapped".to_owned(),
-            Some(Outcome::Stale) => "rejected as stale".to_owned(),
-            None => "no response".to_owned(),
+            Some(Outcome::Applied) => evidence!("done", "完成"),
+            Some(Outcome::Swapped(true)) => evidence!("swapped", "已替换"),
+            Some(Outcome::Swapped(false)) => evidence!("not swapped", "未替换"),
+            Some(Outcome::Stale) => evidence!("rejected as stale", "因过时而被拒绝"),
+            None => evidence!("no response", "没有响应"),
         };
-        let until = answered.as_ref().map_or_else(String::new, |(step, _)| format!(" to {step}"));
-        text.push_str(&format!("\n  {client}, steps {asked}{until}: {command}: {answer}"));
+        let steps = match answered {
+            Some((step, _)) => evidence!("steps {asked} to {step}", "第 {asked} 至 {step} 步"),
+            None => evidence!("from step {asked}", "从第 {asked} 步起"),
+        };
+        text += &evidence!(
+            "\n  {client}, {steps}: {command}: {answer}",
+            "\n  {client}，{steps}：{command}：{answer}"
+        );
     }
     text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::evidence::{Lang, in_language};
+    use crate::protocol::{ClientId, RequestId};
+
+    #[test]
+    fn a_contradiction_is_told_in_both_languages() {
+        let history = [Operation {
+            client: ClientId(0),
+            request: RequestId(1),
+            command: Command::Get { key: "a".into() },
+            asked: 3,
+            reached: Vec::new(),
+            answered: Some((5, Outcome::Value(Some("x\u{1b}".into())))),
+        }];
+        let told = |lang| in_language(lang, || judge(&history, |outcome| Some(outcome.clone())));
+        let english = "not linearizable: key \"a\" earlier held nothing, and no sequential order explains these \
+                       operations:\n  c1, steps 3 to 5: get: \"x\\u{1b}\"";
+        assert_eq!(told(Lang::En), Judgement::Broken(english.into()));
+        assert!(matches!(told(Lang::Zh), Judgement::Broken(text) if text.contains("c1，第 3 至 5 步：读取")));
+    }
 }

@@ -14,8 +14,19 @@ use crate::{evidence, require};
 pub type Verdict = Result<(), String>;
 
 /// Fails unless the node's state has the value that the rules derive.
-pub fn agree<T: PartialEq + std::fmt::Debug>(what: impl std::fmt::Display, has: T, derived: T) -> Verdict {
-    require!(has == derived, "has {has:?} as {what}, but its inputs give {derived:?}");
+pub fn agree<T: PartialEq + ToString>(what: &str, has: T, derived: T) -> Verdict {
+    agree_in_words(what, has, derived, |value| value.to_string())
+}
+
+/// The same for a value that `text` describes.
+pub fn agree_in_words<T: PartialEq>(what: &str, has: T, derived: T, text: impl Fn(T) -> String) -> Verdict {
+    require!(
+        has == derived,
+        "has {} as {what}, but its inputs give {}",
+        "把“{what}”记为 {}，但按其输入应为 {}",
+        text(has),
+        text(derived)
+    );
     Ok(())
 }
 

@@ -3,14 +3,16 @@
 use std::collections::BTreeMap;
 
 use lamplight_check::odds::{Odds, top_key_probability};
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::load::Distribution;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
 use lamplight_sim::ClusterSetup;
 
-use super::obligations::{Fresh, Rules, Turn, Verdict, agree};
+use super::obligations::{Fresh, Rules, Turn, Verdict, agree, agree_in_words};
 use super::routing::Routing;
 use super::settings::Configured;
+use super::words;
 use crate::protocol::{
     Answer, Cache, Call, Command, Invalidation, Key, Lookup, Message, Mode, Operation, Reason, Record, Role,
     Row, Timer,
@@ -94,14 +96,23 @@ impl Request {
             Goal::Read { number } => turn.must_report(Reason::Fails(number, self.key)),
             Goal::Write { .. } => turn
                 .take_report(|why| matches!(why, Reason::Fails(_, key) if key == self.key).then_some(()))
-                .ok_or_else(|| format!("does not fail a write of {} that cannot go on", self.key)),
+                .ok_or_else(|| {
+                    evidence!(
+                        "does not fail a write of {} that cannot go on",
+                        "没有让无法继续的对 {} 的写入失败",
+                        self.key
+                    )
+                }),
         }
     }
 }
 
 fn must_answer(client: Option<(ClientId, RequestId)>, answer: Answer, turn: &mut Turn<'_>) -> Verdict {
     let Some((client, request)) = client else { return Ok(()) };
-    turn.must_emit(EffectBody::Reply { client, request, answer }, "the request has ended")
+    turn.must_emit(
+        EffectBody::Reply { client, request, answer },
+        evidence_word!("the request has ended", "该请求已经结束"),
+    )
 }
 
 fn invalidation(turn: &Turn<'_>) -> Option<Invalidation> {
@@ -156,10 +167,19 @@ impl Rules for AppRules {
             _ => {}
         }
         let Role::App(app) = &turn.state.role else {
-            return Err("does not act as an application server".to_owned());
+            return Err(evidence!("does not act as an application server", "没有充当应用服务器"));
         };
-        agree("its requests in flight", app.in_flight(), self.waiting.len() + self.sharing.len())?;
-        agree("its ejected nodes", app.router.ejected, self.routing.ejected)?;
+        agree(
+            evidence_word!("its requests in flight", "在途请求数"),
+            app.in_flight(),
+            self.waiting.len() + self.sharing.len(),
+        )?;
+        agree_in_words(
+            evidence_word!("its ejected nodes", "已摘除的节点"),
+            app.router.ejected,
+            self.routing.ejected,
+            |nodes| words::list(nodes.iter()),
+        )?;
         self.settings.compare(&app.settings)
     }
 }
@@ -167,15 +187,19 @@ impl Rules for AppRules {
 impl AppRules {
     fn await_arrival(&mut self, turn: &mut Turn<'_>) -> Verdict {
         if self.settings.rate == 0 {
-            return turn.must_cancel(Timer::Arrival, "its rate is 0");
+            return turn.must_cancel(Timer::Arrival, evidence_word!("its rate is 0", "它的请求速率为 0"));
         }
-        let gap_us = turn.must_set(Timer::Arrival, 1..=u64::MAX, "its rate is not 0")?;
+        let gap_us = turn.must_set(
+            Timer::Arrival,
+            1..=u64::MAX,
+            evidence_word!("its rate is not 0", "它的请求速率不为 0"),
+        )?;
         let mean_us = 1_000_000 / u64::from(self.settings.rate);
         self.arrivals.gaps.observe_duration(
             gap_us,
             mean_us,
             Distribution::Exponential,
-            "gap between arrivals",
+            evidence_word!("gap between arrivals", "到达间隔"),
         )
     }
 
@@ -191,25 +215,36 @@ impl AppRules {
             }
             _ => None,
         });
-        let (key, options) = (read.or(written).ok_or("begins no request for an arrival")?, turn.options);
+        let (key, options) = (
+            read.or(written)
+                .ok_or(evidence_word!("begins no request for an arrival", "没有处理到达的请求"))?,
+            turn.options,
+        );
         let (is_missing, share) =
             (read.is_some() && (201..=204).contains(&key.0), |percent| f64::from(percent) / 100.0);
-        self.arrivals.writes.observe(read.is_none(), share(self.settings.write_percent), "draws a write")?;
+        self.arrivals.writes.observe(
+            read.is_none(),
+            share(self.settings.write_percent),
+            evidence_word!("draws a write", "抽到写请求"),
+        )?;
         if read.is_some() {
             self.arrivals.missing.observe(
                 is_missing,
                 share(options.missing_percent),
-                "reads a missing row",
+                evidence_word!("reads a missing row", "读取不存在的行"),
             )?;
         }
         if !is_missing {
             if !(1..=options.keys).contains(&key.0.into()) {
-                return Err(format!("draws {key}, which is not among its keys"));
+                return Err(evidence!(
+                    "draws {key}, which is not among its keys",
+                    "抽到了不在其键范围内的 {key}"
+                ));
             }
             self.arrivals.top_key.observe(
                 key.0 == 1,
                 top_key_probability(options.keys, options.zipf_keys),
-                "draws k1",
+                evidence_word!("draws k1", "抽到 k1"),
             )?;
         }
         Ok(if read.is_some() { Command::Read(key) } else { Command::Write { key, value: 0 } })
@@ -237,15 +272,24 @@ impl AppRules {
                     Reason::BeginsRead(number, begun) if begun == key => Some(number),
                     _ => None,
                 });
-                let number = number.ok_or_else(|| format!("does not begin the read of {key}"))?;
-                (key, Goal::Read { number: self.calls.require(number, "read number")? })
+                let number = number
+                    .ok_or_else(|| evidence!("does not begin the read of {key}", "没有开始读取 {key}"))?;
+                (
+                    key,
+                    Goal::Read {
+                        number: self.calls.require(number, evidence_word!("read number", "读取编号"))?,
+                    },
+                )
             }
         };
         let request =
             Request { client, key, goal, retries_until_us: turn.now_us + 2 * turn.options.timeout_us };
         match (invalidation(turn), goal) {
             (None, _) => {
-                let owner = self.routing.owner(key, turn).ok_or("has no cache node to ask")?;
+                let owner = self
+                    .routing
+                    .owner(key, turn)
+                    .ok_or(evidence_word!("has no cache node to ask", "没有可询问的缓存节点"))?;
                 self.must_await(request, Awaited::CacheNode(owner), turn)
             }
             (_, Goal::Read { .. }) => self.look_up(request, turn),
@@ -256,7 +300,11 @@ impl AppRules {
 
     /// Requires the request that is answered by what is awaited, and its timeout.
     fn must_await(&mut self, request: Request, awaited: Awaited, turn: &mut Turn<'_>) -> Verdict {
-        let (key, options, because) = (request.key, turn.options, "that is the next step of a request");
+        let (key, options, because) = (
+            request.key,
+            turn.options,
+            evidence_word!("that is the next step of a request", "这是请求的下一步"),
+        );
         let (call, timeout_us) = match awaited {
             Awaited::Lookup(cache) => (
                 turn.must_call(cache, |call| Message::Get(call, key, options.leases), because)?,
@@ -279,12 +327,15 @@ impl AppRules {
                     _ => None,
                 });
                 (
-                    call.ok_or_else(|| format!("does not wait for the lease on {key}"))?,
+                    call.ok_or_else(|| {
+                        evidence!("does not wait for the lease on {key}", "没有等待 {key} 的租约")
+                    })?,
                     options.cache_timeout_us / 2,
                 )
             }
         };
-        self.waiting.insert(self.calls.require(call, "call number")?, (request, awaited));
+        self.waiting
+            .insert(self.calls.require(call, evidence_word!("call number", "调用编号"))?, (request, awaited));
         turn.must_set_to(Timer::Timeout(call), timeout_us, because)
     }
 
@@ -330,7 +381,10 @@ impl AppRules {
             return Ok(());
         };
         let Some((request, awaited)) = self.waiting.remove(&call) else { return Ok(()) };
-        turn.must_cancel(Timer::Timeout(call), "that call has its response")?;
+        turn.must_cancel(
+            Timer::Timeout(call),
+            evidence_word!("that call has its response", "该调用已收到响应"),
+        )?;
         match (awaited, message) {
             (Awaited::Lookup(cache), &Message::Lookup(.., lookup)) => match lookup {
                 Lookup::Hit(row) => request.must_succeed(row, true, turn),
@@ -380,14 +434,19 @@ impl AppRules {
                     _ => None,
                 });
                 let ttl_us = ttl_us.ok_or_else(|| {
-                    format!("does not fill {cache} with {key} {row} under the lease {token:?}")
+                    evidence!(
+                        "does not fill {cache} with {} ({})",
+                        "没有向 {cache} 回填 {}（{}）",
+                        words::row(key, row),
+                        words::optional_lease(token)
+                    )
                 })?;
                 self.settings.judge_ttl(ttl_us, turn)?;
             } else if token.is_some() {
                 turn.must_send(
                     cache,
                     Message::Delete(0, key, token),
-                    "it holds a lease that it cannot fill",
+                    evidence_word!("it holds a lease that it cannot fill", "它持有一个无法回填的租约"),
                 )?;
             }
         }
@@ -403,7 +462,7 @@ impl AppRules {
         if matches!(self.waiting.get(&call), None | Some((_, Awaited::Deletion { .. }))) {
             return Ok(());
         }
-        turn.must_cancel(Timer::Timeout(call), "that call was refused")?;
+        turn.must_cancel(Timer::Timeout(call), evidence_word!("that call was refused", "该调用已被拒绝"))?;
         self.on_failure(call, turn)
     }
 
@@ -430,7 +489,7 @@ impl AppRules {
                     turn.must_send(
                         owner,
                         Message::Delete(0, request.key, None),
-                        "its write may have committed",
+                        evidence_word!("its write may have committed", "它的写入可能已经提交"),
                     )?;
                 }
                 request.must_fail(turn)

@@ -4,11 +4,13 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use lamplight_check::odds::Odds;
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 use lamplight_sim::ClusterSetup;
 
-use super::obligations::{Rules, Turn, Verdict, agree};
+use super::obligations::{Rules, Turn, Verdict, agree, agree_on_list};
+use super::words;
 use crate::protocol::{Cache, Call, Invalidation, Key, Message, Mode, Operation, Reason, Record, Row, Timer};
 
 const UNSYNCED_MAX: usize = 256;
@@ -16,7 +18,7 @@ const UNSYNCED_MAX: usize = 256;
 const UNCOMPACTED_MAX: u32 = 256;
 
 /// What a log says.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, Default)]
 struct Log {
     /// Each row, with the position of its last write.
     rows: BTreeMap<Key, (Row, u64)>,
@@ -70,6 +72,16 @@ struct Unsynced {
     position: u64,
 }
 
+fn agree_on_rows<'a>(
+    what: &str,
+    has: impl Iterator<Item = (&'a Key, &'a (Row, u64))>,
+    derived: &'a BTreeMap<Key, (Row, u64)>,
+) -> Verdict {
+    agree_on_list(what, has, derived.iter(), |(key, (row, position))| {
+        words::logged_row(*key, *row, *position)
+    })
+}
+
 fn must_reject(from: NodeId, query: &Message, because: &str, turn: &mut Turn<'_>) -> Verdict {
     let rejection = match *query {
         Message::Read(call, _) | Message::Write(call, ..) | Message::Scan(call) => Message::Error(call),
@@ -85,10 +97,13 @@ impl Rules for DatabaseRules {
     }
 
     fn start(_: Option<Self>, disk: Recovered<Record>, turn: &mut Turn<'_>) -> Verdict<Self> {
-        let host = turn.cluster.host(turn.node).ok_or("has no host")?;
+        let host = turn.cluster.host(turn.node).ok_or(evidence_word!("has no host", "没有主机"))?;
         if disk.records.is_empty() || matches!(disk.tail, Tail::Damaged { .. }) {
             return match host.disk.harms() {
-                0 => Err("starts without its rows, although no fault has harmed its disk".to_owned()),
+                0 => Err(evidence!(
+                    "starts without its rows, although no fault has harmed its disk",
+                    "启动时没有任何数据，尽管它的磁盘没有发生故障"
+                )),
                 _ => Ok(DatabaseRules { is_lost: true, ..DatabaseRules::default() }),
             };
         }
@@ -96,7 +111,11 @@ impl Rules for DatabaseRules {
         if host.life == 1 {
             let initial =
                 (1..=turn.options.keys).map(|key| (Key(key as u8), (Row { version: 1, value: 0 }, 0)));
-            agree("its initial rows", &log.rows, &initial.collect())?;
+            agree_on_rows(
+                evidence_word!("its initial rows", "初始数据"),
+                log.rows.iter(),
+                &initial.collect(),
+            )?;
         }
         let mut rules = DatabaseRules {
             acknowledged: (turn.options.apps..turn.node.0)
@@ -119,15 +138,18 @@ impl Rules for DatabaseRules {
             Input::Message { from, message: Message::Invalidated(position) } => {
                 self.acknowledge(from, position, turn)?
             }
-            Input::Message { from, ref message } if !self.is_open => {
-                must_reject(from, message, "it is not open", turn)?
-            }
+            Input::Message { from, ref message } if !self.is_open => must_reject(
+                from,
+                message,
+                evidence_word!("it is not accepting queries", "它目前不接受查询"),
+                turn,
+            )?,
             Input::Message { from, ref message } => {
                 self.queue.push_back((from, message.clone()));
                 self.serve_next(turn)?;
                 if self.queue.len() > turn.options.queue_capacity.into() {
                     self.queue.pop_back();
-                    must_reject(from, message, "its queue is full", turn)?;
+                    must_reject(from, message, evidence_word!("its queue is full", "它的队列已满"), turn)?;
                     turn.must_report(Reason::Rejects)?;
                 }
             }
@@ -144,7 +166,11 @@ impl Rules for DatabaseRules {
                     self.unsynced.pop_front_if(|write| write.sync <= sync.0)
                 {
                     self.committed.rows.insert(key, (row, position));
-                    turn.must_send(from, Message::Row(call, key, row, false), "that write is durable")?;
+                    turn.must_send(
+                        from,
+                        Message::Row(call, key, row, false),
+                        evidence_word!("that write is durable", "该写入已持久化"),
+                    )?;
                 }
                 self.send_invalidations(turn)?;
                 self.compare(turn)?;
@@ -152,10 +178,18 @@ impl Rules for DatabaseRules {
             Input::Operation(Operation::Slow(percent @ 1..)) => self.slow_percent = percent.into(),
             _ => {}
         }
-        let database = turn.state.database().ok_or("does not act as the database")?;
-        agree("its queue length", database.station.queue().len(), self.queue.len())?;
+        let database =
+            turn.state.database().ok_or(evidence_word!("does not act as the database", "没有充当数据库"))?;
         agree(
-            "the position that all cache nodes have acknowledged",
+            evidence_word!("its queue length", "队列长度"),
+            database.station.queue().len(),
+            self.queue.len(),
+        )?;
+        agree(
+            evidence_word!(
+                "the position that all cache nodes have acknowledged",
+                "所有缓存节点都已确认的位置"
+            ),
             database.invalidated(),
             self.written.invalidated,
         )
@@ -164,15 +198,10 @@ impl Rules for DatabaseRules {
 
 impl DatabaseRules {
     fn compare(&self, turn: &Turn<'_>) -> Verdict {
-        let database = turn.state.database().ok_or("does not act as the database")?;
-        if !database.rows.iter().eq(&self.committed.rows) {
-            agree::<Vec<_>>(
-                "its rows",
-                database.rows.iter().collect(),
-                self.committed.rows.iter().collect(),
-            )?;
-        }
-        agree("its log position", database.committed, self.committed.end())
+        let database =
+            turn.state.database().ok_or(evidence_word!("does not act as the database", "没有充当数据库"))?;
+        agree_on_rows(evidence_word!("its rows", "各行数据"), database.rows.iter(), &self.committed.rows)?;
+        agree(evidence_word!("its log position", "日志位置"), database.committed, self.committed.end())
     }
 
     /// Whether the step replaces the log. The new one must say the same as the old.
@@ -181,7 +210,14 @@ impl DatabaseRules {
             turn.take(
                 |body| if let EffectBody::Rewrite { records } = body { Some(Log::of(records)) } else { None },
             );
-        log.map_or(Ok(false), |log| agree("its compacted log", &log, &self.written).map(|()| true))
+        let Some(Log { rows, invalidated }) = log else { return Ok(false) };
+        agree_on_rows(evidence_word!("its compacted log", "压缩后的日志"), rows.iter(), &self.written.rows)?;
+        agree(
+            evidence_word!("the acknowledged position in its compacted log", "压缩后的日志中已确认的位置"),
+            invalidated,
+            self.written.invalidated,
+        )?;
+        Ok(true)
     }
 
     fn serve_next(&mut self, turn: &mut Turn<'_>) -> Verdict {
@@ -191,18 +227,31 @@ impl DatabaseRules {
             EffectBody::SetTimer { timer: Timer::Served(slot), after_us } => Some((slot, after_us)),
             _ => None,
         });
-        let (slot, service_us) =
-            started.ok_or_else(|| format!("has a free slot, but does not start {:?}", job.1))?;
+        let (slot, service_us) = started.ok_or_else(|| {
+            evidence!(
+                "has a free slot, but does not start {}",
+                "有空闲的槽位，却没有开始处理 {}",
+                words::message(&job.1)
+            )
+        })?;
         let cost = if matches!(job.1, Message::Read(..) | Message::Scan(_)) { 1 } else { 2 };
         if slot >= options.slots || self.in_service.insert(slot, job).is_some() {
-            return Err(format!("starts a query in slot {slot}, which is not free"));
+            return Err(evidence!(
+                "starts a query in slot {slot}, which is not free",
+                "在并不空闲的槽位 {slot} 上开始查询"
+            ));
         }
         let mean_us = cost * options.query_us * self.slow_percent / 100;
-        self.service_times.observe_duration(service_us, mean_us, options.service, "service time")
+        self.service_times.observe_duration(
+            service_us,
+            mean_us,
+            options.service,
+            evidence_word!("service time", "处理时间"),
+        )
     }
 
     fn execute(&mut self, from: NodeId, query: &Message, turn: &mut Turn<'_>) -> Verdict {
-        let because = "that is what it has committed";
+        let because = evidence_word!("that is what it has committed", "这是它已提交的内容");
         match *query {
             Message::Read(call, key) => {
                 let row = self.committed.row(key);
@@ -213,16 +262,23 @@ impl DatabaseRules {
                 let rows = self.committed.rows.iter().map(|(key, (row, _))| (*key, *row)).collect();
                 turn.must_send(from, Message::Rows(call, rows), because)
             }
-            _ if self.unsynced.len() >= UNSYNCED_MAX => {
-                must_reject(from, query, "too many writes wait for its disk", turn)
-            }
+            _ if self.unsynced.len() >= UNSYNCED_MAX => must_reject(
+                from,
+                query,
+                evidence_word!("too many writes wait for its disk", "等待落盘的写入过多"),
+                turn,
+            ),
             Message::Write(call, key, value) => {
                 let row = Row { version: self.written.row(key).version.saturating_add(1), value };
                 self.write(from, call, key, row, turn)
             }
             Message::Flush(key, _, base) if base != self.written.row(key).version => {
                 let refusal = Message::Row(0, key, self.committed.row(key), false);
-                turn.must_send(from, refusal, "the flush is based on another version")
+                turn.must_send(
+                    from,
+                    refusal,
+                    evidence_word!("the flush is based on another version", "该回写基于另一个版本"),
+                )
             }
             Message::Flush(key, row, _) => self.write(from, 0, key, row, turn),
             _ => Ok(()),
@@ -242,11 +298,15 @@ impl DatabaseRules {
         }
         self.uncompacted += 1;
         if self.uncompacted > UNCOMPACTED_MAX {
-            return Err(format!("has appended {} writes without compacting its log", self.uncompacted));
+            return Err(evidence!(
+                "has appended {} writes without compacting its log",
+                "已追加 {} 次写入，仍未压缩日志",
+                self.uncompacted
+            ));
         }
         turn.must_emit(
             EffectBody::Append { record: Record::Commit(position, key, row) },
-            "it executes that write",
+            evidence_word!("it executes that write", "它执行了该写入"),
         )
     }
 
@@ -256,7 +316,7 @@ impl DatabaseRules {
         if !follows_log || self.written.invalidated >= end {
             return Ok(());
         }
-        let because = "invalidations are not acknowledged";
+        let because = evidence_word!("invalidations are not acknowledged", "还有失效通知未被确认");
         for (cache, acknowledged) in self.acknowledged.iter().filter(|(_, acknowledged)| **acknowledged < end)
         {
             let changed =
@@ -271,8 +331,10 @@ impl DatabaseRules {
             return Ok(());
         }
         self.acknowledged.entry(cache).and_modify(|known| *known = position.max(*known));
-        let (by_all, because) =
-            (self.acknowledged.values().copied().min().unwrap_or(0), "all cache nodes have acknowledged");
+        let (by_all, because) = (
+            self.acknowledged.values().copied().min().unwrap_or(0),
+            evidence_word!("all cache nodes have acknowledged", "所有缓存节点都已确认"),
+        );
         if std::mem::replace(&mut self.written.invalidated, by_all) < by_all {
             turn.must_emit(EffectBody::Append { record: Record::Invalidated(by_all) }, because)?;
         }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::Replacement;
 use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{Replacement, evidence};
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::{Cluster, Step};
 
@@ -41,13 +41,24 @@ impl StepChecker<Cache> for DurabilityChecker {
         let bodies = || step.effects.iter().map(|effect| &effect.body);
         let mut after_sync = bodies().skip_while(|body| !matches!(body, EffectBody::Sync { .. }));
         if after_sync.any(|body| matches!(body, EffectBody::Append { .. } | EffectBody::Rewrite { .. })) {
-            return Some(format!("{node} starts a sync before the write that it should cover"));
+            return Some(evidence!(
+                "{node} starts a sync before the write that it should cover",
+                "{node} 在写入之前就发起了本应覆盖该写入的 fsync"
+            ));
         }
         self.database.filter(|database| *database == node)?;
         let judge = |key: Key, row: Row| {
             let durable = self.versions.get(&key).copied().unwrap_or(0);
-            (row.version > durable)
-                .then(|| format!("{node} reveals {key} {row}, but only version {durable} is durable"))
+            (row.version > durable).then(|| match durable {
+                0 => evidence!(
+                    "{node} reveals {key} {row}, but no version of it is durable",
+                    "{node} 对外给出了 {key} {row}，但该行没有任何版本已持久化"
+                ),
+                _ => evidence!(
+                    "{node} reveals {key} {row}, but only v{durable} is durable",
+                    "{node} 对外给出了 {key} {row}，但已持久化的只有 v{durable}"
+                ),
+            })
         };
         bodies().find_map(|body| match body {
             EffectBody::Send { message: Message::Row(_, key, row, _), .. } => judge(*key, *row),
@@ -57,8 +68,9 @@ impl StepChecker<Cache> for DurabilityChecker {
             EffectBody::Send { message: Message::Invalidate(position, _), .. }
                 if *position > self.position =>
             {
-                Some(format!(
+                Some(evidence!(
                     "{node} invalidates up to position {position}, but only {} is durable",
+                    "{node} 发出了截至位置 {position} 的失效通知，但日志只持久化到位置 {}",
                     self.position
                 ))
             }

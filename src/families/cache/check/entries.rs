@@ -1,8 +1,11 @@
 //! A cache node holds exactly the entries and leases that were stored and have not been deleted, expired or evicted.
 //! It evicts the least recently used one.
 
-use super::obligations::{Turn, Verdict, agree};
+use lamplight_check::{evidence, evidence_word};
+
+use super::obligations::{Turn, Verdict, agree_on_list};
 use super::settings::Configured;
+use super::words;
 use crate::protocol::{Call, Key, Reason, Row, Timer};
 
 #[derive(Clone, Copy, PartialEq)]
@@ -91,17 +94,21 @@ impl Entries {
     pub(super) fn end_step(&mut self, settings: &mut Configured, turn: &mut Turn<'_>) -> Verdict {
         let excess = self.held.len().saturating_sub(turn.options.capacity.into());
         self.held.drain(..excess).try_for_each(|held| turn.must_report(Reason::Evicts(held.key)))?;
-        let entries = turn.state.server().ok_or("does not act as a cache node")?.keys.entries();
+        let entries = turn
+            .state
+            .server()
+            .ok_or(evidence_word!("does not act as a cache node", "没有充当缓存节点"))?
+            .keys
+            .entries();
         let row = |held: &Held| if let Content::Row(row) = held.content { Some(row) } else { None };
-        let has = || entries.iter().map(|entry| (entry.key, entry.row));
-        let derived = || self.held.iter().map(|held| (held.key, row(held)));
-        if !has().eq(derived()) {
-            agree::<Vec<_>>(
-                "its entries from the least recently used",
-                has().collect(),
-                derived().collect(),
-            )?;
-        }
+        agree_on_list(
+            evidence_word!("its entries from the least recently used", "条目（从最近最少使用的算起）"),
+            entries.iter().map(|entry| (entry.key, entry.row)),
+            self.held.iter().map(|held| (held.key, row(held))),
+            |(key, row)| {
+                row.map_or_else(|| evidence!("a lease on {key}", "{key} 的租约"), |row| words::row(key, row))
+            },
+        )?;
         for (held, entry) in
             self.held.iter_mut().zip(entries).filter(|(held, _)| held.lifetime == Lifetime::Drawn)
         {
@@ -111,10 +118,12 @@ impl Entries {
         let next_us = self.held.iter().filter_map(|held| held.lifetime.end_us()).min();
         match next_us {
             _ if std::mem::replace(&mut self.timer_us, next_us) == next_us => Ok(()),
-            Some(at_us) => {
-                turn.must_set_to(Timer::Expiry, at_us.saturating_sub(turn.now_us), "an entry will expire")
-            }
-            None => turn.must_cancel(Timer::Expiry, "no entry will expire"),
+            Some(at_us) => turn.must_set_to(
+                Timer::Expiry,
+                at_us.saturating_sub(turn.now_us),
+                evidence_word!("an entry will expire", "有条目将会过期"),
+            ),
+            None => turn.must_cancel(Timer::Expiry, evidence_word!("no entry will expire", "没有条目会过期")),
         }
     }
 }

@@ -12,12 +12,13 @@ mod server;
 mod settings;
 mod statistics;
 mod through;
+mod words;
 
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::NodeId;
 use lamplight_protocol::load::Distribution;
 use lamplight_sim::random::Stream;
@@ -227,9 +228,11 @@ impl Checkable for Cache {
             if earlier.value != 0
                 && !history.iter().any(|write| write.command == source && write.asked < ended)
             {
-                return Judgement::Broken(format!(
-                    "{} saw {key} = {}, which no client wrote",
-                    first.client, earlier.value
+                return Judgement::Broken(evidence!(
+                    "{} saw {key} = {}, which no client had written",
+                    "{} 看到 {key} = {}，但此前没有客户端写入过这个值",
+                    first.client,
+                    earlier.value
                 ));
             }
             if setup.options.mode == Mode::WriteBehind {
@@ -238,14 +241,28 @@ impl Checkable for Cache {
             for &(second, _, _, later) in answered.iter().skip(index + 1).filter(|other| other.1 == key) {
                 let (a, b) = (first.client, second.client);
                 if earlier.version == later.version && earlier != later {
-                    return Judgement::Broken(format!("{a} and {b} saw different values in {key} {later}"));
+                    return Judgement::Broken(evidence!(
+                        "{a} and {b} saw different values in {key} {later}",
+                        "{a} 和 {b} 在 {key} {later} 中看到了不同的值"
+                    ));
                 }
                 let is_missed = match second.command {
                     Command::Read(_) => is_fresh && later.version < earlier.version,
                     Command::Write { .. } => later.version <= earlier.version,
                 };
                 if first.command == source && ended < second.asked && is_missed {
-                    return Judgement::Broken(format!("{a} wrote {key} {earlier}, and then {b} got {later}"));
+                    return Judgement::Broken(match second.command {
+                        Command::Read(_) => evidence!(
+                            "{a} wrote {0}, and then {b} read {1}",
+                            "{a} 写入了 {0}，之后 {b} 却读到 {1}",
+                            words::row(key, earlier),
+                            words::row(key, later)
+                        ),
+                        Command::Write { .. } => evidence!(
+                            "{a} wrote {key} {earlier}, and then {b}'s write became {later}",
+                            "{a} 写入了 {key} {earlier}，之后 {b} 的写入却成为 {later}"
+                        ),
+                    });
                 }
             }
         }
@@ -272,19 +289,24 @@ impl Checkable for Cache {
         let unfinished =
             (0..).map(NodeId).zip(cluster.nodes()).find_map(|(id, node)| match &node.as_ref()?.role {
                 Role::Server(server) if !server.through.dirty.is_empty() => {
-                    Some(format!("{id} still has dirty rows"))
+                    Some(evidence!("{id} still has dirty rows", "{id} 仍有脏数据"))
                 }
                 Role::Database(database)
                     if options.invalidates(Invalidation::CommitLog)
                         && database.invalidated() < database.committed =>
                 {
-                    Some(format!("{id} still has unacknowledged invalidations"))
+                    Some(evidence!(
+                        "{id} still has unacknowledged invalidations",
+                        "{id} 仍有未被确认的失效通知"
+                    ))
                 }
                 _ => None,
             });
         let is_stale =
             options.guarantee() == Guarantee::ReadAfterInvalidation && cluster.monitor().stale_entries > 0;
-        unfinished.or_else(|| is_stale.then(|| "a cache node still has a stale entry".to_owned()))
+        unfinished.or_else(|| {
+            is_stale.then(|| evidence!("a cache node still has a stale entry", "某个缓存节点仍有过时的条目"))
+        })
     }
 
     fn audit(cluster: &Cluster<Self>, _: &(), _: &[OperationOf<Self>], audit: &mut Audit) {

@@ -3,16 +3,39 @@
 
 use std::ops::RangeInclusive;
 
-pub(super) use lamplight_check::node_step::agree;
+use lamplight_check::evidence;
+pub(super) use lamplight_check::node_step::{agree, agree_in_words};
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::wal::{self, Recovered};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Intervention, Step};
 
+use super::words;
 use crate::protocol::{Cache, Message, Options, Reason, Record, Timer};
 
 /// An error is the predicate of a sentence whose subject is the node.
 pub(super) type Verdict<T = ()> = Result<T, String>;
+
+/// Like [`agree`] for a list. It names the first item that differs, because a list can have hundreds.
+pub(super) fn agree_on_list<T: PartialEq>(
+    what: &str,
+    mut has: impl Iterator<Item = T>,
+    mut derived: impl Iterator<Item = T>,
+    text: impl Fn(T) -> String,
+) -> Verdict {
+    let pairs = std::iter::repeat_with(|| (has.next(), derived.next()));
+    let mut pairs = (1u32..).zip(pairs.take_while(|(has, derived)| has.is_some() || derived.is_some()));
+    let Some((place, (has, derived))) = pairs.find(|(_, (has, derived))| has != derived) else {
+        return Ok(());
+    };
+    let text = |item: Option<T>| item.map_or_else(|| evidence!("nothing", "空"), &text);
+    Err(evidence!(
+        "has {} at place {place} of {what}, but its inputs give {}",
+        "的{what}中第 {place} 项为 {}，但按其输入应为 {}",
+        text(has),
+        text(derived)
+    ))
+}
 
 /// The rules of one role, with what they remember of one incarnation.
 pub(super) trait Rules: Sized {
@@ -54,7 +77,10 @@ impl Fresh {
         let (first, last) = self.current.take().map_or((number, 0), RangeInclusive::into_inner);
         self.current = Some(first..=number);
         if number <= last || self.earlier.as_ref().is_some_and(|earlier| earlier.contains(&number)) {
-            return Err(format!("uses {number} as a {what}, which is not fresh"));
+            return Err(evidence!(
+                "uses {number} as a {what}, which is not fresh",
+                "把 {number} 用作{what}，但它不是新的"
+            ));
         }
         Ok(number)
     }
@@ -77,14 +103,20 @@ impl Turn<'_> {
         if self.emits(&owed) {
             Ok(())
         } else {
-            Err(format!("omits {owed:?}, which is due because {because}"))
+            Err(evidence!("does not {}, although {because}", "没有{}，尽管{because}", words::action(&owed)))
         }
     }
 
     pub(super) fn must_send(&mut self, to: NodeId, message: Message, because: &str) -> Verdict {
         let is_owed = |body: &EffectBody<_>| matches!(body, EffectBody::Send { to: t, message: m } if *t == to && *m == message);
         let sent = self.take(|body| is_owed(body).then_some(()));
-        sent.ok_or_else(|| format!("does not send {message:?} to {to}, although {because}"))
+        sent.ok_or_else(|| {
+            evidence!(
+                "does not send {} to {to}, although {because}",
+                "没有向 {to} 发送 {}，尽管{because}",
+                words::message(&message)
+            )
+        })
     }
 
     /// Requires a request with a call number of the node's choice, and returns that number.
@@ -107,9 +139,17 @@ impl Turn<'_> {
             _ => None,
         });
         match call {
-            Some(0) => Err(format!("sends {:?} to {to} without waiting for a response", request(0))),
+            Some(0) => Err(evidence!(
+                "sends {} to {to} without waiting for a response",
+                "向 {to} 发送 {}，却不等待响应",
+                words::message(&request(0))
+            )),
             Some(call) => Ok(call),
-            None => Err(format!("does not send a request like {:?} to {to}, although {because}", request(0))),
+            None => Err(evidence!(
+                "does not send {} to {to}, although {because}",
+                "没有向 {to} 发送 {}，尽管{because}",
+                words::message(&request(0))
+            )),
         }
     }
 
@@ -128,11 +168,17 @@ impl Turn<'_> {
             Some(us) if allowed_us.contains(&us) => Ok(us),
             Some(us) => {
                 let nearest_us = us.max(*allowed_us.start()).min(*allowed_us.end());
-                Err(format!(
-                    "sets the timer {timer:?} to {us} µs, but the nearest allowed duration is {nearest_us} µs"
+                Err(evidence!(
+                    "sets {} to {us} µs, but the nearest allowed duration is {nearest_us} µs",
+                    "把{}设为 {us} µs，但最接近的允许时长是 {nearest_us} µs",
+                    words::timer(timer)
                 ))
             }
-            None => Err(format!("does not set the timer {timer:?}, although {because}")),
+            None => Err(evidence!(
+                "does not set {}, although {because}",
+                "没有设置{}，尽管{because}",
+                words::timer(timer)
+            )),
         }
     }
 
@@ -144,13 +190,17 @@ impl Turn<'_> {
         if self.emits(&EffectBody::CancelTimer { timer }) || !self.is_running(timer) {
             return Ok(());
         }
-        Err(format!("leaves the timer {timer:?} running, although {because}"))
+        Err(evidence!(
+            "leaves {} running, although {because}",
+            "没有取消{}，尽管{because}",
+            words::timer(timer)
+        ))
     }
 
     /// Returns the number of the sync.
     pub(super) fn must_sync(&mut self) -> Verdict<u64> {
         let sync = self.take(|body| if let EffectBody::Sync { sync } = body { Some(sync.0) } else { None });
-        sync.ok_or_else(|| "writes to its disk without a sync".to_owned())
+        sync.ok_or_else(|| evidence!("writes to its disk without a sync", "写入磁盘后没有执行 fsync"))
     }
 
     pub(super) fn take_report<T>(&mut self, matches: impl Fn(Reason) -> Option<T>) -> Option<T> {
@@ -162,7 +212,15 @@ impl Turn<'_> {
 
     pub(super) fn must_report(&mut self, report: Reason) -> Verdict {
         let made = self.take_report(|made| (made == report).then_some(()));
-        made.ok_or_else(|| format!("reports {:?} instead of {report:?}", self.reports))
+        made.ok_or_else(|| match self.reports.first() {
+            Some(other) => evidence!(
+                "reports that it {}, but not that it {}",
+                "报告了“{}”，却没有报告“{}”",
+                words::report(*other),
+                words::report(report)
+            ),
+            None => evidence!("does not report that it {}", "没有报告“{}”", words::report(report)),
+        })
     }
 
     /// The simulator applies a step's effects after the checkers have seen it, so this is the state before them.
@@ -173,11 +231,16 @@ impl Turn<'_> {
     fn must_be_done(&self) -> Verdict {
         let has_effect = |body: &&&EffectBody<_>| !matches!(body, EffectBody::CancelTimer { timer } if !self.is_running(*timer));
         match (self.effects.iter().find(has_effect), self.reports.first()) {
-            (Some(EffectBody::Send { to, message }), _) => {
-                Err(format!("sends {message:?} to {to}, which no rule calls for"))
-            }
-            (Some(body), _) => Err(format!("emits {body:?}, which no rule calls for")),
-            (None, Some(report)) => Err(format!("reports {report:?}, which did not happen")),
+            (Some(body), _) => Err(evidence!(
+                "goes on to {}, which no rule calls for",
+                "{}，但没有规则要求这样做",
+                words::action(body)
+            )),
+            (None, Some(report)) => Err(evidence!(
+                "reports that it {}, which no rule calls for",
+                "报告了“{}”，但没有规则要求这样做",
+                words::report(*report)
+            )),
             (None, None) => Ok(()),
         }
     }

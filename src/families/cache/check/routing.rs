@@ -1,5 +1,6 @@
 //! A key belongs to its owner among the cache nodes that are not ejected. Two failures in a row eject a node.
 
+use lamplight_check::evidence_word;
 use lamplight_hashing::protocol::{self as hashing, HashRing, Modulo, Node, Roster};
 use lamplight_protocol::{NodeId, NodeSet};
 
@@ -43,7 +44,11 @@ impl Routing {
             return Ok(());
         }
         self.ejected.insert(cache);
-        turn.must_set_to(Timer::Rejoin(cache), turn.options.eject_us, "that node has failed twice in a row")
+        turn.must_set_to(
+            Timer::Rejoin(cache),
+            turn.options.eject_us,
+            evidence_word!("that node has failed twice in a row", "该节点已连续失败两次"),
+        )
     }
 
     pub(super) fn readmit(&mut self, cache: NodeId) {

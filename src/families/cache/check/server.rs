@@ -1,6 +1,7 @@
 //! A cache node answers gets from its entries, grants one lease per miss, accepts a fill only under a valid lease, and
 //! removes an entry before it acknowledges a delete.
 
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{EffectBody, Input, NodeId};
 use lamplight_sim::ClusterSetup;
@@ -42,7 +43,11 @@ impl Rules for ServerRules {
                 from,
                 message: M::Get(call, ..) | M::Delete(call @ 1.., ..) | M::Read(call, _) | M::Write(call, ..),
             } if self.is_stopped => {
-                turn.must_send(from, M::Refused(call), "its process is stopped")?;
+                turn.must_send(
+                    from,
+                    M::Refused(call),
+                    evidence_word!("its process is stopped", "它的进程已停止"),
+                )?;
             }
             Input::Message { .. } if self.is_stopped => {}
             Input::Message { from, ref message } => self.on_message(from, message, turn)?,
@@ -64,7 +69,8 @@ impl Rules for ServerRules {
             _ => {}
         }
         self.entries.end_step(&mut self.settings, turn)?;
-        let server = turn.state.server().ok_or("does not act as a cache node")?;
+        let server =
+            turn.state.server().ok_or(evidence_word!("does not act as a cache node", "没有充当缓存节点"))?;
         self.through.compare(server)?;
         self.settings.compare(&server.settings)
     }
@@ -90,12 +96,20 @@ impl ServerRules {
                     self.entries.remove(key);
                 }
                 if call != 0 {
-                    turn.must_send(from, Message::Deleted(call), "it received a delete")?;
+                    turn.must_send(
+                        from,
+                        Message::Deleted(call),
+                        evidence_word!("it received a delete", "它收到了删除请求"),
+                    )?;
                 }
             }
             Message::Invalidate(position, ref keys) => {
                 keys.iter().for_each(|key| self.entries.remove(*key));
-                turn.must_send(from, Message::Invalidated(position), "it received invalidations")?;
+                turn.must_send(
+                    from,
+                    Message::Invalidated(position),
+                    evidence_word!("it received invalidations", "它收到了失效通知"),
+                )?;
             }
             Message::Read(call, key) => {
                 self.through.access(key, waiter(call, None), &mut self.entries, turn)?
@@ -123,8 +137,10 @@ impl ServerRules {
 
     fn get(&mut self, from: NodeId, call: Call, key: Key, wants_lease: bool, turn: &mut Turn<'_>) -> Verdict {
         let (lookup, because) = match self.entries.look_up(key) {
-            Some(Content::Row(row)) => (Lookup::Hit(row), "it has that entry"),
-            Some(_) => (Lookup::Wait, "a lease on the key is outstanding"),
+            Some(Content::Row(row)) => (Lookup::Hit(row), evidence_word!("it has that entry", "它有该条目")),
+            Some(_) => {
+                (Lookup::Wait, evidence_word!("a lease on the key is outstanding", "该键的租约已经发出"))
+            }
             None if wants_lease => {
                 let token = turn.effects.iter().find_map(|body| match body {
                     EffectBody::Send { message: Message::Lookup(.., Lookup::Lease(token)), .. } => {
@@ -133,13 +149,18 @@ impl ServerRules {
                     _ => None,
                 });
                 let token = token.ok_or_else(|| {
-                    format!("grants no lease on {key}, although it has no live entry for it")
+                    evidence!(
+                        "grants no lease on {key}, although it has no live entry for it",
+                        "没有 {key} 的有效条目，却没有发放租约"
+                    )
                 })?;
-                self.tokens.require(token, "lease token")?;
+                self.tokens.require(token, evidence_word!("lease token", "租约令牌"))?;
                 self.entries.put(key, Content::Lease { token }, Lifetime::of(turn.options.timeout_us, turn));
-                (Lookup::Lease(token), "it grants that lease")
+                (Lookup::Lease(token), evidence_word!("it grants that lease", "它发放了该租约"))
             }
-            None => (Lookup::Miss, "it has no live entry for the key"),
+            None => {
+                (Lookup::Miss, evidence_word!("it has no live entry for the key", "它没有该键的有效条目"))
+            }
         };
         turn.must_send(from, Message::Lookup(call, key, lookup), because)?;
         if let Lookup::Hit(row) = lookup { turn.must_report(Reason::Hits(key, row)) } else { Ok(()) }
@@ -147,8 +168,12 @@ impl ServerRules {
 
     /// A scan replaces the previous one. It takes leases on the node's own clean keys, as many as fit.
     fn scan(&mut self, turn: &mut Turn<'_>) -> Verdict {
-        let scan = turn.must_call(turn.database, Message::Scan, "an operator asked it to warm up")?;
-        self.through.calls.require(scan, "call number")?;
+        let scan = turn.must_call(
+            turn.database,
+            Message::Scan,
+            evidence_word!("an operator asked it to warm up", "运维人员要求它预热"),
+        )?;
+        self.through.calls.require(scan, evidence_word!("call number", "调用编号"))?;
         self.entries.remove_where(|content| matches!(content, Content::Warming { .. }));
         let mut routing = Routing::default();
         let keys = (1..=turn.options.keys).map(|key| Key(key as u8));

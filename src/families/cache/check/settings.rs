@@ -1,6 +1,7 @@
 //! An operator's settings take effect, reach the disk and return after a restart. TTLs follow them.
 
 use lamplight_check::odds::Odds;
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::EffectBody;
 
 use super::obligations::{Turn, Verdict, agree};
@@ -34,13 +35,17 @@ impl Configured {
             _ => return Ok(()),
         }
         let records = vec![Record::Settings(self.rate, self.write_percent, self.ttl_us)];
-        turn.must_emit(EffectBody::Rewrite { records }, "an operator has changed its settings")?;
+        turn.must_emit(
+            EffectBody::Rewrite { records },
+            evidence_word!("an operator has changed its settings", "运维人员修改了它的设置"),
+        )?;
         turn.must_sync().map(drop)
     }
 
     pub(super) fn compare(&self, has: &Settings) -> Verdict {
-        let derived = (self.rate, self.write_percent, self.ttl_us);
-        agree("its rate, write percentage and TTL", (has.rate, has.write_percent, has.ttl_us), derived)
+        agree(evidence_word!("its rate", "请求速率"), has.rate, self.rate)?;
+        agree(evidence_word!("its write percentage", "写入百分比"), has.write_percent, self.write_percent)?;
+        agree(evidence_word!("its TTL in µs", "TTL（µs）"), has.ttl_us, self.ttl_us)
     }
 
     /// Jitter shortens a TTL by a uniform amount, and never lengthens it.
@@ -48,14 +53,21 @@ impl Configured {
         let jitter_us = self.ttl_us * u64::from(turn.options.ttl_jitter_percent) / 100;
         let Some(cut_us) = self.ttl_us.checked_sub(ttl_us).filter(|cut_us| *cut_us <= jitter_us) else {
             let (least_us, most_us) = (self.ttl_us - jitter_us, self.ttl_us);
-            return Err(format!("gives an entry a TTL of {ttl_us} µs instead of {least_us} to {most_us} µs"));
+            return Err(evidence!(
+                "gives an entry a TTL of {ttl_us} µs instead of {least_us} to {most_us} µs",
+                "给条目的 TTL 是 {ttl_us} µs，而不是 {least_us} 至 {most_us} µs"
+            ));
         };
         let (values, half_us) = ((jitter_us + 1) as f64, jitter_us / 2);
-        self.full_ttls.observe(cut_us == 0, 1.0 / values, "leaves a TTL without jitter")?;
+        self.full_ttls.observe(
+            cut_us == 0,
+            1.0 / values,
+            evidence_word!("leaves a TTL without jitter", "使用不带抖动的 TTL"),
+        )?;
         self.short_ttls.observe(
             cut_us < half_us,
             half_us as f64 / values,
-            "applies less than half of the jitter",
+            evidence_word!("applies less than half of the jitter", "使用不到一半的抖动"),
         )
     }
 }

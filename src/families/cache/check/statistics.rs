@@ -4,10 +4,12 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::NodeId;
 use lamplight_sim::{Cluster, Step};
 
-use super::obligations::{Verdict, agree};
+use super::obligations::{Verdict, agree, agree_in_words};
+use super::words;
 use crate::protocol::database::State;
 use crate::protocol::statistics::Statistics;
 use crate::protocol::{Cache, Call, Key, Mode, Reason};
@@ -15,7 +17,7 @@ use crate::protocol::{Cache, Call, Key, Mode, Reason};
 const INTERVAL_US: u64 = 250_000;
 const INTERVALS_PER_SECOND: u64 = 4;
 
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
+#[derive(Default)]
 struct Counts {
     reads_begun: u64,
     reads: u64,
@@ -31,20 +33,34 @@ struct Counts {
 }
 
 impl Counts {
-    fn shown(statistics: &Statistics) -> Counts {
-        Counts {
-            reads_begun: statistics.reads_begun.total,
-            reads: statistics.reads.total,
-            hits: statistics.hits.total,
-            stale_reads: statistics.stale_reads.total,
-            successes: statistics.successes.total,
-            failures: statistics.failures.total,
-            queries: statistics.queries,
-            rejections: statistics.rejections,
-            refused_sets: statistics.refused_sets,
-            evictions: statistics.evictions,
-            peak_queue: statistics.peak_queue,
-        }
+    fn compare(&self, shown: &Statistics) -> Verdict {
+        agree(
+            evidence_word!("the number of reads begun", "已开始的读取数"),
+            shown.reads_begun.total,
+            self.reads_begun,
+        )?;
+        agree(evidence_word!("the number of reads", "读取数"), shown.reads.total, self.reads)?;
+        agree(evidence_word!("the number of hits", "命中数"), shown.hits.total, self.hits)?;
+        agree(
+            evidence_word!("the number of stale reads", "过时读取数"),
+            shown.stale_reads.total,
+            self.stale_reads,
+        )?;
+        agree(evidence_word!("the number of successes", "成功数"), shown.successes.total, self.successes)?;
+        agree(evidence_word!("the number of failures", "失败数"), shown.failures.total, self.failures)?;
+        agree(evidence_word!("the number of queries", "查询数"), shown.queries, self.queries)?;
+        agree(
+            evidence_word!("the number of rejected queries", "被拒绝的查询数"),
+            shown.rejections,
+            self.rejections,
+        )?;
+        agree(
+            evidence_word!("the number of refused sets", "被拒绝的回填数"),
+            shown.refused_sets,
+            self.refused_sets,
+        )?;
+        agree(evidence_word!("the number of evictions", "淘汰数"), shown.evictions, self.evictions)?;
+        agree(evidence_word!("the peak queue length", "队列长度峰值"), shown.peak_queue, self.peak_queue)
     }
 }
 
@@ -71,7 +87,7 @@ impl StepChecker<Cache> for StatisticsChecker {
         let node = step.party?.node().filter(|_| !self.has_found)?;
         let predicate = self.follow(node, cluster, step).err()?;
         self.has_found = true;
-        Some(format!("the monitor {predicate}"))
+        Some(evidence!("the monitor {predicate}", "监视器{predicate}"))
     }
 }
 
@@ -97,7 +113,11 @@ impl StatisticsChecker {
                 let rows =
                     servers.flat_map(|server| server.keys.entries()).filter_map(|it| Some((it.key, it.row?)));
                 let stale = rows.filter(|(key, row)| row.version < self.version(*key)).count();
-                agree("the number of stale entries", monitor.stale_entries, stale as u64)?;
+                agree(
+                    evidence_word!("the number of stale entries", "过时条目数"),
+                    monitor.stale_entries,
+                    stale as u64,
+                )?;
             }
         }
         if state.is_none() {
@@ -107,9 +127,12 @@ impl StatisticsChecker {
         let loses_memory = state.is_none() || has_reason(|why| *why == Reason::Stops);
         let may_lose = options.mode == Mode::WriteBehind && node.0 >= options.apps && loses_memory;
         if std::mem::replace(&mut self.lost_writes, monitor.lost_writes) < monitor.lost_writes && !may_lose {
-            return Err("counts a lost write, although no cache node has lost a dirty row".to_owned());
+            return Err(evidence!(
+                "counts a lost write, although no cache node has lost a dirty row",
+                "计入了一次丢失的写入，但没有缓存节点丢失脏数据"
+            ));
         }
-        agree("its totals", Counts::shown(&monitor.statistics), self.counts)
+        self.counts.compare(&monitor.statistics)
     }
 
     fn count(&mut self, node: NodeId, why: Reason, now_us: u64) {
@@ -145,7 +168,12 @@ impl StatisticsChecker {
         let hits = self.counts.hits - std::mem::replace(&mut self.hits_before_interval, self.counts.hits);
         let interval = now_us / INTERVAL_US;
         let hit_rate = if interval == self.interval + 1 { hits * INTERVALS_PER_SECOND } else { 0 };
-        agree("the hits per second", statistics.hits.rate.latest(now_us), Some(hit_rate as i64))?;
+        agree_in_words(
+            evidence_word!("the hits per second", "每秒命中数"),
+            statistics.hits.rate.latest(now_us),
+            Some(hit_rate as i64),
+            words::optional,
+        )?;
         self.interval = interval;
         self.latencies.retain(|(at, _)| at + INTERVALS_PER_SECOND >= interval);
         let mut sorted_ms: Vec<u64> = self.latencies.iter().map(|(_, ms)| *ms).collect();
@@ -157,6 +185,11 @@ impl StatisticsChecker {
             .read_latencies
             .recent
             .map_or([None; 3], |it| [it.p50_ms, it.p95_ms, it.p99_ms].map(Some));
-        agree("p50, p95 and p99 in ms", shown, percentiles)
+        agree_in_words(
+            evidence_word!("p50, p95 and p99 in ms", "p50、p95 和 p99（ms）"),
+            shown,
+            percentiles,
+            |all| words::list(all.map(words::optional)),
+        )
     }
 }

@@ -3,10 +3,12 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::evidence_word;
 use lamplight_protocol::NodeId;
 
 use super::entries::{Content, Entries};
-use super::obligations::{Fresh, Turn, Verdict, agree};
+use super::obligations::{Fresh, Turn, Verdict, agree_on_list};
+use super::words;
 use crate::protocol::server::Server;
 use crate::protocol::{Call, Key, Message, Mode, Reason, Row, Timer};
 
@@ -55,7 +57,7 @@ impl Through {
     }
 
     pub(super) fn stop(&mut self, turn: &mut Turn<'_>) -> Verdict {
-        let because = "its process has stopped";
+        let because = evidence_word!("its process has stopped", "它的进程已停止");
         for line in self.lines.values() {
             turn.must_cancel(Timer::Timeout(line.query), because)?;
             line.waiters
@@ -80,7 +82,11 @@ impl Through {
         let dirty = self.unflushed.get(&key).map(|dirty| Content::Row(dirty.row));
         if let Some(Content::Row(row)) = dirty.or_else(|| entries.look_up(key)) {
             if waiter.write.is_none() {
-                turn.must_send(waiter.app, Message::Row(waiter.call, key, row, true), "it has that row")?;
+                turn.must_send(
+                    waiter.app,
+                    Message::Row(waiter.call, key, row, true),
+                    evidence_word!("it has that row", "它有该行"),
+                )?;
                 return turn.must_report(Reason::Hits(key, row));
             }
             if turn.options.mode == Mode::WriteBehind && !self.lines.contains_key(&key) {
@@ -88,7 +94,7 @@ impl Through {
             }
         }
         if self.lines.values().map(|line| line.waiters.len()).sum::<usize>() >= WAITING_MAX {
-            return waiter.must_fail("too many requests are waiting", turn);
+            return waiter.must_fail(evidence_word!("too many requests are waiting", "等待的请求过多"), turn);
         }
         match self.lines.get_mut(&key) {
             Some(line) => line.waiters.push(waiter),
@@ -99,12 +105,21 @@ impl Through {
 
     fn begin_query(&mut self, key: Key, waiters: Vec<Waiter>, turn: &mut Turn<'_>) -> Verdict {
         let Some(first) = waiters.first() else { return Ok(()) };
-        let (mode, because) = (turn.options.mode, "a request waits and no query for its key is in flight");
+        let (mode, because) = (
+            turn.options.mode,
+            evidence_word!(
+                "a request waits and no query for its key is in flight",
+                "有请求在等待，且该键没有在途的查询"
+            ),
+        );
         let request = |call| match (mode, first.write) {
             (Mode::WriteThrough, Some(value)) => Message::Write(call, key, value),
             _ => Message::Read(call, key),
         };
-        let query = self.calls.require(turn.must_call(turn.database, request, because)?, "call number")?;
+        let query = self.calls.require(
+            turn.must_call(turn.database, request, because)?,
+            evidence_word!("call number", "调用编号"),
+        )?;
         self.lines.insert(key, Line { query, waiters });
         turn.must_set_to(Timer::Timeout(query), turn.options.timeout_us, because)
     }
@@ -118,10 +133,12 @@ impl Through {
     ) -> Verdict {
         let key = self.lines.iter().find_map(|(key, line)| (line.query == query).then_some(*key));
         let Some((key, line)) = key.and_then(|key| self.lines.remove_entry(&key)) else { return Ok(()) };
-        turn.must_cancel(Timer::Timeout(query), "that query has ended")?;
+        turn.must_cancel(Timer::Timeout(query), evidence_word!("that query has ended", "该查询已经结束"))?;
         let Some(mut row) = result else {
             entries.remove(key);
-            return line.waiters.iter().try_for_each(|waiter| waiter.must_fail("its query has failed", turn));
+            return line.waiters.iter().try_for_each(|waiter| {
+                waiter.must_fail(evidence_word!("its query has failed", "它的查询已失败"), turn)
+            });
         };
         entries.load(key, row, turn);
         let mut later_writes = Vec::new();
@@ -132,10 +149,16 @@ impl Through {
                 turn.must_send(
                     waiter.app,
                     Message::Row(waiter.call, key, row, false),
-                    "its query has returned",
+                    evidence_word!("its query has returned", "它的查询已返回"),
                 )?;
             } else if turn.now_us.saturating_sub(waiter.arrived_us) > turn.options.timeout_us / 2 {
-                waiter.must_fail("that write has waited for half of the timeout", turn)?;
+                waiter.must_fail(
+                    evidence_word!(
+                        "that write has waited for half of the timeout",
+                        "该写入已等待了超时时间的一半"
+                    ),
+                    turn,
+                )?;
             } else {
                 later_writes.push(waiter);
             }
@@ -159,13 +182,26 @@ impl Through {
         } else if count < turn.options.capacity.into() {
             self.unflushed.insert(key, Unflushed { row, base: old.version, sent_us: None });
         } else {
-            return waiter.must_fail("it has no room for another dirty row", turn).map(|()| old);
+            return waiter
+                .must_fail(
+                    evidence_word!("it has no room for another dirty row", "它无法再容纳一行脏数据"),
+                    turn,
+                )
+                .map(|()| old);
         }
         if count == 0 {
-            turn.must_set_to(Timer::Flush, turn.options.flush_us, "it has a dirty row")?;
+            turn.must_set_to(
+                Timer::Flush,
+                turn.options.flush_us,
+                evidence_word!("it has a dirty row", "它有脏数据"),
+            )?;
         }
         entries.remove(key);
-        turn.must_send(waiter.app, Message::Row(waiter.call, key, row, false), "it can buffer that write")?;
+        turn.must_send(
+            waiter.app,
+            Message::Row(waiter.call, key, row, false),
+            evidence_word!("it can buffer that write", "它可以缓冲该写入"),
+        )?;
         turn.must_report(Reason::Buffers(key, row)).map(|()| row)
     }
 
@@ -176,14 +212,18 @@ impl Through {
                 turn.must_send(
                     turn.database,
                     Message::Flush(*key, dirty.row, dirty.base),
-                    "that row is due",
+                    evidence_word!("that row is due", "该行应当回写"),
                 )?;
             }
         }
         if self.unflushed.is_empty() {
             Ok(())
         } else {
-            turn.must_set_to(Timer::Flush, turn.options.flush_us, "it has a dirty row")
+            turn.must_set_to(
+                Timer::Flush,
+                turn.options.flush_us,
+                evidence_word!("it has a dirty row", "它有脏数据"),
+            )
         }
     }
 
@@ -205,7 +245,7 @@ impl Through {
                 self.unflushed.remove(&key);
                 entries.load(key, committed, turn);
                 if self.unflushed.is_empty() {
-                    turn.must_cancel(Timer::Flush, "it has no dirty row")?;
+                    turn.must_cancel(Timer::Flush, evidence_word!("it has no dirty row", "它没有脏数据"))?;
                 }
             }
             // The next flush must go on top of this version.
@@ -220,12 +260,11 @@ impl Through {
     }
 
     pub(super) fn compare(&self, server: &Server) -> Verdict {
-        let has = || server.through.dirty.iter().map(|(key, dirty)| (*key, dirty.row));
-        let derived = || self.unflushed.iter().map(|(key, dirty)| (*key, dirty.row));
-        if has().eq(derived()) {
-            Ok(())
-        } else {
-            agree::<Vec<_>>("its dirty rows", has().collect(), derived().collect())
-        }
+        agree_on_list(
+            evidence_word!("its dirty rows", "脏数据"),
+            server.through.dirty.iter().map(|(key, dirty)| (*key, dirty.row)),
+            self.unflushed.iter().map(|(key, dirty)| (*key, dirty.row)),
+            |(key, row)| words::row(key, row),
+        )
     }
 }

@@ -146,7 +146,7 @@ impl Message {
     }
 
     /// The call that the message begins or ends.
-    pub(super) fn call(&self) -> Call {
+    pub(crate) fn call(&self) -> Call {
         match *self {
             Message::Get(call, ..)
             | Message::Lookup(call, ..)

@@ -261,15 +261,15 @@ rules! {
     ignore_lease_token => IgnoreLeaseToken,
     /// A delete removes a value, but leaves an outstanding lease valid.
     delete_keeps_lease => DeleteKeepsLease,
-    /// An application server fills the cache without a lease after its get has timed out.
+    /// An application server fills the cache without a lease after its get has timed out or was refused.
     fill_without_lease => FillWithoutLease,
     /// An application server acknowledges a write without waiting for the response to its delete.
     acknowledge_before_delete => AcknowledgeBeforeDelete,
     /// Every hit restarts the TTL, so a popular entry never expires.
     hit_renews_ttl => HitRenewsTtl,
-    /// With write-through, an application server writes to the database directly when the cache node times out.
+    /// With write-through, an application server writes to the database directly when the cache node times out or refuses the connection.
     write_around_cache => WriteAroundCache,
-    /// With write-behind, an application server reads the database directly when the cache node times out.
+    /// With write-behind, an application server reads the database directly when the cache node times out or refuses the connection.
     read_around_cache => ReadAroundCache,
     /// With write-behind, a cache node marks a row clean when it sends the flush.
     clean_before_commit => CleanBeforeCommit,

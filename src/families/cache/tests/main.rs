@@ -4,6 +4,7 @@
 
 mod behavior;
 mod checkers;
+mod evidence;
 mod field;
 mod headlines;
 mod oracle;

@@ -1,10 +1,11 @@
 //! A worker's rules toward etcd: it holds the lock exactly if its key is the oldest, watches its predecessor otherwise,
 //! renews its lease after a third of the TTL, and revokes it at the end.
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 
 use super::turn::{Checked, Turn};
+use super::words;
 use super::worker::{Transition, Verdict};
 use crate::protocol::etcd::{Call, Reply, Status, Watch};
 use crate::protocol::{Message, Owner, Timer};
@@ -119,24 +120,39 @@ impl EtcdClient {
             let &Message::Etcd(request, call, lease) = sent else { continue };
             let is_new = self.request.replace(request) != Some(request);
             let Some((due, due_lease, must_be_new)) = self.due.take() else {
-                return Err(format!("{node} sends {call:?} for lease {lease}, although no call is due"));
+                return Err(evidence!(
+                    "{node} sends {}, although no call is due",
+                    "{node} 发送了 {}，但此时不应发出调用",
+                    words::call(call, lease)
+                ));
             };
             require!(
                 (to, call, lease) == (server, due, due_lease),
-                "{node} sends {call:?} for lease {lease} to {to}, instead of {due:?} for {due_lease} to {server}"
+                "{node} sends {} to {to}, instead of {} to {server}",
+                "{node} 向 {to} 发送 {}，而不是向 {server} 发送 {}",
+                words::call(call, lease),
+                words::call(due, due_lease)
             );
             require!(
                 is_new == must_be_new,
-                "{node} gives {call:?} for lease {lease} the wrong request number"
+                "{node} gives {} the wrong request number",
+                "{node} 给 {}用了错误的请求编号",
+                words::call(call, lease)
             );
         }
         if let Some((call, lease, _)) = self.due.take() {
-            return Err(format!("{node} does not send {call:?} for lease {lease} to {server}"));
+            return Err(evidence!(
+                "{node} does not send {} to {server}",
+                "{node} 没有向 {server} 发送 {}",
+                words::call(call, lease)
+            ));
         }
         if let Some(watch) = self.watch.take() {
             require!(
                 turn.sends(server, &Message::Watch(watch)),
-                "{node} must wait, but does not register {watch:?}"
+                "{node} must wait, but does not ask {server} to watch {}",
+                "{node} 必须等待，却没有请求 {server} 监听{}",
+                words::watch(watch)
             );
         }
         let awaits_response = matches!(self.wait, Wait::Response { .. });

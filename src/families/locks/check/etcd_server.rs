@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::NodeId;
 use lamplight_raft::group::{self, Group, Payload};
 
 use super::etcd_history::{History, Received, State};
 use super::turn::{Checked, Turn};
+use super::words;
 use crate::protocol::etcd::{Call, Change, Reply, Status, Store, Watch};
 use crate::protocol::{Message, Owner, Reason, Timer};
 
@@ -51,27 +52,39 @@ impl EtcdServer {
                 turn.sent().any(|sent| matches!(sent.1, Message::EtcdReply(_, Reply::NotLeader(_))));
             require!(
                 was_serving || is_refused,
-                "{node} does not tell {worker} that it cannot serve {call:?}"
+                "{node} does not tell {worker} that it cannot serve {}",
+                "{node} 没有告知 {worker} 自己无法处理 {}",
+                words::call(call, lease)
             );
             let is_new = was_serving && self.pending.insert(worker, id) != Some(id);
             require!(
                 is_new
                     == turn.says(|why| matches!(why, Reason::Proposes(..) | Reason::ConfirmsLeadership(_))),
-                "{node} {} {call:?} for lease {lease}",
-                if is_new { "ignores a new" } else { "acts on a duplicate or misdirected" }
+                "{node} {} {}",
+                "{node} {} {}",
+                match is_new {
+                    true => evidence_word!("ignores a new", "忽略了新的"),
+                    false => evidence_word!("acts on a duplicate or misdirected", "处理了重复或发错对象的"),
+                },
+                words::call(call, lease)
             );
         }
         for index in history.last_index() + 1..=applied {
             let logged = group.log().get(index).map(|entry| change_of(&entry.payload));
             let change = logged.or(self.unapplied.get(&index).copied());
-            history
-                .push(change.ok_or_else(|| format!("{node} has applied entry {index}, which it never had"))?);
+            history.push(change.ok_or_else(|| {
+                evidence!(
+                    "{node} has applied entry {index}, which it never had",
+                    "{node} 应用了它从未有过的条目 {index}"
+                )
+            })?);
         }
         let previous = std::mem::replace(&mut self.applied, applied);
         let Some(state) = history.at(applied) else { return Ok(()) };
         require!(
             previous == applied || state.equals(group.state()),
-            "{node}'s leases and keys are not the result of the first {applied} entries"
+            "{node}'s leases and keys are not the result of the first {applied} entries",
+            "{node} 的租约和键不是应用前 {applied} 个条目的结果"
         );
         if was_serving && group.is_leader() {
             self.check_revocations(turn, group, previous)?;
@@ -121,12 +134,14 @@ impl EtcdServer {
             let left_us = lease.deadline_us.saturating_sub(now_us);
             require!(
                 left_us == 0 || !revoked.contains(id),
-                "{node} revokes lease {id} {left_us} µs before it expires"
+                "{node} revokes lease {id} {left_us} µs before it expires",
+                "{node} 在租约 {id} 过期前 {left_us} µs 就撤销了它"
             );
             if left_us == 0 && turn.fires(Timer::Expiry) {
                 require!(
                     revoked.contains(id) || may_refuse,
-                    "{node} does not revoke lease {id}, which has expired"
+                    "{node} does not revoke lease {id}, which has expired",
+                    "{node} 没有撤销已过期的租约 {id}"
                 );
                 *lease = Lease { deadline_us: now_us + turn.options.ttl_us, has_expired: true };
             }
@@ -145,11 +160,16 @@ impl EtcdServer {
     ) -> Checked {
         let node = turn.node;
         let Some(&Received { call, lease, floor }) = history.calls.get(&(worker, id)) else {
-            return Err(format!("{node} responds to request {id}, which {worker} never sent"));
+            return Err(evidence!(
+                "{node} responds to request {id}, which {worker} never sent",
+                "{node} 响应了请求 {id}，但 {worker} 从未发出它"
+            ));
         };
         require!(
             turn.servers().len() == 1 || !matches!(turn.message(), Some((_, Message::Etcd(..)))),
-            "{node} responds to {call:?} for lease {lease} without asking a majority"
+            "{node} responds to {} without asking a majority",
+            "{node} 没有询问多数派就响应了 {}",
+            words::call(call, lease)
         );
         let renewed = self.leases.get_mut(&lease).filter(|lease| !lease.has_expired);
         let is_renewed =
@@ -166,7 +186,10 @@ impl EtcdServer {
             .map(|state| state.status(lease));
         require!(
             possible.any(|due| status == Status { is_alive: due.is_alive && is_renewed, ..due }),
-            "{node} responds to {call:?} for lease {lease} with {status:?}, which was not true at any time since the call"
+            "{node} responds to {} with {}, which was not true at any time since the call",
+            "{node} 对 {}的响应是{}，但这在调用之后从未成立",
+            words::call(call, lease),
+            words::status(status)
         );
         Ok(())
     }
@@ -184,14 +207,16 @@ impl EtcdServer {
             if let &Message::Deleted(lease) = sent {
                 require!(
                     self.watches.remove(&worker).is_some_and(|watch| watch.lease == lease && is_due(&watch)),
-                    "{node} wakes {worker}, which has no watch on a deleted key"
+                    "{node} wakes {worker}, which has no watch on a deleted key",
+                    "{node} 唤醒了 {worker}，但后者没有监听任何已删除的键"
                 );
             }
         }
         match self.watches.iter().find(|(_, watch)| is_due(watch)) {
-            Some((worker, _)) => {
-                Err(format!("{node} does not wake {worker}, although the key that it watches is deleted"))
-            }
+            Some((worker, _)) => Err(evidence!(
+                "{node} does not wake {worker}, although the key that it watches is deleted",
+                "{node} 没有唤醒 {worker}，尽管后者监听的键已被删除"
+            )),
             None => Ok(()),
         }
     }

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{EffectBody, Input, NodeId, SyncId};
 
 use super::turn::{Checked, Turn};
+use super::words;
 use crate::protocol::{Message, Record};
 
 /// A node drops further responses while this many wait for the disk.
@@ -68,19 +69,28 @@ impl Journal {
             let Some(position) =
                 self.owed.iter().position(|(_, owed_to, owed)| (*owed_to, owed) == (to, sent))
             else {
-                let owed: Vec<_> = self.owed.iter().filter(|owed| owed.1 == to).map(|owed| &owed.2).collect();
-                return Err(format!(
-                    "{node} sends {sent:?} to {to}, but the responses that it owes are {owed:?}"
+                let owed = self.owed.iter().filter(|owed| owed.1 == to).map(|owed| words::response(&owed.2));
+                return Err(evidence!(
+                    "{node} sends {} to {to}, but the responses that it owes to {to} are: {}",
+                    "{node} 向 {to} 发送 {}，但它应发给 {to} 的响应是：{}",
+                    words::response(sent),
+                    words::list(owed)
                 ));
             };
             let (write, ..) = self.owed.remove(position);
             require!(
                 write <= self.durable,
-                "{node} sends {sent:?} to {to} before the state behind it is durable"
+                "{node} sends {} to {to} before the state behind it is durable",
+                "{node} 在相应状态持久化之前就向 {to} 发送 {}",
+                words::response(sent)
             );
         }
         match self.owed.first().filter(|_| self.syncing.is_empty()) {
-            Some((_, to, owed)) => Err(format!("{node} owes {to} {owed:?}, but waits for no sync")),
+            Some((_, to, owed)) => Err(evidence!(
+                "{node} has not sent {} to {to}, but waits for no sync",
+                "{node} 尚未向 {to} 发送 {}，却没有在等待 fsync",
+                words::response(owed)
+            )),
             None => Ok(()),
         }
     }

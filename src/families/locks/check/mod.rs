@@ -14,6 +14,7 @@ mod redis_server;
 mod rules;
 mod storage;
 mod turn;
+mod words;
 mod worker;
 mod zookeeper_client;
 mod zookeeper_server;
@@ -21,7 +22,7 @@ mod zookeeper_server;
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence, evidence_word};
 use lamplight_protocol::NodeId;
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Chaos, Cluster, ClusterSetup, Intervention, Scripted, Unsynced, Workload};
@@ -194,12 +195,20 @@ impl Checkable for Locks {
             for &(second, _, later) in answered.iter().skip(index + 1) {
                 let (a, b, increments) = (first.client, second.client, second.command == Command::Increment);
                 if increments && first.command == Command::Increment && earlier == later {
-                    return Judgement::Broken(format!("the increments of {a} and {b} both returned {later}"));
+                    return Judgement::Broken(evidence!(
+                        "the increments of {a} and {b} both returned {later}",
+                        "{a} 和 {b} 的加一都返回了 {later}"
+                    ));
                 }
                 if ended < second.asked && later < earlier + u64::from(increments) {
-                    let command = second.command;
-                    return Judgement::Broken(format!(
-                        "{a} saw {earlier}, and then {b}'s {command:?} returned {later}"
+                    let command = if increments {
+                        evidence_word!("increment", "加一")
+                    } else {
+                        evidence_word!("read", "读取")
+                    };
+                    return Judgement::Broken(evidence!(
+                        "{a} saw {earlier}, and then {b}'s {command} returned {later}",
+                        "{a} 已看到 {earlier}，之后 {b} 的{command}却返回了 {later}"
                     ));
                 }
             }
@@ -215,9 +224,14 @@ impl Checkable for Locks {
         (0..).map(NodeId).zip(cluster.nodes()).find_map(|(id, node)| {
             let node = node.as_ref().filter(|node| !node.is_out())?;
             if node.worker().is_some_and(|worker| worker.phase != Phase::Idle) {
-                return Some(format!("{id} has not finished its commands"));
+                return Some(evidence!("{id} has not finished its commands", "{id} 尚未执行完它的命令"));
             }
-            node.queue().first().map(|owner| format!("{id} still lists {owner} as the owner of the lock"))
+            node.queue().first().map(|owner| {
+                evidence!(
+                    "{id} still lists {owner} as the owner of the lock",
+                    "{id} 仍把 {owner} 列为锁的持有者"
+                )
+            })
         })
     }
 

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::turn::{Checked, Turn};
+use super::words;
 use super::worker::{Transition, Verdict};
 use crate::protocol::redis::{Command, Reply, Set};
 use crate::protocol::{Message, Owner, Service, Timer};
@@ -90,17 +91,33 @@ impl RedisClient {
         for (server, sent) in turn.sent() {
             let &Message::Redis(request, command) = sent else { continue };
             let Some((_, due)) = due.filter(|_| missing.contains(server)) else {
-                return Err(format!(
-                    "{node} sends {command:?} to {server}, although no command is due there"
+                return Err(evidence!(
+                    "{node} sends {} to {server}, although no command is due there",
+                    "{node} 向 {server} 发送 {}，但此时不应向它发送命令",
+                    words::command(command)
                 ));
             };
-            require!(command == due, "{node} sends {command:?} to {server} instead of {due:?}");
-            require!(Some(request) != previous, "{node} reuses request number {request}");
+            require!(
+                command == due,
+                "{node} sends {} to {server} instead of {}",
+                "{node} 向 {server} 发送 {}，而不是 {}",
+                words::command(command),
+                words::command(due)
+            );
+            require!(
+                Some(request) != previous,
+                "{node} reuses request number {request}",
+                "{node} 重复使用了请求编号 {request}"
+            );
             self.request = Some(request);
             missing.remove(server);
         }
         if let Some((server, (_, command))) = missing.first().zip(due) {
-            return Err(format!("{node} does not send {command:?} to {server}"));
+            return Err(evidence!(
+                "{node} does not send {} to {server}",
+                "{node} 没有向 {server} 发送 {}",
+                words::command(command)
+            ));
         }
         let waits = self.attempt.as_ref().is_some_and(|attempt| !attempt.is_granted);
         turn.check_timer(Timer::LockRequest, waits, due.map(|_| options.retry_us))

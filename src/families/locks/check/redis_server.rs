@@ -2,11 +2,12 @@
 
 use std::cmp::Ordering;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId};
 
 use super::journal::Journal;
 use super::turn::{Checked, Turn};
+use super::words;
 use crate::protocol::redis::{Command, Key, Keyspace, Primary, Reply, Server, Update};
 use crate::protocol::{Message, Persistence, Record, Service, Timer};
 
@@ -107,17 +108,22 @@ impl RedisServer {
         let (keys, primary, ttl_us) = (self.keys, self.primary, turn.options.ttl_us);
         require!(
             server.keys == keys,
-            "{node} holds {:?} instead of {keys:?} at {} µs",
-            server.keys,
+            "{node} holds {0} instead of {1} when its clock reads {2} µs",
+            "{node} 在其时钟为 {2} µs 时的数据是{0}，而不是{1}",
+            words::keys(server.keys),
+            words::keys(keys),
             turn.wall_us
         );
         require!(
             (server.primary, server.is_primary) == (primary, primary.node == node),
-            "{node} does not act on {primary:?}, which is the newest primary that it knows"
+            "{node} does not treat {} as the primary, although that is the newest one that it knows",
+            "{node} 没有把 {}当作主节点，尽管这是它所知的最新主节点",
+            words::primary(primary)
         );
         require!(
             !self.is_delayed || turn.is_running(Timer::RestartDelay),
-            "{node} may have forgotten a lock in its restart, but does not wait until that has expired"
+            "{node} may have forgotten a lock in its restart, but does not wait until that has expired",
+            "{node} 重启时可能遗忘了某个锁，却没有等到该锁过期"
         );
         turn.check_timer(
             Timer::RestartDelay,
@@ -125,7 +131,11 @@ impl RedisServer {
             turn.input.is_none().then_some(ttl_us + ttl_us / 10),
         )?;
         if self.is_delayed {
-            require!(self.journal.requested == 0, "{node} changes its disk during its restart delay");
+            require!(
+                self.journal.requested == 0,
+                "{node} changes its disk during its restart delay",
+                "{node} 在重启延迟期间修改了磁盘"
+            );
             return Ok(());
         }
         if let Some(at_us) = keys.lock.and_then(|key| key.expires_us).filter(|_| primary.node == node) {
@@ -177,14 +187,26 @@ impl RedisServer {
         let (node, persistence, Journal { written, requested, .. }) =
             (turn.node, turn.options.persistence, &self.journal);
         let keys = (persistence != Persistence::Off).then_some(self.keys);
-        require!(self.file.keys == keys, "{node}'s file holds {:?} instead of {keys:?}", self.file.keys);
+        let text = |keys: Option<Keyspace>| keys.map_or_else(|| evidence!("no keys", "空"), words::keys);
+        require!(
+            self.file.keys == keys,
+            "{node}'s file holds {} instead of {}",
+            "{node} 的文件内容是{}，而不是{}",
+            text(self.file.keys),
+            text(keys)
+        );
         require!(
             self.file.primary == Some(self.primary) && *requested >= self.role_write,
-            "{node} does not write and sync {:?}",
-            self.primary
+            "{node} does not write and sync that the primary is {}",
+            "{node} 没有把“主节点是 {}”写入磁盘并执行 fsync",
+            words::primary(self.primary)
         );
         if requested < written {
-            require!(persistence == Persistence::Everysec, "{node} writes without syncing");
+            require!(
+                persistence == Persistence::Everysec,
+                "{node} writes without syncing",
+                "{node} 写入后没有执行 fsync"
+            );
             turn.check_timer(Timer::Fsync, true, (!self.has_fsync_timer).then_some(FSYNC_US))?;
         }
         self.has_fsync_timer = turn.is_running(Timer::Fsync);
@@ -201,6 +223,7 @@ impl RedisServer {
             require!(
                 !is_ping || turn.sends(primary.node, &Message::Follows(primary)),
                 "{node} does not remind {} that it follows it",
+                "{node} 没有提醒 {} 自己是它的副本",
                 primary.node
             );
             return Ok(());
@@ -210,12 +233,15 @@ impl RedisServer {
             .filter_map(|(_, sent)| if let Message::Replicate(update) = sent { Some(*update) } else { None });
         let Some(update) = updates.last() else {
             let is_due = is_ping || has_new_keys || (has_new_role && turn.input.is_some());
-            require!(!is_due, "{node} does not send its keys to its replicas");
+            require!(!is_due, "{node} does not send its keys to its replicas", "{node} 没有把键发给副本");
             return Ok(());
         };
         require!(
             (update.primary, update.keys) == (primary, self.keys),
-            "{node} sends {update:?}, which is not its state"
+            "{node} replicates {} as the primary {}, which is not its state",
+            "{node} 复制的数据{}和主节点 {}与它的状态不符",
+            words::keys(update.keys),
+            words::primary(update.primary)
         );
         let last =
             self.update.replace(update).filter(|last| last.primary == primary && last.keys != update.keys);
@@ -223,12 +249,14 @@ impl RedisServer {
             last.is_none_or(
                 |last| last.position.0 == update.position.0 && last.position.1 < update.position.1
             ),
-            "{node} sends new keys without advancing its position"
+            "{node} sends new keys without advancing its position",
+            "{node} 发送了新的键，却没有推进复制位置"
         );
         for replica in turn.servers().map(NodeId).filter(|server| *server != node) {
             require!(
                 turn.sends(replica, &Message::Replicate(update)),
-                "{node} does not send its keys to {replica}"
+                "{node} does not send its keys to {replica}",
+                "{node} 没有把键发给 {replica}"
             );
         }
         Ok(())

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 
 use super::journal::Journal;
 use super::turn::{Checked, Turn};
+use super::words;
 use crate::protocol::{Access, Message, Outcome, Owner, Record, Register};
 
 #[derive(Clone, PartialEq, Debug)]
@@ -42,6 +43,18 @@ impl State {
         self.writers.insert(owner.node, owner);
         Outcome::Written(value)
     }
+}
+
+fn describe(state: Option<&State>) -> String {
+    let Some(State { value, fence: (token, owner), writers }) = state else {
+        return evidence!("nothing", "空");
+    };
+    evidence!(
+        "“counter {value}, highest token {token}{}, last writers: {}”",
+        "“计数器 {value}，最大令牌 {token}{}，最近的写入者：{}”",
+        owner.map(|owner| evidence!(" from {owner}", "（来自 {owner}）")).unwrap_or_default(),
+        words::list(writers.values().map(ToString::to_string))
+    )
 }
 
 pub(super) struct Storage {
@@ -81,16 +94,26 @@ impl Storage {
             if let Message::Outcome(_, Outcome::Rejected(token)) = *sent {
                 require!(
                     token <= durable_token,
-                    "{node} reports token {token}, but only {durable_token} is durable"
+                    "{node} reports token {token}, but only {durable_token} is durable",
+                    "{node} 报告了令牌 {token}，但已持久化的只有 {durable_token}"
                 );
             }
         }
         let (state, written, memory) = (&self.state, &self.written, register.map(State::from));
         require!(
             memory == *state,
-            "{node} holds {memory:?}, but its disk and the accesses since lead to {state:?}"
+            "{node} holds {}, but its disk and the accesses since lead to {}",
+            "{node} 的状态是{}，但按其磁盘和此后的访问应为{}",
+            describe(memory.as_ref()),
+            describe(state.as_ref())
         );
-        require!(written == state, "{node} holds {state:?}, but has written {written:?}");
+        require!(
+            written == state,
+            "{node} holds {}, but has written {}",
+            "{node} 的状态是{}，写入磁盘的却是{}",
+            describe(state.as_ref()),
+            describe(written.as_ref())
+        );
         Ok(())
     }
 }

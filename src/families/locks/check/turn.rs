@@ -8,6 +8,7 @@ use lamplight_protocol::wal::{self, Tail};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId};
 use lamplight_sim::Cluster;
 
+use super::words;
 use crate::protocol::{Locks, Message, Options, Reason, Record, Timer};
 
 /// An error is a finding.
@@ -90,18 +91,31 @@ impl<'a> Turn<'a> {
     /// The timer must run exactly if it is needed. The step must then set it to `restart_us`, or leave it alone if that
     /// is `None`.
     pub(super) fn check_timer(&self, timer: Timer, is_needed: bool, restart_us: Option<u64>) -> Checked {
-        let (node, set_us) = (self.node, self.sets(timer));
+        let (node, set_us, name) = (self.node, self.sets(timer), words::timer(timer));
         if !is_needed {
             require!(
                 !self.is_running(timer),
-                "{node} leaves its {timer:?} timer running, although it is obsolete"
+                "{node} leaves its {name} timer running, although it is obsolete",
+                "{node} 的{name}定时器已无用，却仍在运行"
             );
             return Ok(());
         }
-        require!(self.is_running(timer), "{node} needs its {timer:?} timer, which is not running");
+        require!(
+            self.is_running(timer),
+            "{node} needs its {name} timer, which is not running",
+            "{node} 需要{name}定时器，但它没有运行"
+        );
         match restart_us {
-            Some(us) => require!(set_us == restart_us, "{node} does not set its {timer:?} timer to {us} µs"),
-            None => require!(set_us.is_none(), "{node} restarts its {timer:?} timer without a reason"),
+            Some(us) => require!(
+                set_us == restart_us,
+                "{node} does not set its {name} timer to {us} µs",
+                "{node} 没有把{name}定时器设为 {us} µs"
+            ),
+            None => require!(
+                set_us.is_none(),
+                "{node} restarts its {name} timer without a reason",
+                "{node} 无故重置了{name}定时器"
+            ),
         }
         Ok(())
     }
@@ -111,6 +125,7 @@ impl<'a> Turn<'a> {
         require!(
             self.is_running(Timer::Expiry) && self.sets(Timer::Expiry) <= Some(left_us.max(10)),
             "{} has no timer for an expiry that is due in {left_us} µs",
+            "{} 没有为 {left_us} µs 后的过期设置定时器",
             self.node
         );
         Ok(())

@@ -9,6 +9,7 @@ use lamplight_protocol::{ClientId, EffectBody, Input, RequestId};
 use super::etcd_client::EtcdClient;
 use super::redis_client::RedisClient;
 use super::turn::{Checked, Turn};
+use super::words;
 use super::zookeeper_client::ZookeeperClient;
 use super::zookeeper_server::Ensemble;
 use crate::protocol::worker::{self, Phase};
@@ -89,15 +90,18 @@ impl Worker {
         let phase = self.phase;
         require!(
             actual.phase == phase,
-            "{node} goes from {before:?} to {:?}, but its lock, its timers and the storage node call for {phase:?}",
-            actual.phase
+            "{node} is {}, but by its lock, its timers and the storage node's responses it should be {}",
+            "{node} 的状态是“{}”，但根据它的锁、定时器和存储节点的响应，应为“{}”",
+            words::phase(actual.phase),
+            words::phase(phase)
         );
         let transition = match (has_attempt(before), has_attempt(phase)) {
             (false, true) => {
                 let owner = actual.owner;
                 require!(
                     owner.node == node && self.owner.replace(owner) != Some(owner),
-                    "{node} reuses {owner} for a new attempt"
+                    "{node} begins an attempt as {owner}, which is not a new ID of its own",
+                    "{node} 以 {owner} 开始新的加锁尝试，但这不是属于它的新 ID"
                 );
                 Transition::Begins { owner, highest_token: self.highest_token }
             }
@@ -113,9 +117,13 @@ impl Worker {
             EffectBody::Reply { client, request, answer } => Some((client, request, answer)),
             _ => None,
         });
+        let text = |(client, _, answer): Response| words::answer(client, answer);
         require!(
-            replies.eq(response),
-            "{node} does not send exactly the reply that is due, which is {response:?}"
+            replies.clone().eq(response),
+            "{node} does not send exactly the reply that is due (due: {}; sent: {})",
+            "{node} 发出的响应与应发的不符（应发：{}；实发：{}）",
+            words::list(response.into_iter().map(text)),
+            words::list(replies.map(text))
         );
         self.check_access(turn, phase != before)?;
         self.check_timers(turn, phase != before, verdict)
@@ -202,13 +210,18 @@ impl Worker {
             _ => None,
         };
         let due = self.owner.zip(write).map(|(owner, write)| Access { owner, token: self.token, write });
-        let sent = turn
-            .sent()
-            .filter_map(|(_, sent)| if let Message::Access(access) = sent { Some(*access) } else { None });
-        let (node, phase) = (turn.node, self.phase);
+        let sent = || {
+            turn.sent()
+                .filter_map(|(_, sent)| if let Message::Access(access) = sent { Some(*access) } else { None })
+        };
         require!(
-            sent.eq(due),
-            "{node} is {phase:?}, and does not send exactly the access that is due, which is {due:?}"
+            sent().eq(due),
+            "{} is {}, and does not send exactly the access that is due (due: {}; sent: {})",
+            "{} {}，发出的访问与应发的不符（应发：{}；实发：{}）",
+            turn.node,
+            words::phase(self.phase),
+            words::list(due.into_iter().map(words::access)),
+            words::list(sent().map(words::access))
         );
         Ok(())
     }
@@ -230,7 +243,8 @@ impl Worker {
         turn.check_timer(Timer::Backoff, phase == Phase::BackingOff, backoff_us)?;
         require!(
             backoff_us.is_none_or(|us| us.abs_diff(retry_us) <= retry_us.div_ceil(2)),
-            "{node}'s backoff is not between half of retry_us and one and a half times that"
+            "{node}'s backoff is not between half of retry_us and one and a half times that",
+            "{node} 的退避时间不在 retry_us 的 0.5 到 1.5 倍之间"
         );
         if options.service == Service::Zookeeper && (is_inside(phase) || phase == Phase::Unconfirmed) {
             return Ok(());

@@ -3,7 +3,7 @@
 
 use std::ops::Bound;
 
-use lamplight_check::require;
+use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::EffectBody;
 use lamplight_zab::protocol::{self as zab, ClientPacket, Error, Request};
 
@@ -61,7 +61,8 @@ impl ZookeeperClient {
         if turn.says(|why| why == Reason::LeaseIsGone) {
             require!(
                 self.own(ensemble).is_none(),
-                "{node} gives up its place in the queue, although its znode exists"
+                "{node} gives up its place in the queue, although its znode exists",
+                "{node} 放弃了在队列中的位置，但它的 znode 仍然存在"
             );
             return Ok(Some(Verdict::Refused));
         }
@@ -70,14 +71,16 @@ impl ZookeeperClient {
         let from = ensemble.proposed.range::<str, _>((Bound::Included(path.as_str()), Bound::Unbounded));
         let numbers = from.take_while(|other| other.starts_with(&path)).filter_map(|own| sequence(own));
         let Some(own) = numbers.filter(|number| !turn.options.fencing || number + 1 == token).min() else {
-            return Err(format!(
-                "{node} enters with token {token}, which belongs to no znode of its attempt"
+            return Err(evidence!(
+                "{node} enters with token {token}, which belongs to no znode of its attempt",
+                "{node} 带着令牌 {token} 进入临界区，但该令牌不属于本次加锁的任何 znode"
             ));
         };
         match ensemble.tree.children("/").find(|name| sequence(name) < Some(own)) {
-            Some(earlier) => {
-                Err(format!("{node} enters with znode number {own}, although {earlier} is ahead of it"))
-            }
+            Some(earlier) => Err(evidence!(
+                "{node} enters with znode number {own}, although {earlier} is ahead of it",
+                "{node} 以序号为 {own} 的 znode 进入临界区，但 {earlier} 排在它前面"
+            )),
             None => Ok(Some(Verdict::Granted { token, since_us: None })),
         }
     }
@@ -99,9 +102,18 @@ impl ZookeeperClient {
         };
         let Some(ClientPacket::Request(request)) = segment.message() else { return Ok(()) };
         let (node, watch_all) = (turn.node, turn.options.watch_all);
+        let with = |watch: bool| match watch {
+            true => evidence_word!("with a watch", "并设置监听"),
+            false => evidence_word!("without a watch", "且不设置监听"),
+        };
         match request {
             Request::GetChildren { watch, .. } => {
-                require!(*watch == watch_all, "{node} sends {request:?}, although watch_all is {watch_all}");
+                require!(
+                    *watch == watch_all,
+                    "{node} lists the znodes {}, although watch_all is {watch_all}",
+                    "{node} 列出各 znode {}，但 watch_all 为 {watch_all}",
+                    with(*watch)
+                );
             }
             Request::GetData { path, watch } => {
                 let Some((watched, own)) = sequence(path).zip(self.own(ensemble)) else { return Ok(()) };
@@ -111,13 +123,16 @@ impl ZookeeperClient {
                         && !watch_all
                         && watched < own
                         && !numbers.any(|number| watched < number && number < own),
-                    "{node} has znode number {own} and sends {request:?}, which is not the watch that it needs"
+                    "{node} has znode number {own} and reads {path} {}, which is not the watch that it needs",
+                    "{node} 的 znode 序号为 {own}，它读取 {path} {}，但这不是它需要的监听",
+                    with(*watch)
                 );
             }
             Request::Delete { path, .. } => {
                 require!(
                     path.starts_with(&format!("/{node}-")),
-                    "{node} deletes {path}, which is not its own"
+                    "{node} deletes {path}, which is not its own",
+                    "{node} 删除了不属于它的 {path}"
                 );
             }
             _ => {}
@@ -137,7 +152,8 @@ impl ZookeeperClient {
             let is_repeat = turn.says(|why| why == Reason::ResumesSession);
             require!(
                 !turn.says(deletes) || is_repeat,
-                "{node} deletes its znode inside its critical section"
+                "{node} deletes its znode inside its critical section",
+                "{node} 在临界区内删除了自己的 znode"
             );
             let left_us = self.has_disconnected.then(|| turn.validity_left_us(self.heard_us));
             turn.check_timer(Timer::Validity, !self.is_connected, left_us)?;

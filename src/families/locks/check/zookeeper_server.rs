@@ -86,7 +86,8 @@ impl ZookeeperServer {
             let silent_us = now_us.saturating_sub(active_us.max(reign.since_us).max(ensemble.calm_since_us));
             require!(
                 silent_us <= limit_us,
-                "{node} has not expired session {session} after {silent_us} µs of silence without faults"
+                "{node} has not expired session {session} after {silent_us} µs of silence without faults",
+                "会话 {session} 在没有故障的情况下已静默 {silent_us} µs，{node} 仍未使它过期"
             );
         }
         Ok(())
@@ -102,7 +103,11 @@ impl Reign {
                 ensemble.active_us.insert(SessionId(txn.zxid), turn.cluster.now_us());
             }
             Change::Create { path, owner, .. } => {
-                require!(owner.is_some(), "{node} proposes the lock znode {path}, which is not ephemeral");
+                require!(
+                    owner.is_some(),
+                    "{node} proposes the lock znode {path}, which is not ephemeral",
+                    "{node} 提议的锁 znode {path} 不是临时节点"
+                );
                 ensemble.proposed.insert(path.clone());
             }
             Change::CloseSession(session) => {
@@ -112,7 +117,8 @@ impl Reign {
                 // Timers on a drifting clock are rounded.
                 require!(
                     silent_us >= ttl_us - ttl_us / 200 || self.hurried_us >= Some(heard_us),
-                    "{node} expires session {session} after {silent_us} µs of silence, but the timeout is {ttl_us} µs"
+                    "{node} expires session {session} after {silent_us} µs of silence, but the timeout is {ttl_us} µs",
+                    "{node} 在会话 {session} 静默 {silent_us} µs 后就使它过期，但超时时间是 {ttl_us} µs"
                 );
             }
             _ => {}

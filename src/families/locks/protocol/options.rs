@@ -152,7 +152,7 @@ rules! {
     release_before_work => ReleaseBeforeWork,
     /// A worker checks the Redis key with GET, and then sets it with a separate command.
     check_then_set => CheckThenSet,
-    /// A worker sets the Redis key without NX, so the command always succeeds.
+    /// A worker sets the Redis key without NX, so the command succeeds even if the key exists.
     set_without_nx => SetWithoutNx,
     /// A worker sets the Redis key without an expiry time.
     set_without_expiry => SetWithoutExpiry,

@@ -46,8 +46,9 @@ pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
     );
     vec![
         Property::invariant(word!(lang, "No Lost Update", "不丢失更新"), no_lost_update)
+            .client_visible()
             .unless(!options.fencing, unfenced),
-        Property::invariant(word!(lang, "Durability", "持久性"), durability),
+        Property::invariant(word!(lang, "Durability", "持久性"), durability).client_visible(),
         Property::invariant(word!(lang, "Mutual Exclusion", "互斥"), exclusion),
         Property::invariant(word!(lang, "Token Order", "令牌递增"), token_order)
             .unless(!options.fencing || options.service == Service::Redlock, unordered),
@@ -80,8 +81,8 @@ pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (Strin
             say!(lang, "Mutual Exclusion", "互斥"),
             say!(
                 lang,
-                "{1} entered the critical section while {0} was in it, and no fault explains that.",
-                "{0} 还在临界区内时 {1} 就进入了，而且没有任何故障可以解释。",
+                "{1} entered the critical section while {0} was still in it.",
+                "{0} 还在临界区内时 {1} 就进入了。",
                 names.of(first),
                 names.of(second)
             ),
@@ -108,7 +109,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
             "工作节点在开始工作之前就释放锁。"
         )),
         "check_then_set" => chinese("工作节点先用 GET 检查 Redis 键，再用另一条命令设置它。"),
-        "set_without_nx" => chinese("工作节点设置 Redis 键时不带 NX，因此命令总是成功。"),
+        "set_without_nx" => chinese("工作节点设置 Redis 键时不带 NX，因此即使键已存在，命令也会成功。"),
         "set_without_expiry" => chinese("工作节点设置 Redis 键时不带过期时间。"),
         "delete_without_compare" => chinese("工作节点直接用 DEL 释放 Redis 锁，即使锁属于另一个工作节点。"),
         "ignore_validity" => chinese("锁的有效期已过，工作节点仍继续使用它。"),

@@ -26,13 +26,13 @@ fn edited_timers_and_wild_clocks_raise_no_false_alarm() {
 #[test]
 fn each_checker_notices_a_missing_or_altered_effect() {
     assert_found::<Locks>(&[
-        ("set-nx", |effect| doubles(effect, Timer::Validity), "Validity timer"),
+        ("set-nx", |effect| doubles(effect, Timer::Validity), "validity timer"),
         ("set-nx", |effect| !matches!(effect.why, Reason::Durable(_)), "waits for no sync"),
         ("set-nx", |effect| !matches!(effect.body, EffectBody::Append { .. }), "but has written"),
-        ("no-nx", |_| true, "instead of Set"),
+        ("no-nx", |_| true, "instead of SET"),
         ("expiry", |effect| effect.why != Reason::ChecksExpiry, "no timer for an expiry"),
         ("failover-fenced", |effect| effect.why != Reason::Replicates, "to its replicas"),
-        ("herd-queue", |effect| doubles(effect, Timer::KeepAlive), "KeepAlive timer"),
+        ("herd-queue", |effect| doubles(effect, Timer::KeepAlive), "keep-alive timer"),
         ("herd-queue", |effect| !matches!(effect.why, Reason::Notifies { .. }), "does not wake"),
         (
             "zookeeper",
