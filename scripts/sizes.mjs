@@ -7,10 +7,11 @@ import { brotliCompressSync, constants } from "node:zlib";
 
 // Alarms catch accidents and are not budgets. If a feature needs more, raise the alarm in the same commit and say why.
 const LOADER_ALARM = 12_000;
-/** An engine contains its family's picture and the layout for it. */
 const MODULE_ALARM = 800_000;
+/** An engine contains its family's picture and stories, the layout for them, and the checkers that give its verdicts. */
+const PROTOCOL_ALARM = 1_050_000;
 /** Monitoring's engine and checker contain `promql-parser`, which brings `regex` and its Unicode tables. */
-const MONITORING_ALARM = 1_050_000;
+const MONITORING_ALARM = 1_250_000;
 /** Room for the script that shares a module's alarm. */
 const GLUE_BYTES = 10_000;
 
@@ -18,7 +19,7 @@ const isQuick = process.argv.includes("--quick");
 const dist = process.argv.slice(2).find((word) => word !== "--quick") ?? "dist";
 
 /** @param {string | undefined} protocol */
-const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : MODULE_ALARM);
+const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : PROTOCOL_ALARM);
 
 /** With `--quick`, a module that fits even with fast compression is reported at that size, which is about a seventh too large. */
 function compressedSize(name, content) {

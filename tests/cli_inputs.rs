@@ -322,10 +322,22 @@ fn a_closed_pipe_does_not_change_the_verdict() {
 #[test]
 fn impossible_sizes_are_refused_before_any_work() {
     for protocol in lamplight::scene::registry::PROTOCOLS {
-        for nodes in ["0", "101"] {
-            let error =
-                refusal(&["check", protocol.name, "--seeds", "0..1", "--each-rule", "--nodes", nodes]);
-            assert!(error.contains(&format!("nodes: {nodes} is not between 1 and 100")), "{error}");
+        let refuse = |nodes: u16| {
+            let nodes = nodes.to_string();
+            refusal(&["check", protocol.name, "--seeds", "0..1", "--each-rule", "--nodes", &nodes])
+        };
+        // The bounds count what the flag counts, without the nodes that the protocol adds for other roles.
+        let error = refuse(101);
+        let bounds = error.split_once("--nodes: 101 is not between ").unwrap().1.trim();
+        let (low, high) = bounds.split_once(" and ").unwrap();
+        for nodes in [0, low.parse::<u16>().unwrap() - 1, high.parse::<u16>().unwrap() + 1] {
+            let error = refuse(nodes);
+            assert!(error.contains(&format!("--nodes: {nodes} is not between {bounds}")), "{error}");
+        }
+        match protocol.name {
+            "raft" => assert_eq!(bounds, "1 and 100"),
+            "balancing" => assert_eq!(high, "97"),
+            _ => {}
         }
     }
     assert!(refusal(&["run", "raft/calm", "--steps", "4000001"]).contains("at most 4000000 steps"));

@@ -255,6 +255,9 @@ fn every_protocol_runs_the_presets_of_the_form() {
             assert_eq!(Experiment::read(form.file(&bench.json()).as_bytes()).as_ref(), Ok(&experiment));
             match (name, execute(&experiment, u32::MAX)) {
                 ("Operator command", Err(error)) => assert_eq!(error.field, "faults[0].do"),
+                ("Operator command", Ok(report)) if report.runs[0].faults == 0 => {
+                    assert!(report.runs[0].reason.as_ref().unwrap().contains("had no effect"), "{}", card.id);
+                }
                 ("Crash the leader", Ok(report)) if report.runs[0].outcome == Outcome::NoFault => {}
                 (_, report) => assert!(report.unwrap().runs[0].faults > 0, "{}: {name}", card.id),
             }

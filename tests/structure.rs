@@ -44,7 +44,7 @@ const LAYERS: [(&str, &[&str]); 12] = [
     ("check", &["protocol", "sim", "lang"]),
     ("scenario", &["protocol", "lang", "sim"]),
     ("draw", &["protocol", "lang", "sim"]),
-    ("scene", &["protocol", "lang", "sim", "scenario", "draw", "ui-support"]),
+    ("scene", &["protocol", "lang", "sim", "check", "scenario", "draw", "ui-support"]),
     ("search", &["protocol", "sim", "check", "scenario", "scene"]),
     ("wire", &["protocol", "sim", "scenario", "scene"]),
     ("ui", &["protocol", "sim", "scene", "wire", "ui-support"]),

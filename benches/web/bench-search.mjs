@@ -1,19 +1,21 @@
 // @ts-check
-// Breaks each rule in turn, and measures how long the built checker takes to find a violation and how small it shrinks it.
-// Times are printed, never judged. The exit status is 1 if a link or a script does not replay its violation.
+// Breaks each rule in turn, and measures how long the built checker takes to find a violation, whether its story ends in
+// harm, and how long that story is. Times are printed, never judged. The exit status is 1 if a link or a script does not
+// replay its violation. With STORIES=FOLDER, each story's link and picture are saved there.
 //
 //   node benches/web/bench-search.mjs [SITE_FOLDER [PROTOCOL...]]
 
-import { readFileSync, readdirSync } from "node:fs";
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
 /** @import { Counterexample, Progress, Rules, SearchMethods } from "../../src/search/api/search.d.ts" */
 
 const SLICE_STEPS = 10_000;
-const TARGET = { seconds: 10, share: 0.9, interventions: 6 };
+const TARGET = { seconds: 10, share: 0.9, passages: 8, messages: 25 };
 const [folder = "dist", ...chosen] = process.argv.slice(2);
-const protocols = chosen.length > 0 ? chosen : ["raft", "paxos", "two-phase-commit"];
+const built = readdirSync(folder).flatMap((file) => /^checker-(.*)-[0-9a-f]{16}\.js$/.exec(file)?.[1] ?? []);
+const protocols = chosen.length > 0 ? chosen : built;
 
 /** @param {string} module Such as `checker-raft`. */
 async function load(module) {
@@ -27,43 +29,70 @@ async function load(module) {
 /**
  * Runs the checker's job to its end, and stops a search that misses the target.
  * @param {SearchMethods} checker
- * @returns {{ found: number, total: number, result: Counterexample | null }} The seconds until shrinking starts, and in all.
+ * @returns {{ found: number, total: number, result: Counterexample | null }} The seconds until the first violation, and in all.
  */
 function finish(checker) {
   const started = performance.now();
   let found = Infinity;
   for (;;) {
     /** @type {Progress} */
-    const { phase, result } = JSON.parse(checker.advance(SLICE_STEPS, "en"));
+    const { phase, best, result } = JSON.parse(checker.advance(SLICE_STEPS, "en"));
     const seconds = (performance.now() - started) / 1000;
-    if (phase === "shrinking" || result) found = Math.min(found, seconds);
+    if (best) found = Math.min(found, seconds);
     if (phase === "done") return { found, total: seconds, result };
     if (phase === "searching" && seconds > 3 * TARGET.seconds) checker.stop();
   }
 }
 
 /**
- * Whether the link violates the same property, and the script gives the same run. The engine confirms an invariant
- * violation independently; only the checker can judge the other properties.
- * @param {SearchMethods} checker
- * @param {{ open(source: string): void, seek(step: number): number, holds(condition: string): boolean, sentence(lang: string): string, digest(): string }} engine
+ * @typedef {object} Engine
+ * @property {(source: string) => void} open
+ * @property {(step: number) => number} seek
+ * @property {() => string} digest
+ * @property {(lang: string) => string} verdicts
+ * @property {(format: string, step: number | undefined, showsAll: boolean, lang: string) => string | undefined} story
+ */
+
+/**
+ * Whether the script gives the same run as the link, and the engine's own checkers find the same failure in it.
+ * @param {Engine} engine
  * @param {Counterexample} result
  */
-function replays(checker, engine, result) {
+function replays(engine, result) {
   engine.open(result.script);
   engine.seek(result.after.steps);
   const digest = engine.digest();
   engine.open(result.link);
-  if (engine.digest() !== digest) return false;
-  if (result.kind === "invariant") return engine.holds("violated") && JSON.parse(engine.sentence("en")).text.startsWith(result.explanation);
-  checker.startShrink(result.link, "en");
-  checker.stop();
-  return finish(checker).result?.property === result.property;
+  /** @type {{ verdicts: { property: string }[] }} */
+  const { verdicts } = JSON.parse(engine.verdicts("en"));
+  return engine.digest() === digest && verdicts.some(({ property }) => property === result.property);
 }
 
-/** @type {{ found: number, interventions: number | undefined, isExact: boolean }[]} */
+/**
+ * The size of the open run's story.
+ * @param {Engine} engine
+ */
+function measure(engine) {
+  /** @type {{ passages: { rows: object[] }[], ends_in_harm: boolean } | null} */
+  const story = JSON.parse(engine.story("json", undefined, false, "en") ?? "null");
+  if (!story) return undefined;
+  const messages = story.passages.flatMap(({ rows }) => rows).filter((row) => "message" in row).length;
+  return { passages: story.passages.length, messages, isHarm: story.ends_in_harm };
+}
+
+/** @param {string} name @param {Engine} engine @param {Counterexample} result */
+function save(name, engine, result) {
+  const stories = process.env.STORIES;
+  if (!stories) return;
+  mkdirSync(stories, { recursive: true });
+  writeFileSync(join(stories, `${name}.link`), `#${result.link}\n`);
+  writeFileSync(join(stories, `${name}.svg`), engine.story("svg", undefined, false, "en") ?? "");
+}
+
+/** @type {{ found: number, isExact: boolean, story?: ReturnType<typeof measure> }[]} */
 const rows = [];
-console.log("| protocol | broken rule | found, s | shrunk, s | interventions | steps | property |\n|---|---|--:|--:|--:|--:|---|");
+console.log("| protocol | broken rule | found, s | in all, s | interventions | steps | passages | messages | harm | property |");
+console.log("|---|---|--:|--:|--:|--:|--:|--:|---|---|");
 for (const protocol of protocols) {
   const [{ Checker }, { Engine }] = await Promise.all([load(`checker-${protocol}`), load(`engine-${protocol}`)]);
   /** @type {SearchMethods} */
@@ -72,25 +101,30 @@ for (const protocol of protocols) {
   /** @type {Rules} */
   const { rules } = JSON.parse(checker.rules("en"));
   for (const { name } of rules) {
-    checker.startSearch(JSON.stringify({ rules: [name] }), "en");
+    checker.startSearch(JSON.stringify({ rules: [name], story: true }), "en");
     const { found, total, result } = finish(checker);
-    const isExact = !result || replays(checker, engine, result);
-    rows.push({ found, interventions: result?.after.interventions, isExact });
     if (!result) {
-      console.log(`| ${protocol} | ${name} | not in ${total.toFixed(1)} | | | | |`);
+      rows.push({ found, isExact: true });
+      console.log(`| ${protocol} | ${name} | not in ${total.toFixed(1)} | | | | | | | |`);
       continue;
     }
-    const { before, after } = result;
+    const [isReplayed, story] = [replays(engine, result), measure(engine)];
+    const isExact = isReplayed && story !== undefined;
+    rows.push({ found, isExact, story });
+    save(`${protocol}.${name}`, engine, result);
     const notes = `${result.randomFaults ? " (random faults remain)" : ""}${isExact ? "" : " (DOES NOT REPLAY)"}`;
-    const sizes = `${before.interventions} → ${after.interventions} | ${before.steps} → ${after.steps}`;
-    console.log(`| ${protocol} | ${name} | ${found.toFixed(2)} | ${total.toFixed(2)} | ${sizes} | ${result.property}${notes} |`);
+    const sizes = [result.after.interventions, result.after.steps, story?.passages, story?.messages, story?.isHarm ? "yes" : "no"];
+    console.log(`| ${[protocol, name, found.toFixed(2), total.toFixed(2), ...sizes, result.property + notes].join(" | ")} |`);
   }
 }
 
+const stories = rows.flatMap((row) => row.story ?? []);
 const quick = rows.filter((row) => row.found <= TARGET.seconds).length;
-const sizes = rows.flatMap((row) => row.interventions ?? []).sort((a, b) => a - b);
+const short = stories.filter(({ passages, messages }) => passages <= TARGET.passages && messages <= TARGET.messages).length;
 const inexact = rows.filter((row) => !row.isExact).length;
-console.log(`\nfound within ${TARGET.seconds} s: ${quick} of ${rows.length} (target: ${Math.ceil(TARGET.share * rows.length)})`);
-console.log(`interventions after shrinking: median ${sizes[sizes.length >> 1]}, at most ${sizes.at(-1)} (target: median ${TARGET.interventions})`);
-console.log(`replayed from link and script: ${sizes.length - inexact} of ${sizes.length}`);
+const outOf = `of ${rows.length} (target: ${Math.ceil(TARGET.share * rows.length)})`;
+console.log(`\nfound within ${TARGET.seconds} s: ${quick} ${outOf}`);
+console.log(`told in at most ${TARGET.passages} passages and ${TARGET.messages} messages: ${short} ${outOf}`);
+console.log(`ending in harm: ${stories.filter((story) => story.isHarm).length} of ${stories.length}`);
+console.log(`links or scripts that do not replay: ${inexact}`);
 process.exitCode = inexact > 0 ? 1 : 0;

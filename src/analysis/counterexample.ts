@@ -15,12 +15,12 @@ export function counterexample(found: Counterexample, summary: string, edit: (sc
   const steps = interventions.map(({ step, text }) => html("li", {}, html("span", { className: "figures" }, say(`Step ${count(step)}`, `第 ${count(step)} 步`)), " ", html("span", {}, text)));
   return [
     html("div", { className: `verdict ${kind === "condition" ? "is-passed" : "is-failed"}` }, html("p", {}, title), html("p", {}, explanation), hint(summary)),
+    openControls(link, kind !== "condition"),
     html("h3", {}, say("Interventions", "干预")),
     steps.length ? html("ol", { className: "analysis-interventions" }, ...steps) : hint(say("The run has no explicit intervention.", "这次运行没有显式的干预。")),
     ...(randomFaults ? [hint(say("The run also has random faults, which are not listed here.", "这次运行还含有随机故障，未在此列出。"))] : []),
     html("h3", {}, say("Setup", "配置")),
     html("ul", { className: "legend" }, ...background.map((text) => html("li", {}, text))),
-    openControls(link),
     details(say("This run as a script", "这次运行的脚本"), code(script), row(button(say("Edit the script", "编辑脚本"), () => edit(script)))),
     ...(evidence ? [details(say("The checker's evidence", "检查器给出的证据（英文）"), code(evidence, "en"))] : []),
   ];

@@ -12,6 +12,9 @@ import type { Tool } from "./tools.ts";
 /** The files of `docs/scripts/`. Defined by `src/site/analysis.mjs`. */
 declare const EXAMPLE_SCRIPTS: { name: string; text: string }[];
 
+/** How many refused operations are listed. */
+const WARNINGS_MAX = 10;
+
 const starter = (protocol: string) => `protocol ${protocol}\nwait 500ms\ncrash n1\nwait 1s\nexpect n1 is down\n`;
 
 const cheatSheet = (): [string, string][] => [
@@ -165,7 +168,7 @@ export class ScriptEditor implements Tool {
     this.#text.scrollTop = (line - 4) * parseFloat(getComputedStyle(this.#text).lineHeight);
   }
 
-  #showReport({ link, steps, expectations, error }: ScriptReport) {
+  #showReport({ link, steps, expectations, warnings, error }: ScriptReport) {
     const failed = expectations.filter(({ holds }) => !holds).length;
     const verdict = html("div", { className: `verdict ${error || failed ? "is-failed" : "is-passed"}` });
     this.#result.replaceChildren(verdict);
@@ -179,6 +182,7 @@ export class ScriptEditor implements Tool {
       const checked = total ? say(` Expectations that hold: ${held} of ${total}.`, `${total} 个期望中有 ${held} 个成立。`) : "";
       verdict.append(html("p", {}, say(`The script ran to step ${count(steps)}.`, `脚本运行到第 ${count(steps)} 步。`) + checked));
     }
+    verdict.append(...warnings.slice(0, WARNINGS_MAX).map((warning) => html("p", {}, warning)));
     const items = expectations.map(({ line, holds, message }) =>
       html(
         "li",

@@ -2,15 +2,16 @@
 
 import { html } from "../embed/dom.ts";
 import { button, hint, row, shareRow } from "./controls.ts";
-import { openRun, say, urlOf } from "./page.ts";
+import { openRun, openStory, say, urlOf } from "./page.ts";
 
-/** Buttons that open a run, and its link. */
-export function openControls(link: string) {
+/** Buttons that open a run, and its link. A run with a failure is offered as a story first. */
+export function openControls(link: string, hasFailure = false) {
   return html(
     "div",
     { className: "analysis-opening" },
     row(
-      button(say("Open in the workbench", "在工作台中打开"), () => openRun(link), "strong"),
+      ...(hasFailure ? [button(say("Read the story", "阅读故事"), () => openStory(link), "strong")] : []),
+      button(say("Open in the workbench", "在工作台中打开"), () => openRun(link), hasFailure ? "boxed" : "strong"),
       html("a", { className: "boxed", href: urlOf(link), target: "_blank" }, say("Open in a new tab", "在新标签页中打开")),
     ),
     hint(say("The browser's Back button returns to your own run. To keep its other branches too, use a new tab.", "浏览器的后退按钮可以回到你自己的运行。若还要保留它的其他分支，请使用新标签页。")),

@@ -5,7 +5,7 @@ import type { Properties, PropertyReport } from "../search/api/properties.d.ts";
 import { button, hint, row, showError } from "./controls.ts";
 import { HistoryView } from "./history.ts";
 import { Module } from "./module.ts";
-import { type View, count, lang, readRun, say, seek } from "./page.ts";
+import { type View, count, lang, openStory, readRun, say, seek } from "./page.ts";
 import { openSearch } from "./tools.ts";
 
 /** The shortest pause between two checks, in ms. Playback moves the cursor in every frame. */
@@ -33,6 +33,7 @@ export function showProperties(host: HTMLElement): View {
   let history = new HistoryView();
   const [actions, message, note, list] = [row(), html("div"), hint(""), html("ul")];
   const shrink = button("", () => openSearch(true));
+  const story = button("", () => openStory());
   /** The protocol and language that the view was built for, the last request, and the list as it is drawn. */
   let [built, asked, drawn] = ["", "", ""];
   let state: "idle" | "checking" | "failed" | "closed" = "idle";
@@ -43,7 +44,8 @@ export function showProperties(host: HTMLElement): View {
     history = new HistoryView();
     drawn = note.textContent = "";
     Object.assign(shrink, { textContent: say("Shrink this run", "缩减这次运行"), hidden: true });
-    actions.replaceChildren(button(say("Find a counterexample", "寻找反例"), () => openSearch(false)), shrink);
+    Object.assign(story, { textContent: say("Read the story", "阅读故事"), hidden: true });
+    actions.replaceChildren(button(say("Find a counterexample", "寻找反例"), () => openSearch(false)), shrink, story);
     message.replaceChildren(html("p", { role: "status" }, say("Checking the run…", "正在检查这次运行…")));
     list.replaceChildren();
     host.replaceChildren(actions, message, note, list, history.element);
@@ -62,7 +64,7 @@ export function showProperties(host: HTMLElement): View {
     const focused = list.querySelector<HTMLButtonElement>(":focus")?.name;
     list.replaceChildren(...report.properties.sort((a, b) => isViolated(b) - isViolated(a)).map(property));
     [...list.querySelectorAll("button")].find(({ name }) => name === focused)?.focus();
-    shrink.hidden = !report.properties.some(({ status, not_guaranteed }) => status === "violated" && !not_guaranteed);
+    story.hidden = shrink.hidden = !report.properties.some(({ status, not_guaranteed }) => status === "violated" && !not_guaranteed);
   }
 
   const request = () => JSON.stringify({ source: run.link, cursor: run.cursor, lang });

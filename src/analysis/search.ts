@@ -6,10 +6,13 @@ import { ConditionField } from "./completion.ts";
 import { button, field, hint, reveal, row, select, showError } from "./controls.ts";
 import { counterexample } from "./counterexample.ts";
 import { Job } from "./job.ts";
-import { Module } from "./module.ts";
+import { Module, ModuleError } from "./module.ts";
 import { type Run, lang, say } from "./page.ts";
 import { RuleList } from "./rules.ts";
 import type { Tool } from "./tools.ts";
+
+/** How many steps the default method looks for a condition with the open run's setup before it varies the setup. */
+const OWN_SETUP_STEPS = 500_000;
 
 export class Search implements Tool {
   readonly element = html("div");
@@ -40,7 +43,7 @@ export class Search implements Tool {
     if (!(await this.#ready)) return;
     await this.#job.cancel();
     this.#job.submit.focus();
-    await this.#start("startShrink", this.#link);
+    await this.#start("startShrink", [this.#link]);
   }
 
   async #load() {
@@ -61,6 +64,7 @@ export class Search implements Tool {
     const condition = new ConditionField(say("Condition to reach (empty: any violation)", "要达到的条件（留空表示任何违反）"), words);
     const fill = (text: string) => ((condition.input.value = text), condition.input.focus());
     const method = select([
+      ["all", say("This run, then its setup, then varied setups", "先当前运行，再用其配置，最后变换配置")],
       ["drawn", say("Random runs with varied setups", "随机运行，配置各不相同")],
       ["own", say("Random runs with this run's setup", "随机运行，使用当前运行的配置")],
       ...models.map(({ title }, index): [string, string] => [String(index), say(`Exhaustive: ${title}`, `穷举：${title}`)]),
@@ -82,8 +86,14 @@ export class Search implements Tool {
     const onsubmit = (event: Event) => {
       event.preventDefault();
       if (job.isRunning) return job.cancel();
-      if (model()) return this.#start("startExploration", { model: Number(method.value), rules: list.broken } satisfies ExplorationRequest);
-      return this.#search({ rules: list.broken, condition: condition.value || undefined, source: method.value === "own" ? this.#link : undefined });
+      if (model()) return this.#start("startExploration", [{ model: Number(method.value), rules: list.broken } satisfies ExplorationRequest]);
+      const varied: SearchRequest = { rules: list.broken, condition: condition.value || undefined, story: true };
+      // A search with a source tries that run first.
+      const own = { ...varied, source: this.#link };
+      if (method.value === "drawn") return this.#search([varied]);
+      // The search for a story goes on to vary the setup, unless it has a condition.
+      if (method.value === "own") return this.#search([{ ...own, story: false }]);
+      return this.#search(own.condition ? [{ ...own, stepsMax: OWN_SETUP_STEPS }, varied] : [own]);
     };
     job.submit.after(button(say("Shrink this run", "缩减这次运行"), () => this.shrink()), this.#finish);
     const intro = say(
@@ -93,9 +103,9 @@ export class Search implements Tool {
     this.element.replaceChildren(html("form", { onsubmit }, hint(intro), list.element, conditions, field(say("Method", "方法"), method), bounds, job.controls), job.result);
   }
 
-  #search(request: SearchRequest) {
-    const more = () => (this.#job.submit.focus(), this.#search({ ...request, seed: (request.seed ?? 0) + 1 }));
-    return this.#start("startSearch", request, button(say("Search other runs", "搜索其他运行"), more));
+  #search(requests: SearchRequest[], seed = 0) {
+    const more = () => (this.#job.submit.focus(), this.#search(requests, seed + 1));
+    return this.#start("startSearch", requests.map((request) => ({ ...request, seed })), button(say("Search other runs", "搜索其他运行"), more));
   }
 
   #stopShrinking() {
@@ -104,18 +114,30 @@ export class Search implements Tool {
     this.#job.module.call("stop").catch(() => {});
   }
 
-  /** `again` is offered if nothing is found. */
-  async #start(method: string, request: object | string, again?: HTMLElement) {
+  /** Tries the requests in order until one has a result. `again` is offered if none has. */
+  async #start(method: string, requests: (object | string)[], again?: HTMLElement) {
     const job = this.#job;
     let soFar = "";
-    const work = async () => {
+    const attempt = async (request: object | string) => {
       await job.module.json(method, request, lang);
-      const { text, result } = await job.module.advance<Progress>("advance", [lang], ({ phase, text, permille }) => {
+      return job.module.advance<Progress>("advance", [lang], ({ phase, text, permille }) => {
         job.progress((soFar = text), permille, 1_000);
         if (phase !== "shrinking" && document.activeElement === this.#finish) job.submit.focus();
         this.#finish.hidden = phase !== "shrinking";
         return phase === "done";
       });
+    };
+    const attemptAll = async ([request, ...others]: (object | string)[]): Promise<Progress> => {
+      if (!others.length) return attempt(request);
+      const progress = await attempt(request).catch((error: unknown) => {
+        // A condition may name a node that only another setup has. The last request reports any other mistake.
+        if (error instanceof ModuleError && !error.canRetry) return undefined;
+        throw error;
+      });
+      return progress?.result ? progress : attemptAll(others);
+    };
+    const work = async () => {
+      const { text, result } = await attemptAll(requests);
       if (result) job.result.append(...counterexample(result, text, this.onEdit));
       else job.result.append(html("div", { className: "verdict" }, html("p", {}, say("No counterexample to show", "没有可显示的反例")), html("p", {}, text)), ...(again ? [row(again)] : []));
       reveal(job.result, job.submit);

@@ -51,6 +51,7 @@ pub struct Audit {
     properties: BTreeMap<&'static str, Tally>,
     counters: BTreeMap<&'static str, u64>,
     hazards: BTreeMap<&'static str, u64>,
+    has_paused: bool,
     pub(crate) runs_without_acknowledgement: u64,
 }
 
@@ -63,6 +64,17 @@ impl Audit {
     /// Records that one run skipped this property. `reason` is a lowercase clause, such as "no read completed".
     pub fn skipped(&mut self, property: &'static str, reason: &'static str) {
         *self.properties.entry(property).or_default().skipped.entry(reason).or_default() += 1;
+    }
+
+    /// Like [`Audit::skipped`], for a step checker that lost track of the run and left steps unchecked.
+    #[doc(hidden)]
+    pub fn paused(&mut self, property: &'static str, reason: &'static str) {
+        self.skipped(property, reason);
+        self.has_paused = true;
+    }
+
+    pub(crate) fn has_paused(&self) -> bool {
+        self.has_paused
     }
 
     /// Adds to a named counter, such as the commands of one shape. A counter is reported even if it stays at 0.
@@ -95,6 +107,7 @@ impl Audit {
         for (hazard, amount) in other.hazards() {
             self.hazard(hazard, amount);
         }
+        self.has_paused |= other.has_paused;
         self.runs_without_acknowledgement += other.runs_without_acknowledgement;
     }
 

@@ -49,6 +49,19 @@ impl<P: Participant> OperationLog<P> {
         &self.operations
     }
 
+    /// The operations as they were after the first `steps` steps, with their steps counted from 1 as readers see them.
+    #[doc(hidden)]
+    pub fn until(&self, steps: u32) -> Vec<OperationOf<P>> {
+        let sent = self.operations.iter().take_while(|operation| operation.asked < steps);
+        let mut history: Vec<_> = sent.cloned().collect();
+        for operation in &mut history {
+            operation.asked += 1;
+            operation.answered =
+                operation.answered.take().filter(|(at, _)| *at < steps).map(|(at, answer)| (at + 1, answer));
+        }
+        history
+    }
+
     /// How many of them have their final answer.
     pub fn answered(&self) -> usize {
         self.operations.len() - self.under_way.len()

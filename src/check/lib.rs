@@ -25,17 +25,26 @@ pub mod checkable;
 pub mod evidence;
 pub mod expectations;
 pub mod explore;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod fault_watch;
 pub mod faults;
 pub mod history;
 pub mod judge;
 pub mod key_value;
 pub mod linearizability;
 #[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod liveness;
+#[doc(hidden)]
 pub mod node_step;
 #[doc(hidden)]
 pub mod odds;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod range;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod replay;
 pub mod run;
 #[doc(hidden)]
 pub mod step_checker;

@@ -95,6 +95,21 @@ where
     Subject<P>: Sync,
     Report<P>: Send,
 {
+    check_each(seeds, failures_max, proceed, &|seed| run_audited(subject, seed, plan, scope))
+}
+
+/// Like [`check_audited`], with a function that runs one seed.
+#[doc(hidden)]
+pub fn check_each<P>(
+    seeds: Range<u64>,
+    failures_max: u64,
+    proceed: &(dyn Fn() -> bool + Sync),
+    run_seed: &(dyn Fn(u64) -> (Run<P>, Audit) + Sync),
+) -> (Report<P>, Audit)
+where
+    P: Checkable,
+    Report<P>: Send,
+{
     let next = AtomicU64::new(seeds.start);
     let failures = AtomicU64::new(0);
     let whole = Mutex::new((Report::default(), Audit::default()));
@@ -111,7 +126,7 @@ where
                     if seed >= seeds.end {
                         break;
                     }
-                    let (run, audited) = run_audited(subject, seed, plan, scope);
+                    let (run, audited) = run_seed(seed);
                     audit.add(&audited);
                     if run.failure.is_some() {
                         failures.fetch_add(1, Ordering::Relaxed);

@@ -14,6 +14,7 @@ mod late;
 mod non_blocking;
 mod one_sided;
 mod operators;
+mod prologue;
 mod rarity;
 mod stall;
 mod straggler;
@@ -25,6 +26,8 @@ use std::sync::Arc;
 use self::aimed::Outbox;
 use self::commands::WideCommands;
 use self::late::{Occasion, Post};
+#[doc(hidden)]
+pub use self::prologue::Prologue;
 use self::rarity::Rarity;
 use self::stall::Stall;
 use self::straggler::Straggler;
@@ -224,6 +227,16 @@ pub fn run_audited<P: Checkable>(
     plan: Plan,
     scope: Scope,
 ) -> (Run<P>, Audit) {
+    run_after(None, subject, seed, plan, scope)
+}
+
+fn run_after<P: Checkable>(
+    prologue: Option<&Prologue<P>>,
+    subject: &Subject<P>,
+    seed: u64,
+    plan: Plan,
+    scope: Scope,
+) -> (Run<P>, Audit) {
     let mut stream = Stream::new(seed, STREAM);
     let (mut setup, mut faults) = draw::setup_and_faults(subject, seed, scope, &mut stream);
     let (expected, no_progress) = Expectations::settle_and_explain(&mut setup, &mut faults, plan.progress);
@@ -237,7 +250,8 @@ pub fn run_audited<P: Checkable>(
     swarm.shape(&mut chaos, &mut aimed_ppm, &mut faults);
     setup.chaos = Some(chaos);
     let patience_us = plan.patience_us.max(P::patience_us(&setup)).max(expected.patience_us);
-    let cluster = Cluster::new(Arc::new(setup), seed);
+    let setup = prologue.map_or_else(|| Arc::new(setup), |prologue| prologue.setup.clone());
+    let cluster = Cluster::new(setup, seed);
     let log = Log::of(&cluster, !swarm.tactics.is_empty() || swarm.has_filters);
     let (post, scratch) = (Post::default(), Scratch::default());
     let mut bench = Bench {
@@ -255,7 +269,8 @@ pub fn run_audited<P: Checkable>(
         non_blocking: P::NON_BLOCKING || scope.require_non_blocking,
         audit: Audit::default(),
     };
-    let finding = bench.all_phases(Plan { patience_us, ..plan }, no_progress).err();
+    let played = prologue.map_or(Ok(()), |prologue| bench.play(prologue, chaos));
+    let finding = played.and_then(|()| bench.all_phases(Plan { patience_us, ..plan }, no_progress)).err();
     bench.conclude(seed, finding)
 }
 

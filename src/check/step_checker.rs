@@ -18,12 +18,6 @@ macro_rules! require {
             return Err($crate::evidence!($en, $zh $(, $argument)*).into());
         }
     }};
-    ($condition:expr, $($finding:tt)+) => {{
-        let holds: bool = $condition;
-        if !holds {
-            return Err(format!($($finding)+).into());
-        }
-    }};
 }
 
 /// Checks one rule at every step. Like a [`Judge`], it learns of each record when that becomes durable.

@@ -1,6 +1,7 @@
 //! `lamplight check`: random faults of every kind from a range of seeds, then repairs and progress.
 
 pub(super) mod merge;
+mod scripted;
 mod shard;
 mod summary;
 
@@ -10,14 +11,17 @@ use std::str::FromStr;
 
 use clap::Args;
 
+use self::scripted::Script;
 use self::shard::Shard;
 use self::summary::{Job, Summary, Totals, Violation, counts};
+use super::notices::warn_all;
 use super::progress::{Progress, interrupted};
-use super::{CliError, Ending, open_scenario};
+use super::script::open_for_seeds;
+use super::{CliError, Ending};
 use crate::check::Checkable;
 use crate::check::audit::Audit;
-use crate::check::range::{Report, check_audited};
-use crate::check::run::{Failure, Finding, Plan, Scope, Subject};
+use crate::check::range::{Report, check_each};
+use crate::check::run::{Failure, Finding, Plan, Scope, Subject, run_audited};
 use crate::lang::Lang;
 use crate::protocol::NODES_MAX;
 use crate::scenario::{About, Scenario, json, link};
@@ -39,13 +43,13 @@ const NODES_DEFAULT: u16 = 5;
 /// Puts a protocol or a scenario through random faults.
 #[derive(Args, Clone, Debug)]
 pub struct CheckArgs {
-    /// A protocol, a built-in scenario, a JSON file (- for standard input), or a link
+    /// A protocol, a built-in scenario, a JSON file or a script (- for standard input), or a link
     #[arg(value_name = "PROTOCOL|SCENARIO")]
     pub subject: String,
     /// Range of seeds to run, excluding B
     #[arg(long, value_name = "A..B")]
     pub seeds: Seeds,
-    /// Number of nodes [default: the scenario's, or 5]
+    /// Number of nodes; a protocol with other roles adds those [default: the scenario's, or 5]
     #[arg(long, value_name = "N")]
     pub nodes: Option<u16>,
     /// Number of steps with fault injection in each run [default: depends on the protocol]
@@ -92,7 +96,15 @@ struct Line {
     check: Check,
 }
 
-type Check = fn(&CheckArgs, &ReportArgs, Option<&str>, &mut dyn Write) -> Result<Ending, CliError>;
+type Check = fn(&CheckArgs, &ReportArgs, Option<Input<'_>>, &mut dyn Write) -> Result<Ending, CliError>;
+
+/// A scenario to check.
+#[derive(Clone, Copy)]
+struct Input<'a> {
+    file: &'a str,
+    /// The script that the file is one run of.
+    script: Option<&'a str>,
+}
 
 const fn line<P: Portray + Checkable>() -> Line
 where
@@ -121,7 +133,7 @@ pub(super) fn run_with(
     if let Some(line) = PROTOCOLS.iter().find(|line| line.name == args.subject) {
         return (line.check)(args, wanted, None, output);
     }
-    let mut scenario = open_scenario(&args.subject, None).map_err(|error| match error {
+    let (mut scenario, script) = open_for_seeds(&args.subject).map_err(|error| match error {
         CliError::Unknown(text) => {
             let names: Vec<_> = PROTOCOLS.iter().map(|line| line.name).collect();
             CliError::Unknown(format!("{text}; the protocols are {}", names.join(", ")))
@@ -130,7 +142,8 @@ pub(super) fn run_with(
     })?;
     let line = PROTOCOLS.iter().find(|line| line.name == scenario.protocol());
     let line = line.ok_or_else(|| CliError::Input(format!("{} cannot be checked", scenario.protocol())))?;
-    let ending = (line.check)(args, wanted, Some(&scenario.json()), output)?;
+    let file = scenario.json();
+    let ending = (line.check)(args, wanted, Some(Input { file: &file, script: script.as_deref() }), output)?;
     if ending == Ending::Violation
         && !wanted.json
         && let Some(told) = shown_by_itself(scenario.as_mut())
@@ -152,7 +165,7 @@ fn shown_by_itself(scenario: &mut dyn Workbench) -> Option<String> {
 fn check_one<P: Portray + Checkable>(
     args: &CheckArgs,
     wanted: &ReportArgs,
-    scenario: Option<&str>,
+    scenario: Option<Input<'_>>,
     output: &mut dyn Write,
 ) -> Result<Ending, CliError>
 where
@@ -165,9 +178,9 @@ where
     let broken = args.broken.as_deref().map(rule_named::<P>).transpose()?;
     let subject = match scenario {
         None => Subject::<P>::Protocol { nodes: args.nodes.unwrap_or(NODES_DEFAULT), adjust: |_| {}, broken },
-        Some(text) => {
+        Some(Input { file, .. }) => {
             let (scenario, _) =
-                json::read_saved::<P>(text).map_err(|error| CliError::Input(error.to_string()))?;
+                json::read_saved::<P>(file).map_err(|error| CliError::Input(error.to_string()))?;
             let mut setup = (*scenario.setup).clone();
             setup.nodes = args.nodes.unwrap_or(setup.nodes);
             // Progress can only be seen where somebody asks for something.
@@ -180,13 +193,15 @@ where
         }
     };
     let example = valid_setup(&subject)?;
+    let script = scenario.and_then(|input| input.script).map(|text| Script::new(text, &example));
+    let script = script.transpose().map_err(CliError::Input)?;
     let model = P::fault_model(&example);
     let plan = Plan { steps: args.steps.unwrap_or(P::STEPS), ..Plan::of::<P>() };
     let job = Job {
         version: env!("CARGO_PKG_VERSION").to_owned(),
         subject: args.subject.clone(),
         protocol: P::NAME.to_owned(),
-        scenario_digest: scenario.map(digest_of),
+        scenario_digest: scenario.map(|input| digest_of(input.script.unwrap_or(input.file))),
         nodes: example.nodes,
         steps: plan.steps,
         broken_rule: args.broken.clone(),
@@ -196,8 +211,10 @@ where
     };
     let seeds = wanted.shard.map_or(job.seeds.clone(), |shard| shard.of(&job.seeds));
     let progress = Progress::start(seeds.end.saturating_sub(seeds.start), "seeds");
-    let (report, audit) = check_with_progress(&subject, &seeds, plan, FAILURES_MAX, &progress);
+    let (report, audit) =
+        check_with_progress(&subject, script.as_ref(), &seeds, plan, FAILURES_MAX, &progress);
     drop(progress);
+    warn_all(&script.map(Script::warnings).unwrap_or_default());
     let covered = std::iter::once(seeds.start..seeds.start + report.runs).collect();
     let totals = totals(&report, &audit);
     print(
@@ -208,8 +225,9 @@ where
 }
 
 /// Checks the seeds until they are done or the user presses Ctrl-C.
-fn check_with_progress<P: Checkable>(
+fn check_with_progress<P: Portray + Checkable>(
     subject: &Subject<P>,
+    script: Option<&Script<'_>>,
     seeds: &Range<u64>,
     plan: Plan,
     failures_max: u64,
@@ -219,9 +237,13 @@ where
     Subject<P>: Sync,
     Report<P>: Send,
 {
-    check_audited(subject, seeds.clone(), plan, Scope::default(), failures_max, &|| {
+    let proceed = || {
         progress.advance(1);
         !interrupted()
+    };
+    check_each(seeds.clone(), failures_max, &proceed, &|seed| match (script, subject) {
+        (Some(script), Subject::Setup(setup)) => script.check(setup, seed, plan),
+        _ => run_audited(subject, seed, plan, Scope::default()),
     })
 }
 
@@ -235,7 +257,7 @@ fn rule_named<P: Checkable>(name: &str) -> Result<u8, CliError> {
 
 /// Breaks each rule in turn. What is not found is the failure here.
 #[expect(clippy::disallowed_types, reason = "how long a check takes is the machine's time")]
-fn check_each_rule<P: Checkable>(
+fn check_each_rule<P: Portray + Checkable>(
     args: &CheckArgs,
     of_scenario: bool,
     output: &mut dyn Write,
@@ -259,7 +281,7 @@ where
     for rule in P::RULES {
         let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: Some(rule.index) };
         let started = std::time::Instant::now();
-        let (report, _) = check_with_progress(&subject, seeds, plan, u64::MAX, &progress);
+        let (report, _) = check_with_progress(&subject, None, seeds, plan, u64::MAX, &progress);
         let ms = started.elapsed().as_millis();
         let first = report.failures.first().map_or("-".to_owned(), |(seed, _)| seed.to_string());
         let found = report.failures.len();
@@ -281,11 +303,17 @@ where
 /// One setup of the subject, or why it is invalid.
 fn valid_setup<P: Checkable>(subject: &Subject<P>) -> Result<ClusterSetup<P>, CliError> {
     let setup = match subject {
-        // A protocol may add nodes with other roles, so its own setup would name another number.
-        Subject::Protocol { nodes, .. } if !(1..=NODES_MAX).contains(nodes) => {
-            ClusterSetup { nodes: *nodes, ..ClusterSetup::default() }
+        Subject::Protocol { nodes, .. } => {
+            // A protocol may add nodes with other roles, so an error about its setup would name another number.
+            let draw = |nodes| P::draw_setup(nodes, &mut Stream::new(0, 0));
+            let fits = |nodes: &u16| draw(*nodes).check().is_ok();
+            if let (Some(low), Some(high)) = ((1..=NODES_MAX).find(fits), (1..=NODES_MAX).rfind(fits))
+                && !(low..=high).contains(nodes)
+            {
+                return Err(CliError::Input(format!("--nodes: {nodes} is not between {low} and {high}")));
+            }
+            draw((*nodes).clamp(1, NODES_MAX))
         }
-        Subject::Protocol { nodes, .. } => P::draw_setup(*nodes, &mut Stream::new(0, 0)),
         Subject::Setup(setup) => (**setup).clone(),
     };
     setup.check().map_err(|invalid| CliError::Input(errors_text(&invalid, Lang::En)))?;

@@ -7,9 +7,10 @@ use clap::Args;
 use lamplight_search::distribution::{Distribution, Report};
 use serde_json::{Map, Value, json};
 
-use super::notices::{notice, warn};
+use super::notices::{notice, warn, warn_all};
 use super::progress::{Progress, interrupted};
-use super::{CliError, Ending, file_of, language_of, open_scenario, values, write_file};
+use super::script::open_for_seeds;
+use super::{CliError, Ending, file_of, language_of, values, write_file};
 use crate::families::each_protocol;
 use crate::lang::Lang;
 use crate::scenario::spelling::unquote;
@@ -20,7 +21,7 @@ const SLICE_STEPS: u32 = 20_000;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct DistributionArgs {
-    /// A built-in scenario, a JSON file (- for standard input), or a link
+    /// A built-in scenario, a JSON file or a script (- for standard input), or a link
     scenario: String,
     /// Measure the time until this condition first holds, such as "any node leads" (docs/reference/CONDITIONS.md)
     #[arg(long, value_name = "CONDITION")]
@@ -28,7 +29,7 @@ pub(super) struct DistributionArgs {
     /// Start the clock when this condition first holds [default: at time 0]
     #[arg(long, value_name = "CONDITION")]
     from: Option<String>,
-    /// Compare up to four values of a setting, such as nodes=3,5 or options.pre_vote=true,false
+    /// Compare up to four values of a setting, such as nodes=3,5; a list goes in square brackets
     #[arg(long, value_name = "PATH=A,B", value_parser = assignment)]
     vary: Option<(String, String)>,
     /// Change a setting in all runs; can be repeated
@@ -57,17 +58,31 @@ fn assignment(text: &str) -> Result<(String, String), String> {
     Ok((path.trim().to_owned(), value.trim().to_owned()))
 }
 
-/// A number or a switch, or else a word such as `lease` or `150ms`.
+/// A number or a switch, or else a text such as `lease`, `150ms` or `[1, 2]`, which its field reads.
 fn value_of(text: &str) -> Value {
     let parsed =
         serde_json::from_str(text).ok().filter(|value: &Value| value.is_number() || value.is_boolean());
     parsed.unwrap_or_else(|| unquote(text).into())
 }
 
-type Start = fn(&str) -> Result<Distribution, String>;
+/// Splits at the commas that are outside lists, objects and quotes.
+fn split_values(text: &str) -> impl Iterator<Item = &str> {
+    let (mut depth, mut is_quoted) = (0_usize, false);
+    text.split(move |letter| {
+        match letter {
+            '"' => is_quoted = !is_quoted,
+            '[' | '{' if !is_quoted => depth += 1,
+            ']' | '}' if !is_quoted => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        letter == ',' && depth == 0 && !is_quoted
+    })
+}
+
+type Start = fn(&str, Option<&str>) -> Result<Distribution, String>;
 
 const fn line<P: Portray>() -> (&'static str, Start) {
-    (P::NAME, Distribution::start::<P>)
+    (P::NAME, Distribution::start_with_script::<P>)
 }
 
 const PROTOCOLS: &[(&str, Start)] = &each_protocol!(line);
@@ -81,7 +96,7 @@ fn sides(args: &DistributionArgs) -> Vec<Value> {
         changes.insert(path.clone(), value_of(value));
         json!({ "label": format!("{} = {value}", path.strip_prefix("options.").unwrap_or(path)), "changes": changes })
     };
-    values.split(',').map(str::trim).map(side).collect()
+    split_values(values).map(str::trim).map(side).collect()
 }
 
 pub(super) fn run(args: &DistributionArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
@@ -89,8 +104,8 @@ pub(super) fn run(args: &DistributionArgs, output: &mut dyn Write) -> Result<End
     if is_piped(&args.csv) && is_piped(&args.svg) {
         return Err(CliError::Input("--csv and --svg cannot both write to standard output".to_owned()));
     }
-    let bench = open_scenario(&args.scenario, None)?;
-    if !bench.deeds(Lang::En).is_empty() {
+    let (bench, script) = open_for_seeds(&args.scenario)?;
+    if script.is_none() && !bench.deeds(Lang::En).is_empty() {
         warn("the scenario's interventions belong to one seed, so the distribution leaves them out");
     }
     let request = json!({
@@ -106,7 +121,7 @@ pub(super) fn run(args: &DistributionArgs, output: &mut dyn Write) -> Result<End
         .iter()
         .find(|(name, _)| *name == bench.protocol())
         .ok_or_else(|| CliError::Input(format!("unknown protocol {}", bench.protocol())))?;
-    let report = measure(start(&request.to_string()).map_err(CliError::Input)?);
+    let report = measure(start(&request.to_string(), script.as_deref()).map_err(CliError::Input)?);
     for (option, text) in [(&args.csv, &report.csv), (&args.svg, &report.svg)] {
         match file_of(option) {
             Some(path) => write_file(path, |file| file.write_all(text.as_bytes()))?,
@@ -131,6 +146,8 @@ fn measure(mut distribution: Distribution) -> Report {
         state = distribution.advance(SLICE_STEPS);
         progress.advance((state.runs - before) as u64);
     }
+    drop(progress);
+    warn_all(&distribution.warnings());
     distribution.report()
 }
 

@@ -14,12 +14,14 @@ use lamplight_scenario::json::FileError;
 use lamplight_scene::source::{self, Rejected, SourceError};
 
 use super::check::Seeds;
-use super::notices::{notice, warn, warn_about};
+use super::notices::{notice, warn_about, warn_all};
 use super::progress::{Progress, interrupted};
-use super::{CliError, Ending, open_scenario};
+use super::script::open_for_seeds;
+use super::{CliError, Ending};
 use crate::lang::Lang;
 use crate::scene::FILE_BYTES_READ;
 use crate::scene::registry::PROTOCOLS;
+use crate::scene::script::protocol_of;
 use crate::wire::experiment::{Experiment, Report, Run, SEEDS_MAX, Verdict};
 use crate::wire::{Host, Remote, at_once};
 
@@ -53,6 +55,7 @@ pub(super) fn run(args: &ExperimentArgs, output: &mut dyn Write) -> Result<Endin
     experiment.scenario = scenario.map_err(|error| invalid(format!("scenario: {error}")))?;
 
     let report = execute(&experiment).map_err(invalid)?;
+    warn_all(&report.warnings);
     if args.json {
         writeln!(output, "{:#}", to_json(&report))?;
     } else {
@@ -79,9 +82,12 @@ fn read(path: &Path) -> Result<Vec<u8>, CliError> {
     Ok(bytes)
 }
 
-/// The experiment's scenario as a complete file. A path is relative to the experiment file.
+/// The experiment's scenario as a complete file or a script. A path is relative to the experiment file.
 fn scenario_file(scenario: &str, experiment: &Path) -> Result<String, CliError> {
-    let bench = if scenario.starts_with('{') {
+    if protocol_of(scenario).is_some() {
+        return Ok(scenario.to_owned());
+    }
+    if scenario.starts_with('{') {
         let refused = |rejected: Rejected| {
             CliError::Input(match rejected.cause {
                 // A position would refer to a copy of the object, not to the experiment file.
@@ -93,15 +99,11 @@ fn scenario_file(scenario: &str, experiment: &Path) -> Result<String, CliError> 
         };
         let bench = source::finish(source::begin(PROTOCOLS, scenario, None)).map_err(refused)?;
         warn_about(bench.as_ref());
-        bench
-    } else {
-        let path = experiment.with_file_name(scenario);
-        open_scenario(path.to_str().filter(|_| path.is_file()).unwrap_or(scenario), None)?
-    };
-    if !bench.deeds(Lang::En).is_empty() {
-        warn("the scenario's interventions belong to one seed, so the experiment leaves them out");
+        return Ok(bench.json());
     }
-    Ok(bench.json())
+    let path = experiment.with_file_name(scenario);
+    let (bench, script) = open_for_seeds(path.to_str().filter(|_| path.is_file()).unwrap_or(scenario))?;
+    Ok(script.unwrap_or_else(|| bench.json()))
 }
 
 fn execute(experiment: &Experiment) -> Result<Report, String> {
@@ -147,6 +149,7 @@ fn to_json(report: &Report) -> Value {
             "faults_skipped": run.faults_skipped,
             "longest_outage_us": run.longest_outage_us,
             "violation": run.violation,
+            "reason": run.reason,
             "link": run.link.as_ref().map(|link| format!("#{link}")),
         })
     };

@@ -31,6 +31,7 @@ use crate::sim::limits;
 pub mod check;
 mod distribution;
 mod experiment;
+mod explain;
 pub mod export;
 pub mod facts;
 pub mod figure;
@@ -47,6 +48,7 @@ mod printable;
 mod progress;
 pub mod run;
 mod script;
+mod search;
 pub mod sentences;
 mod shrink;
 mod simulate;
@@ -81,8 +83,12 @@ enum Command {
     },
     /// Add up the reports of `check --shard I/N --json`, and report missing or overlapping shards
     Merge(check::merge::MergeArgs),
+    /// Find a short run in which a broken rule does harm, or a condition holds (docs/guides/SEARCH.md)
+    Search(search::SearchArgs),
     /// Reduce a run that shows a violation to a few interventions (docs/guides/SEARCH.md)
     Shrink(shrink::ShrinkArgs),
+    /// Tell how a run came to its failure, or to one of its steps (docs/guides/STORIES.md)
+    Explain(explain::ExplainArgs),
     /// Run a chaos experiment: test a steady-state hypothesis against faults over many seeds (docs/guides/EXPERIMENTS.md)
     Experiment(experiment::ExperimentArgs),
     /// Measure the time until a condition holds over many seeds, and compare settings (docs/reference/PROPERTIES.md)
@@ -214,7 +220,10 @@ pub fn main() -> ExitCode {
         arguments.command,
         Command::Hash(_)
             | Command::Render { .. }
-            | Command::Export(export::ExportArgs { format: export::Format::Stage | export::Format::Diagram, .. })
+            | Command::Export(export::ExportArgs {
+                format: export::Format::Stage | export::Format::Diagram,
+                ..
+            })
     );
     let stdout: Box<dyn Write> =
         if is_verbatim && !io::stdout().is_terminal() { stdout } else { Box::new(Printable(stdout)) };
@@ -271,7 +280,9 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
             return check::run_with(&args, &report, output);
         }
         Command::Merge(args) => return check::merge::run(&args, output),
+        Command::Search(args) => return search::run(&args, output),
         Command::Shrink(args) => return shrink::run(&args, output),
+        Command::Explain(args) => return explain::run(&args, output),
         Command::Experiment(args) => return experiment::run(&args, output),
         Command::Distribution(args) => return distribution::run(&args, output),
         Command::Export(args) => export::run(&args, output)?,
@@ -394,7 +405,8 @@ fn built_in_named(name: &str) -> Result<String, CliError> {
         return Ok(card.id.clone());
     }
     let name: String = name.chars().take(80).collect();
-    let of_protocol = cards.iter().find(|card| aliases::names(&name, card.protocol)).map(|card| card.id.as_str());
+    let of_protocol =
+        cards.iter().find(|card| aliases::names(&name, card.protocol)).map(|card| card.id.as_str());
     let id = aliases::resolve_scenario(&name);
     let meant = of_protocol.or_else(|| slips::nearest(&id, cards.iter().map(|card| card.id.as_str())));
     let hint = meant.map(|id| format!(" (did you mean {id}?)")).unwrap_or_default();

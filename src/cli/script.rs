@@ -1,7 +1,7 @@
 //! Scripts as scenario arguments (`docs/reference/SCRIPTS.md`).
 
-use super::notices::{warn, warn_all};
-use super::{CliError, Source};
+use super::notices::{warn, warn_about, warn_all};
+use super::{CliError, Source, open_saved, source_of};
 use crate::lang::Lang;
 use crate::scene::Workbench;
 use crate::scene::registry::{PROTOCOLS, run_script, text_of_file};
@@ -11,6 +11,19 @@ use crate::scene::script::{Expectation, protocol_of};
 pub(super) fn text_of(argument: &str, source: &Source) -> Option<String> {
     let Source::File(bytes, length) = source else { return None };
     text_of_file(bytes, *length).filter(|text| argument.ends_with(".lamp") || protocol_of(text).is_some())
+}
+
+/// Opens an argument for a command that runs many seeds. A script with statements also yields its text.
+pub(super) fn open_for_seeds(argument: &str) -> Result<(Box<dyn Workbench>, Option<String>), CliError> {
+    let source = source_of(argument)?;
+    let Some(text) = text_of(argument, &source) else {
+        return Ok((open_saved(argument, source, None)?, None));
+    };
+    let (bench, _) = run(argument, &text, None)?;
+    warn_about(bench.as_ref());
+    // A header alone takes no step, and its setup says everything.
+    let script = (bench.cursor() > 0).then_some(text);
+    Ok((bench, script))
 }
 
 /// Runs a script to its end.

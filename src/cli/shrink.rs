@@ -45,7 +45,11 @@ const PROTOCOLS: &[(&str, Start)] = &crate::families::each_protocol!(line);
 fn shrink(protocol: &str, link: &str, budget: u64, lang: Lang) -> Result<JobProgress, CliError> {
     let start = PROTOCOLS.iter().find(|(name, _)| *name == protocol).map(|(_, start)| start);
     let start = start.ok_or_else(|| CliError::Input(format!("{protocol} cannot be checked")))?;
-    let mut job = start(link, budget, lang).map_err(CliError::Input)?;
+    Ok(finish(start(link, budget, lang).map_err(CliError::Input)?, budget, lang))
+}
+
+/// Runs a job of about `budget` steps to its end, or until Ctrl-C.
+pub(super) fn finish(mut job: Job, budget: u64, lang: Lang) -> JobProgress {
     let progress = Progress::start(budget, "steps");
     while !job.advance(SLICE_STEPS) {
         progress.advance(SLICE_STEPS.into());
@@ -53,21 +57,31 @@ fn shrink(protocol: &str, link: &str, budget: u64, lang: Lang) -> Result<JobProg
             job.stop();
         }
     }
-    Ok(job.progress(lang))
+    job.progress(lang)
 }
 
 pub(super) fn run(args: &ShrinkArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     let scenario = open_scenario(&args.scenario, None)?;
     let lang = language_of(&args.lang);
     let done = shrink(scenario.protocol(), &scenario.link(), args.budget, lang)?;
-    if args.json {
+    print(done, args.json, lang, output)
+}
+
+/// Prints a finished job's counterexample, or says why there is none.
+pub(super) fn print(
+    done: JobProgress,
+    as_json: bool,
+    lang: Lang,
+    output: &mut dyn Write,
+) -> Result<Ending, CliError> {
+    if as_json {
         writeln!(output, "{}", text_of(&done.result))?;
     }
     let Some(result) = &done.result else {
         notice(done.text);
         return Ok(Ending::Never);
     };
-    if !args.json {
+    if !as_json {
         writeln!(output, "property: {}", result.property)?;
         writeln!(output, "before: {}", result.before.text(lang))?;
         writeln!(output, "after: {}", result.after.text(lang))?;

@@ -98,6 +98,15 @@ export function checkRange(value: unknown, cursor: number): [number, number] {
   return [checkBound("from", from), checkBound("to", to)];
 }
 
+export const checkStoryFormat = (value: unknown) => oneOf("format", value, ["svg", "mermaid"]);
+
+/** The step of a story, and whether it shows all messages. */
+export function checkStory(value: unknown): [number | undefined, boolean] {
+  const { step, all = false } = options("options", value, ["step", "all"], "{ step: 42 }");
+  if (typeof all !== "boolean") throw new TypeError(mustBe("all", "true or false", all));
+  return [isAbsent(step) ? undefined : checkBound("step", step), all];
+}
+
 /** An intervention as JSON. Its name and fields are left to the engine's parser, which changes nothing when it fails. */
 export function checkIntervention(value: unknown): string {
   const names = isRecord(value) ? Object.keys(value).filter((name) => value[name] !== undefined) : [];

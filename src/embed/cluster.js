@@ -2,7 +2,7 @@
 
 import {
   checkBound, checkCondition, checkDirection, checkFormat, checkIntervention, checkLang, checkListener, checkNode, checkRange, checkScript,
-  checkSource, checkStep, checkSteps, checkTime,
+  checkSource, checkStep, checkSteps, checkStory, checkStoryFormat, checkTime,
 } from "./arguments.ts";
 import { EngineFault, inThread, inWorker } from "./carrier.js";
 import { ENGINES } from "./engines.js";
@@ -210,6 +210,21 @@ export class Cluster {
   /** Terms, leaders and marks of what is recorded. */
   async tape() {
     return JSON.parse(await this.#ask("tape", this.#lang));
+  }
+
+  /** What all checkers say about the run up to the cursor, and what they could not decide. */
+  async verdicts() {
+    return JSON.parse(await this.#ask("verdicts", this.#lang));
+  }
+
+  /** How the run came to `step`, or else to its failure. Null if it has no such step, or no failure is found. */
+  async story(options = {}) {
+    return JSON.parse((await this.#ask("story", "json", ...checkStory(options), this.#lang)) ?? "null");
+  }
+
+  /** The same story as "svg" or "mermaid". */
+  async exportStory(format, options = {}) {
+    return (await this.#ask("story", checkStoryFormat(format), ...checkStory(options), this.#lang)) ?? null;
   }
 
   /** The circle of keys as elements of SVG; empty where there is none. */

@@ -32,8 +32,8 @@ export interface Desired {
   challenge?: string;
 }
 
-/** What follows the prefix of a view: `table:1/n1/n5`, `inspector:n2/term`, `key:cart`. */
-const SUBJECT_VIEW = /^(table:[1-9]\d?|inspector:n[1-9]\d{0,2})(\/.+)?$|^key:./;
+/** What follows the prefix of a view: `table:1/n1/n5`, `inspector:n2/term`, `key:cart`, `story:42`. */
+const SUBJECT_VIEW = /^(table:[1-9]\d?|inspector:n[1-9]\d{0,2})(\/.+)?$|^key:.|^story:[1-9]\d{0,5}$/;
 
 const WARNINGS_MAX = 200;
 const warned = new Set<string>();

@@ -103,6 +103,14 @@ class Mounted {
   }
 }
 
+/** A list at its own size, for a picture that never changes. Its parent supplies the palette and the accessible name. */
+export function stillPicture({ width, height, now_us, layers }: DisplayList): SVGElement {
+  const root = new Mounted("svg");
+  root.write({ viewBox: [0, 0, width, height].join(" "), width, height, fill: "none", "aria-hidden": true });
+  root.reconcile(layers.flatMap(({ items }) => items), now_us, { resized: () => undefined });
+  return root.element;
+}
+
 /** A picture that fills its container. */
 export class Drawing {
   readonly #root = new Mounted("svg");

@@ -138,6 +138,7 @@ export interface KnownClientFacts {
   asked: number;
   answered: number;
   waiting: boolean;
+  result: string | null;
 }
 
 /** The facts of a cluster in any protocol. */

@@ -1,6 +1,7 @@
 // The styles that only a live figure needs. They are not part of the loader, which every page with a figure pays for.
 
 import { BAD, GOOD, GOOD_SOFT, PALETTE } from "./palette.ts";
+import { STORY_STYLE } from "./story.ts";
 
 export const FIGURE_STYLE = `${PALETTE}
 .source { color: var(--lamplight-muted); }
@@ -49,4 +50,4 @@ caption, h3 { text-align: start; font: inherit; font-weight: 600; margin: 0; }
 .palette [role="button"] { cursor: pointer; outline: none; }
 .ring { pointer-events: all; }
 .palette :focus-visible .ring { stroke: var(--focus); stroke-width: 3; opacity: 1; }
-`;
+${STORY_STYLE}`;

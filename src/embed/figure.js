@@ -14,6 +14,7 @@ import { roleNames } from "./role-names.js";
 import { Sliders } from "./sliders.ts";
 import { showsPicture } from "./stage-room.ts";
 import { StageScroller } from "./stage-scroller.ts";
+import { StoryView } from "./story.ts";
 import { say } from "./words.js";
 
 // The element uses these only once it loads a figure, so they are in this chunk instead of the loader.
@@ -61,6 +62,7 @@ export class Figure {
   /** The size of the element for which `#isPicture` was decided. */
   #decidedFor;
   #diagram;
+  #story;
   #diagramBox = html("div", { className: "diagram" });
   #filters = new DiagramFilters(
     () => this.cluster.state().place.step,
@@ -198,6 +200,7 @@ export class Figure {
   async #place() {
     this.#chosen = undefined;
     this.#violation = undefined;
+    this.#story?.invalidate();
     this.#hasSliders = (await slidersOf(this.cluster)).length > 0;
     const { start, end } = this.#asked;
     await this.#goTo(start ?? { step: this.cluster.state().place.step });
@@ -334,6 +337,7 @@ export class Figure {
     return this.#wish(async () => {
       const { step } = this.cluster.state().place;
       for (const intervention of interventions()) await this.cluster.intervene(intervention);
+      this.#story?.invalidate();
       // In the past it takes away what came after, and perhaps the step that had solved the challenge.
       if (this.#reached > step) [this.#reached, this.#isTold] = [undefined, false];
       this.#lookedTo = Math.min(this.#lookedTo, step);
@@ -608,6 +612,7 @@ export class Figure {
       else if (isAnother) kept.scrollLeft = 0;
     }
     for (const panel of old.slice(panels.length)) panel.remove();
+    await this.#story?.show(this.cluster);
   }
 
   #button(name, act, key = name) {
@@ -652,6 +657,21 @@ export class Figure {
     }
   }
 
+  #buildStory() {
+    const { views, controls } = this.#asked;
+    const view = views.find((one) => /^story(:|$)/.test(one));
+    if (!view) {
+      this.#story?.close();
+      this.#story = undefined;
+      return;
+    }
+    this.#story ??= new StoryView(() => this.#redraw());
+    if (!this.#story.element.parentNode) this.#parts.more.after(this.#story.element);
+    const hasControls = controls !== "none";
+    const seek = hasControls && views.length > 1 ? (step) => void this.seek(step) : undefined;
+    this.#story.configure({ view, hasControls, seek });
+  }
+
   /** Parties and messages can be selected where the fault buttons or the inspector use the selection. */
   #action({ selection: { Party: party, Message: message } }) {
     const { views, controls } = this.#asked;
@@ -663,6 +683,7 @@ export class Figure {
   /** Makes what the author allows. */
   #build() {
     this.#buildDrawings();
+    this.#buildStory();
     const { stage, bar, faults } = this.#parts;
     const hasFaults = this.#asked.controls === "faults";
     this.#unwatchLine?.();
@@ -776,6 +797,7 @@ export class Figure {
     document.removeEventListener("visibilitychange", this.#onVisibility);
     this.#stage?.close();
     this.#diagram?.close();
+    this.#story?.close();
     this.#scroller.element.remove();
     this.#notices.remove();
     this.#sliders.element.remove();

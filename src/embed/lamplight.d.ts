@@ -67,9 +67,81 @@ export interface ScriptReport {
   protocol: string;
   /** One for each `expect` line that was reached. After a failure, `message` says what was found instead. */
   expectations: { line: number; text: string; holds: boolean; step: number; message: string }[];
+  /** One sentence for each operation that a node refused. */
+  warnings: string[];
   /** `text` has the position, the message and the suggestion together. */
   error: { line: number; column: number; message: string; suggestion: string | null; text: string } | null;
 }
+
+/** A violated property. */
+export interface Verdict {
+  /** The checker that found it. */
+  kind: "invariant" | "durability" | "history" | "liveness";
+  /** The step that shows it, counted from 1. */
+  step: number;
+  property: string;
+  /** A sentence that names the property and says what is wrong. */
+  explanation: string;
+  /** What the checker found. Null for an invariant. */
+  evidence: string | null;
+  /** Whether a client sees it. */
+  is_harm: boolean;
+  /** Earlier steps that it contradicts. */
+  related_steps: number[];
+}
+
+/** What all checkers say about a run. It passes only if both lists are empty. */
+export interface Review {
+  /** The first failure of each property, in the order of their steps. */
+  verdicts: Verdict[];
+  /** What could not be decided, as sentences. */
+  undecided: string[];
+}
+
+export interface StoryOptions {
+  /** The step to explain, counted from 1. Without one, the run's failure. */
+  step?: number;
+  /** Whether the diagram also has the messages that do not matter. */
+  all?: boolean;
+}
+
+/** How a run came to a failure or to a step. */
+export interface Story {
+  headline: string;
+  /** The cluster, its options and its faults, in one line. */
+  summary: string;
+  /** The parties that appear, from left to right. */
+  lanes: { address: Address; name: string }[];
+  passages: StoryPassage[];
+  /** The violated properties, and how many of the messages are shown. */
+  footer: string;
+  /** The step at which it ends. */
+  step: number;
+  /** Whether it ends in a failure that a client sees. */
+  ends_in_harm: boolean;
+  /** Whether `all` would show more messages. */
+  omits_messages: boolean;
+  /** The same faults with all rules intact: a link, and what happens there. Null unless a run with a broken rule fails. */
+  restored: { link: string; outcome: string } | null;
+}
+
+/** A few sentences of a story, and their part of its diagram. */
+export interface StoryPassage {
+  kind: "plain" | "rule" | "failure" | "subject";
+  /** Bold words before the text. It may be empty. */
+  label: string;
+  text: string;
+  /** Its last step. */
+  step: number;
+  rows: StoryRow[];
+}
+
+/** A line of a story's diagram. */
+export type StoryRow =
+  | { message: { from: Address; to: Address; name: string; gist: string; is_response: boolean; is_lost: boolean; is_wrong: boolean } }
+  | { event: { party: Address | null; kind: "crash" | "restart" | "intervention" | "note" | "warning" | { role: Tone }; text: string } }
+  | { state: { party: Address; cells: Cell[] } }
+  | { gap: { text: string } };
 
 /** The engine has stopped and answers nothing more. */
 export class EngineFault extends Error {}
@@ -114,6 +186,11 @@ export class Cluster {
   node(node: number | `n${number}`): Promise<Inspection | null>;
   tables(): Promise<Table[]>;
   tape(): Promise<Tape>;
+  /** What all checkers say about the run up to the cursor. This replays the run. */
+  verdicts(): Promise<Review>;
+  /** How the run came to a step, or else to its failure. Null if it has no such step, or no failure is found. The cursor stays. */
+  story(options?: StoryOptions): Promise<Story | null>;
+  exportStory(format: "svg" | "mermaid", options?: StoryOptions): Promise<string | null>;
   /** The circle of keys as elements of SVG; empty where there is none. */
   circle(): Promise<string>;
   /** The exact run, as the fragment of a link. */

@@ -36,6 +36,11 @@ const WORDS = {
   diagram: ["Space-time diagram", "时空图"],
   hide_heartbeats: ["Hide heartbeats", "隐藏心跳"],
   trace_request: ["Trace a request", "追踪请求"],
+  story: ["Story", "故事"],
+  show_all: ["Show all", "显示全部"],
+  go_to_step: ["Go to step {0}", "跳到第 {0} 步"],
+  no_failure: ["No failure was found in this run.", "这次运行中未发现失败。"],
+  no_such_step: ["This run has no step {0}.", "这次运行没有第 {0} 步。"],
   goal: ["Goal:", "目标："],
   reached: ["Reached at step {0}:", "已在第 {0} 步达成："],
 };

@@ -86,8 +86,10 @@ pub(crate) fn facts<P: Portray>(cluster: &Cluster<P>) -> Vec<(Address, Vec<Fact>
         (Address::Node(node), common.chain(own).collect())
     });
     let clients = cluster.clients().iter().map(|client| {
-        let of_client =
-            |name: &facts::FactName| Fact { key: name.key, value: facts::client_fact(client, name.key, P::result_text) };
+        let of_client = |name: &facts::FactName| Fact {
+            key: name.key,
+            value: facts::client_fact(client, name.key, P::result_text),
+        };
         (Address::Client(client.id), OF_EVERY_CLIENT.iter().map(of_client).collect())
     });
     nodes.chain(clients).collect()

@@ -25,6 +25,7 @@ pub mod cone;
 pub mod detail;
 pub mod diagram;
 pub mod export;
+mod fault_effects;
 mod faults;
 pub mod find;
 mod flow;
@@ -47,9 +48,15 @@ pub mod player;
 pub mod portray;
 pub mod property;
 mod recovered;
+mod refusal;
 pub mod registry;
 mod routine;
+#[doc(hidden)]
+pub mod run_log;
 pub mod script;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod seeded;
 mod setting_value;
 pub mod settings;
 #[doc(hidden)]
@@ -61,6 +68,7 @@ pub mod story;
 pub mod svg;
 pub mod telling;
 pub mod trace;
+mod typed;
 mod unperformed;
 #[doc(hidden)]
 pub mod verdict;

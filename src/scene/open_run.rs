@@ -54,7 +54,7 @@ pub struct OpenRun<P: Portray> {
     seed: u64,
     about: About,
     pub(super) differences: Differences,
-    /// The failed expectations of the script that it was opened from.
+    /// The refused operations and failed expectations of the script that it was opened from.
     pub(super) script_notices: Vec<String>,
     pub(super) history: History<P>,
     /// The step at the cursor in full, for the branch and cursor that it was made for.
@@ -352,6 +352,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         notices
     }
 
+    fn log(&self) -> Option<&dyn super::run_log::RunLog> {
+        Some(self)
+    }
+
     fn seed(&self) -> u64 {
         self.seed
     }
@@ -426,6 +430,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
         search(self.history.recording()?, self.history.cursor())
     }
 
+    fn notable_steps(&self, after: u32, last: u32) -> Vec<u32> {
+        let between = |recording| super::routine::notable_between(recording, after, last);
+        self.history.recording().map(between).unwrap_or_default()
+    }
+
     fn has_event(&self, from: u32, to: u32) -> bool {
         self.has(Flags::is_worth_watching, from, to)
     }
@@ -449,8 +458,8 @@ impl<P: Portray> Workbench for OpenRun<P> {
     fn act(&mut self, action: Action, lang: Lang) -> Result<(), Refusal> {
         let parse = |action: Action| {
             action.try_map(
-                |command| P::parse_command(&command, lang).map_err(Refusal::Text),
-                |operation| P::parse_operation(&operation, lang).map_err(Refusal::Text),
+                |command| super::typed::read(&command, lang, P::parse_command).map_err(Refusal::Text),
+                |operation| super::typed::read(&operation, lang, P::parse_operation).map_err(Refusal::Text),
             )
         };
         let act = self.role_names().parse(action, &parse)?;
@@ -495,9 +504,13 @@ impl<P: Portray> Workbench for OpenRun<P> {
         Some(position.frame(circle, Layouts::Picture, &self.compared_recovered, lang))
     }
 
-    fn verdicts(&self, cursor: u32, lang: Lang) -> Vec<super::verdict::Verdict> {
-        let verdicts = |recording| super::verdict::verdicts(recording, cursor, lang);
-        self.history.recording().map(verdicts).unwrap_or_default()
+    fn review(&self, cursor: u32, lang: Lang) -> super::verdict::Review {
+        let review = |recording| super::verdict::review(recording, cursor, lang);
+        self.history.recording().map(review).unwrap_or_default()
+    }
+
+    fn story(&mut self, request: super::story::StoryRequest, lang: Lang) -> Option<super::story::Story> {
+        super::story::tell(&self.to_scenario(), self.history.recording()?, request, lang)
     }
 
     fn shows_load(&self) -> bool {

@@ -91,6 +91,27 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     const ROUTINE_KINDS: &'static [&'static str] = &[];
 
+    /// Finds the failures that the monitor does not. A protocol that is `Checkable` sets it to
+    /// `Some(lamplight_check::replay::findings)`.
+    #[doc(hidden)]
+    const CHECKER: Option<lamplight_check::replay::RunChecker<Self>> = None;
+
+    /// The timer at which a node generates a request of its own, if it is a load generator.
+    #[doc(hidden)]
+    const ARRIVAL_TIMER: Option<Self::Timer> = None;
+
+    /// Whether a cluster fact measures requests. A chaos experiment that relies on it needs requests during its faults.
+    #[doc(hidden)]
+    fn counts_requests(_fact: &str) -> bool {
+        false
+    }
+
+    /// The IDs of the requests whose outcome this node awaits and has yet to count. A chaos experiment waits for them.
+    #[doc(hidden)]
+    fn open_requests(&self) -> Vec<u64> {
+        Vec::new()
+    }
+
     /// What people call the protocol.
     fn title(lang: Lang) -> &'static str;
 
@@ -448,6 +469,18 @@ pub trait Portray: Presets {
 
     /// An answer in short.
     fn answer_text(answer: &Self::Answer, lang: Lang) -> String;
+
+    /// A final response as its client's `result` fact. Override it if [`Portray::answer_text`] decorates a value that was read.
+    #[doc(hidden)]
+    fn result_text(answer: &Self::Answer) -> String {
+        Self::answer_text(answer, Lang::En)
+    }
+
+    /// Whether this reason, in the step of an operator's request, means that the node does not execute the request.
+    #[doc(hidden)]
+    fn refuses_operation(_why: &Self::Reason) -> bool {
+        false
+    }
 
     /// An operation as a person would type it.
     fn operation_text(operation: &Self::Operation) -> String {

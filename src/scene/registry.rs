@@ -1,5 +1,6 @@
 //! What can be opened: one line for each protocol.
 
+use lamplight_scenario::script::Variation as ScriptVariation;
 use lamplight_scenario::{aliases, starts_with_object};
 
 pub use super::compat::{begin_among, begin_file_among, open_among};
@@ -123,8 +124,19 @@ fn cards<P: Portray>(lang: Lang) -> Vec<ScenarioCard> {
 /// Runs a [script] for one of these protocols. A seed replaces the script's own. If there is only one
 /// protocol, the script need not name it.
 pub fn run_script(among: &[Protocol], text: &str, seed: Option<u64>, lang: Lang) -> script::Report {
+    run_script_with(among, text, ScriptVariation { seed, ..ScriptVariation::default() }, lang)
+}
+
+/// Like [`run_script`], with further settings or timed actions.
+#[doc(hidden)]
+pub fn run_script_with(
+    among: &[Protocol],
+    text: &str,
+    variation: ScriptVariation<'_>,
+    lang: Lang,
+) -> script::Report {
     let among: Vec<_> = among.iter().map(|protocol| (protocol.name, protocol.start_script)).collect();
-    script::run(&among, text, seed, lang)
+    script::run(&among, text, variation, lang)
 }
 
 /// How many bytes of a file `lamplight::scene::open_file` looks at: one more than is allowed is enough to see that there are too many.

@@ -90,7 +90,9 @@ pub fn changed_setup<P: Presets>(file: &str, changes: &[Setting]) -> Result<Clus
     lamplight_scenario::overrides::apply(Some(&base), &overrides(changes)).map_err(for_form)
 }
 
-fn overrides(changes: &[Setting]) -> Vec<Override> {
+/// The same changes for a setup or for the header of a script.
+#[doc(hidden)]
+pub fn overrides(changes: &[Setting]) -> Vec<Override> {
     let change = |Setting { path, value }: &Setting| {
         let value = match value {
             SettingValue::Figure(figure) => json!(figure),

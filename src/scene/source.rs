@@ -251,9 +251,7 @@ fn read<P: Portray>(source: &str) -> Result<(Scenario<P>, Evidence), SourceError
         return Ok(json::read_saved(source)?);
     }
     match source.trim_start_matches('#').split_once('/') {
-        Some((protocol, name)) if aliases::names(protocol, P::NAME) => {
-            Ok((preset_at(name, None)?, evidence))
-        }
+        Some((protocol, name)) if aliases::names(protocol, P::NAME) => Ok((preset_at(name, None)?, evidence)),
         _ => Err(OpenCause::Unknown(source.chars().take(80).collect()).into()),
     }
 }

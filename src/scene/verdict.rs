@@ -1,5 +1,10 @@
 //! The failures of a recorded run, whichever checker finds them.
 
+pub mod wording;
+
+use lamplight_check::evidence::in_language;
+use lamplight_check::replay::{Checker, Finding};
+
 use super::names::Roles;
 use super::{Lang, Portray, telling};
 use crate::sim::Recording;
@@ -38,8 +43,23 @@ pub struct Verdict {
     pub related_steps: Vec<u32>,
 }
 
-/// The first failure of each property in the first `steps` steps, in the order of their steps.
+/// What all checkers say about the beginning of a run.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Review {
+    /// The first failure of each property, in the order of their steps.
+    pub verdicts: Vec<Verdict>,
+    /// What could not be decided, as sentences. A run passes only if there are none of these either.
+    pub undecided: Vec<String>,
+}
+
+/// The first failure of each property in the first `steps` steps, in the order of their steps. This replays the run.
 pub fn verdicts<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> Vec<Verdict> {
+    review(recording, steps, lang).verdicts
+}
+
+/// Replays the first `steps` steps past all checkers.
+pub fn review<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> Review {
     let setup = recording.head().setup();
     let (properties, names) = (P::properties(setup, lang), Roles::in_cluster(setup, lang));
     let mut verdicts: Vec<Verdict> = Vec::new();
@@ -57,5 +77,36 @@ pub fn verdicts<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) ->
             });
         }
     }
-    verdicts
+    let findings = P::CHECKER.map(|check| in_language(lang, || check(recording, steps))).unwrap_or_default();
+    let history = wording::history_name(&properties);
+    for finding in findings.found {
+        // At the same step, an invariant comes first.
+        let at = verdicts.partition_point(|known| known.step <= finding.step);
+        verdicts.insert(at, Verdict::of(finding, history, lang));
+    }
+    Review {
+        verdicts,
+        undecided: findings.gaps.into_iter().map(|gap| wording::gap_text(gap, lang)).collect(),
+    }
+}
+
+impl Verdict {
+    fn of(finding: Finding, history: Option<&'static str>, lang: Lang) -> Verdict {
+        let Finding { checker, step, evidence, related_steps } = finding;
+        let name = wording::property_name(checker, history, lang);
+        let kind = match checker {
+            Checker::Steps => VerdictKind::Durability,
+            Checker::History => VerdictKind::History,
+            Checker::Liveness(_) => VerdictKind::Liveness,
+        };
+        Verdict {
+            kind,
+            step,
+            property: name.to_owned(),
+            explanation: wording::explanation(checker, name, lang),
+            evidence: Some(evidence),
+            is_harm: kind != VerdictKind::Durability,
+            related_steps,
+        }
+    }
 }

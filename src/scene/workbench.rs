@@ -116,8 +116,8 @@ pub trait Workbench {
     }
 
     /// Where this run differs from the link or file that it was opened from, in sentences for the user: an earlier
-    /// version, other steps, skipped interventions. Empty for an exact replay. The failed expectations of a script
-    /// are listed too, in the language in which it was run.
+    /// version, other steps, skipped interventions. Empty for an exact replay. The refused operations and failed
+    /// expectations of a script are listed too, in the language in which it was run.
     fn notices(&self, _lang: Lang) -> Vec<String> {
         Vec::new()
     }
@@ -187,6 +187,12 @@ pub trait Workbench {
     #[doc(hidden)]
     fn notable_step(&self, _forward: bool) -> Option<u32> {
         None
+    }
+
+    /// The recorded cursor positions in `after + 1..=last` that follow a step that is not routine.
+    #[doc(hidden)]
+    fn notable_steps(&self, _after: u32, _last: u32) -> Vec<u32> {
+        Vec::new()
     }
 
     /// Whether a step that is worth watching lies between two cursor positions.
@@ -396,13 +402,25 @@ pub trait Workbench {
 
     /// The first failure of each property in the steps up to a cursor position, in the order of their steps.
     #[doc(hidden)]
-    fn verdicts(&self, _cursor: u32, _lang: Lang) -> Vec<super::verdict::Verdict> {
-        Vec::new()
+    fn verdicts(&self, cursor: u32, lang: Lang) -> Vec<super::verdict::Verdict> {
+        self.review(cursor, lang).verdicts
+    }
+
+    /// The same, with what the checkers could not decide. Both replay the run, so they are not for every frame.
+    #[doc(hidden)]
+    fn review(&self, _cursor: u32, _lang: Lang) -> super::verdict::Review {
+        super::verdict::Review::default()
     }
 
     /// How the run came to a failure or to a step. `None` if there is none. It may record ahead, and leaves the cursor.
     #[doc(hidden)]
     fn story(&mut self, _request: super::story::StoryRequest, _lang: Lang) -> Option<super::story::Story> {
+        None
+    }
+
+    /// The recorded steps, as a chaos experiment reads them.
+    #[doc(hidden)]
+    fn log(&self) -> Option<&dyn super::run_log::RunLog> {
         None
     }
 

@@ -10,7 +10,7 @@ use crate::scene::facts::{
 };
 use crate::subject::Subject;
 
-const PARTIES: [&str; 10] = [
+const PARTIES: [&str; 11] = [
     "any node",
     "every node",
     "no node",
@@ -21,6 +21,7 @@ const PARTIES: [&str; 10] = [
     "every client",
     "no client",
     "cluster",
+    "leader",
 ];
 const KEYWORDS: [&str; 14] = [
     "and", "or", "not", "is", "has", "time", "step", "answers", "violated", "at rest", "delivers", "sends",

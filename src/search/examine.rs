@@ -39,3 +39,12 @@ pub(crate) async fn examine(
     }
     trial.found()
 }
+
+/// Replays a run past the violations of internal invariants, up to the first harm that a client sees.
+pub(crate) async fn examine_harm(subject: &dyn Subject, meter: &Meter, run: &Run) -> Option<Found> {
+    let mut trial = Trial::start(subject, meter, &run.setup, run.seed, Watching::Harm)?;
+    trial.narrate();
+    trial.replay(run).await;
+    trial.check_history().await;
+    trial.found()
+}

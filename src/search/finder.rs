@@ -1,16 +1,17 @@
 //! The random search. It gives equal work to runs of several lengths, shortest first, and to the runs of `lamplight check`.
 
 use crate::check::FaultModel;
-use crate::draw::{one_in, pick};
-use crate::examine::examine;
+use crate::draw::{below, one_in, one_of, pick};
+use crate::examine::{examine, examine_harm};
 use crate::injector::Injector;
 use crate::liveness;
 use crate::meter::Meter;
 use crate::protocol::RuleSet;
 use crate::scene::Condition;
 use crate::scene::condition::parse_with_roles;
+use crate::sim::Workload;
 use crate::sim::random::Stream;
-use crate::subject::{Liveness, Run, Setup, Subject, Watching};
+use crate::subject::{Act, Liveness, Run, Setup, Subject, Watching};
 use crate::trial::{Found, Trial};
 
 /// The run lengths, as fractions of `Checkable::STEPS`.
@@ -18,6 +19,8 @@ const DIVISORS: [u32; 5] = [64, 24, 8, 3, 1];
 const STEPS_MIN: u32 = 60;
 /// The work before the first run of `lamplight check`, whose failures are harder to shrink.
 const CHECK_DELAY: u64 = 150_000;
+/// A run that is searched for harm gives its clients this fraction of a liveness deadline to see it.
+const HARM_DEADLINE_DIVISOR: u32 = 24;
 /// The number of the search's random stream. The cluster uses small numbers.
 const STREAM: u64 = 1 << 41;
 
@@ -40,9 +43,17 @@ pub(crate) struct Space {
     pub goal: Option<Goal>,
     /// Whether clients and a workload may be added to the base run.
     pub may_add_load: bool,
+    /// See [`crate::SearchRequest::story`].
+    pub is_for_story: bool,
 }
 
 impl Space {
+    /// The same search in drawn setups. `None` if it has no base run, or a condition that is about the base run's nodes.
+    pub(crate) fn varied(&self) -> Option<Space> {
+        let may_vary = self.is_for_story && self.base.is_some() && self.goal.is_none();
+        may_vary.then(|| Space { base: None, sizes: self.sizes.clone(), goal: None, ..*self })
+    }
+
     pub(crate) fn condition(&self) -> Option<&Condition> {
         self.goal.as_ref().map(|goal| &goal.condition)
     }
@@ -82,15 +93,28 @@ impl Space {
     }
 }
 
+/// A kind of run.
+#[derive(Clone, Copy)]
+enum Lane {
+    /// A run of this many steps with explicit faults.
+    Inject(u32),
+    /// A run of `lamplight check`.
+    Check,
+    /// A continuation of the run that violated an internal property.
+    Continue,
+}
+
 pub(crate) struct Finder<'a> {
     subject: &'a dyn Subject,
     meter: &'a Meter,
     space: &'a Space,
     stream: Stream,
-    /// For each kind of run, its length (`None` for `lamplight check`) and the work spent on it.
-    lanes: Vec<(Option<u32>, u64)>,
-    /// Whether only invariants are checked.
-    invariants_only: bool,
+    /// Each kind of run, and the work spent on it.
+    lanes: Vec<(Lane, u64)>,
+    /// The properties that are checked.
+    properties: Watching<'static>,
+    /// The run that [`Lane::Continue`] continues.
+    violating: Option<Run>,
     pub runs: u64,
     pub steps: u64,
 }
@@ -99,10 +123,10 @@ impl<'a> Finder<'a> {
     pub(crate) fn new(subject: &'a dyn Subject, meter: &'a Meter, space: &'a Space, seed: u64) -> Self {
         let lengths = DIVISORS.map(|divisor| (subject.steps() / divisor).max(STEPS_MIN));
         let mut lanes: Vec<_> =
-            lengths.into_iter().map(|steps| (Some(steps), 4 * u64::from(steps))).collect();
+            lengths.into_iter().map(|steps| (Lane::Inject(steps), 4 * u64::from(steps))).collect();
         // `check` knows no conditions, and breaks at most one rule in a drawn setup.
         if space.goal.is_none() && (space.base.is_some() || space.broken.0.count_ones() <= 1) {
-            lanes.push((None, CHECK_DELAY));
+            lanes.push((Lane::Check, CHECK_DELAY));
         }
         Finder {
             subject,
@@ -110,7 +134,8 @@ impl<'a> Finder<'a> {
             space,
             stream: Stream::new(seed, STREAM),
             lanes,
-            invariants_only: false,
+            properties: Watching::Safety,
+            violating: None,
             runs: 0,
             steps: 0,
         }
@@ -118,8 +143,17 @@ impl<'a> Finder<'a> {
 
     /// Ignores all other properties from now on, so that a run continues after it has violated one of them.
     pub(crate) fn seek_invariants(&mut self) {
-        self.invariants_only = true;
-        self.lanes.retain(|(length, _)| length.is_some());
+        self.properties = Watching::Invariants;
+        self.lanes.retain(|(lane, _)| matches!(lane, Lane::Inject(_)));
+    }
+
+    /// Ignores internal properties from now on. Some runs continue this one, which has violated such a property.
+    pub(crate) fn seek_harm(&mut self, violating: Run) {
+        self.seek_invariants();
+        self.properties = Watching::Harm;
+        let least = self.lanes.iter().map(|(_, work)| *work).min().unwrap_or(0);
+        self.lanes.splice(0..0, [(Lane::Continue, least); 2]);
+        self.violating = Some(violating);
     }
 
     /// Tries one more run. The first is the base run, if there is one.
@@ -133,13 +167,13 @@ impl<'a> Finder<'a> {
             return found;
         }
         let before = self.meter.spent();
-        let (lane, (length, _)) =
-            self.lanes.iter().copied().enumerate().min_by_key(|(_, (_, work))| *work)?;
-        let found = match length {
-            Some(steps) => self.inject(steps).await,
-            None => self.check().await,
+        let (at, (lane, _)) = self.lanes.iter().copied().enumerate().min_by_key(|(_, (_, work))| *work)?;
+        let found = match lane {
+            Lane::Inject(steps) => self.inject(steps).await,
+            Lane::Check => self.check().await,
+            Lane::Continue => self.continue_violating().await,
         };
-        self.lanes.get_mut(lane)?.1 += self.meter.spent() - before + 1;
+        self.lanes.get_mut(at)?.1 += self.meter.spent() - before + 1;
         found
     }
 
@@ -150,13 +184,15 @@ impl<'a> Finder<'a> {
 
     async fn inject(&mut self, steps: u32) -> Option<Found> {
         let (setup, faults) = self.space.draw(self.subject, &mut self.stream)?;
-        let properties = if self.invariants_only { Watching::Invariants } else { Watching::Safety };
-        let watching = self.space.condition().map_or(properties, Watching::Condition);
+        let watching = self.space.condition().map_or(self.properties, Watching::Condition);
         let seed = self.stream.between(1, 999_999);
         let mut trial = Trial::start(self.subject, self.meter, &setup, seed, watching)?;
         let faults = faults.unwrap_or_else(|| trial.contract.faults.clone());
         let injector = Injector::new(&faults, setup.nodes, self.space.broken, &mut self.stream);
         injector.run(&mut trial, steps, usize::MAX).await;
+        if matches!(watching, Watching::Harm) {
+            return self.expose_harm(trial).await;
+        }
         if matches!(watching, Watching::Safety) && trial.finding.is_none() {
             trial.check_history().await;
             if trial.finding.is_none()
@@ -171,6 +207,32 @@ impl<'a> Finder<'a> {
         // The shrinker falls back on this run, so it must show its finding when it is replayed.
         let run = trial.found()?.trace.run();
         examine(self.subject, self.meter, &run, self.space.condition()).await
+    }
+
+    async fn continue_violating(&mut self) -> Option<Found> {
+        let run = self.violating.as_ref()?;
+        let mut trial = Trial::start(self.subject, self.meter, &run.setup, run.seed, Watching::Harm)?;
+        trial.replay(run).await;
+        if trial.sim.workload().is_none() && run.setup.clients > 0 {
+            trial.act(Act::Workload { workload: Some(Workload::default()) });
+        }
+        let steps = run.steps + one_of(&[60, 150, 400, 1_000], &mut self.stream);
+        let acts_max = trial.trace.acts.len() + below(6, &mut self.stream);
+        let faults = trial.contract.faults.clone();
+        let injector = Injector::new(&faults, run.setup.nodes, self.space.broken, &mut self.stream);
+        injector.run(&mut trial, steps, acts_max).await;
+        self.expose_harm(trial).await
+    }
+
+    /// Harm often shows only once the faults are repaired and the clients are served again.
+    async fn expose_harm(&mut self, mut trial: Trial<'_>) -> Option<Found> {
+        if trial.finding.is_none() && one_in(2, &mut self.stream) {
+            liveness::test(&mut trial, Liveness::AfterRepair, HARM_DEADLINE_DIVISOR).await;
+            trial.finding.take_if(|finding| !finding.is_harm);
+        }
+        trial.check_history().await;
+        self.count(trial.sim.steps());
+        examine_harm(self.subject, self.meter, &trial.found()?.trace.run()).await
     }
 
     async fn check(&mut self) -> Option<Found> {

@@ -6,7 +6,7 @@ use std::task::{Context, Poll, Waker};
 
 use crate::adapter::subject;
 use crate::check::Checkable;
-use crate::examine::examine;
+use crate::examine::{examine, examine_harm};
 use crate::exploration;
 use crate::finder::{Finder, Space};
 use crate::lang::{Lang, plural};
@@ -16,7 +16,7 @@ use crate::report::{Phase, Progress, Size, Verified};
 use crate::request::{SIZES, SearchRequest, rules_named};
 use crate::say;
 use crate::scene::Portray;
-use crate::shrink::Shrinker;
+use crate::shrink::{Shrinker, with_plain_values};
 use crate::subject::{Bounds, Kind, Run, Subject, Task, Text};
 use crate::trial::Found;
 
@@ -26,6 +26,12 @@ pub const SHRINK_STEPS: u64 = 3_000_000;
 /// How much longer a search looks for an invariant violation after it has found one of durability or liveness. Those usually
 /// come first, but an invariant violation shows what the mistake leads to.
 const INVARIANT_STEPS: u64 = 2_000_000;
+
+/// How much longer the search for a story looks for harm after it has found the violation of an internal property.
+const HARM_STEPS: u64 = 2_000_000;
+
+/// A search that may vary the setup of its base run first spends this fraction of its work on that setup.
+const OWN_SETUP_DIVISOR: u64 = 10;
 
 /// How a job ended.
 enum Ending {
@@ -115,6 +121,7 @@ impl Job {
             broken: run.setup.broken(subject.rules()),
             goal: None,
             may_add_load: true,
+            is_for_story: false,
         };
         let shared = Shared::new(subject, space, Phase::Shrinking);
         let own = shared.clone();
@@ -133,6 +140,7 @@ impl Job {
             broken: rules_named(subject, rules, lang)?,
             goal: None,
             may_add_load: false,
+            is_for_story: false,
         };
         let Some(bounds) = subject.models().into_iter().nth(model) else {
             return Err(say!(
@@ -190,8 +198,8 @@ impl Status {
         match (self.phase, self.best) {
             (Phase::Searching, Some(_)) => say!(
                 lang,
-                "Found a violation. Looking for a run that violates an invariant: searched {}.",
-                "已找到违反性质的运行，正在寻找违反不变式的运行：已搜索 {}。",
+                "Found a violation. Looking for what it leads to: searched {}.",
+                "已找到违反性质的运行，正在寻找它导致的后果：已搜索 {}。",
                 self.searched(lang)
             ),
             (Phase::Searching, None) => say!(lang, "Searched {}.", "已搜索 {}。", self.searched(lang)),
@@ -273,26 +281,53 @@ impl Shared {
         Rc::new(Shared { subject, space, meter: Meter::default(), status })
     }
 
-    async fn search(&self, seed: u64, mut steps_max: u64) -> Ending {
-        let mut best: Option<Found> = None;
-        let mut finder = Finder::new(self.subject, &self.meter, &self.space, seed);
-        while self.meter.spent() < steps_max && !self.meter.is_stopped() {
-            let found = finder.next().await;
-            let (runs, steps, permille) =
-                (finder.runs, finder.steps, permille(self.meter.spent(), steps_max));
-            self.status.set(Status { runs, steps, permille, ..self.status.get() });
-            let Some(found) = found else { continue };
-            self.status.set(Status { best: Some(Size::of(&found.trace)), ..self.status.get() });
-            if !matches!(best.insert(found).finding.kind, Kind::Durability | Kind::Liveness(_)) {
-                break;
+    async fn search(&self, seed: u64, steps_max: u64) -> Ending {
+        let varied = self.space.varied();
+        let own_steps = if varied.is_some() { steps_max / OWN_SETUP_DIVISOR } else { steps_max };
+        for (space, until) in [(&self.space, own_steps)].into_iter().chain(varied.iter().zip([steps_max])) {
+            let mut finder = Finder::new(self.subject, &self.meter, space, seed);
+            if let Some(found) = self.find(&mut finder, until, steps_max).await {
+                let found = self.follow(&mut finder, found, steps_max).await;
+                return self.shrink(space, found, SHRINK_STEPS).await;
             }
-            finder.seek_invariants();
-            steps_max = steps_max.min(self.meter.spent() + INVARIANT_STEPS);
         }
-        match best {
-            Some(found) => self.shrink(&self.space, found, SHRINK_STEPS).await,
-            None => Ending::NotFound,
+        Ending::NotFound
+    }
+
+    /// Tries runs until one has a finding, or the job has done `until` of its `steps_max` steps of work.
+    async fn find(&self, finder: &mut Finder<'_>, until: u64, steps_max: u64) -> Option<Found> {
+        while self.meter.spent() < until && !self.meter.is_stopped() {
+            let (runs, steps) = (finder.runs, finder.steps);
+            let (found, status) = (finder.next().await, self.status.get());
+            self.status.set(Status {
+                runs: status.runs + finder.runs - runs,
+                steps: status.steps + finder.steps - steps,
+                permille: permille(self.meter.spent(), steps_max),
+                best: found.as_ref().map(|found| Size::of(&found.trace)).or(status.best),
+                ..status
+            });
+            if found.is_some() {
+                return found;
+            }
         }
+        None
+    }
+
+    /// Looks for a run that shows better than `first` what the mistake leads to.
+    async fn follow(&self, finder: &mut Finder<'_>, first: Found, steps_max: u64) -> Found {
+        let until = |more: u64| steps_max.min(self.meter.spent() + more);
+        let kind = first.finding.kind;
+        if self.space.is_for_story && kind != Kind::Condition && !first.finding.is_harm {
+            finder.seek_harm(first.trace.run());
+            if let Some(harm) = self.find(finder, until(HARM_STEPS), steps_max).await {
+                return harm;
+            }
+        }
+        if !matches!(kind, Kind::Durability | Kind::Liveness(_)) {
+            return first;
+        }
+        finder.seek_invariants();
+        self.find(finder, until(INVARIANT_STEPS), steps_max).await.unwrap_or(first)
     }
 
     async fn explore(&self, model: usize, bounds: &Bounds) -> Ending {
@@ -320,6 +355,7 @@ impl Shared {
             broken: self.space.broken,
             goal: None,
             may_add_load: false,
+            is_for_story: false,
         };
         self.shrink(&space, found, SHRINK_STEPS).await
     }
@@ -338,31 +374,42 @@ impl Shared {
     }
 
     async fn shrink(&self, space: &Space, original: Found, steps_max: u64) -> Ending {
-        let (subject, meter) = (self.subject, &self.meter);
-        let start = meter.spent();
-        let mut shrinker = Shrinker::new(subject, meter, space, &original).await;
+        let mut shrinker = Shrinker::new(self.subject, &self.meter, space, &original).await;
+        self.improve(&mut shrinker, steps_max).await;
+        if space.is_for_story && shrinker.prefer_explicit_commands() {
+            self.improve(&mut shrinker, steps_max / 3).await;
+        }
+        while let Some(run) = shrinker.take_best().await {
+            let plain = space.is_for_story.then(|| with_plain_values(self.subject, &run)).flatten();
+            for run in plain.iter().chain([&run]) {
+                if let Some((found, link, script)) = self.confirm(space, run, &original).await {
+                    let fails_intact = shrinker.has_another_cause(&found.trace).await;
+                    let before = Size::of(&original.trace);
+                    return Ending::Found(Box::new(Verified { found, fails_intact, before, link, script }));
+                }
+            }
+        }
+        Ending::NoLink(original.finding.invariant.map(|(_, sentence)| sentence))
+    }
+
+    async fn improve(&self, shrinker: &mut Shrinker<'_>, steps_max: u64) {
+        let (meter, start) = (&self.meter, self.meter.spent());
         while meter.spent() - start < steps_max && !meter.is_stopped() && !shrinker.has_stalled() {
             let (permille, best) =
                 (permille(meter.spent() - start, steps_max), Some(Size::of(shrinker.best())));
             self.status.set(Status { phase: Phase::Shrinking, permille, best, ..self.status.get() });
             shrinker.next().await;
         }
-        while let Some(run) = shrinker.take_best().await {
-            if let Some((link, script)) = subject.publish(&run)
-                && let Ok(linked) = subject.load(&link, Lang::En)
-                && let Some(found) = examine(subject, meter, &linked, space.condition()).await
-                && found.finding.is_like(&original.finding)
-            {
-                let fails_intact = shrinker.has_another_cause(&found.trace).await;
-                return Ending::Found(Box::new(Verified {
-                    found,
-                    fails_intact,
-                    before: Size::of(&original.trace),
-                    link,
-                    script,
-                }));
-            }
-        }
-        Ending::NoLink(original.finding.invariant.map(|(_, sentence)| sentence))
+    }
+
+    /// The run as read back from its link, with the link and the script, if it still has the original's finding.
+    async fn confirm(&self, space: &Space, run: &Run, original: &Found) -> Option<(Found, String, String)> {
+        let (link, script) = self.subject.publish(run)?;
+        let linked = self.subject.load(&link, Lang::En).ok()?;
+        let found = match space.is_for_story && original.finding.is_harm {
+            true => examine_harm(self.subject, &self.meter, &linked).await,
+            false => examine(self.subject, &self.meter, &linked, space.condition()).await,
+        };
+        Some((found.filter(|found| found.finding.is_like(&original.finding))?, link, script))
     }
 }

@@ -2,14 +2,16 @@
 
 use serde::Serialize;
 
+use crate::check::replay::Checker;
 use crate::finder::Goal;
-use crate::lang::{Lang, plural, time};
+use crate::lang::{Lang, Language, plural, time};
+use crate::say;
 use crate::scene::telling::listed;
+use crate::scene::verdict::wording;
 use crate::shrink::changed_options;
 use crate::sim::{ClientOptions, DiskOptions, Doer, Jitter, LinkOptions};
-use crate::subject::{Kind, Liveness, Setup, Subject};
+use crate::subject::{Kind, Setup, Subject};
 use crate::trial::{Found, Trace};
-use crate::{say, word};
 
 /// What a job is doing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -97,7 +99,7 @@ pub struct Counterexample {
     pub property: String,
     /// What happens at the last step.
     pub explanation: String,
-    /// What the disk, history or liveness checker found, in English.
+    /// What the disk, history or liveness checker found.
     pub evidence: Option<String>,
     /// The link, without `#`.
     pub link: String,
@@ -132,7 +134,7 @@ impl Verified {
         let last_line = match finding.kind {
             Kind::Invariant => "expect violated".to_owned(),
             Kind::Condition => format!("expect {property}"),
-            _ => format!("# {explanation}"),
+            _ => format!("expect violation \"{property}\""),
         };
         let mut background = background(trace, subject, lang);
         if self.fails_intact {
@@ -142,11 +144,14 @@ impl Verified {
                 "不破坏任何规则时，类似的运行也会违反同一性质，因此原因未必是被破坏的规则。"
             ));
         }
+        // The search collects evidence in English, so another language needs a replay.
+        let translated = finding.evidence.as_ref().filter(|_| lang.language != Language::En);
+        let translated = translated.and_then(|_| subject.evidence(&self.link, &property, lang));
         Counterexample {
             kind,
             property,
             explanation,
-            evidence: finding.evidence.clone(),
+            evidence: translated.or_else(|| finding.evidence.clone()),
             link: self.link.clone(),
             interventions: lines
                 .iter()
@@ -171,72 +176,18 @@ fn describe(
     if let Some((name, sentence)) = &found.finding.invariant {
         return ("invariant", name.get(lang).into(), sentence.get(lang).into());
     }
-    let (kind, name, why) = match found.finding.kind {
+    let (kind, checker) = match found.finding.kind {
         Kind::Invariant | Kind::Condition => {
             let text = goal.map(|goal| goal.text.clone()).unwrap_or_default();
             let explanation = say!(lang, "The condition “{text}” holds.", "条件“{text}”成立。");
             return ("condition", text, explanation);
         }
-        Kind::Durability => (
-            "durability",
-            word!(lang, "Durability and protocol rules", "持久性与协议规则"),
-            word!(
-                lang,
-                "the disk checker found a step that contradicts the nodes' records and messages.",
-                "磁盘检查器发现某一步与节点的记录和消息相矛盾。"
-            ),
-        ),
-        Kind::History => (
-            "history",
-            subject.history_name(&found.trace.setup, lang).unwrap_or(word!(
-                lang,
-                "Client history",
-                "客户端历史"
-            )),
-            word!(
-                lang,
-                "the responses that clients received break the protocol's guarantee.",
-                "客户端收到的响应不符合协议的保证。"
-            ),
-        ),
-        Kind::Liveness(Liveness::AfterRepair) => (
-            "liveness",
-            word!(lang, "Liveness after repair", "修复后的活性"),
-            word!(
-                lang,
-                "no fault remains, but a client does not complete three commands before the deadline.",
-                "故障已全部消除，但有客户端未能在期限内完成三条命令。"
-            ),
-        ),
-        Kind::Liveness(Liveness::UnderFailures) => (
-            "liveness",
-            word!(lang, "Liveness under tolerated failures", "可容忍故障下的活性"),
-            word!(
-                lang,
-                "only tolerated failures remain, but a client does not complete three commands before the deadline.",
-                "只剩下可容忍的故障，但有客户端未能在期限内完成三条命令。"
-            ),
-        ),
-        Kind::Liveness(Liveness::NonBlocking) => (
-            "liveness",
-            word!(lang, "Non-blocking", "非阻塞"),
-            word!(
-                lang,
-                "an operational node does not finish its work while the crashed nodes stay down.",
-                "崩溃的节点未恢复时，有正常节点无法完成工作。"
-            ),
-        ),
-        Kind::Liveness(Liveness::Convergence) => (
-            "liveness",
-            word!(lang, "Convergence", "收敛性"),
-            word!(
-                lang,
-                "no fault remains and no new commands arrive, but the cluster does not settle before the deadline.",
-                "故障已全部消除，也没有新命令，但集群未能在期限内收敛。"
-            ),
-        ),
+        Kind::Durability => ("durability", Checker::Steps),
+        Kind::History => ("history", Checker::History),
+        Kind::Liveness(property) => ("liveness", Checker::Liveness(property)),
     };
-    (kind, name.into(), say!(lang, "“{name}” is violated: {why}", "违反了“{name}”：{why}"))
+    let name = wording::property_name(checker, subject.history_name(&found.trace.setup, lang), lang);
+    (kind, name.into(), wording::explanation(checker, name, lang))
 }
 
 /// Everything besides the listed interventions that shapes the run.

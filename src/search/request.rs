@@ -33,6 +33,9 @@ pub struct SearchRequest {
     pub seed: u64,
     /// After how many steps to give up.
     pub steps_max: u64,
+    /// Whether the result is to be told as a story. The search then continues past a violated invariant to harm that a
+    /// client sees, varies the setup of a `source` in which nothing is found, and makes the clients' commands explicit.
+    pub story: bool,
 }
 
 impl Default for SearchRequest {
@@ -44,6 +47,7 @@ impl Default for SearchRequest {
             nodes: None,
             seed: 0,
             steps_max: 30_000_000,
+            story: false,
         }
     }
 }
@@ -100,7 +104,7 @@ impl SearchRequest {
         if let Some(goal) = goal.as_ref().filter(|goal| goal.nodes_min > example.nodes) {
             sizes = vec![goal.nodes_min];
         }
-        Ok(Space { base, sizes, broken, goal, may_add_load: true })
+        Ok(Space { base, sizes, broken, goal, may_add_load: true, is_for_story: self.story })
     }
 }
 

@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use serde_json::Value;
 
-use crate::check::expectations::Expectations;
-use crate::check::{FaultModel, Tolerance};
+use crate::check::FaultModel;
+pub(crate) use crate::check::liveness::Liveness;
 use crate::lang::{Lang, Language};
 use crate::meter::Meter;
 use crate::protocol::{ClientId, NodeId, RuleName, RuleSet};
@@ -22,6 +22,9 @@ use crate::sim::{
 
 /// The field of every protocol's options that lists its broken rules.
 pub(crate) const BREAK_RULES: &str = "break_rules";
+
+/// A trace keeps this many of its clients' commands. A reader would not follow more.
+pub(crate) const COMMANDS_MAX: usize = 40;
 
 /// A command, an operation or an input, which only the adapter can read.
 pub(crate) type Payload = Rc<dyn Any>;
@@ -77,14 +80,9 @@ pub(crate) struct Run {
     pub steps: u32,
 }
 
-/// What a protocol must survive and guarantee with one setup.
+/// What a protocol must survive with one setup.
 pub(crate) struct Contract {
     pub faults: FaultModel,
-    pub expected: Expectations,
-    pub tolerance: Tolerance,
-    pub patience_us: u64,
-    pub may_pass_over: bool,
-    pub non_blocking: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -96,27 +94,21 @@ pub(crate) enum Kind {
     Condition,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Liveness {
-    AfterRepair,
-    UnderFailures,
-    NonBlocking,
-    Convergence,
-}
-
 /// A violated property, or a condition that holds.
 #[derive(Clone)]
 pub(crate) struct Finding {
     pub kind: Kind,
     /// The name and sentence of an invariant violation.
     pub invariant: Option<(Text, Text)>,
-    /// What a checker that speaks only English found.
+    /// What a checker other than the monitor found, in English.
     pub evidence: Option<String>,
+    /// Whether a client sees something wrong. A missed deadline is not counted, because its run is long and tells little.
+    pub is_harm: bool,
 }
 
 impl Finding {
     pub(crate) fn of(kind: Kind, evidence: Option<String>) -> Finding {
-        Finding { kind, invariant: None, evidence }
+        Finding { kind, invariant: None, evidence, is_harm: kind == Kind::History }
     }
 
     /// Whether both are about the same property.
@@ -130,8 +122,10 @@ impl Finding {
 #[derive(Clone, Copy)]
 pub(crate) enum Watching<'a> {
     Invariants,
-    /// Invariants and durability.
+    /// Invariants, durability and the liveness deadlines.
     Safety,
+    /// Only the invariants whose violation a client sees.
+    Harm,
     Condition(&'a Condition),
 }
 
@@ -152,7 +146,6 @@ pub(crate) struct Pending {
     /// When a message was sent, and by which step.
     pub sent: Option<(u64, u32)>,
     pub due_us: u64,
-    pub held: bool,
 }
 
 /// What the last step did.
@@ -167,6 +160,8 @@ pub(crate) struct LastStep {
     pub rules: RuleSet,
     /// Whether it sent a message that its sender no longer stands by after a crash.
     pub has_last_words: bool,
+    /// The command that a client sent for the first time, if it is among the run's first [`COMMANDS_MAX`].
+    pub command: Option<Act>,
     /// The client that received its final reply.
     pub finished: Option<ClientId>,
     /// The intervention, if it came from chaos or the setup's script, and its event.
@@ -180,11 +175,8 @@ pub(crate) struct NodeState {
     pub paused: bool,
     /// Its disk was lost or damaged, and it has not rejoined.
     pub harmed: bool,
-    pub out: bool,
     /// An operator has yet to ask it to rejoin.
     pub awaits_remedy: bool,
-    pub may_impair: bool,
-    pub has_wrong_clock: bool,
     pub disk: DiskOptions,
 }
 
@@ -205,7 +197,6 @@ pub(crate) trait Simulation {
     fn leader(&self) -> Option<NodeId>;
     fn network(&self) -> &Network;
     fn workload(&self) -> Option<Workload>;
-    fn has_chaos(&self) -> bool;
     /// Messages, timers, fsyncs and waiting clients, earliest first.
     fn pending(&self) -> Vec<Pending>;
     /// The pending event that gives this input to the node.
@@ -215,12 +206,16 @@ pub(crate) trait Simulation {
     fn draw_operation(&self, node: NodeId, stream: &mut Stream) -> Option<Act>;
     fn remedy(&self, node: NodeId) -> Option<Act>;
 
-    /// How often each client was served.
-    fn served(&self) -> &[u64];
-    fn is_crippled(&self) -> bool;
-    /// Why the cluster has not converged. `agreement` is whether replicas must be equal.
-    fn unsettled(&self, agreement: bool) -> Option<String>;
-    fn unfinished(&self) -> Option<String>;
+    /// The interventions that undo the faults in effect.
+    fn repairs(&self) -> Vec<Act>;
+    /// The liveness property that applies now.
+    fn owed(&self) -> Option<Liveness>;
+    /// What is still missing for it to hold.
+    fn missing(&self, property: Liveness) -> Option<String>;
+    /// Whether `1 / divisor` of its deadline has passed.
+    fn is_overdue(&self, property: Liveness, divisor: u32) -> bool;
+    /// The liveness violation of a cluster that has no next step.
+    fn stuck(&self) -> Option<Finding>;
     /// Why the client history of the first `steps` steps is wrong, if it is.
     fn wrong_history(&self, steps: u32) -> Option<String>;
 
@@ -295,6 +290,10 @@ pub(crate) trait Subject {
     fn load(&self, source: &str, lang: Lang) -> Result<Run, String>;
     /// The run's link and script.
     fn publish(&self, run: &Run) -> Option<(String, String)>;
+    /// The evidence for the violation of this property in a link.
+    fn evidence(&self, link: &str, property: &str, lang: Lang) -> Option<String>;
+    /// Edits a command as JSON. `None` if the result is not a command.
+    fn edit_command(&self, command: &Payload, edit: &mut dyn FnMut(&mut Value)) -> Option<Payload>;
 
     fn models(&self) -> Vec<Bounds>;
     /// Explores a model, and reports the number of visited states as it goes. `None` if the rules make it invalid.

@@ -4,7 +4,7 @@ use crate::limits::Excess;
 use crate::meter::Meter;
 use crate::narration;
 use crate::protocol::NodeId;
-use crate::sim::{Address, Doer};
+use crate::sim::{Address, Doer, Scripted};
 use crate::subject::{
     Act, Contract, Finding, Kind, Label, LastStep, NodeState, Pending, Run, Setup, Simulation, Subject, Text,
     Watching,
@@ -77,6 +77,8 @@ pub(crate) struct Trace {
     pub steps: u32,
     pub marks: Vec<Mark>,
     pub acts: Vec<Applied>,
+    /// The clients' first commands, wherever they came from, each with the number of steps before it.
+    pub commands: Vec<(u32, Scripted<Act>)>,
     pub excess: Excess,
 }
 
@@ -90,6 +92,12 @@ impl Trace {
     /// Whether chaos or the network injects faults at random.
     pub(crate) fn has_random_faults(&self) -> bool {
         self.has_chaos() || self.has_lossy_network()
+    }
+
+    /// Whether clients send random commands at some time.
+    pub(crate) fn has_workload(&self) -> bool {
+        let starts = |applied: &Applied| matches!(applied.act, Act::Workload { workload: Some(_) });
+        self.setup.clients > 0 && (self.setup.workload.is_some() || self.acts.iter().any(starts))
     }
 
     pub(crate) fn has_chaos(&self) -> bool {
@@ -116,14 +124,6 @@ pub(crate) struct Found {
     pub lines: Vec<(u32, Text)>,
 }
 
-/// The state at the last intervention.
-#[derive(Default)]
-pub(crate) struct Quiet {
-    pub since_us: u64,
-    pub since_step: u32,
-    pub served: Vec<u64>,
-}
-
 pub(crate) struct Trial<'a> {
     pub sim: Box<dyn Simulation + 'a>,
     pub meter: &'a Meter,
@@ -131,7 +131,6 @@ pub(crate) struct Trial<'a> {
     pub trace: Trace,
     pub last: LastStep,
     pub finding: Option<Finding>,
-    pub quiet: Quiet,
     pub disks_lost: u16,
     /// Whether the last attempt to step found nothing to do.
     pub is_idle: bool,
@@ -149,15 +148,22 @@ impl<'a> Trial<'a> {
     ) -> Option<Trial<'a>> {
         meter.charge(START_WORK);
         let sim = subject.start(setup, seed, watching)?;
-        let (marks, acts) = (Vec::new(), Vec::new());
+        let (marks, acts, commands) = (Vec::new(), Vec::new(), Vec::new());
         Some(Trial {
             contract: sim.contract(),
             sim,
             meter,
-            trace: Trace { setup: setup.clone(), seed, steps: 0, marks, acts, excess: Excess::NONE },
+            trace: Trace {
+                setup: setup.clone(),
+                seed,
+                steps: 0,
+                marks,
+                acts,
+                commands,
+                excess: Excess::NONE,
+            },
             last: LastStep::default(),
             finding: None,
-            quiet: Quiet::default(),
             disks_lost: 0,
             is_idle: false,
             lines: None,
@@ -236,11 +242,13 @@ impl<'a> Trial<'a> {
             lines.push((step + 1, line));
         }
         self.trace.acts.push(Applied { act, aim, by, step, marks: self.trace.marks.len() });
-        self.quiet =
-            Quiet { since_us: self.sim.now_us(), since_step: step, served: self.sim.served().to_vec() };
     }
 
     fn conclude(&mut self, mut last: LastStep) {
+        if let Some(act) = last.command.take() {
+            let command = Scripted { at_us: self.sim.now_us(), from_leader: false, act };
+            self.trace.commands.push((self.trace.steps, command));
+        }
         self.trace.steps = self.sim.steps();
         self.finding = last.finding.take();
         self.last = last;
@@ -284,6 +292,7 @@ impl<'a> Trial<'a> {
         }
         self.trace.steps = wrong;
         self.trace.acts.retain(|applied| applied.step < wrong);
+        self.trace.commands.retain(|(step, _)| *step < wrong);
         self.trace.marks.truncate(wrong as usize - self.trace.acts.len());
         self.lines.iter_mut().for_each(|lines| lines.retain(|(step, _)| *step <= wrong));
         self.finding = Some(Finding::of(Kind::History, Some(evidence)));

@@ -8,6 +8,7 @@ use crate::lang::time;
 use crate::protocol::NodeId;
 use crate::scene::model::{Cut, Fate, Party, Stage};
 use crate::scene::names::{around, around_both};
+use crate::scene::story::StoryRequest;
 use crate::scene::{Action, Command, Lang};
 use crate::sim::{Address, DiskOptions, EventId, Intervention, LinkOptions, Unsynced};
 use crate::{say, word};
@@ -104,6 +105,7 @@ fn more_items(mode: Mode, lang: Lang) -> Vec<Item> {
     let mut items = vec![
         dialog(word!(lang, "Analyze …", "分析……"), Dialog::Analysis),
         dialog(word!(lang, "Chaos experiment …", "混沌实验……"), Dialog::Experiment),
+        Item::new(word!(lang, "Story of this run", "这次运行的故事"), Ask::Story(StoryRequest::default())),
     ];
     if mode == Mode::Inspect {
         items.push(Item::new(word!(lang, "Switch to Watch", "切换到观看"), Ask::Mode(Mode::Watch)).apart());

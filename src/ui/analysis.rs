@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::ask::{Ask, Dialog};
 use super::snapshot::Figures;
+use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Lang};
 use crate::wire::Facts;
 
@@ -23,8 +24,14 @@ pub(crate) fn element(view: &'static str, lang: Lang, facts: &Facts, link: &str,
 }
 
 /// What an event asks for. Its `detail` is a step to go to, a link to open, or nothing to open the dialog.
+/// `{ story: link }` opens a link as a story, and an empty link stands for the open run.
 pub(crate) fn request(event: &Event) -> Ask {
     let detail = Reflect::get(event, &JsValue::from_str("detail")).unwrap_or_default();
+    if let Some(link) =
+        Reflect::get(&detail, &JsValue::from_str("story")).ok().and_then(|link| link.as_string())
+    {
+        return if link.is_empty() { Ask::Story(StoryRequest::default()) } else { Ask::OpenStory(link) };
+    }
     match (detail.as_f64(), detail.as_string()) {
         (Some(step), _) => Ask::Player(Command::SeekTo(step as u32)),
         (_, Some(link)) => Ask::Open(link),

@@ -5,10 +5,11 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::export::Export;
+use super::export::{Export, StoryFormat};
 use super::prefs::{Mode, Movement, Theme};
 use crate::scene::model::Cut;
 use crate::scene::settings::Setting;
+use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Lang, Selection};
 use crate::sim::{Address, EventId};
 
@@ -55,6 +56,16 @@ pub enum Ask {
     ToggleWhy,
     /// Closes the panel that is open in Watch.
     CloseAside,
+    /// Shows the story of a step or of the run's failure.
+    Story(StoryRequest),
+    /// Opens a link, and shows the story of its failure.
+    OpenStory(String),
+    /// Leaves the story, and plays the run in Watch from its start.
+    WatchRun,
+    /// Plays the story's faults with its broken rules restored.
+    ReplayRestored,
+    /// Saves the story.
+    ExportStory(StoryFormat),
     /// Saves a file.
     Export(Export),
     /// Full screen, or back.

@@ -138,16 +138,21 @@ pub(crate) fn query_parameter(name: &str) -> Option<String> {
     search.split(['?', '&']).find_map(|pair| Some(pair.strip_prefix(name)?.strip_prefix('=')?.to_owned()))
 }
 
-/// Removes a parameter from the URL's query, without a new entry in the history.
-pub(crate) fn remove_query_parameter(name: &str) {
+/// Sets or removes a parameter of the URL's query, without a new entry in the history. The value is not encoded.
+pub(crate) fn set_query_parameter(name: &str, value: Option<&str>) {
+    if query_parameter(name).as_deref() == value {
+        return;
+    }
     let location = window().location();
-    let (Some(_), Ok(search), Ok(path), Ok(hash), Ok(history)) =
-        (query_parameter(name), location.search(), location.pathname(), location.hash(), window().history())
+    let (Ok(search), Ok(path), Ok(hash), Ok(history)) =
+        (location.search(), location.pathname(), location.hash(), window().history())
     else {
         return;
     };
     let is_kept = |pair: &&str| !pair.is_empty() && pair.split('=').next() != Some(name);
-    let query = search.split(['?', '&']).filter(is_kept).collect::<Vec<_>>().join("&");
+    let added = value.map(|value| format!("{name}={value}"));
+    let query =
+        search.split(['?', '&']).filter(is_kept).chain(added.as_deref()).collect::<Vec<_>>().join("&");
     let mark = if query.is_empty() { "" } else { "?" };
     let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("{path}{mark}{query}{hash}")));
 }

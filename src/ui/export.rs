@@ -30,6 +30,15 @@ pub enum Form {
     Png,
 }
 
+/// The format in which a story is saved.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StoryFormat {
+    /// A picture with its passages.
+    Svg,
+    /// A Mermaid sequence diagram.
+    Mermaid,
+}
+
 impl Export {
     /// How its file ends.
     pub fn ending(self) -> &'static str {

@@ -49,6 +49,7 @@ mod sliders;
 mod snapshot;
 mod source;
 mod stage;
+mod story;
 mod tables;
 mod toasts;
 mod top_bar;

@@ -9,6 +9,7 @@ use super::words;
 use crate::lang::{Lang, time};
 use crate::scene::Command;
 use crate::scene::model::{Cause, Sentence};
+use crate::scene::story::StoryRequest;
 use crate::{say, word};
 
 /// The current sentence.
@@ -143,6 +144,12 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
     html! {
         <section class="why">
             <h2>{ title }</h2>
+            if let Some(last) = props.causes.first() {
+                <button type="button" class="to-story"
+                    onclick={props.ui.on(Ask::Story(StoryRequest { step: Some(last.sentence.step), shows_all: false }))}>
+                    { word!(lang, "How did we get here?", "如何走到这里？") }
+                </button>
+            }
             if props.causes.is_empty() {
                 <p class="empty">{ word!(lang, "Nothing has happened yet.", "还没有发生任何事。") }</p>
             }

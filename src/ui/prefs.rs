@@ -37,7 +37,7 @@ impl Mode {
     /// Remembers it. The URL's request is dropped, because it would win after a reload.
     pub(crate) fn save(self) {
         save(MODE, name_of(self, &MODES));
-        dom::remove_query_parameter(MODE_PARAMETER);
+        dom::set_query_parameter(MODE_PARAMETER, None);
     }
 }
 
@@ -87,7 +87,7 @@ const MOVEMENT: &str = "lamplight.motion";
 const PACE: &str = "lamplight.pace";
 const UNITS: &str = "lamplight.units";
 const MODE: &str = "lamplight.view";
-const MODE_PARAMETER: &str = "view";
+pub(crate) const MODE_PARAMETER: &str = "view";
 const STEPPING: &str = "lamplight.stepping";
 const RUN: &str = "lamplight.run";
 const PROTOCOL: &str = "lamplight.protocol";

@@ -13,6 +13,7 @@ use super::dom;
 use super::icons::{Icon, icon, lamp};
 use super::prefs::Mode;
 use crate::lang::Lang;
+use crate::scene::story::StoryRequest;
 use crate::word;
 
 /// What the bar is drawn from.
@@ -32,6 +33,10 @@ pub(crate) struct TopBarProps {
     pub presents: bool,
     /// Watch or Inspect. The style sheet hides the controls that Watch keeps in its menu.
     pub mode: Mode,
+    /// Whether the run has a failure, whose story Watch offers.
+    pub has_failure: bool,
+    /// Whether a story is open.
+    pub shows_story: bool,
     /// Whether one list offers the scenarios of all protocols, because two lists have no room.
     pub has_one_picker: bool,
 }
@@ -99,7 +104,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                 { word!(lang, "Find a counterexample", "寻找反例") }
             </button>
             <span class="spacer"></span>
-            { mode_switch(ui, props.mode) }
+            { mode_switch(props) }
             if props.mode == Mode::Watch {
                 <button type="button" class="boxed watch-analyze" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Analysis))}
                     title={word!(lang, "Break a rule, write a script, compare settings or run a chaos experiment (a)", "破坏规则、编写脚本、比较设置或运行混沌实验（a）")}>
@@ -143,16 +148,21 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     }
 }
 
-fn mode_switch(ui: &Ui, current: Mode) -> Html {
-    let lang = ui.lang;
+fn mode_switch(props: &TopBarProps) -> Html {
+    let (ui, lang) = (&props.ui, props.ui.lang);
+    let current = (!props.shows_story).then_some(props.mode);
     let button = |mode: Mode, label: &'static str, title: &'static str| {
         html! {
-            <button type="button" aria-pressed={(mode == current).to_string()} {title} onclick={ui.on(Ask::Mode(mode))}>{ label }</button>
+            <button type="button" aria-pressed={(Some(mode) == current).to_string()} {title} onclick={ui.on(Ask::Mode(mode))}>{ label }</button>
         }
     };
     html! {
         <div class="mode-switch" role="group" aria-label={word!(lang, "View", "视图")}
             onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
+            if props.shows_story || (props.has_failure && props.mode == Mode::Watch) {
+                <button type="button" aria-pressed={props.shows_story.to_string()} title={word!(lang, "How the run came to its failure", "这次运行如何走向失败")}
+                    onclick={(!props.shows_story).then(|| ui.on::<MouseEvent>(Ask::Story(StoryRequest::default())))}>{ word!(lang, "Story", "故事") }</button>
+            }
             { button(Mode::Watch, word!(lang, "Watch", "观看"), word!(lang, "A large stage and one sentence", "大舞台和一句解说")) }
             { button(Mode::Inspect, word!(lang, "Inspect", "检查"), word!(lang, "Add the message diagram, tables and other panels", "同时显示时空图、表格和其他面板")) }
         </div>

@@ -2,8 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::experiment_calls::ExperimentCall;
 use super::{REQUEST_BYTES_MAX, Request, VERSION, Wrong};
 use crate::scene::draw::diagram::{Filter, FlowQuery};
+use crate::scene::story::StoryRequest;
 use crate::scene::workbench::Layouts;
 use crate::scene::{Action, Lang};
 use crate::sim::Scripted;
@@ -55,6 +57,11 @@ pub(crate) enum Call {
     },
     /// The reply is a [`RoleNames`](crate::scene::names::RoleNames).
     RoleNames,
+    Experiment(ExperimentCall),
+    /// The reply is a [`Story`](crate::scene::story::Story), if there is one.
+    Story(StoryRequest, Lang),
+    /// The reply is a property's name, if there is one.
+    CheckerFailure(Lang),
 }
 
 impl Call {

@@ -178,6 +178,22 @@ macro_rules! engine_module {
                     self.0.export_text(format, from_step, to_step, Lang::from_tag(lang)).map_err(refused)
                 }
 
+                /// The story of a step, or else of the run's failure, as `json`, `svg` or `mermaid`. Nothing if there is none.
+                pub fn story(
+                    &mut self,
+                    format: &str,
+                    step: Option<u32>,
+                    shows_all: bool,
+                    lang: &str,
+                ) -> Result<Option<String>, JsError> {
+                    self.0.story_text(format, step, shows_all, Lang::from_tag(lang)).map_err(refused)
+                }
+
+                /// What all checkers say about the run up to the cursor, as JSON.
+                pub fn verdicts(&mut self, lang: &str) -> Result<String, JsError> {
+                    self.0.verdicts_json(Lang::from_tag(lang)).map_err(refused)
+                }
+
                 /// The exact run as a scenario file.
                 pub fn file(&mut self) -> Result<String, JsError> {
                     self.0.file_text().map_err(refused)

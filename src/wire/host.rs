@@ -39,6 +39,8 @@ pub struct Host {
     pub(super) player: Option<Player>,
     /// The widget's last layout, which caches message routes.
     pub(super) layout: StageLayout,
+    /// The script that the run was opened from.
+    pub(super) script: Option<String>,
     /// What could be saved of what was refused last.
     salvaged: Option<Box<dyn Workbench>>,
     /// What is being opened.
@@ -64,6 +66,7 @@ impl Host {
             clock_ms,
             player: None,
             layout: StageLayout::default(),
+            script: None,
             salvaged: None,
             opening: None,
             openings: 0,
@@ -103,7 +106,13 @@ impl Host {
                 let change = player.skip_routine(forward);
                 Ok(self.reply(&change))
             }
+            Call::Story(request, lang) => {
+                let story = self.player()?.bench_mut().story(request, lang);
+                Ok(self.reply(&story))
+            }
+            Call::CheckerFailure(lang) => Ok(self.reply(&super::story::checker_failure(self.bench()?, lang))),
             Call::RoleNames => Ok(self.reply(&self.bench()?.role_names())),
+            Call::Experiment(call) => self.serve_experiment(call),
             Call::OptionGroups { lang } => Ok(self.reply(&self.bench()?.option_groups(lang))),
             Call::OpenTimed { file, timed, seed, cursor, lang } => {
                 self.forget_opening();
@@ -236,7 +245,7 @@ impl Host {
         self.player.as_mut().ok_or(Wrong::NoRun)
     }
 
-    fn bench(&self) -> Result<&dyn Workbench, Wrong> {
+    pub(super) fn bench(&self) -> Result<&dyn Workbench, Wrong> {
         self.player.as_ref().map(Player::bench).ok_or(Wrong::NoRun)
     }
 
@@ -259,7 +268,7 @@ impl Host {
         self.begin(begun, text, slowdown, lang)
     }
 
-    fn forget_opening(&mut self) {
+    pub(super) fn forget_opening(&mut self) {
         (self.salvaged, self.opening) = (None, None);
         self.openings = self.openings.wrapping_add(1);
     }
@@ -288,7 +297,9 @@ impl Host {
         match (report.run, report.error) {
             (Some(mut bench), None) => {
                 bench.seek(bench.nodes().into());
-                Ok(Opening::There(self.show(bench, slowdown)))
+                let opened = self.show(bench, slowdown);
+                self.script = Some(text.to_owned());
+                Ok(Opening::There(opened))
             }
             (salvaged, error) => {
                 self.salvaged = salvaged;
@@ -354,7 +365,7 @@ impl Host {
         })
     }
 
-    fn show(&mut self, bench: Box<dyn Workbench>, slowdown: Option<u32>) -> Opened {
+    pub(super) fn show(&mut self, bench: Box<dyn Workbench>, slowdown: Option<u32>) -> Opened {
         let facts = Facts {
             protocol: bench.protocol().to_owned(),
             scenario: bench.scenario().to_owned(),
@@ -369,6 +380,7 @@ impl Host {
             None => player,
         });
         self.placements = Placements::default();
+        self.script = None;
         Opened { facts }
     }
 
@@ -406,7 +418,7 @@ impl Host {
         }
     }
 
-    fn reply<T: Serialize>(&self, value: &T) -> Vec<u8> {
+    pub(super) fn reply<T: Serialize>(&self, value: &T) -> Vec<u8> {
         write(&Ok::<(State, &T), Wrong>((self.state(), value)))
     }
 }

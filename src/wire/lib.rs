@@ -20,6 +20,7 @@ mod circle;
 mod compat;
 pub mod engine;
 pub mod experiment;
+mod experiment_calls;
 mod host;
 mod manifest;
 mod picture;
@@ -29,6 +30,7 @@ mod reply;
 mod request;
 #[cfg(feature = "schema")]
 pub mod schema;
+mod story;
 
 pub use circle::CircleUpdate;
 pub use compat::{decode, encode};
@@ -41,7 +43,7 @@ pub use reply::{
 pub use request::{Export, PanelsWanted, Request, Source};
 
 /// The form of requests and replies; it rises with every change of either.
-pub const VERSION: u8 = 10;
+pub const VERSION: u8 = 11;
 
 /// The longest request, in bytes: the longest file with some room around it.
 pub const REQUEST_BYTES_MAX: usize = crate::scene::FILE_BYTES_READ + 1_024;

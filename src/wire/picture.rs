@@ -11,6 +11,7 @@ use crate::scene::draw::svg::{Theme, document};
 use crate::scene::draw::{DisplayList, Layer, StageLayout, View};
 use crate::scene::ink::escape;
 use crate::scene::names::{name_lanes, named_tables};
+use crate::scene::story::StoryRequest;
 use crate::scene::{Lang, Selection, Workbench};
 use crate::sim::{Address, EventId};
 
@@ -30,6 +31,7 @@ enum Picture {
     Node,
     Sliders,
     Filters,
+    Story,
 }
 
 #[derive(Deserialize)]
@@ -60,6 +62,11 @@ struct Request {
     /// The messages that a diagram shows.
     #[serde(default)]
     filter: Filter,
+    /// The step that a story explains. Without one, the run's failure.
+    step: Option<u32>,
+    /// Whether a story also shows the messages that do not matter.
+    #[serde(default)]
+    shows_all: bool,
 }
 
 /// Which of the diagram's filters apply to a run.
@@ -73,6 +80,7 @@ impl Host {
     /// Draws the run at its cursor. The request is JSON: `{"picture": "stage", "width": 700, "height": 500}`.
     /// A `stage` or `diagram` is returned as a display list in JSON, and a `poster` as SVG. A `table`, or the inspector
     /// of a `key` or `node`, is returned as JSON, and is `null` if there is none. `sliders` are a JSON list, and `filters` a JSON object.
+    /// A `story` is returned with its display lists as JSON.
     ///
     /// # Errors
     /// If the request is invalid or no run is open.
@@ -105,6 +113,10 @@ impl Host {
                 // Load comes from a node, whose requests cannot be traced.
                 let clients = bench.clients() > 0 && !bench.shows_load();
                 json(&Filters { heartbeats: flow.has_heartbeats, clients })
+            }
+            Picture::Story => {
+                let wanted = StoryRequest { step: request.step, shows_all: request.shows_all };
+                super::story::drawn(bench, wanted, request.width.into(), lang)
             }
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
             Picture::Poster => {

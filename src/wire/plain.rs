@@ -56,6 +56,7 @@ struct ScriptReport {
     steps: u32,
     protocol: String,
     expectations: Vec<Expectation>,
+    warnings: Vec<String>,
     error: Option<ScriptError>,
 }
 
@@ -81,8 +82,9 @@ impl Host {
     pub fn script_json(&self, text: &str, lang: Lang) -> String {
         let report = run_script(self.protocols, text, None, lang);
         let (link, steps) = report.run.map_or((None, 0), |run| (Some(run.link()), run.cursor()));
-        let (protocol, expectations, error) = (report.protocol, report.expectations, report.error);
-        json(&ScriptReport { link, steps, protocol, expectations, error }).unwrap_or_default()
+        let (protocol, expectations) = (report.protocol, report.expectations);
+        let (warnings, error) = (report.warnings, report.error);
+        json(&ScriptReport { link, steps, protocol, expectations, warnings, error }).unwrap_or_default()
     }
 
     fn command(&mut self, command: Command, lang: Lang) -> Result<u32, Why> {

@@ -22,6 +22,7 @@ use crate::scene::metrics::Metrics;
 use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
 use crate::scene::player::Change;
 use crate::scene::settings::Setting;
+use crate::scene::story::{Story, StoryRequest};
 use crate::scene::workbench::Layouts;
 use crate::scene::{Action, Command, Lang, Prompt, Selection};
 use crate::sim::{Address, Scripted};
@@ -160,7 +161,7 @@ impl Remote {
         self.call(call).await
     }
 
-    async fn call<T: DeserializeOwned>(&self, call: Call) -> Option<T> {
+    pub(super) async fn call<T: DeserializeOwned>(&self, call: Call) -> Option<T> {
         let bytes = self.carry(call.encode()).await?;
         match read(&bytes) {
             Ok((state, value)) => {
@@ -212,7 +213,7 @@ impl Remote {
         self.facts.try_borrow().map(|facts| Rc::clone(&facts)).unwrap_or_default()
     }
 
-    fn opened(&self, opened: Opened) {
+    pub(super) fn opened(&self, opened: Opened) {
         self.facts.replace(Rc::new(opened.facts));
         self.placements.replace(Placements::default());
     }
@@ -318,6 +319,18 @@ impl Remote {
     #[doc(hidden)]
     pub async fn role_names(&self) -> crate::scene::names::RoleNames {
         self.call(Call::RoleNames).await.unwrap_or_default()
+    }
+
+    /// How the run came to a step or to its failure. `None` if it has no such step, or no failure.
+    #[doc(hidden)]
+    pub async fn story(&self, request: StoryRequest, lang: Lang) -> Option<Story> {
+        self.call::<Option<Story>>(Call::Story(request, lang)).await.flatten()
+    }
+
+    /// The property that the current step violates, if only a checker finds that, so that the stage does not show it.
+    #[doc(hidden)]
+    pub async fn checker_failure(&self, lang: Lang) -> Option<String> {
+        self.call::<Option<String>>(Call::CheckerFailure(lang)).await.flatten()
     }
 
     /// Real time went by, in µs.

@@ -30,17 +30,18 @@ function measure(files) {
   }
 }
 
-test("modules under 800 KB and a loader under 12 KB pass", () => {
-  const module = noise(780_000);
-  const { status, stderr } = measure({ [PAGE]: module, [ENGINE]: module, [CHECKER]: module, [LOADER]: noise(11_900) });
+test("parts under their alarms pass", () => {
+  const module = noise(1_030_000);
+  const { status, stderr } = measure({ [PAGE]: noise(780_000), [ENGINE]: module, [CHECKER]: module, [LOADER]: noise(11_900) });
   assert.equal(status, 0, stderr);
 });
 
 test("each part above its alarm is reported", () => {
-  const module = noise(801_000);
-  const { status, stderr } = measure({ [PAGE]: module, [ENGINE]: module, [CHECKER]: module, [LOADER]: noise(12_100) });
+  const module = noise(1_051_000);
+  const { status, stderr } = measure({ [PAGE]: noise(801_000), [ENGINE]: module, [CHECKER]: module, [LOADER]: noise(12_100) });
   assert.equal(status, 1);
-  for (const part of ["page", "engine: raft", "checker: raft"]) assert.match(stderr, new RegExp(`^${part}.* exceed 800.0 KB$`, "m"));
+  assert.match(stderr, /^page.* exceed 800.0 KB$/m);
+  for (const part of ["engine: raft", "checker: raft"]) assert.match(stderr, new RegExp(`^${part}.* exceed 1050.0 KB$`, "m"));
   assert.match(stderr, /^loader.* exceed 12.0 KB$/m);
 });
 

@@ -30,6 +30,44 @@ fn open_in(remote: &Remote, source: &str) {
 }
 
 #[test]
+fn a_story_crosses_the_wire_unchanged_and_leaves_the_cursor() {
+    use lamplight_scene::story::StoryRequest;
+    let remote = remote();
+    open_in(&remote, "raft/figure-8-broken");
+    let (cursor, mut bench) = (remote.state().cursor, open("raft/figure-8-broken").ok().unwrap());
+    for step in [None, Some(20)] {
+        let request = StoryRequest { step, shows_all: false };
+        assert_eq!(now(remote.story(request, Lang::Zh)).unwrap(), bench.story(request, Lang::Zh).unwrap());
+    }
+    assert_eq!(now(remote.story(StoryRequest { step: Some(0), shows_all: true }, Lang::En)), None);
+    assert_eq!((remote.state().cursor, remote.fault()), (cursor, None));
+}
+
+#[test]
+fn a_script_gets_a_story_and_the_verdict_that_it_ends_in() {
+    let parse = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap();
+    let mut host = host();
+    host.open_text("raft/figure-8-broken", None, Lang::En).unwrap();
+    assert_eq!(parse(&host.verdicts_json(Lang::En).unwrap())["verdicts"], serde_json::json!([]));
+    let mut told = |format| host.story_text(format, None, false, Lang::En).map(Option::unwrap);
+    let story = parse(&told("json").unwrap());
+    assert!(told("svg").unwrap().starts_with("<svg"));
+    assert!(told("mermaid").unwrap().starts_with("sequenceDiagram"));
+    assert!(told("png").is_err());
+
+    let drawn = parse(&host.draw_text(r#"{"picture": "story", "width": 500}"#, Lang::En).unwrap());
+    assert_eq!(drawn["story"], story);
+    assert_eq!(
+        drawn["layout"]["strips"].as_array().unwrap().len(),
+        story["passages"].as_array().unwrap().len()
+    );
+
+    host.seek(story["step"].as_u64().unwrap().try_into().unwrap()).unwrap();
+    let review = parse(&host.verdicts_json(Lang::En).unwrap());
+    assert_eq!(review["verdicts"].as_array().unwrap().last().unwrap()["step"], story["step"]);
+}
+
+#[test]
 fn what_is_seen_through_the_wire_is_what_the_run_is() {
     let remote = remote();
     for card in lamplight_testkit::soak::scenarios(catalogue(Lang::En), |card| &card.id) {

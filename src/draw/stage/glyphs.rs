@@ -60,7 +60,7 @@ pub(super) fn lock(paint: Paint) -> Item {
 }
 
 /// An invariant violation.
-pub(super) fn alert(fill: Paint, ink: Paint) -> Item {
+pub(crate) fn alert(fill: Paint, ink: Paint) -> Item {
     let triangle = Path::through([(0.0, -8.0), (8.5, 6.5), (-8.5, 6.5)]);
     let mut mark = Path::through([(0.0, -3.0), (0.0, 2.0)]);
     mark.polyline([(0.0, 3.2), (0.0, 5.2)]);

@@ -25,6 +25,8 @@ mod zones;
 
 pub use layout::StageLayout;
 
+pub(crate) use self::composed::painted;
+pub(crate) use self::glyphs::alert;
 use super::list::{DisplayList, Layer};
 use super::view::View;
 use crate::circle::Circle;

@@ -1,5 +1,6 @@
 //! How the counter is drawn and narrated.
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb};
 use lamplight_scene::model::{Field, Prompt, Tone};
@@ -24,6 +25,7 @@ impl Portray for Counter {
         |node, _| FactValue::number(node.sum()),
     )];
     const VERBS: &'static [Verb] = &[];
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Counter", "计数器")

@@ -29,6 +29,7 @@ mod evaluate;
 mod parse;
 mod plan;
 mod problem;
+mod requests;
 mod tokens;
 mod values;
 

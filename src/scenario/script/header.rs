@@ -185,7 +185,7 @@ impl<'t, M> Header<'t, M> {
     }
 
     /// Adds a setting. Of several for one field, the last counts.
-    fn push(&mut self, at: Words<'t>, path: &str, value: Given) -> Parsed<()> {
+    pub(super) fn push(&mut self, at: Words<'t>, path: &str, value: Given) -> Parsed<()> {
         if self.changes.len() >= SETTINGS_MAX || path.len() > PATH_BYTES_MAX || path.split('.').count() > 8 {
             return Err(at.expected(word!(at.lang, "fewer or shorter settings", "更少或更短的设置")));
         }

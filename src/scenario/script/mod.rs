@@ -9,12 +9,14 @@ mod print;
 mod report;
 mod run;
 mod statement;
+mod variation;
 mod words;
 
 pub use header::{Source, Start, protocol_of};
 pub use print::{lines, print};
 pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};
+pub use variation::Variation;
 
 /// The version of the language.
 pub const FORMAT: u64 = 1;

@@ -4,6 +4,7 @@ use super::BYTES_MAX;
 use super::header::{Header, Start, protocol_of};
 use super::report::{Expectation, Parsed, ScriptError};
 use super::statement::{Origin, parse};
+use super::variation::Variation;
 use super::words::{Line, echo, raw_lines};
 use crate::condition::Names;
 use crate::lang::{Lang, time};
@@ -31,11 +32,11 @@ pub struct Execution<M> {
     pub error: Option<ScriptError>,
 }
 
-/// Runs a script for one of these protocols. A seed replaces the script's own.
+/// Runs a script for one of these protocols.
 pub fn run<M: AsMut<dyn Machine>>(
     among: &[(&'static str, Start<M>)],
     text: &str,
-    seed: Option<u64>,
+    variation: Variation<'_>,
     lang: Lang,
 ) -> Execution<M> {
     let only = among.first().filter(|_| among.len() == 1).map(|(name, _)| (*name).to_owned());
@@ -48,7 +49,7 @@ pub fn run<M: AsMut<dyn Machine>>(
         warnings: Vec::new(),
         error: None,
     };
-    execution.error = run_into(&mut execution, among, text, seed, lang).err().map(|error| *error);
+    execution.error = run_into(&mut execution, among, text, variation, lang).err().map(|error| *error);
     execution
 }
 
@@ -56,7 +57,7 @@ fn run_into<M: AsMut<dyn Machine>>(
     execution: &mut Execution<M>,
     among: &[(&'static str, Start<M>)],
     text: &str,
-    seed: Option<u64>,
+    variation: Variation<'_>,
     lang: Lang,
 ) -> Parsed<()> {
     let blank = Line::new(1, "");
@@ -67,7 +68,10 @@ fn run_into<M: AsMut<dyn Machine>>(
     let lines: Vec<Line<'_>> = raw_lines(text).map(|(number, raw)| Line::new(number, raw)).collect();
     let first = lines.first().unwrap_or(&blank).words(lang);
     let mut header = Header::read(&lines, among, lang)?;
-    header.seed = seed.or(header.seed);
+    header.seed = variation.seed.or(header.seed);
+    for change in variation.changes {
+        header.push(first, &change.path, change.value.clone())?;
+    }
     let body = lines.get(header.length..).unwrap_or_default();
     let mut started = header.start(first)?;
     if !header.sets_clients() {
@@ -80,7 +84,8 @@ fn run_into<M: AsMut<dyn Machine>>(
         }
     }
     let machine = started.as_mut();
-    let (plan, origins) = parse(body, machine, machine.names(), lang)?;
+    let (mut plan, origins) = parse(body, machine, machine.names(), lang)?;
+    plan.timed.extend_from_slice(variation.timed);
     let outcome = plan.run(machine, lang);
     let roles = machine.names().roles.clone();
     let origin =

@@ -9,6 +9,13 @@ pub mod diagram;
 pub mod mermaid;
 pub mod prometheus;
 pub mod shiviz;
+mod story;
+mod story_text;
+
+#[doc(hidden)]
+pub use story::story_mermaid;
+#[doc(hidden)]
+pub use story_text::story_text;
 
 // Release 5588e95 defined these here.
 #[doc(hidden)]

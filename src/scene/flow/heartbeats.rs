@@ -18,10 +18,10 @@ enum Role {
 }
 
 /// The role of each kind of message.
-pub(super) struct Heartbeats(Vec<Role>);
+pub(crate) struct Heartbeats(Vec<Role>);
 
 impl Heartbeats {
-    pub(super) fn of<P: Portray>() -> Heartbeats {
+    pub(crate) fn of<P: Portray>() -> Heartbeats {
         let role = |(kind, name): (u8, &&str)| {
             let lower = name.to_ascii_lowercase();
             if ENDINGS.iter().any(|ending| lower.ends_with(ending)) {
@@ -52,6 +52,11 @@ impl Heartbeats {
             Role::Other => false,
         };
         is_periodic && !arrow.received_step.and_then(info).is_some_and(|it| it.flags.is_worth_a_stop())
+    }
+
+    /// Whether messages of this kind are sent periodically. Responses to them are not.
+    pub(crate) fn is_periodic(&self, kind: u8) -> bool {
+        matches!(self.role(kind), Role::Heartbeat | Role::Routine)
     }
 
     fn role(&self, kind: u8) -> Role {

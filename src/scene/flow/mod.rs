@@ -1,6 +1,6 @@
 //! The message flow of a recording: its arrows, filtered for the reader, and the idle time between them.
 
-mod heartbeats;
+pub(crate) mod heartbeats;
 mod pace;
 mod request;
 

@@ -17,17 +17,16 @@ use serde_json::Value;
 use crate::condition::{self, Condition, Vocabulary};
 use crate::detail::Detail;
 use crate::lang::Lang;
-use crate::names::{self, RoleNames, Roles, role_names};
+use crate::names::{RoleNames, role_names};
 use crate::open_run::OpenRun;
 use crate::portray::Portray;
 use crate::protocol::{ClientId, NodeId};
+use crate::refusal::refusal;
 use crate::scenario::Scenario;
-use crate::sim::{
-    Cluster, Doer, EventId, Happening, InputKind, InterventionOf, Problem, Recording, Scratch, Scripted,
-};
+use crate::sim::{Cluster, Doer, EventId, InterventionOf, Problem, Recording, Scratch, Scripted};
 use crate::typed::{self, Parse};
+use crate::verdict;
 use crate::workbench::{Action, Workbench};
-use crate::{say, verdict};
 
 /// A [`Machine`] whose run can be opened.
 trait Finish: Machine {
@@ -211,21 +210,7 @@ impl<P: Portray> Machine for MachineOf<P> {
     fn refusal(&mut self, lang: Lang) -> Option<String> {
         self.recording.move_to(&mut self.trail, self.recording.steps().checked_sub(1)?);
         let step = Detail::next(&self.recording, &mut self.trail)?;
-        let is_operation = matches!(step.happening, Happening::Input { kind: InputKind::Operation, .. });
-        let node = step.party.filter(|_| is_operation)?.node()?;
-        let refusal = step.effects.iter().find(|effect| P::refuses_operation(&effect.why));
-        let is_ignored = step.effects.is_empty() && step.before == step.after;
-        (refusal.is_some() || is_ignored).then(|| {
-            names::sentence(&Roles::in_cluster(&self.scenario.setup, lang), &|names| match refusal {
-                Some(effect) => P::named_reason(&effect.why, node, names),
-                None => say!(
-                    lang,
-                    "{} ignores it in its current state.",
-                    "{} 在当前状态下忽略该命令。",
-                    names.of(node)
-                ),
-            })
-        })
+        refusal(&step, &self.scenario.setup, lang)
     }
 
     fn is_up(&self, node: NodeId) -> bool {

@@ -9,7 +9,7 @@ use std::convert::Infallible;
 
 pub use lamplight_scenario::plan::STEPS_MAX;
 use lamplight_scenario::plan::{Outcome, Plan};
-use lamplight_scenario::script::{self as language, Execution};
+use lamplight_scenario::script::{self as language, Execution, Variation};
 pub use lamplight_scenario::script::{BYTES_MAX, Expectation, FORMAT, ScriptError, protocol_of};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -45,10 +45,15 @@ pub struct Report {
     pub plan: Plan,
 }
 
-/// Runs a script for one of these protocols. A seed replaces the script's own.
-pub(crate) fn run(among: &[(&'static str, Start)], text: &str, seed: Option<u64>, lang: Lang) -> Report {
+/// Runs a script for one of these protocols.
+pub(crate) fn run(
+    among: &[(&'static str, Start)],
+    text: &str,
+    variation: Variation<'_>,
+    lang: Lang,
+) -> Report {
     let Execution { protocol, machine, plan, expectations, warnings, error } =
-        language::run(among, text, seed, lang);
+        language::run(among, text, variation, lang);
     let failed = expectations.iter().filter(|expectation| !expectation.holds);
     let notices = warnings.iter().chain(failed.map(|failed| &failed.message)).cloned().collect();
     let run = machine.map(|machine| machine.finish(notices));

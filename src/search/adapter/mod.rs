@@ -5,6 +5,7 @@ mod models;
 mod simulation;
 
 use std::marker::PhantomData;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -19,14 +20,15 @@ use crate::protocol::{RuleName, RuleSet};
 use crate::scene::condition::Vocabulary;
 use crate::scene::load::link_of;
 use crate::scene::names::{RoleNames, role_names};
-use crate::scene::property::PropertyKind;
 use crate::scene::scenario::Scenario;
 use crate::scene::scenario::json::value_of;
 use crate::scene::source::load;
+use crate::scene::verdict::verdicts;
+use crate::scene::verdict::wording::history_name;
 use crate::scene::{Portray, Prompt};
 use crate::sim::Cluster;
 use crate::sim::random::Stream;
-use crate::subject::{Bounds, Explored, Run, Setup, Simulation, Subject, Task, Watching};
+use crate::subject::{Bounds, Explored, Payload, Run, Setup, Simulation, Subject, Task, Watching};
 
 struct Adapter<P>(PhantomData<fn() -> P>);
 
@@ -60,11 +62,7 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
     }
 
     fn history_name(&self, setup: &Setup, lang: Lang) -> Option<&'static str> {
-        let properties = P::properties(&typed_setup(setup)?, lang);
-        let mut guarantees =
-            properties.iter().filter(|property| property.kind == PropertyKind::ClientHistory);
-        // The judge does not say which of several guarantees failed.
-        guarantees.next().filter(|_| guarantees.next().is_none()).map(|property| property.name)
+        history_name(&P::properties(&typed_setup(setup)?, lang))
     }
 
     fn steps(&self) -> u32 {
@@ -134,6 +132,18 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
         scenario.cursor = run.steps;
         let recording = scenario.record().ok()?;
         Some((link_of(&scenario, &recording), crate::scene::script::print(&scenario)))
+    }
+
+    fn evidence(&self, link: &str, property: &str, lang: Lang) -> Option<String> {
+        let (_, recording) = load::<P>(link).ok()?;
+        let verdicts = verdicts(&recording, recording.steps(), lang);
+        verdicts.into_iter().find(|verdict| verdict.property == property)?.evidence
+    }
+
+    fn edit_command(&self, command: &Payload, edit: &mut dyn FnMut(&mut Value)) -> Option<Payload> {
+        let mut value = value_of(command.downcast_ref::<P::Command>()?);
+        edit(&mut value);
+        Some(Rc::new(<P::Command as serde::Deserialize>::deserialize(&value).ok()?))
     }
 
     fn models(&self) -> Vec<Bounds> {

@@ -3,14 +3,13 @@
 use std::rc::Rc;
 
 use super::convert::{erase_act, typed_act};
-use crate::check::expectations::Expectations;
 use crate::check::history::OperationLog;
 use crate::check::judge::DiskReader;
-use crate::check::run::Plan;
+use crate::check::liveness::{self, Liveness, LivenessWatch};
 use crate::check::step_checker::Checkers;
 use crate::check::{Checkable, Judgement};
 use crate::lang::Lang;
-use crate::protocol::{ClientId, Disposition, EffectBody, Input, NodeId, Standing};
+use crate::protocol::{ClientId, Disposition, EffectBody, Input, NodeId};
 use crate::scene::condition::Watch;
 use crate::scene::names::{Names, RoleNames, Roles, role_names};
 use crate::scene::{Portray, telling};
@@ -20,9 +19,10 @@ use crate::sim::queue::Entry;
 use crate::sim::random::Stream;
 use crate::sim::recording::happening_code;
 use crate::sim::step::{Body, Event, Loss};
-use crate::sim::{Address, Cluster, Doer, EventId, Happening, Problem, Scratch, Step, Watcher, Workload};
+use crate::sim::{Address, Cluster, Doer, EventId, Happening, Scratch, Step, Watcher, Workload};
 use crate::subject::{
-    Act, Contract, Finding, Kind, Label, LastStep, NodeState, Payload, Pending, Simulation, Text, Watching,
+    Act, COMMANDS_MAX, Contract, Finding, Kind, Label, LastStep, NodeState, Payload, Pending, Simulation,
+    Text, Watching,
 };
 
 pub(super) struct Running<'a, P: Checkable + Portray> {
@@ -35,9 +35,8 @@ struct Observer<'a, P: Checkable + Portray> {
     clients: OperationLog<P>,
     disks: Option<DiskReader<Checkers<P>, P::Record>>,
     condition: Option<Watch<'a, P>>,
-    served: Vec<u64>,
-    /// For each node, the incarnation in which it last received its remedy.
-    remedied: Vec<Option<u32>>,
+    liveness: LivenessWatch,
+    watches_only_harm: bool,
     last: LastStep,
     last_loss: Option<Loss>,
 }
@@ -49,10 +48,10 @@ impl<'a, P: Checkable + Portray> Running<'a, P> {
             disks: matches!(watching, Watching::Safety).then(|| DiskReader::new(&cluster)),
             condition: match watching {
                 Watching::Condition(condition) => Some(Watch::new(condition)),
-                Watching::Invariants | Watching::Safety => None,
+                Watching::Invariants | Watching::Safety | Watching::Harm => None,
             },
-            served: vec![0; cluster.clients().len()],
-            remedied: vec![None; cluster.nodes().len()],
+            watches_only_harm: matches!(watching, Watching::Harm),
+            liveness: LivenessWatch::new(cluster.setup()),
             last: LastStep::default(),
             last_loss: None,
         };
@@ -64,6 +63,9 @@ impl<'a, P: Checkable + Portray> Running<'a, P> {
         if self.holds(false) {
             last.finding = Some(Finding::of(Kind::Condition, None));
         }
+        if last.finding.is_none() && self.observer.disks.is_some() {
+            last.finding = self.observer.liveness.missed_deadline(&self.cluster).map(liveness_finding);
+        }
         last
     }
 
@@ -73,10 +75,10 @@ impl<'a, P: Checkable + Portray> Running<'a, P> {
         let holds = self.observer.condition.as_mut().is_some_and(|watch| watch.holds(cluster, is_at_rest));
         holds && cluster.steps() >= u32::from(cluster.setup().nodes)
     }
+}
 
-    fn remedy_of(&self, node: NodeId) -> Option<P::Operation> {
-        self.cluster.node(node).filter(|process| process.lane().standing == Standing::Out)?.remedy()
-    }
+fn liveness_finding((property, evidence): (Liveness, String)) -> Finding {
+    Finding::of(Kind::Liveness(property), Some(evidence))
 }
 
 /// `None` for an event that has lapsed or that no intervention can name.
@@ -97,19 +99,13 @@ fn pending<P: Checkable>(cluster: &Cluster<P>, entry: &Entry<Event<P>>) -> Optio
         }
         _ => return None,
     };
-    Some(Pending { id: entry.id, label, sent, due_us: entry.due_us, held: entry.held })
+    Some(Pending { id: entry.id, label, sent, due_us: entry.due_us })
 }
 
 /// The message as it was before it was lost.
 fn lost_message(loss: Loss) -> Pending {
     let label = Label { kind: loss.kind, from: Some(loss.from), to: loss.to };
-    Pending {
-        id: loss.event,
-        label,
-        sent: Some((loss.sent_us, loss.cause)),
-        due_us: loss.time_us,
-        held: false,
-    }
+    Pending { id: loss.event, label, sent: Some((loss.sent_us, loss.cause)), due_us: loss.time_us }
 }
 
 fn sort_by_due_time(pending: &mut [Pending]) {
@@ -124,6 +120,11 @@ impl<P: Checkable + Portray> Observer<'_, P> {
         }
         if let Some(violation) = step.violation {
             let name = Text::of(&|lang| P::violation_text(violation, lang).0);
+            let properties = P::properties(cluster.setup(), Lang::En);
+            let is_harm = properties.iter().any(|it| it.is_client_visible && it.name == name.get(Lang::En));
+            if self.watches_only_harm && !is_harm {
+                return None;
+            }
             let sentence = Text::of(&|lang| {
                 telling::named_violation::<P>(violation, &Roles::in_cluster(cluster.setup(), lang))
             });
@@ -131,9 +132,11 @@ impl<P: Checkable + Portray> Observer<'_, P> {
                 kind: Kind::Invariant,
                 invariant: Some((name, sentence)),
                 evidence: None,
+                is_harm,
             });
         }
-        let broken = self.disks.as_mut()?.step(cluster, step)?;
+        let broken =
+            self.disks.as_mut()?.step(cluster, step).filter(|_| !self.liveness.faults().is_excused())?;
         Some(Finding::of(Kind::Durability, Some(broken)))
     }
 }
@@ -144,7 +147,9 @@ impl<P: Checkable + Portray> Watcher<P> for Observer<'_, P> {
     }
 
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
+        let commands = self.clients.operations().len();
         self.clients.step(cluster, step);
+        self.liveness.step(cluster, step);
         let (party, kind, rules) = (step.party, happening_code(step.happening), step.rules);
         let mut last =
             LastStep { party, kind, rules, finding: self.finding(cluster, step), ..LastStep::default() };
@@ -160,13 +165,15 @@ impl<P: Checkable + Portray> Watcher<P> for Observer<'_, P> {
             }
         }
         match (step.happening, party) {
+            (Happening::Ask { command, .. }, Some(Address::Client(client)))
+                if commands < COMMANDS_MAX && commands < self.clients.operations().len() =>
+            {
+                last.command = Some(Act::Command { client, command: Rc::new(command.clone()) });
+            }
             (Happening::Answered { answer, .. }, Some(Address::Client(client)))
                 if P::disposition(answer) == Disposition::Done =>
             {
                 last.finished = Some(client);
-                if let Some(served) = self.served.get_mut(client.index()) {
-                    *served += u64::from(P::serves(answer));
-                }
             }
             (Happening::Intervention { act, by: by @ (Doer::Chaos | Doer::Script) }, _) => {
                 let event = act.event().and_then(|event| match cluster.queue().get(event) {
@@ -178,17 +185,9 @@ impl<P: Checkable + Portray> Watcher<P> for Observer<'_, P> {
             (
                 Happening::Input { input: Some(Input::Operation(operation)), .. },
                 Some(Address::Node(node)),
-            ) => {
-                // A node that no longer offers a remedy has accepted this one.
-                let is_remedy =
-                    cluster.node(node).and_then(P::remedy).is_none_or(|remedy| remedy == *operation);
-                if let Some(remedied) = self.remedied.get_mut(node.index()).filter(|_| is_remedy) {
-                    *remedied = cluster.host(node).map(|host| host.life);
-                }
-                if !step.chosen {
-                    let act = Act::Operation { node, operation: Rc::new(operation.clone()) };
-                    last.background = Some((Doer::Script, act, None));
-                }
+            ) if !step.chosen => {
+                let act = Act::Operation { node, operation: Rc::new(operation.clone()) };
+                last.background = Some((Doer::Script, act, None));
             }
             _ => {}
         }
@@ -218,7 +217,7 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     }
 
     fn is_idle(&self) -> bool {
-        self.cluster.clone().step(&mut Scratch::default(), &mut ()) == Err(Problem::AtRest)
+        liveness::is_idle(&self.cluster)
     }
 
     fn steps(&self) -> u32 {
@@ -230,32 +229,16 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     }
 
     fn contract(&self) -> Contract {
-        let mut setup = (**self.cluster.setup()).clone();
-        let mut faults = P::fault_model(&setup);
-        let plan = Plan::of::<P>();
-        let expected = Expectations::settle(&mut setup, &mut faults, plan.progress);
-        Contract {
-            faults,
-            expected,
-            tolerance: P::tolerance(&setup),
-            patience_us: plan.patience_us.max(P::patience_us(&setup)).max(expected.patience_us),
-            may_pass_over: P::may_pass_over(&setup),
-            non_blocking: P::NON_BLOCKING,
-        }
+        Contract { faults: self.observer.liveness.remaining_faults().clone() }
     }
 
     fn node(&self, node: NodeId) -> NodeState {
         let Some(host) = self.cluster.host(node) else { return NodeState::default() };
-        let process = self.cluster.node(node);
-        let is_remedied = self.observer.remedied.get(node.index()) == Some(&Some(host.life));
         NodeState {
-            up: process.is_some(),
+            up: self.cluster.node(node).is_some(),
             paused: host.paused,
             harmed: host.harmed,
-            out: process.is_some_and(P::is_out),
-            awaits_remedy: !is_remedied && self.remedy_of(node).is_some(),
-            may_impair: P::may_impair(node, self.cluster.setup()),
-            has_wrong_clock: host.clock.skew_us() != 0 || host.clock.drift_ppm() != 0,
+            awaits_remedy: self.observer.liveness.awaits_remedy(&self.cluster, node),
             disk: host.disk.options(),
         }
     }
@@ -270,10 +253,6 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
 
     fn workload(&self) -> Option<Workload> {
         self.cluster.workload()
-    }
-
-    fn has_chaos(&self) -> bool {
-        self.cluster.chaos().is_some()
     }
 
     fn pending(&self) -> Vec<Pending> {
@@ -315,37 +294,31 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     }
 
     fn remedy(&self, node: NodeId) -> Option<Act> {
-        Some(Act::Operation { node, operation: Rc::new(self.remedy_of(node)?) })
+        Some(Act::Operation { node, operation: Rc::new(liveness::remedy(&self.cluster, node)?) })
     }
 
-    fn served(&self) -> &[u64] {
-        &self.observer.served
+    fn repairs(&self) -> Vec<Act> {
+        liveness::repairs(&self.cluster).iter().map(erase_act::<P>).collect()
     }
 
-    fn is_crippled(&self) -> bool {
-        P::is_crippled(&self.cluster)
+    fn owed(&self) -> Option<Liveness> {
+        self.observer.liveness.owed(&self.cluster)
     }
 
-    fn unsettled(&self, agreement: bool) -> Option<String> {
-        match self.cluster.clients().iter().find(|client| client.outstanding.is_some()) {
-            Some(client) if !self.is_crippled() => {
-                Some(format!("{} is still waiting for a response", client.id))
-            }
-            _ => P::unsettled(&self.cluster).or_else(|| P::differing(&self.cluster).filter(|_| agreement)),
-        }
+    fn missing(&self, property: Liveness) -> Option<String> {
+        self.observer.liveness.missing(&self.cluster, property)
     }
 
-    fn unfinished(&self) -> Option<String> {
-        P::unfinished(&self.cluster)
+    fn is_overdue(&self, property: Liveness, divisor: u32) -> bool {
+        self.observer.liveness.is_overdue(&self.cluster, property, divisor)
+    }
+
+    fn stuck(&self) -> Option<Finding> {
+        self.observer.liveness.stuck(&self.cluster).map(liveness_finding)
     }
 
     fn wrong_history(&self, steps: u32) -> Option<String> {
-        let mut history = self.observer.clients.operations().to_vec();
-        history.truncate(history.partition_point(|operation| operation.asked < steps));
-        for operation in &mut history {
-            operation.answered.take_if(|(step, _)| *step >= steps);
-        }
-        match P::judge(self.cluster.setup(), &history) {
+        match P::judge(self.cluster.setup(), &self.observer.clients.until(steps)) {
             Judgement::Broken(why) => Some(why),
             Judgement::Kept | Judgement::Undecided(_) => None,
         }

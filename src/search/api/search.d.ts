@@ -57,6 +57,11 @@ export interface SearchRequest {
     seed?: number;
     /** When to give up. Default 30,000,000. */
     stepsMax?: number;
+    /**
+     * Default false. Continues past a violated invariant to harm that a client sees, varies the setup of a `source` in which
+     * nothing is found, and makes the clients' commands explicit.
+     */
+    story?: boolean;
 }
 
 export interface ExplorationRequest {
@@ -79,7 +84,7 @@ export interface Counterexample {
     property: string;
     /** What happens at the last step, as a sentence. */
     explanation: string;
-    /** The evidence of the disk, history or convergence checker. It is always English, and may have several lines. */
+    /** The evidence of the disk, history or convergence checker. It may have several lines. */
     evidence: string | null;
     /** Opens at the step that shows it. */
     link: string;

@@ -10,10 +10,11 @@ use serde::Serialize;
 use self::request::Request;
 pub(crate) use self::request::form;
 pub use self::summary::{Quantile, Side};
-use self::trial::{Measure, Outcome, Trial};
+use self::trial::{Measure, Outcome, RunScript, Script, Trial};
 use crate::lang::Lang;
 use crate::say;
 use crate::scene::Portray;
+use crate::scene::seeded::{self, Warnings};
 
 /// What starting a run costs, in steps, so that a slice of very short runs ends too.
 const START_STEPS: u32 = 20;
@@ -24,6 +25,7 @@ pub struct Distribution {
     lang: Lang,
     seeds: u32,
     series: Vec<Series>,
+    warnings: Warnings,
 }
 
 /// One setting.
@@ -69,13 +71,31 @@ impl Distribution {
     /// # Errors
     /// What is wrong with the request, in its language.
     pub fn start<P: Portray>(request: &str) -> Result<Distribution, String> {
+        Distribution::prepare::<P>(request, None)
+    }
+
+    /// Like [`Distribution::start`]. If the request's source is the run of a script, each seed runs that script.
+    #[doc(hidden)]
+    pub fn start_with_script<P: Portray>(
+        request: &str,
+        script: Option<&str>,
+    ) -> Result<Distribution, String> {
+        Distribution::prepare::<P>(request, script.map(|text| (text, seeded::run::<P> as RunScript<P>)))
+    }
+
+    /// The interpreter is an argument, so that the page's checkers, which get no scripts, do not contain it.
+    fn prepare<P: Portray>(
+        request: &str,
+        script: Option<(&str, RunScript<P>)>,
+    ) -> Result<Distribution, String> {
         let request = Request::read(request)?;
         let lang = request.lang();
         let file = request::scenario_file::<P>(&request.source, lang)?;
         let mut series = Vec::new();
         for side in &request.sides {
             let (label, setup) = (side.label(lang), side.setup::<P>(&file, lang)?);
-            let trial = Box::new(Measure::new(setup, &request)?);
+            let script = script.map(|(text, run)| Script::new(text, run, side.overrides(lang)?, lang));
+            let trial = Box::new(Measure::new(setup, script.transpose()?, &request)?);
             series.push(Series { label, trial, outcomes: Vec::new() });
         }
         let until = &request.until;
@@ -83,7 +103,7 @@ impl Distribution {
             Some(from) => say!(lang, "Time from “{from}” until “{until}”", "从“{from}”到“{until}”的时间"),
             None => say!(lang, "Time until “{until}”", "直到“{until}”的时间"),
         };
-        Ok(Distribution { title, lang, seeds: request.seeds, series })
+        Ok(Distribution { title, lang, seeds: request.seeds, series, warnings: Warnings::default() })
     }
 
     /// Finishes whole runs until it has simulated at least `steps` steps. The sides take turns.
@@ -93,7 +113,7 @@ impl Distribution {
             let Some(series) = next.filter(|series| series.outcomes.len() < self.seeds as usize) else {
                 break;
             };
-            let (outcome, taken) = series.trial.run(series.outcomes.len() as u64 + 1);
+            let (outcome, taken) = series.trial.run(series.outcomes.len() as u64 + 1, &mut self.warnings);
             series.outcomes.push(outcome);
             steps = steps.saturating_sub(taken + START_STEPS);
         }
@@ -105,6 +125,12 @@ impl Distribution {
         let runs = self.series.iter().map(|series| series.outcomes.len()).sum();
         let total = self.series.len() * self.seeds as usize;
         Progress { done: runs == total, runs, total }
+    }
+
+    /// What went wrong with the script in the runs that have finished.
+    #[doc(hidden)]
+    pub fn warnings(&self) -> Vec<String> {
+        self.warnings.lines(self.lang)
     }
 
     /// Summarizes the runs that have finished.

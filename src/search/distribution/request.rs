@@ -1,5 +1,6 @@
 //! Reads what to measure, and offers the settings that can be varied.
 
+use lamplight_scenario::overrides::Override;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -109,13 +110,19 @@ impl SideRequest {
         settings::changed_setup(file, &self.settings(lang)?).map_err(|error| error.text(lang))
     }
 
+    pub(super) fn overrides(&self, lang: Lang) -> Result<Vec<Override>, String> {
+        Ok(settings::overrides(&self.settings(lang)?))
+    }
+
     fn settings(&self, lang: Lang) -> Result<Vec<Setting>, String> {
         let setting = |(path, value): (&String, &Value)| {
-            settings::setting(path.clone(), value).ok_or_else(|| {
+            // A field reads a list from its text, as it does in the header of a script.
+            let list = value.is_array().then(|| Value::from(value.to_string()));
+            settings::setting(path.clone(), list.as_ref().unwrap_or(value)).ok_or_else(|| {
                 say!(
                     lang,
-                    "{path} must be a whole number of at least 0, true, false or a word.",
-                    "{path} 必须是不小于 0 的整数、true、false 或一个词。"
+                    "{path} must be a whole number of at least 0, true, false, a word or a list.",
+                    "{path} 必须是不小于 0 的整数、true、false、一个词或一个列表。"
                 )
             })
         };

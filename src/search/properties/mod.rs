@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use self::observer::Observer;
 use crate::check::Checkable;
+use crate::check::evidence::in_language;
 use crate::lang::Lang;
 use crate::scene::Portray;
 use crate::scene::source::load;
@@ -44,7 +45,7 @@ pub(crate) struct CheckedRun<P: Checkable> {
 impl<P: Checkable + Portray> CheckedRun<P> {
     pub(crate) fn open(source: &str, lang: Lang) -> Result<Self, String> {
         let (scenario, recording) = load::<P>(source).map_err(|cause| cause.text(lang))?;
-        Ok(CheckedRun { saved_cursor: scenario.cursor, observer: Observer::new(&recording), recording })
+        Ok(CheckedRun { saved_cursor: scenario.cursor, observer: Observer::new(&recording, lang), recording })
     }
 
     pub(crate) fn at(&mut self, cursor: Option<u32>, lang: Lang) -> Properties {
@@ -52,12 +53,12 @@ impl<P: Checkable + Portray> CheckedRun<P> {
         let end = wanted.min(STEPS_MAX);
         // At a limit of the simulator, the report covers the steps that there are.
         let _ = self.recording.record_until(u64::MAX, end.saturating_sub(self.recording.steps()));
-        if self.observer.steps() > end {
-            self.observer = Observer::new(&self.recording);
+        if self.observer.steps() > end || self.observer.lang() != lang {
+            self.observer = Observer::new(&self.recording, lang);
         }
-        self.observer.advance(&self.recording, end);
+        in_language(lang, || self.observer.advance(&self.recording, end));
         let is_cut_short = wanted > self.observer.steps() && self.observer.is_at_limit();
-        let findings = self.observer.findings(is_cut_short, lang);
+        let findings = in_language(lang, || self.observer.findings(is_cut_short, lang));
         let moment = |step| Moment { step, time_us: self.recording.time_at(step) };
         Properties {
             checked: moment(findings.steps),

@@ -5,8 +5,8 @@ use serde_json::Value;
 use super::{OPERATIONS_MAX, STEPS_MAX};
 use crate::check::annotations::Annotations;
 use crate::check::history::{OperationLog, OperationOf};
-use crate::check::judge::DiskReader;
-use crate::check::step_checker::Checkers;
+use crate::check::liveness::Liveness;
+use crate::check::replay::{StepWatch, first_judgement};
 use crate::check::{Checkable, Judgement};
 use crate::lang::Lang;
 use crate::protocol::ClientId;
@@ -35,6 +35,11 @@ pub(super) struct Findings {
     pub(super) hazard: Option<(u32, String)>,
     pub(super) checks_disks: bool,
     pub(super) disk_violation: Option<(u32, String)>,
+    pub(super) has_paused_checker: bool,
+    /// Whether a fault outside the fault model has voided what the step checkers and the deadlines assume.
+    pub(super) is_excused: bool,
+    /// The first violation of each liveness property, with the evidence.
+    pub(super) missed: Vec<(Liveness, u32, String)>,
     pub(super) clients: u16,
     pub(super) operations: Vec<Interval>,
     pub(super) annotations: Annotations,
@@ -57,11 +62,14 @@ impl Findings {
 pub(super) struct Observer<P: Checkable> {
     cluster: Cluster<P>,
     log: Log<P>,
+    missed: Vec<(Liveness, u32, String)>,
+    /// The language of the evidence so far.
+    lang: Lang,
 }
 
 struct Log<P: Checkable> {
     clients: OperationLog<P>,
-    disks: DiskReader<Checkers<P>, P::Record>,
+    watch: StepWatch<P>,
     disk_violation: Option<(u32, String)>,
     /// The step and both texts of the first violation of each invariant, for each of [`Lang::ALL`].
     violations: Vec<(u32, [(String, String); 2])>,
@@ -76,7 +84,7 @@ impl<P: Checkable + Portray> Watcher<P> for Log<P> {
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
         let number = step.index + 1;
         self.clients.step(cluster, step);
-        if let Some(why) = self.disks.step(cluster, step) {
+        if let Some(why) = self.watch.step(cluster, step) {
             self.disk_violation.get_or_insert((number, why));
         }
         if let Some(violation) = step.violation {
@@ -101,13 +109,19 @@ fn in_language<T: Clone>([english, chinese]: &[T; 2], lang: Lang) -> T {
 }
 
 impl<P: Checkable + Portray> Observer<P> {
-    pub(super) fn new(recording: &Recording<P>) -> Self {
+    pub(super) fn new(recording: &Recording<P>, lang: Lang) -> Self {
         let cluster = Cluster::new(recording.head().setup().clone(), recording.head().seed());
-        let (clients, disks) = (OperationLog::default(), DiskReader::new(&cluster));
+        let (clients, watch) = (OperationLog::default(), StepWatch::new(&cluster));
         Observer {
             cluster,
-            log: Log { clients, disks, disk_violation: None, violations: Vec::new(), hazard: None },
+            log: Log { clients, watch, disk_violation: None, violations: Vec::new(), hazard: None },
+            missed: Vec::new(),
+            lang,
         }
+    }
+
+    pub(super) fn lang(&self) -> Lang {
+        self.lang
     }
 
     pub(super) fn steps(&self) -> u32 {
@@ -124,25 +138,19 @@ impl<P: Checkable + Portray> Observer<P> {
                 return;
             }
             recording.run_on(&mut self.cluster, next, &mut self.log);
+            if let Some((property, why)) = self.log.watch.liveness.missed_deadline(&self.cluster)
+                && self.missed.iter().all(|(known, ..)| *known != property)
+            {
+                self.missed.push((property, next, why));
+            }
         }
-    }
-
-    /// The history as it was after a step, with steps counted from 1.
-    fn history(&self, step: u32) -> Vec<OperationOf<P>> {
-        let sent = self.log.clients.operations().iter().take_while(|operation| operation.asked < step);
-        let mut history: Vec<_> = sent.cloned().collect();
-        for operation in &mut history {
-            operation.asked += 1;
-            operation.answered =
-                operation.answered.take().filter(|(at, _)| *at < step).map(|(at, answer)| (at + 1, answer));
-        }
-        history
     }
 
     pub(super) fn findings(&self, is_cut_short: bool, lang: Lang) -> Findings {
         let (cluster, log, steps) = (&self.cluster, &self.log, self.steps());
         let setup: &ClusterSetup<P> = cluster.setup();
-        let history = self.history(steps);
+        let (history, checkers) = (log.clients.until(steps), log.watch.disks.judge());
+        let stuck = log.watch.liveness.stuck(cluster).map(|(property, why)| (property, steps, why));
         let names = Roles::in_cluster(setup, lang);
         let answer_text = |answer: &P::Answer| phrase(&names, &|names| P::named_answer(answer, names));
         let interval = |operation: &OperationOf<P>| Interval {
@@ -163,11 +171,14 @@ impl<P: Checkable + Portray> Observer<P> {
             broken_rules: broken_rules(&value_of(&setup.options)),
             violations: violations.collect(),
             hazard: log.hazard.as_ref().and_then(|(step, texts)| Some((*step, in_language(texts, lang)?))),
-            checks_disks: log.disks.judge().checks_disks() || log.disks.judge().has_step_checkers(),
+            checks_disks: checkers.checks_disks() || checkers.has_step_checkers(),
             disk_violation: log.disk_violation.clone(),
+            has_paused_checker: log.watch.has_paused(),
+            is_excused: log.watch.liveness.faults().is_excused(),
+            missed: self.missed.iter().cloned().chain(stuck).collect(),
             clients: setup.clients,
-            annotations: P::annotate(setup, log.disks.judge().judge(), &history),
-            judgement: first_verdict(steps, &operations, &|step| P::judge(setup, &self.history(step))),
+            annotations: P::annotate(setup, checkers.judge(), &history),
+            judgement: first_judgement(steps, &|step| P::judge(setup, &log.clients.until(step))),
             operations,
             promises_progress: P::promises_progress(setup),
             promises_agreement: P::promises_agreement(setup),
@@ -187,20 +198,4 @@ fn broken_rules(options: &Value) -> Vec<String> {
         .flatten()
         .map(|(name, _)| name.clone())
         .collect()
-}
-
-/// Judges the history, and bisects a broken one for the response that broke it. A safety property that a prefix violates
-/// stays violated.
-fn first_verdict(steps: u32, operations: &[Interval], judge: &dyn Fn(u32) -> Judgement) -> (u32, Judgement) {
-    let mut first = (steps, judge(steps));
-    if matches!(first.1, Judgement::Broken(_)) {
-        let mut responses: Vec<u32> =
-            operations.iter().filter_map(|operation| Some(operation.response.as_ref()?.0)).collect();
-        responses.sort_unstable();
-        let kept = responses.partition_point(|step| !matches!(judge(*step), Judgement::Broken(_)));
-        if let Some(step) = responses.get(kept) {
-            first = (*step, judge(*step));
-        }
-    }
-    first
 }

@@ -6,8 +6,11 @@ use super::history::{describe, stale_read_text};
 use super::observer::Findings;
 use super::{OPERATIONS_MAX, STEPS_MAX};
 use crate::check::Judgement;
+use crate::check::liveness::Liveness;
+use crate::check::replay::{Checker, Gap};
 use crate::lang::Lang;
 use crate::scene::property::{Property, PropertyKind};
+use crate::scene::verdict::wording::{gap_text, property_name};
 use crate::{say, word};
 
 #[derive(Clone, Copy, PartialEq, Serialize)]
@@ -46,6 +49,8 @@ enum Observed {
     Violation(u32, String),
     Pending(String),
     WorkLimit,
+    /// Nothing, but some steps were not checked, for this reason.
+    Unchecked(String),
 }
 
 struct Reporter<'a> {
@@ -70,11 +75,12 @@ pub(super) fn reports(findings: &Findings, lang: Lang) -> Vec<PropertyReport> {
     }
     all.extend(findings.checks_disks.then(|| reporter.disks()));
     all.extend([reporter.progress(), reporter.convergence()]);
+    all.extend(reporter.under_failures());
     if findings.is_non_blocking
         && !findings.listed.iter().any(|property| property.kind == PropertyKind::NonBlocking)
     {
         all.push(reporter.listed(&Property::non_blocking(
-            word!(lang, "Non-blocking", "非阻塞"),
+            property_name(Checker::Liveness(Liveness::NonBlocking), None, lang),
             word!(
                 lang,
                 "Within the tolerated failures, operational nodes finish their work without waiting for crashed nodes to recover.",
@@ -144,6 +150,10 @@ impl Reporter<'_> {
                 Status::Undecided,
                 say!(lang, "Undecided: the check reached its work limit", "无法判定：检查达到了工作量上限"),
             ),
+            (Observed::Unchecked(_), None, _) => (
+                Status::Undecided,
+                say!(lang, "Undecided: some steps were not checked", "无法判定：部分步骤未经检查"),
+            ),
             (_, Some(_), _) => (Status::NotGuaranteed, say!(lang, "Not guaranteed", "不作保证")),
             (Observed::Pending(_), ..) => (
                 Status::Pending,
@@ -172,7 +182,7 @@ impl Reporter<'_> {
         };
         let (step, explanation) = match observed {
             Observed::Violation(step, why) => (Some(step), Some(why)),
-            Observed::Pending(what) => (None, Some(what)),
+            Observed::Pending(what) | Observed::Unchecked(what) => (None, Some(what)),
             Observed::Nothing | Observed::WorkLimit => (None, None),
         };
         PropertyReport {
@@ -187,13 +197,18 @@ impl Reporter<'_> {
         }
     }
 
-    /// The checkers of `lamplight check` write English only.
     fn evidence(&self, text: &str) -> String {
-        say!(self.lang, "The checker reports: {text}", "检查器的报告（英文）：{text}")
+        say!(self.lang, "The checker reports: {text}", "检查器的报告：{text}")
     }
 
-    fn pending(&self, what: Option<&str>) -> Observed {
-        what.map_or(Observed::Nothing, |what| Observed::Pending(self.evidence(what)))
+    fn missed(&self, property: Liveness) -> Option<Observed> {
+        let (_, step, why) = self.findings.missed.iter().find(|(missed, ..)| *missed == property)?;
+        Some(Observed::Violation(*step, self.evidence(why)))
+    }
+
+    fn pending(&self, property: Liveness, what: Option<&str>) -> Observed {
+        let pending = what.map(|what| Observed::Pending(self.evidence(what)));
+        self.missed(property).or(pending).unwrap_or(Observed::Nothing)
     }
 
     fn listed(&self, property: &Property) -> PropertyReport {
@@ -201,7 +216,9 @@ impl Reporter<'_> {
         let mut not_guaranteed = property.not_guaranteed;
         let (kind, observed) = match property.kind {
             PropertyKind::ClientHistory => (Kind::Safety, self.client_history()),
-            PropertyKind::NonBlocking => (Kind::Liveness, self.pending(findings.unfinished.as_deref())),
+            PropertyKind::NonBlocking => {
+                (Kind::Liveness, self.pending(Liveness::NonBlocking, findings.unfinished.as_deref()))
+            }
             PropertyKind::FreshReads => {
                 let ended = findings.annotations.stale_reads.iter().filter_map(|stale| {
                     let read = findings.operation(stale.read)?;
@@ -259,15 +276,20 @@ impl Reporter<'_> {
 
     fn disks(&self) -> PropertyReport {
         let lang = self.lang;
-        let name = word!(lang, "Durability and protocol rules", "持久性与协议规则");
+        let name = property_name(Checker::Steps, None, lang);
         let statement = word!(
             lang,
             "Durable records back what the nodes say, and their actions follow the protocol's rules, according to a checker that reads the disks.",
             "根据直接读取磁盘的检查器，节点的声明都有已持久化的记录支持，其行为也符合协议的规则。"
         );
-        let violation = self.findings.disk_violation.as_ref();
-        let observed =
-            violation.map_or(Observed::Nothing, |(step, why)| Observed::Violation(*step, self.evidence(why)));
+        let observed = match &self.findings.disk_violation {
+            Some((step, why)) => Observed::Violation(*step, self.evidence(why)),
+            None if self.findings.is_excused => Observed::Unchecked(gap_text(Gap::ForeignFault, lang)),
+            None if self.findings.has_paused_checker => {
+                Observed::Unchecked(gap_text(Gap::PausedChecker, lang))
+            }
+            None => Observed::Nothing,
+        };
         // This checker makes the same assumptions as the guarantee to clients.
         let guarantee =
             self.findings.listed.iter().find(|property| property.kind == PropertyKind::ClientHistory);
@@ -297,7 +319,7 @@ impl Reporter<'_> {
 
     fn progress(&self) -> PropertyReport {
         let lang = self.lang;
-        let name = word!(lang, "Liveness after repair", "修复后的活性");
+        let name = property_name(Checker::Liveness(Liveness::AfterRepair), None, lang);
         let statement = word!(
             lang,
             "Once all faults are repaired, clients are eventually served.",
@@ -306,12 +328,25 @@ impl Reporter<'_> {
         let waiting = self.findings.operations.iter().filter(|operation| operation.response.is_none());
         let lines: Vec<String> = waiting.map(|operation| describe(operation, lang)).collect();
         let observed = if lines.is_empty() { Observed::Nothing } else { Observed::Pending(lines.join("\n")) };
+        let observed = self.missed(Liveness::AfterRepair).unwrap_or(observed);
         self.report(Kind::Liveness, (name, statement), self.obstacle(), observed)
+    }
+
+    /// Listed only once it is violated, because many protocols tolerate no failure while they serve clients.
+    fn under_failures(&self) -> Option<PropertyReport> {
+        let (lang, property) = (self.lang, Liveness::UnderFailures);
+        let name = property_name(Checker::Liveness(property), None, lang);
+        let statement = word!(
+            lang,
+            "Clients are eventually served while only tolerated failures remain.",
+            "只剩下可容忍的故障时，客户端最终会得到服务。"
+        );
+        Some(self.report(Kind::Liveness, (name, statement), None, self.missed(property)?))
     }
 
     fn convergence(&self) -> PropertyReport {
         let lang = self.lang;
-        let name = word!(lang, "Convergence", "收敛性");
+        let name = property_name(Checker::Liveness(Liveness::Convergence), None, lang);
         let statement = word!(
             lang,
             "Once all faults are repaired and the clients stop, the nodes eventually finish their work and agree.",
@@ -322,7 +357,7 @@ impl Reporter<'_> {
             "With these options, replicas may never agree.",
             "在这些选项下，副本可能一直不一致。"
         ));
-        let observed = self.pending(self.findings.unsettled.as_deref());
+        let observed = self.pending(Liveness::Convergence, self.findings.unsettled.as_deref());
         self.report(Kind::Liveness, (name, statement), unrepaired.or(self.obstacle()), observed)
     }
 }

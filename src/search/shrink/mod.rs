@@ -4,6 +4,7 @@
 //! anchor or seed. Delta debugging would stall on that. This is a randomized local search instead: it edits the plan of
 //! the current run, or continues a prefix of it with new random faults, and keeps what is cheaper.
 
+mod commands;
 mod cost;
 mod edits;
 mod plan;
@@ -11,6 +12,7 @@ mod setups;
 
 use serde_json::Value;
 
+pub(crate) use self::commands::with_plain_values;
 use self::cost::{INTERVENTION, cost};
 use self::plan::{Plan, Style};
 pub(crate) use self::setups::changed_options;
@@ -45,6 +47,9 @@ enum Edit {
     Continue,
     /// Starts over with a drawn setup.
     Redraw,
+    /// Replaces the workload with the commands that it sent.
+    ScriptCommands,
+    RemoveCommands,
 }
 
 /// A plan, and the faults to inject after it.
@@ -68,6 +73,8 @@ pub(crate) struct Shrinker<'a> {
     is_asynchronous: bool,
     /// Whether the original run passes with its rules intact. Then every result must, too.
     blames_rules: bool,
+    /// Whether explicit commands are better than a workload.
+    wants_commands: bool,
     current: Trace,
     /// The best runs so far, best last.
     kept: Vec<Trace>,
@@ -90,7 +97,8 @@ impl<'a> Shrinker<'a> {
             meter,
             space,
             stream: Stream::new(trace.seed, STREAM),
-            best_cost: cost(found, &default_options),
+            best_cost: cost(trace, found.finding.kind, &default_options, false),
+            wants_commands: false,
             default_options,
             target: found.finding.clone(),
             excess: if trace.has_chaos() { trace.excess.with(Excess::DISKS_IN_ALL) } else { trace.excess },
@@ -110,6 +118,19 @@ impl<'a> Shrinker<'a> {
         self.kept.last().unwrap_or(&self.current)
     }
 
+    /// From now on, replaces the workload with explicit commands. They come last, because any earlier change to the run would
+    /// need other commands. Returns whether there is a workload that can go; a liveness deadline needs one.
+    pub(crate) fn prefer_explicit_commands(&mut self) -> bool {
+        self.wants_commands = self.best().has_workload() && !matches!(self.target.kind, Kind::Liveness(_));
+        (self.current, self.failures) = (self.best().clone(), 0);
+        self.best_cost = self.cost(&self.current);
+        self.wants_commands
+    }
+
+    fn cost(&self, trace: &Trace) -> u64 {
+        cost(trace, self.target.kind, &self.default_options, self.wants_commands)
+    }
+
     /// Whether so many candidates have failed that more are unlikely to help.
     pub(crate) fn has_stalled(&self) -> bool {
         self.failures > 400 + 600 * self.best().acts.len().min(8)
@@ -122,7 +143,7 @@ impl<'a> Shrinker<'a> {
         let Some(candidate) = self.draw() else { return };
         self.failures += 1;
         let Some(found) = self.attempt(candidate).await else { return };
-        let cost = cost(&found, &self.default_options);
+        let cost = self.cost(&found.trace);
         if cost > self.best_cost + SLACK || !self.excess.contains(found.trace.excess) {
             return;
         }
@@ -163,6 +184,8 @@ impl<'a> Shrinker<'a> {
         // Edits rarely help while faults are random.
         let boost = if trace.has_random_faults() { 5 } else { 1 };
         let edits = [
+            (Edit::ScriptCommands, 100 * u32::from(self.wants_commands && trace.has_workload())),
+            (Edit::RemoveCommands, 40 * u32::from(self.wants_commands && !trace.setup.script.is_empty())),
             (Edit::Remove, 40 * has_acts),
             (Edit::Hasten, 12 * has_acts),
             (Edit::SimplifyAct, 6 * has_acts),
@@ -185,6 +208,8 @@ impl<'a> Shrinker<'a> {
         let at = below(plan.entries.len(), stream);
         match edit {
             Edit::Remove => {}
+            Edit::ScriptCommands => commands::script(plan, trace).then_some(())?,
+            Edit::RemoveCommands => commands::remove(&mut plan.setup, stream).then_some(())?,
             Edit::Hasten => plan.entries.get_mut(at)?.hasten(stream),
             Edit::SimplifyAct => edits::simplify(&mut plan.entries.get_mut(at)?.act, stream).then_some(())?,
             Edit::Surroundings => {
@@ -226,6 +251,7 @@ impl<'a> Shrinker<'a> {
         let Candidate { plan, steps, acts_max, faults } = candidate;
         let watching = match (self.space.condition(), self.target.kind) {
             (Some(condition), _) => Watching::Condition(condition),
+            (None, _) if self.space.is_for_story && self.target.is_harm => Watching::Harm,
             (None, Kind::Invariant) => Watching::Invariants,
             (None, _) => Watching::Safety,
         };
@@ -245,7 +271,7 @@ impl<'a> Shrinker<'a> {
                 self.meter.pause().await;
             }
         }
-        if self.target.kind == Kind::History {
+        if self.target.kind == Kind::History || matches!(watching, Watching::Harm) {
             trial.check_history().await;
         }
         trial.found().filter(|found| found.finding.is_like(&self.target))

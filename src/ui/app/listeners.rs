@@ -5,9 +5,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Element, KeyboardEvent};
 use yew::html::Scope;
 
+use super::story::requested_story;
 use super::{App, Msg};
 use crate::ui::ask::Ask;
-use crate::ui::{analysis, dom, keys};
+use crate::ui::{analysis, dom, keys, story};
 
 /// Listens until the page is gone.
 pub(crate) fn install(link: &Scope<App>) -> Vec<EventListener> {
@@ -27,6 +28,13 @@ pub(crate) fn install(link: &Scope<App>) -> Vec<EventListener> {
     listeners.push(EventListener::new(&window, "resize", move |_| to.send_message(Msg::Resized)));
     let to = link.clone();
     listeners.push(EventListener::new(&window, "hashchange", move |_| to.send_message(Msg::AddressChanged)));
+    // Browsers send no `hashchange` between history entries whose queries differ too, as a story's and a run's do.
+    let to = link.clone();
+    listeners.push(EventListener::new(&window, "popstate", move |_| {
+        if requested_story().is_some() != dom::find(story::SELECTOR).is_some() {
+            to.send_message(Msg::AddressChanged);
+        }
+    }));
     for query in
         ["(prefers-color-scheme: dark)", "(prefers-reduced-motion: reduce)", "(forced-colors: active)"]
     {
@@ -83,5 +91,7 @@ fn key(event: &KeyboardEvent) -> Option<Ask> {
             return None;
         }
     }
-    keys::ask_for(keys::Key { says: &key, place: &event.code(), shift: event.shift_key() })
+    let ask = keys::ask_for(keys::Key { says: &key, place: &event.code(), shift: event.shift_key() })?;
+    // A story has no playback, so those keys scroll it.
+    (!matches!(ask, Ask::Player(_)) || dom::find(story::SELECTOR).is_none()).then_some(ask)
 }

@@ -18,6 +18,7 @@ use super::ask::Ask;
 use super::session::{Failure, First, Wanted};
 use super::shared::Shared;
 use super::words;
+use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Lang};
 use crate::wire::{Remote, at_once};
 
@@ -26,6 +27,7 @@ mod exports;
 mod frames;
 mod listeners;
 mod page;
+mod story;
 mod view;
 mod watch;
 mod watch_view;
@@ -89,6 +91,15 @@ pub struct Opening {
     wanted: Wanted,
     /// Where its address is kept.
     entry: Entry,
+    sequel: Sequel,
+}
+
+/// What happens once a run is open.
+enum Sequel {
+    Nothing,
+    Story(StoryRequest),
+    /// It plays in Watch, with this remark.
+    Play(String),
 }
 
 /// Where messages go: to the page, as soon as it is mounted.

@@ -10,7 +10,8 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::activity::Activity;
-use super::{App, Entry, Msg, Opening, Post};
+use super::story::requested_story;
+use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang};
@@ -28,6 +29,7 @@ use crate::ui::session::{self, Failure, First, Wanted};
 use crate::ui::shared::Shared;
 use crate::ui::snapshot::{InView, Snapshot};
 use crate::ui::stage::motion::Motion;
+use crate::ui::story::Telling;
 use crate::ui::toasts::Toast;
 use crate::ui::words;
 use crate::wire::{Facts, Remote, WrongSetting};
@@ -93,6 +95,10 @@ pub struct Page {
     pub(super) shot: Snapshot,
     pub(super) layout: Layout,
     pub(super) mode: Mode,
+    /// The story that covers Watch or Inspect.
+    pub(super) telling: Option<Telling>,
+    /// Whether the run was opened at a failure that only a checker finds.
+    pub(super) opened_at_failure: bool,
     /// Whether Watch shows the causes and the source of the current step.
     pub(super) is_why_open: bool,
     /// Whether Watch shows the selection's fields on the left, or at the top of a narrow window.
@@ -163,6 +169,8 @@ impl Page {
             shot: Snapshot::default(),
             layout: Layout::now(),
             mode: Mode::load(),
+            telling: None,
+            opened_at_failure: false,
             is_why_open: false,
             is_aside_at_start: false,
             table: 0,
@@ -198,6 +206,9 @@ impl Page {
         page.read_colours();
         if let Some(run) = run {
             page.show(run).await;
+            if let Some(request) = requested_story().filter(|_| page.failure.is_none()) {
+                page.open_story(request).await;
+            }
         }
         page
     }
@@ -216,7 +227,7 @@ impl Page {
         if self.prefs.first_visit {
             prefs::remember_visit();
             // At the start of a run this stands in the place of the sentence.
-            if !self.shot.is_fresh() {
+            if !self.shot.is_fresh() && self.telling.is_none() && !self.opened_at_failure {
                 let hint = if self.mode == Mode::Watch { words::how_to_watch } else { words::how_to_begin };
                 self.toast(hint(self.ui.lang, self.layout == Layout::Narrow).to_owned());
             }
@@ -241,7 +252,8 @@ impl Page {
             Msg::AddressChanged => {
                 let fragment = dom::fragment();
                 self.address.clone_from(&fragment);
-                !fragment.is_empty() && self.open(Wanted::text(fragment), Entry::Same).await
+                let sequel = requested_story().map_or(Sequel::Nothing, Sequel::Story);
+                !fragment.is_empty() && self.open_with(Wanted::text(fragment), Entry::Same, sequel).await
             }
             Msg::SystemChanged => {
                 self.reduced_motion = self.prefs.movement.is_reduced();
@@ -369,6 +381,8 @@ impl Page {
     pub(super) async fn show(&mut self, run: Rc<Remote>) {
         self.is_fault_said = false;
         self.notices = Some(Vec::new());
+        // The URL follows when the run is saved, so that the previous history entry keeps its story.
+        self.telling = None;
         self.keep_link(&run).await;
         self.story_steps = STORY_STEPS;
         self.pacing.rest();
@@ -383,6 +397,7 @@ impl Page {
         // Its engine is here.
         let said = words::fetches_engine(self.ui.lang);
         self.toasts.retain(|toast| toast.text != said);
+        self.report_checker_failure(&run).await;
     }
 
     pub(super) async fn refresh_all(&mut self) {
@@ -428,6 +443,10 @@ impl Page {
 
     /// Opens a run: at once if its engine is here, otherwise as soon as that was fetched.
     pub(super) async fn open(&mut self, wanted: Wanted, entry: Entry) -> bool {
+        self.open_with(wanted, entry, Sequel::Nothing).await
+    }
+
+    pub(super) async fn open_with(&mut self, wanted: Wanted, entry: Entry, sequel: Sequel) -> bool {
         self.command(Command::Pause).await;
         self.dialog = None;
         if entry == Entry::New {
@@ -438,7 +457,7 @@ impl Page {
         self.openings = self.openings.wrapping_add(1);
         // A module that has stopped would stop again, whichever run is opened.
         let afresh = wanted.afresh || self.run.as_ref().is_some_and(|run| run.fault().is_some());
-        let opening = Opening { number: self.openings, wanted: Wanted { afresh, ..wanted }, entry };
+        let opening = Opening { number: self.openings, wanted: Wanted { afresh, ..wanted }, entry, sequel };
         let (slowdown, lang) = (self.slowdown(), self.ui.lang);
         if let Some(failure) = opening.wanted.unknown_protocol(&self.cards, lang) {
             return self.opened(Err(failure), &opening).await;
@@ -486,6 +505,14 @@ impl Page {
                 }
                 self.announce();
                 self.save_at(opening.entry).await;
+                match &opening.sequel {
+                    Sequel::Nothing => {}
+                    Sequel::Story(request) => self.open_story(*request).await,
+                    Sequel::Play(remark) => {
+                        self.watch_run().await;
+                        self.toast(remark.clone());
+                    }
+                }
             }
             Err(failure) => {
                 // Remarks could cover what is said about it.
@@ -542,6 +569,9 @@ impl Page {
         self.ui.lang = lang;
         self.cards = Rc::new(catalogue::cards(lang));
         self.refresh_all().await;
+        if let Some(request) = self.telling.as_ref().map(|telling| telling.request) {
+            self.open_story(request).await;
+        }
         // The document names its language when the page speaks it, and not before.
         self.prefs.apply();
     }
@@ -576,6 +606,7 @@ impl Page {
             Entry::Same => dom::set_fragment(&self.link),
             Entry::New => dom::push_fragment(&self.link),
         }
+        self.write_story_query();
         self.address = dom::fragment();
         prefs::remember_run(&self.link, &run.facts().protocol);
     }

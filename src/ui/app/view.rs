@@ -39,6 +39,7 @@ use crate::ui::prefs::Mode;
 use crate::ui::scrubber_labels::Names;
 use crate::ui::sliders;
 use crate::ui::stage::StageView;
+use crate::ui::story::StoryView;
 use crate::ui::tables::TableView;
 use crate::ui::toasts::Toasts;
 use crate::ui::top_bar::TopBar;
@@ -49,7 +50,7 @@ impl Page {
     /// The page.
     pub(super) fn draw(&self) -> Html {
         let (ui, lang) = (&self.ui, self.ui.lang);
-        let is_watching = self.mode == Mode::Watch;
+        let is_watching = self.shown_mode() == Mode::Watch;
         let class = match self.layout {
             Layout::Narrow if is_watching => "page is-watch is-phone",
             _ if is_watching => "page is-watch",
@@ -77,11 +78,13 @@ impl Page {
         html! {
             <div {class}>
                 <TopBar ui={ui.clone()} cards={self.cards.clone()} {protocol} scenario={facts.scenario.clone()}
-                    nodes={facts.nodes} presents={self.presents} mode={self.mode}
+                    nodes={facts.nodes} presents={self.presents} mode={self.shown_mode()}
+                    has_failure={self.has_violation()} shows_story={self.telling.is_some()}
                     has_one_picker={is_watching && self.layout == Layout::Narrow} />
                 { self.failure() }
                 <main class="columns" aria-label={word!(lang, "Run", "运行")}>
                     { match () {
+                        () if self.telling.is_some() => self.story_view(),
                         () if is_watching => self.watch(),
                         () if self.compares_across_columns() => self.compared_branches(),
                         () => self.stage(),
@@ -103,8 +106,17 @@ impl Page {
                     } }
                     { self.overlay() }
                 </main>
-                { transport }
+                if self.telling.is_none() { { transport } }
             </div>
+        }
+    }
+
+    fn story_view(&self) -> Html {
+        let Some(telling) = self.telling.clone() else { return Html::default() };
+        html! {
+            <StoryView ui={self.ui.clone()} {telling}>
+                <Toasts ui={self.ui.clone()} toasts={self.toasts.clone()} announcement={AttrValue::default()} />
+            </StoryView>
         }
     }
 
@@ -307,8 +319,13 @@ impl Page {
         let Some(run) = &self.run else { return Html::default() };
         let (ui, lang) = (self.ui.clone(), self.ui.lang);
         if let Some((subject, x, y)) = self.menu
-            && let Some((title, items)) =
-                actions::menu(subject, &self.shot.named_stage(lang), &self.shot.known, self.mode, lang)
+            && let Some((title, items)) = actions::menu(
+                subject,
+                &self.shot.named_stage(lang),
+                &self.shot.known,
+                self.shown_mode(),
+                lang,
+            )
         {
             return html! { <Menu {ui} {title} {items} {x} {y} /> };
         }

@@ -4,10 +4,12 @@ use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::Entry;
 use super::page::{Layout, Page, STORY_STEPS};
+use super::story::leaves_story;
 use super::watch::needs_inspect;
+use super::{Entry, Sequel};
 use crate::scene::Command;
+use crate::scene::story::StoryRequest;
 use crate::ui::ask::{Ask, Dialog, Panel};
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
@@ -17,6 +19,11 @@ use crate::wire::{Rebuilt, Source};
 impl Page {
     /// Does what somebody asks for. Returns whether the page is drawn anew.
     pub(super) async fn answer(&mut self, ask: Ask) -> bool {
+        let has_left_story = self.telling.is_some() && leaves_story(&ask) && self.close_story();
+        self.carry_out(ask).await | has_left_story
+    }
+
+    async fn carry_out(&mut self, ask: Ask) -> bool {
         let had_menu = self.menu.is_some();
         // Whatever is chosen from a menu closes it.
         if !matches!(ask, Ask::DiagramMoved | Ask::Say(_) | Ask::Hush(_)) {
@@ -103,11 +110,12 @@ impl Page {
                 }
                 true
             }
-            Ask::Close if had_menu && self.mode == Mode::Watch => true,
+            Ask::Close if had_menu && self.shown_mode() == Mode::Watch => true,
             Ask::Close => {
                 if self.dialog.take().is_none()
                     && self.failure.take().is_none()
                     && self.notices.take().is_none()
+                    && !self.close_story()
                 {
                     if self.aside().is_some() {
                         self.close_aside().await;
@@ -173,6 +181,19 @@ impl Page {
                 self.close_aside().await;
                 true
             }
+            Ask::Story(request) => {
+                self.open_story(request).await;
+                true
+            }
+            Ask::OpenStory(link) => {
+                self.open_with(Wanted::text(link), Entry::New, Sequel::Story(StoryRequest::default())).await
+            }
+            Ask::WatchRun => {
+                self.watch_run().await;
+                true
+            }
+            Ask::ReplayRestored => self.replay_restored().await,
+            Ask::ExportStory(format) => self.export_story(format),
             Ask::Export(export) => self.export(export).await,
             Ask::FullScreen => {
                 let ui = self.ui.clone();

@@ -31,7 +31,7 @@ thread_local! {
 #[derive(Clone, PartialEq, Default)]
 pub(crate) struct Target {
     protocol: String,
-    /// A built-in scenario's name, or the text of a scenario file.
+    /// A built-in scenario's name, or the text of a scenario file or a script.
     scenario: String,
     steady_state: &'static str,
 }
@@ -39,7 +39,11 @@ pub(crate) struct Target {
 impl Target {
     pub(crate) async fn of(run: &Remote, lang: Lang) -> Target {
         let facts = run.facts();
-        let scenario = if facts.scenario == "custom" { run.file().await } else { facts.scenario.clone() };
+        let scenario = match run.script().await {
+            Some(script) => script,
+            None if facts.scenario == "custom" => run.file().await,
+            None => facts.scenario.clone(),
+        };
         let mut steady_state = "";
         for &condition in SUGGESTED_CONDITIONS {
             steady_state = condition;
@@ -247,8 +251,8 @@ impl ExperimentDialog {
         };
         let hint = (path == "faults[0].do").then_some(word!(
             lang,
-            "A node that ignores the command still counts as hit. List below only the nodes that it affects.",
-            "忽略该命令的节点也算作已注入故障。请在下方只列出会受其影响的节点。"
+            "If a node refuses the command, the run is inconclusive. List below only the nodes that accept it.",
+            "如果节点拒绝该命令，这次运行就没有结论。请在下方只列出接受该命令的节点。"
         ));
         html! {
             <div class={if field.is_code { "field is-code" } else { "field" }}>
@@ -279,6 +283,7 @@ impl ExperimentDialog {
         };
         let mut lines = report.summary(lang);
         lines.extend(example.map(|run| run.text(lang)));
+        lines.extend(report.warnings.iter().cloned());
         html! {
             <div {class} role="status">
                 for line in lines { <p>{ line }</p> }

@@ -139,9 +139,10 @@ impl Form {
         groups
     }
 
-    /// The experiment file for a built-in scenario's name or the text of a scenario file.
+    /// The experiment file for a built-in scenario's name or the text of a scenario file or a script.
     pub fn file(&self, scenario: &str) -> String {
-        let quote = if scenario.starts_with('{') { "" } else { "\"" };
+        let scenario =
+            if scenario.starts_with('{') { scenario.to_owned() } else { Value::from(scenario).to_string() };
         let [fault, radius, hypothesis, runs] = self.groups(Lang::En).map(|(_, fields)| {
             let mut members = String::new();
             for Field { path, value, .. } in fields {
@@ -157,7 +158,7 @@ impl Form {
   "blast_radius": {{ {radius} }},
   "steady_state": {{ {hypothesis} }},
   {runs},
-  "scenario": {quote}{scenario}{quote}
+  "scenario": {scenario}
 }}
 "#,
             self.kind()

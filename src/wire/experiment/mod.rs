@@ -5,6 +5,7 @@
 //! the command line the same verdict.
 
 mod form;
+mod observation;
 mod probe;
 mod report;
 mod runner;
@@ -21,7 +22,7 @@ pub use report::{Outcome, Report, Run, Verdict};
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Experiment {
-    /// A built-in scenario's name, a link, or the text of a scenario file.
+    /// A built-in scenario's name, a link, or the text of a scenario file or a script.
     pub scenario: String,
     /// The seeds, one run each.
     pub seeds: Range<u64>,

@@ -25,18 +25,24 @@ pub enum Outcome {
     Outage,
     /// The steady state did not hold at the end of the recovery period.
     NoRecovery,
-    /// The abort condition held, and the faults were rolled back early.
+    /// The abort condition held, and any active fault was rolled back early.
     Aborted,
     /// An invariant was violated.
     Violation,
     /// The steady state did not hold at the end of the warm-up.
     NoSteadyState,
-    /// No node matched the blast radius, or the schedule drew no fault.
+    /// No node matched the blast radius, the schedule drew no fault, or a fault had no effect.
     NoFault,
     /// The same seed also fails without the faults.
     ControlFailed,
     /// The run reached a size limit.
     Limit,
+    /// The hypothesis is about requests, and none was sent during the faults.
+    NoTraffic,
+    /// A request from the fault period never ended.
+    Unfinished,
+    /// The scenario's script stopped before its last line.
+    ScriptStopped,
 }
 
 impl Outcome {
@@ -61,10 +67,13 @@ impl Outcome {
             Outcome::NoFault => "no_fault",
             Outcome::ControlFailed => "control_failed",
             Outcome::Limit => "limit",
+            Outcome::NoTraffic => "no_traffic",
+            Outcome::Unfinished => "unfinished",
+            Outcome::ScriptStopped => "script_stopped",
         }
     }
 
-    fn text(self, lang: Lang) -> &'static str {
+    pub(super) fn text(self, lang: Lang) -> &'static str {
         match self {
             Outcome::Passed => word!(lang, "The hypothesis held.", "假设成立。"),
             Outcome::Outage => {
@@ -82,8 +91,8 @@ impl Outcome {
             Outcome::Aborted => {
                 word!(
                     lang,
-                    "The abort condition held, so the faults were rolled back.",
-                    "中止条件成立，故障已回滚。"
+                    "The abort condition held. Any active fault was rolled back.",
+                    "中止条件成立，仍在生效的故障已回滚。"
                 )
             }
             Outcome::Violation => word!(lang, "An invariant was violated.", "不变式被破坏。"),
@@ -103,6 +112,19 @@ impl Outcome {
                 word!(lang, "The hypothesis also fails without the faults.", "即使不注入故障，假设也不成立。")
             }
             Outcome::Limit => word!(lang, "The run reached a size limit.", "运行达到了规模上限。"),
+            Outcome::NoTraffic => word!(
+                lang,
+                "The hypothesis is about requests, but none was sent while a fault was active.",
+                "假设针对的是请求，但故障生效期间没有发出任何请求。"
+            ),
+            Outcome::Unfinished => word!(
+                lang,
+                "A request from the fault period had not ended a minute after the recovery period.",
+                "恢复期结束一分钟后，故障期间的请求仍未结束。"
+            ),
+            Outcome::ScriptStopped => {
+                word!(lang, "The script stopped before its last line.", "脚本在最后一行之前就停止了。")
+            }
         }
     }
 }
@@ -119,7 +141,7 @@ pub struct Run {
     pub step: u32,
     /// The virtual time of that step.
     pub time_us: u64,
-    /// How many faults had begun by then.
+    /// How many faults had begun by then, without those that a node refused.
     pub faults: u32,
     /// How many faults found no room in the blast radius.
     pub faults_skipped: u32,
@@ -127,6 +149,8 @@ pub struct Run {
     pub longest_outage_us: u64,
     /// The violated invariant, as a sentence.
     pub violation: Option<String>,
+    /// Which fault had no effect, or where the script stopped, in sentences.
+    pub reason: Option<String>,
     /// Unless it passed, the fragment of a link that replays it and opens at `step`.
     pub link: Option<String>,
 }
@@ -142,6 +166,7 @@ impl Run {
             faults_skipped: 0,
             longest_outage_us: 0,
             violation: None,
+            reason: None,
             link: None,
         }
     }
@@ -149,8 +174,8 @@ impl Run {
     /// Where and how it ended.
     pub fn text(&self, lang: Lang) -> String {
         let Run { seed, step, .. } = *self;
-        let (now, cause) =
-            (time(self.time_us, lang), self.violation.as_deref().unwrap_or(self.outcome.text(lang)));
+        let now = time(self.time_us, lang);
+        let cause = self.violation.as_deref().or(self.reason.as_deref()).unwrap_or(self.outcome.text(lang));
         say!(lang, "Seed {seed}, step {step} ({now}): {cause}", "种子 {seed}，步骤 {step}（{now}）：{cause}")
     }
 }
@@ -163,11 +188,13 @@ pub struct Report {
     pub planned: u64,
     /// The finished runs, in the order of their seeds.
     pub runs: Vec<Run>,
+    /// What the scenario asked for and did not get, such as an operation that a node refused.
+    pub warnings: Vec<String>,
 }
 
 impl Report {
     pub(super) fn new(planned: u64) -> Report {
-        Report { planned, runs: Vec::new() }
+        Report { planned, runs: Vec::new(), warnings: Vec::new() }
     }
 
     /// How many runs have this verdict.

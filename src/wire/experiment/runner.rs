@@ -1,11 +1,15 @@
 //! Runs an experiment: for each seed a warm-up, the faults, their rollback and the recovery.
 
-use lamplight_scenario::experiment::{self as schedule, Effect, Strike, THIS_NODE, Topology};
+use lamplight_scenario::experiment::{
+    self as schedule, Effect, Injection, LinkChange, Strike, THIS_NODE, Topology,
+};
 
+use super::observation::Observation;
 use super::probe::{Halt, Pace, Probe, Stop};
 use super::report::{Outcome, Report, Run};
 use super::{Experiment, ExperimentError};
 use crate::Remote;
+use crate::experiment_calls::ScriptEnd;
 use crate::lang::Lang;
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::{Command, say, word};
@@ -15,6 +19,12 @@ use crate::sim::{Address, Intervention, limits};
 struct Template {
     /// Its scenario file.
     file: String,
+    /// Its script, if it is one. A file holds only what a script did under one seed.
+    script: Option<String>,
+    /// Whether the steady state or the abort condition measures requests.
+    is_about_requests: bool,
+    /// Whether it has saved interventions, which no run repeats.
+    has_interventions: bool,
     topology: Topology,
     /// The nodes of the blast radius; empty for all.
     listed: Vec<NodeId>,
@@ -36,8 +46,25 @@ impl Experiment {
 
     async fn run_all(&self, mut probe: Probe<'_>, report: &mut Report) -> Result<(), Halt> {
         let template = self.prepare(&probe).await?;
+        if template.has_interventions {
+            report.warnings.push(say!(
+                probe.lang,
+                "The scenario's interventions belong to one seed, so the experiment leaves them out. A script file runs whole under every seed.",
+                "场景中的干预只属于一个种子，因此实验不包含它们。脚本文件则会在每个种子下完整运行。"
+            ));
+        }
+        let mut has_refusal = false;
         for seed in self.seeds.clone() {
-            let run = self.run_seed(&probe, &template, seed).await?;
+            let mut refusal = None;
+            let run = self.run_seed(&probe, &template, seed, &mut refusal).await?;
+            if let Some((step, why)) = refusal.filter(|_| !has_refusal) {
+                has_refusal = true;
+                report.warnings.push(say!(
+                    probe.lang,
+                    "Seed {seed}, step {step}: A node refused an operation. {why}",
+                    "种子 {seed}，步骤 {step}：有节点拒绝了运维命令。{why}"
+                ));
+            }
             if probe.engine.fault().is_some() {
                 return Err(probe.error("", ""));
             }
@@ -58,7 +85,15 @@ impl Experiment {
         parties.extend((0..facts.clients).map(|client| Address::Client(ClientId(client))));
         let topology = Topology { parties, network: engine.conditions().await.network };
         let listed = self.listed_nodes(probe).await?;
-        let template = Template { file: engine.file().await, topology, listed };
+        let script = engine.script().await;
+        let tape = engine.told(true, lang).await.and_then(|told| told.tape);
+        let has_interventions = script.is_none() && tape.is_some_and(|(_, saved)| !saved.is_empty());
+        let mut is_about_requests = false;
+        for condition in self.definition.abort.iter().chain([&self.definition.steady_state]) {
+            is_about_requests |= engine.is_about_requests(condition).await;
+        }
+        let file = engine.file().await;
+        let template = Template { file, script, is_about_requests, has_interventions, topology, listed };
 
         let filter = self.definition.radius.filter.as_ref().map(|filter| about(NodeId(0), filter));
         let conditions = [
@@ -118,62 +153,110 @@ impl Experiment {
         Ok(listed)
     }
 
-    async fn run_seed(&self, probe: &Probe<'_>, template: &Template, seed: u64) -> Result<Run, Halt> {
-        let engine = probe.engine;
-        let open = async |strikes: &[Strike], cursor| {
-            let plan = template.topology.plan(&self.definition.faults, strikes).ok_or_else(|| {
-                let most = limits::INTERVENTIONS_MAX;
-                let text = say!(
-                    probe.lang,
-                    "The faults need more than {most} actions in one run.",
-                    "这些故障在一次运行中需要超过 {most} 个操作。"
-                );
-                probe.error("faults", &text)
-            })?;
-            probe.open_planned("faults", &template.file, plan, seed, cursor).await
+    /// Opens the scenario with these strikes at a step. `changes` are the scenario's own.
+    async fn open(
+        &self,
+        probe: &Probe<'_>,
+        template: &Template,
+        (strikes, changes): (&[Strike], &[(u64, LinkChange)]),
+        seed: u64,
+        cursor: u32,
+    ) -> Result<ScriptEnd, Halt> {
+        let plan = template.topology.plan(&self.definition.faults, strikes, changes).ok_or_else(|| {
+            let most = limits::INTERVENTIONS_MAX;
+            let text = say!(
+                probe.lang,
+                "The faults need more than {most} actions in one run.",
+                "这些故障在一次运行中需要超过 {most} 个操作。"
+            );
+            probe.error("faults", &text)
+        })?;
+        let Some(script) = &template.script else {
+            probe.open_planned("faults", &template.file, plan, seed, cursor).await?;
+            return Ok(ScriptEnd::default());
         };
+        let opened = probe.engine.open_script(script.clone(), plan.timed, seed, cursor, probe.lang).await;
+        opened.map_err(|text| probe.error("scenario", &text))
+    }
+
+    /// Runs one seed. `refusal` gets the first operation that a node refused, unless that is the run's own reason.
+    async fn run_seed(
+        &self,
+        probe: &Probe<'_>,
+        template: &Template,
+        seed: u64,
+        refusal: &mut Option<(u32, String)>,
+    ) -> Result<Run, Halt> {
+        let (engine, definition) = (probe.engine, &self.definition);
         let mut run = Run::new(seed);
         let mut strikes = Vec::new();
-        open(&[], 0).await?;
-        run.outcome = match probe.watch("violated", self.definition.warmup_us - 1).await? {
+        let mut script = self.open(probe, template, (&[], &[]), seed, 0).await?;
+        run.outcome = match probe.watch("violated", definition.warmup_us - 1).await? {
             Stop::Violation => Outcome::Violation,
             Stop::Limit => Outcome::Limit,
-            _ if !probe.holds("", &self.definition.steady_state).await? => Outcome::NoSteadyState,
+            _ if !probe.holds("", &definition.steady_state).await? => Outcome::NoSteadyState,
             _ => {
                 let (targets, most) =
-                    (self.targets(probe, &template.listed).await?, self.definition.radius.max_at_once);
+                    (self.targets(probe, &template.listed).await?, definition.radius.max_at_once);
                 (strikes, run.faults_skipped) =
-                    schedule::draw(&self.definition.faults, &targets, most, self.definition.warmup_us, seed);
+                    schedule::draw(&definition.faults, &targets, most, definition.warmup_us, seed);
                 Outcome::NoFault
             }
         };
         let mut end = engine.state();
+        let mut faults_refused = 0;
         if let Some(rollback_us) = strikes.iter().map(|strike| strike.end_us).max() {
             // The faults begin after the warm-up, so every version of this run shares the steps up to here.
             let warm = end.cursor;
-            open(&strikes, warm).await?;
-            (run.outcome, run.longest_outage_us) = self.observe(probe, rollback_us).await?;
-            end = engine.state();
+            let changes = self.link_changes(probe, rollback_us).await?;
+            script = self.open(probe, template, (&strikes, &changes), seed, warm).await?;
+            let mut observation = Observation::new(probe, definition);
+            run.outcome = observation.steady_at(rollback_us + definition.recovery_us).await?;
+            if run.outcome == Outcome::Passed {
+                let faults = strikes.iter().map(|strike| Injection::of(strike, &definition.faults)).collect();
+                let exposure = engine.exposure(faults, probe.lang).await;
+                faults_refused = exposure.faults_refused;
+                *refusal = exposure.refusal.filter(|_| faults_refused == 0);
+                if exposure.ineffective.is_some() {
+                    (run.outcome, run.reason) = (Outcome::NoFault, exposure.ineffective);
+                } else if template.is_about_requests && !exposure.has_traffic {
+                    run.outcome = Outcome::NoTraffic;
+                } else {
+                    run.outcome = observation.drain(rollback_us, template.is_about_requests).await?;
+                }
+            }
+            if run.outcome == Outcome::Passed {
+                run.outcome = observation.steady_at(script.time_us).await?;
+            }
+            (end, run.longest_outage_us) = (engine.state(), observation.longest_outage_us);
             if matches!(run.outcome, Outcome::Outage | Outcome::NoRecovery | Outcome::Aborted) {
                 // The control run: the faults are to blame only if the same seed passes without them.
-                open(&[], warm).await?;
-                let (control, _) = self.observe(probe, rollback_us).await?;
+                let control_script = self.open(probe, template, (&[], &[]), seed, warm).await?;
+                let control = Observation::new(probe, definition).repeat(&observation.marks).await?;
                 if run.outcome == Outcome::Aborted {
                     strikes.retain(|strike| strike.begin_us <= end.now_us);
                     strikes.iter_mut().for_each(|strike| strike.end_us = strike.end_us.min(end.now_us + 1));
                 }
-                match control {
-                    Outcome::Passed | Outcome::Limit => open(&strikes, end.cursor).await?,
-                    _ => {
-                        run.outcome =
-                            if control == Outcome::Violation { control } else { Outcome::ControlFailed };
-                        (end, run.longest_outage_us) = (engine.state(), 0);
-                        strikes.clear();
-                    }
+                if matches!(control, Outcome::Passed | Outcome::Limit) {
+                    self.open(probe, template, (&strikes, &changes), seed, end.cursor).await?;
+                } else {
+                    run.outcome =
+                        if control == Outcome::Violation { control } else { Outcome::ControlFailed };
+                    (end, run.longest_outage_us, script) = (engine.state(), 0, control_script);
+                    strikes.clear();
                 }
             }
         }
-        run.faults = strikes.iter().filter(|strike| strike.begin_us <= end.now_us).count() as u32;
+        // What was decided before the script stopped still stands, and so does a violation.
+        if let Some(halt) = script.halt
+            && run.outcome != Outcome::Violation
+            && (run.outcome == Outcome::Passed || script.step < end.cursor)
+        {
+            run.outcome = Outcome::ScriptStopped;
+            run.reason = Some(say!(probe.lang, "{} {halt}", "{}{halt}", run.outcome.text(probe.lang)));
+        }
+        let begun = strikes.iter().filter(|strike| strike.begin_us <= end.now_us).count() as u32;
+        run.faults = begun.saturating_sub(faults_refused);
         (run.step, run.time_us) = (end.cursor, end.now_us);
         if run.outcome != Outcome::Passed {
             run.link = Some(engine.link().await);
@@ -182,6 +265,19 @@ impl Experiment {
             run.violation = engine.frame(probe.lang).await.map(|frame| frame.stage.headline.clone());
         }
         Ok(run)
+    }
+
+    /// How the open run, which has no faults, sets its links until the last rollback. Only network faults need to know.
+    async fn link_changes(
+        &self,
+        probe: &Probe<'_>,
+        rollback_us: u64,
+    ) -> Result<Vec<(u64, LinkChange)>, Halt> {
+        if !self.definition.faults.iter().any(|fault| matches!(fault.effect, Effect::Network { .. })) {
+            return Ok(Vec::new());
+        }
+        probe.watch("violated", rollback_us).await?;
+        Ok(probe.engine.link_changes().await)
     }
 
     /// The running nodes that the blast radius allows at the cursor.
@@ -198,41 +294,6 @@ impl Experiment {
             }
         }
         Ok(targets)
-    }
-
-    /// Follows the open run from a steady state until the end of the recovery period, or the step that decides it.
-    /// Returns the outcome and the longest outage.
-    async fn observe(&self, probe: &Probe<'_>, rollback_us: u64) -> Result<(Outcome, u64), Halt> {
-        let end_us = rollback_us + self.definition.recovery_us;
-        let abort =
-            self.definition.abort.as_ref().map(|abort| format!("({abort}) and time < {rollback_us}us"));
-        let (mut outage_since_us, mut longest_us) = (None::<u64>, 0);
-        loop {
-            let negation = if outage_since_us.is_some() { "" } else { "not " };
-            let mut change = format!("{negation}({})", self.definition.steady_state);
-            if let Some(abort) = &abort {
-                change.extend([" or ", abort]);
-            }
-            let tolerated_us =
-                outage_since_us.zip(self.definition.tolerance_us).map(|(since, most)| since + most);
-            let deadline_us = tolerated_us.map_or(end_us, |us| us.min(end_us));
-            let stop = probe.watch(&change, deadline_us).await?;
-            let now_us = if stop == Stop::Deadline { deadline_us } else { probe.engine.state().now_us };
-            longest_us = longest_us.max(outage_since_us.map_or(0, |since| now_us.saturating_sub(since)));
-            let outcome = match (stop, &abort) {
-                (Stop::Violation, _) => Outcome::Violation,
-                (Stop::Limit, _) => Outcome::Limit,
-                (Stop::Deadline, _) if outage_since_us.is_none() => Outcome::Passed,
-                (Stop::Deadline, _) if deadline_us < end_us => Outcome::Outage,
-                (Stop::Deadline, _) => Outcome::NoRecovery,
-                (Stop::Condition, Some(abort)) if probe.holds("", abort).await? => Outcome::Aborted,
-                (Stop::Condition, _) => {
-                    outage_since_us = outage_since_us.xor(Some(now_us));
-                    continue;
-                }
-            };
-            return Ok((outcome, longest_us));
-        }
     }
 }
 

@@ -38,7 +38,8 @@ test("by keyboard, a rule is broken, a counterexample is found, shrunk and share
   await expect(dialog.getByRole("checkbox", { name: "vote_twice" })).toBeChecked();
   await tabTo(dialog.getByRole("button", { name: "Find a counterexample" }));
   await keyboard.press("Enter");
-  await expect(dialog.locator(".verdict")).toContainText("Violated: Election Safety", { timeout: 90_000 });
+  // The search continues past the first invariant to harm that a client sees.
+  await expect(dialog.locator(".verdict")).toContainText("Violated: Linearizability", { timeout: 90_000 });
   await expect(dialog.locator(".analysis-result")).toBeFocused();
   expect(await dialog.locator(".analysis-interventions li").count()).toBeLessThanOrEqual(6);
   await expectNoAxeViolations(page, "dialog");
@@ -49,18 +50,19 @@ test("by keyboard, a rule is broken, a counterexample is found, shrunk and share
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await tabTo(dialog.getByRole("button", { name: "Open in the workbench" }));
   await keyboard.press("Enter");
-  await expect(page.locator(".headline")).toHaveClass(/is-violated/);
-  const step = await stepNow(page);
+  await expect(dialog).toHaveCount(0);
   await settled(page);
+  const step = await stepNow(page);
   await page.goBack();
   await expect.poll(() => stepNow(page)).toBe(12);
 
   const shared = await context.newPage();
   await openPage(shared, link);
   expect(await stepNow(shared)).toBe(step);
+  await expect(shared.locator(".toast").filter({ hasText: "“Linearizability” is violated at this step" })).toBeVisible();
   await press(shared.getByRole("tab", { name: "Properties" }), "key");
-  const property = shared.getByRole("listitem").filter({ hasText: "Election Safety" });
-  await expect(property).toContainText(`Violated at step ${step}`);
+  const violated = shared.locator(".analysis-property.is-violated");
+  await expect(violated.filter({ hasText: `Violated at step ${step.toLocaleString("en-US")}` })).not.toHaveCount(0);
 });
 
 test("properties follow the cursor, draw a stale read, and lead to the shrunk run", async ({ page }) => {

@@ -32,7 +32,11 @@ test("every released CSS property changes the figure", async ({ figure }) => {
       .flatMap((style) => ["color", "backgroundColor", "borderTopColor", "outlineColor", "accentColor", "fill", "stroke", "fontFamily"].map((name) => style[name]));
     return properties.filter(([, value]) => !used.includes(value));
   };
-  await expect.poll(() => figure.evaluate(unused, [...colours, ["font", "cursive"]])).toEqual([]);
+  const isMesh = ([name]) => name === "mesh";
+  await expect.poll(() => figure.evaluate(unused, [...colours.filter((it) => !isMesh(it)), ["font", "cursive"]])).toEqual([]);
+  // Raft's picture has no fixed links between machines. Its network drawing does.
+  await figure.evaluate((element) => element.setAttribute("drawing", "network"));
+  await expect.poll(() => figure.evaluate(unused, colours.filter(isMesh))).toEqual([]);
 });
 
 test("every released event is dispatched with its detail", async ({ figure }) => {

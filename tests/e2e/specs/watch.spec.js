@@ -75,10 +75,15 @@ test.describe("on a phone, in Chinese and dark", () => {
     await openPage(page, "./#raft/leader-crash?step=60");
     expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
     const [hint, isCut] = [page.locator(".look-for span"), (text) => text.scrollWidth > text.clientWidth];
-    expect(await hint.evaluate(isCut)).toBe(true);
+    // Narrow enough to cut the hint in any font, also where Chinese has only placeholder glyphs.
+    await page.setViewportSize({ width: 320, height: 700 });
+    // A notice takes the place of the hint while it shows.
+    await page.locator(".toast .quiet").evaluateAll((buttons) => buttons.forEach((close) => close.click()));
+    await expect.poll(() => hint.evaluate(isCut)).toBe(true);
     await page.locator(".look-for summary").click();
     await expect.poll(() => hint.evaluate(isCut)).toBe(false);
     await page.locator(".look-for summary").click();
+    await page.setViewportSize({ width: 375, height: 700 });
     await press(button(page, "故障"), "key");
     await press(page.getByRole("menuitem", { name: /^让 n2 崩溃/ }), "key");
     await expect(button(page, "移除此干预")).toBeVisible();

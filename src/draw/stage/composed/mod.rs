@@ -28,6 +28,7 @@ mod tiles;
 mod timeline;
 mod wires;
 
+pub(crate) use self::tiles::painted;
 use std::mem::take;
 use std::sync::Arc;
 

@@ -24,7 +24,7 @@ pub(super) fn calm(tone: Tone) -> Tone {
 }
 
 /// Paints a tile's box.
-pub(super) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
+pub(crate) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
     let tone = calm(tone);
     match fill {
         Fill::Filled if matches!(tone, Tone::Absent | Tone::Plain) => {

@@ -68,6 +68,16 @@ impl Source {
         }
     }
 
+    /// A number for each request without an outcome.
+    #[cfg(feature = "scene")]
+    pub(crate) fn open_ids(&self) -> Vec<u64> {
+        let id = |request: &Request| match *request {
+            Request::Generated(incarnation, number) => Some(u64::from(incarnation) << 32 | u64::from(number)),
+            Request::Client(..) => None,
+        };
+        self.open.keys().filter_map(id).collect()
+    }
+
     fn generate(&mut self, cx: &mut Context) {
         self.sent = self.sent.wrapping_add(1);
         self.interval.sent += 1;

@@ -11,6 +11,7 @@ mod reasons;
 mod roles;
 mod violations;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
@@ -43,7 +44,17 @@ impl Portray for Balancing {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
     const SHOWS_LOAD: bool = true;
+    const ARRIVAL_TIMER: Option<Timer> = Some(Timer::Arrival);
+
+    fn counts_requests(_fact: &str) -> bool {
+        true
+    }
+
+    fn open_requests(&self) -> Vec<u64> {
+        if let crate::protocol::Role::Source(source) = &self.role { source.open_ids() } else { Vec::new() }
+    }
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Load balancing", "负载均衡")
@@ -244,6 +255,10 @@ impl Portray for Balancing {
 
     fn operation_text(operation: &Operation) -> String {
         controls::operation_text(*operation)
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::OutOfRange(_) | Reason::WrongRole(_))
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

@@ -73,6 +73,12 @@ impl App {
         self.requests.len()
     }
 
+    /// The number of each request in flight.
+    #[cfg(feature = "scene")]
+    pub(crate) fn open_ids(&self) -> Vec<u64> {
+        self.requests.iter().map(|request| request.number).collect()
+    }
+
     /// The key of a request in flight, and its value if it is a write.
     pub(crate) fn any_request(&self) -> Option<(Key, Option<u16>)> {
         self.requests.first().map(|request| (request.key, request.write))

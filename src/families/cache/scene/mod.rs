@@ -20,10 +20,11 @@ mod properties;
 mod reasons;
 mod roles;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
-use lamplight_scene::lang::{plural, time};
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
@@ -80,7 +81,17 @@ impl Portray for Cache {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
     const SHOWS_LOAD: bool = true;
+    const ARRIVAL_TIMER: Option<Timer> = Some(Timer::Arrival);
+
+    fn counts_requests(_fact: &str) -> bool {
+        true
+    }
+
+    fn open_requests(&self) -> Vec<u64> {
+        if let Role::App(app) = &self.role { app.open_ids() } else { Vec::new() }
+    }
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Distributed cache", "分布式缓存")
@@ -325,6 +336,13 @@ impl Portray for Cache {
         ]
     }
 
+    fn result_text(answer: &Answer) -> String {
+        match answer {
+            Answer::Row(row) if row.exists() => row.value.to_string(),
+            other => Self::answer_text(other, Lang::En),
+        }
+    }
+
     fn answer_text(answer: &Answer, lang: Lang) -> String {
         match answer {
             Answer::Row(row) => messages::row_text(*row, lang),
@@ -334,6 +352,10 @@ impl Portray for Cache {
 
     fn operation_text(operation: &Operation) -> String {
         input::operation_text(*operation)
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::RefusesOperation | Reason::Ignores)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {
@@ -363,43 +385,7 @@ impl Portray for Cache {
     }
 
     fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        match *violation {
-            Violation::StaleRead(guarantee, key, row, required) => (
-                guarantee_name(guarantee, lang).to_owned(),
-                if guarantee == Guarantee::ReadAfterInvalidation {
-                    say!(
-                        lang,
-                        "a read of {key} returned {row}, but the database had finished invalidating for v{required} before it began.",
-                        "对 {key} 的读取返回了 {row}，但在它开始之前，数据库已结束 v{required} 的失效通知。"
-                    )
-                } else {
-                    say!(
-                        lang,
-                        "a read of {key} returned {row}, but v{required} was acknowledged before it began.",
-                        "对 {key} 的读取返回了 {row}，但在它开始之前 v{required} 已被确认。"
-                    )
-                },
-            ),
-            Violation::Expiry(key, age_us, ttl_us) => {
-                let (age, ttl) = (time(age_us, lang), time(ttl_us, lang));
-                (
-                    guarantee_name(Guarantee::Expiry, lang).to_owned(),
-                    say!(
-                        lang,
-                        "{key} was served at the age of {age}, but its TTL is {ttl}.",
-                        "{key} 在写入缓存 {age} 后仍被返回，但它的 TTL 是 {ttl}。"
-                    ),
-                )
-            }
-            Violation::Durability(key, row, committed) => (
-                say!(lang, "Durability", "持久性"),
-                say!(
-                    lang,
-                    "the database committed {key} v{committed}, but restarted with {row}.",
-                    "数据库曾提交 {key} v{committed}，重启后却是 {row}。"
-                ),
-            ),
-        }
+        properties::violation_text(violation, lang)
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

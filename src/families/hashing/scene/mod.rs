@@ -109,6 +109,10 @@ impl Portray for Dynamo {
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
 
+    fn counts_requests(fact: &str) -> bool {
+        fact == "lost"
+    }
+
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Consistent hashing", "一致性哈希")
     }

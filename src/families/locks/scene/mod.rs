@@ -9,6 +9,7 @@ mod reasons;
 mod roles;
 mod timeline;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
@@ -54,9 +55,14 @@ impl Portray for Locks {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Distributed locks", "分布式锁")
+    }
+
+    fn counts_requests(fact: &str) -> bool {
+        matches!(fact, "lost" | "rejections" | "hazard" | "hazards")
     }
 
     fn topic() -> Topic {
@@ -341,6 +347,10 @@ impl Portray for Locks {
 
     fn operation_text(Operation::Promote: &Operation) -> String {
         "promote".to_owned()
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::NotPromotable)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

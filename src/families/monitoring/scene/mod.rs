@@ -11,6 +11,7 @@ mod roles;
 mod tables;
 mod violations;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
@@ -67,7 +68,16 @@ impl Portray for Monitoring {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
     const SHOWS_LOAD: bool = true;
+    const ARRIVAL_TIMER: Option<Timer> = Some(Timer::Arrival);
+
+    fn counts_requests(fact: &str) -> bool {
+        matches!(
+            fact,
+            "goodput" | "success_percent" | "latency_ms" | "slow_requests" | "seen_rate" | "seen_latency_ms"
+        )
+    }
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Monitoring", "监控")
@@ -289,6 +299,10 @@ impl Portray for Monitoring {
 
     fn operation_text(operation: &Operation) -> String {
         commands::operation_text(*operation)
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::RefusesOperation)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

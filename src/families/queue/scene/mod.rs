@@ -8,6 +8,7 @@ mod reasons;
 mod ribbons;
 mod roles;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
@@ -55,9 +56,14 @@ impl Portray for Queue {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Message queue", "消息队列")
+    }
+
+    fn counts_requests(fact: &str) -> bool {
+        matches!(fact, "lost" | "duplicated" | "reordered" | "skipped" | "reprocessed")
     }
 
     fn topic() -> Topic {
@@ -408,6 +414,10 @@ impl Portray for Queue {
             Operation::Seek => "seek",
         }
         .to_owned()
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::HasNothingToSeek | Reason::NotAController | Reason::NotActive | Reason::Ignores)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

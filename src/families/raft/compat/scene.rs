@@ -1,5 +1,6 @@
 //! How [`Raft`] is drawn and narrated: by the code of [`Server`].
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, Participant, RuleSet};
 use lamplight_scene::circle::Circle;
 use lamplight_scene::facts::{FactOf, Verb};
@@ -27,6 +28,7 @@ impl Portray for Raft {
 
     const FACTS: &'static [FactOf<Self>] = Self::NODE_FACTS;
     const VERBS: &'static [Verb] = Server::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn topic() -> Topic {
         Server::topic()
@@ -154,6 +156,10 @@ impl Portray for Raft {
 
     fn operation_text(operation: &Operation) -> String {
         Server::operation_text(&(*operation).into())
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        Server::refuses_operation(&(*why).into())
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

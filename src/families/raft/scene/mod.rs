@@ -16,6 +16,7 @@ mod tables;
 pub(crate) mod trace;
 mod warnings;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::circle::Circle;
@@ -100,6 +101,7 @@ impl Portray for Server {
 
     const FACTS: &'static [FactOf<Self>] = Self::NODE_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(_: Lang) -> &'static str {
         "Raft"
@@ -289,6 +291,21 @@ impl Portray for Server {
 
     fn operation_text(operation: &Operation) -> String {
         membership::operation_text(operation)
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        use crate::group::BaseReason;
+        matches!(
+            why,
+            Reason::ChangeRefused { .. }
+                | Reason::UnsupportedEntry
+                | Reason::Base(
+                    BaseReason::TransferNeedsLeader { .. }
+                        | BaseReason::TransferImpossible { .. }
+                        | BaseReason::IsMember
+                        | BaseReason::ReadmissionImpossible { .. }
+                )
+        )
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

@@ -9,6 +9,7 @@ mod properties;
 mod reasons;
 mod words;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
@@ -49,6 +50,7 @@ impl Portray for Swim {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Failure detection", "故障检测")
@@ -252,6 +254,10 @@ impl Portray for Swim {
 
     fn operation_text(operation: &Operation) -> String {
         controls::operation_text(*operation)
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::Refuses)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

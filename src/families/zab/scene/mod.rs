@@ -11,6 +11,7 @@ mod reasons;
 mod tree;
 mod violations;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
@@ -79,6 +80,7 @@ impl Portray for Zab {
 
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(_: Lang) -> &'static str {
         "Zab (ZooKeeper)"
@@ -252,6 +254,15 @@ impl Portray for Zab {
         commands::prompts(lang)
     }
 
+    fn result_text(answer: &Answer) -> String {
+        if let Answer::Done(done) = answer
+            && let Ok(crate::protocol::Reply::Data { data, .. }) = &done.result
+        {
+            return data.to_string();
+        }
+        Self::answer_text(answer, Lang::En)
+    }
+
     fn answer_text(answer: &Answer, lang: Lang) -> String {
         Self::named_answer(answer, &lang)
     }
@@ -266,6 +277,10 @@ impl Portray for Zab {
 
     fn operation_text(request: &Request) -> String {
         commands::text(request)
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::NotAnApplication)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Request, String> {

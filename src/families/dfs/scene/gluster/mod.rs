@@ -7,6 +7,7 @@ mod picture;
 mod reasons;
 mod roles;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
@@ -62,9 +63,14 @@ impl Portray for Gluster {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(_: Lang) -> &'static str {
         "Gluster"
+    }
+
+    fn counts_requests(fact: &str) -> bool {
+        matches!(fact, "failures" | "stale_reads")
     }
 
     fn topic() -> Topic {
@@ -110,7 +116,7 @@ impl Portray for Gluster {
                     "A read never returns an acknowledged write that a later one replaced before the read began.",
                     "读取不会返回在它开始前已被后续写入覆盖的已确认写入。"
                 ),
-            ),
+            ).client_visible(),
             invariant(
                 whole,
                 word!(
@@ -327,6 +333,13 @@ impl Portray for Gluster {
         ]
     }
 
+    fn result_text(answer: &Answer) -> String {
+        match answer {
+            Answer::Data(text) if !text.bytes().is_empty() => text.to_string(),
+            other => Self::answer_text(other, Lang::En),
+        }
+    }
+
     fn answer_text(answer: &Answer, lang: Lang) -> String {
         match answer {
             Answer::Written => say!(lang, "written", "已写入"),
@@ -339,6 +352,10 @@ impl Portray for Gluster {
 
     fn operation_text(Operation::Resolve { node }: &Operation) -> String {
         format!("resolve {node}")
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::NotApplicable | Reason::DiskLost)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {
@@ -376,6 +393,15 @@ impl Portray for Gluster {
         let lang = names.lang();
         let [fresh, whole] = invariant_names(lang);
         match violation {
+            Violation::StaleRead(mount, file, text) if text.bytes().is_empty() => (
+                fresh.to_owned(),
+                say!(
+                    lang,
+                    "{} found no file {file}, but a write to it had been acknowledged.",
+                    "{} 没有找到文件 {file}，但对它的一次写入已被确认。",
+                    names.of(*mount)
+                ),
+            ),
             Violation::StaleRead(mount, file, text) => (
                 fresh.to_owned(),
                 say!(

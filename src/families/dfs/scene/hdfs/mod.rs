@@ -8,6 +8,7 @@ mod picture;
 mod reasons;
 mod roles;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
@@ -52,6 +53,7 @@ impl Portray for Hdfs {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
     const NAMED_NODES: &'static [(&'static str, NodeId)] = &[("namenode", NAME_NODE)];
 
     fn title(_: Lang) -> &'static str {
@@ -351,6 +353,13 @@ impl Portray for Hdfs {
         ]
     }
 
+    fn result_text(answer: &Answer) -> String {
+        match answer {
+            Answer::Data(_, text) => text.to_string(),
+            other => Self::answer_text(other, Lang::En),
+        }
+    }
+
     fn answer_text(answer: &Answer, lang: Lang) -> String {
         match answer {
             Answer::Written { offset, .. } => {
@@ -365,6 +374,10 @@ impl Portray for Hdfs {
 
     fn operation_text(operation: &Operation) -> String {
         if *operation == Operation::Corrupt { "corrupt" } else { "leave-safe-mode" }.to_owned()
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::NotApplicable | Reason::MetadataLost)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {

@@ -9,6 +9,7 @@ mod picture;
 mod reasons;
 mod slots;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::Prompt;
@@ -65,6 +66,7 @@ impl Portray for MultiPaxos {
 
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(_: Lang) -> &'static str {
         "Multi-Paxos"

@@ -9,6 +9,7 @@ mod picture;
 mod reasons;
 mod tables;
 
+use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
 use lamplight_scene::Lang;
@@ -107,6 +108,7 @@ impl Portray for Synod {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Single-decree Paxos", "Paxos（单次决议）")
@@ -367,6 +369,13 @@ impl Portray for Synod {
             prompt(word!(lang, "propose a value", "提出一个值"), "propose tea"),
             prompt(word!(lang, "propose another", "提出另一个值"), "propose coffee"),
         ]
+    }
+
+    fn result_text(answer: &Answer) -> String {
+        match answer {
+            Answer::Chosen { value } => value.to_string(),
+            other => Self::answer_text(other, Lang::En),
+        }
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {

@@ -1,0 +1,63 @@
+//! `lamplight search`: the page's counterexample search (`docs/guides/SEARCH.md`).
+
+use std::io::Write;
+use std::path::Path;
+
+use clap::Args;
+use lamplight_scenario::aliases;
+use lamplight_search::{Job, SearchRequest};
+
+use super::{CliError, Ending, language_of, open_scenario, shrink, values};
+use crate::check::Checkable;
+use crate::lang::Lang;
+use crate::scene::Portray;
+
+#[derive(Args, Clone, Debug)]
+pub(super) struct SearchArgs {
+    /// A protocol, or the run to start from: a built-in scenario, a file (- for standard input) or a link
+    subject: String,
+    /// Break this rule; repeat it for several
+    #[arg(long = "break", value_name = "RULE")]
+    rules: Vec<String>,
+    /// Find a step at which this holds, instead of a violation
+    #[arg(long, value_name = "CONDITION")]
+    condition: Option<String>,
+    /// Another seed searches other runs
+    #[arg(long, value_name = "N", default_value_t = 0, value_parser = values::number::<u64>, allow_negative_numbers = true)]
+    seed: u64,
+    /// Give up after simulating about this many steps
+    #[arg(long, value_name = "N", default_value_t = SearchRequest::default().steps_max, value_parser = values::number::<u64>, allow_negative_numbers = true)]
+    budget: u64,
+    /// Language of the narration: en or zh
+    #[arg(long, value_name = "TAG", default_value = "en")]
+    lang: String,
+    /// Print the result as JSON, or null if nothing is found
+    #[arg(long)]
+    json: bool,
+}
+
+type Start = fn(&SearchRequest, Lang) -> Result<Job, String>;
+
+const fn line<P: Checkable + Portray>() -> (&'static str, Start) {
+    (P::NAME, Job::search::<P>)
+}
+
+const PROTOCOLS: &[(&str, Start)] = &crate::families::each_protocol!(line);
+
+pub(super) fn run(args: &SearchArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+    let lang = language_of(&args.lang);
+    let named = aliases::find(PROTOCOLS, &args.subject, |(name, _)| name);
+    let (protocol, source) = match named.filter(|_| !Path::new(&args.subject).is_file()) {
+        Some((name, _)) => (*name, None),
+        None => open_scenario(&args.subject, None).map(|run| (run.protocol(), Some(run.link())))?,
+    };
+    let Some((_, start)) = PROTOCOLS.iter().find(|(name, _)| *name == protocol) else {
+        return Err(CliError::Input(format!("{protocol} cannot be checked")));
+    };
+    let mut request = SearchRequest::default();
+    request.source = source;
+    (request.rules, request.condition) = (args.rules.clone(), args.condition.clone());
+    (request.seed, request.steps_max, request.story) = (args.seed, args.budget, true);
+    let job = start(&request, lang).map_err(CliError::Input)?;
+    shrink::print(shrink::finish(job, args.budget, lang), args.json, lang, output)
+}

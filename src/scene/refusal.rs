@@ -1,0 +1,29 @@
+//! Whether a node refused an operator's request.
+
+use crate::detail::Detail;
+use crate::lang::Lang;
+use crate::names::{self, Roles};
+use crate::portray::Portray;
+use crate::say;
+use crate::sim::{ClusterSetup, Happening, InputKind};
+
+/// The node's reason, if this step handed it an operation that it refused or ignored.
+pub(crate) fn refusal<P: Portray>(step: &Detail<P>, setup: &ClusterSetup<P>, lang: Lang) -> Option<String> {
+    let is_operation = matches!(step.happening, Happening::Input { kind: InputKind::Operation, .. });
+    let node = step.party.filter(|_| is_operation)?.node()?;
+    let refusal = step.effects.iter().find(|effect| P::refuses_operation(&effect.why));
+    let is_ignored = step.effects.is_empty() && step.before == step.after;
+    (refusal.is_some() || is_ignored).then(|| {
+        names::sentence(&Roles::in_cluster(setup, lang), &|names| match refusal {
+            Some(effect) => P::named_reason(&effect.why, node, names),
+            None => {
+                say!(
+                    lang,
+                    "{} ignores it in its current state.",
+                    "{} 在当前状态下忽略该命令。",
+                    names.of(node)
+                )
+            }
+        })
+    })
+}

@@ -1,0 +1,190 @@
+//! The steps of a run as plain records, from which a story selects.
+
+use crate::Portray;
+use crate::flow::heartbeats::Heartbeats;
+use crate::protocol::{Disposition, Lane, RuleSet, Standing};
+use crate::sim::step::Loss;
+use crate::sim::{Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Watcher};
+use crate::telling::leading_effect;
+
+/// A story looks at most this many steps back.
+const STEPS_MAX: u32 = 60_000;
+
+/// What starts a step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Trigger {
+    Message {
+        is_heartbeat: bool,
+    },
+    /// A client's request arrives.
+    Request,
+    /// A client receives a response. One that is not final sends it to another node.
+    Response {
+        is_final: bool,
+    },
+    /// A client sends a request.
+    Send,
+    Timer,
+    Synced,
+    Operation,
+    Fault(Fault),
+    Other,
+}
+
+/// The kinds of interventions that a story tells apart.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Fault {
+    Crash,
+    Restart,
+    Pause,
+    Partition,
+    Drop(EventId),
+    /// A message or timer is held, delayed or duplicated.
+    Disturb(EventId),
+    Repair,
+    Other,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Record {
+    /// Counted from 0.
+    pub index: u32,
+    pub time_us: u64,
+    pub party: Option<Address>,
+    pub cause: Option<u32>,
+    pub trigger: Trigger,
+    /// The broken rules that acted in it.
+    pub broken: RuleSet,
+    /// See [`Portray::reason_weight`].
+    pub weight: u8,
+    pub is_milestone: bool,
+    /// Whether an intervention made it happen early.
+    pub is_forced: bool,
+    /// The node's standing, if the step changed it.
+    pub new_standing: Option<Standing>,
+}
+
+impl Record {
+    pub(super) fn is_arrival(&self) -> bool {
+        matches!(self.trigger, Trigger::Message { .. } | Trigger::Request | Trigger::Response { .. })
+    }
+}
+
+/// The effect that sent a message.
+#[derive(Clone, Copy)]
+pub(super) struct Sent {
+    pub event: EventId,
+    pub step: u32,
+    pub effect: usize,
+}
+
+#[derive(Default)]
+pub(super) struct Log {
+    /// Consecutive steps.
+    pub records: Vec<Record>,
+    /// In the order of their events.
+    pub sent: Vec<Sent>,
+    /// The lost messages, each with whether it is a heartbeat.
+    pub losses: Vec<(Loss, bool)>,
+}
+
+impl Log {
+    /// The last steps before the cursor position `end`.
+    pub(super) fn of<P: Portray>(recording: &Recording<P>, end: u32, broken: RuleSet) -> Log {
+        let mut cluster = recording.at(end.saturating_sub(STEPS_MAX));
+        let lanes = cluster.nodes().iter().map(|node| node.as_ref().map(P::lane)).collect();
+        let mut logger = Logger { log: Log::default(), broken, lanes, heartbeats: Heartbeats::of::<P>() };
+        recording.run_on(&mut cluster, end, &mut logger);
+        logger.log
+    }
+
+    pub(super) fn get(&self, index: u32) -> Option<&Record> {
+        self.records.get(index.checked_sub(self.records.first()?.index)? as usize)
+    }
+
+    /// The steps from this one on.
+    pub(super) fn since(&self, index: u32) -> &[Record] {
+        self.records.get(self.records.partition_point(|record| record.index < index)..).unwrap_or_default()
+    }
+
+    pub(super) fn sent(&self, event: EventId) -> Option<&Sent> {
+        self.sent.get(self.sent.binary_search_by_key(&event, |sent| sent.event).ok()?)
+    }
+
+    pub(super) fn messages(&self) -> usize {
+        self.records.iter().filter(|record| record.is_arrival()).count() + self.losses.len()
+    }
+}
+
+struct Logger {
+    log: Log,
+    broken: RuleSet,
+    lanes: Vec<Option<Lane>>,
+    heartbeats: Heartbeats,
+}
+
+impl<P: Portray> Watcher<P> for Logger {
+    fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
+        let new_standing = step.party.and_then(Address::node).and_then(|node| {
+            let now = cluster.node(node).map(P::lane);
+            let before = std::mem::replace(self.lanes.get_mut(node.index())?, now)?;
+            now.map(|lane| lane.standing).filter(|standing| *standing != before.standing)
+        });
+        let trigger = trigger(step.happening, &self.heartbeats);
+        self.log.records.push(Record {
+            index: step.index,
+            time_us: step.time_us,
+            party: step.party,
+            cause: step.cause,
+            trigger,
+            broken: RuleSet(step.rules.0 & self.broken.0),
+            weight: leading_effect(step.effects).map_or(0, |effect| P::reason_weight(&effect.why)),
+            is_milestone: step.effects.iter().any(|effect| P::is_milestone(&effect.why)),
+            is_forced: step.chosen && matches!(trigger, Trigger::Timer),
+            new_standing,
+        });
+    }
+
+    fn sent(&mut self, effect: usize, event: EventId) {
+        let step = self.log.records.last().map_or(0, |record| record.index);
+        self.log.sent.push(Sent { event, step, effect });
+    }
+
+    fn lost(&mut self, loss: &Loss) {
+        self.log.losses.push((*loss, self.heartbeats.is_periodic(loss.kind)));
+    }
+}
+
+fn trigger<P: Portray>(happening: &Happening<P>, heartbeats: &Heartbeats) -> Trigger {
+    match happening {
+        Happening::Input { kind, .. } => match kind {
+            InputKind::Message(kind) => Trigger::Message { is_heartbeat: heartbeats.is_periodic(*kind) },
+            InputKind::Timer(_) => Trigger::Timer,
+            InputKind::Request => Trigger::Request,
+            InputKind::Synced => Trigger::Synced,
+            InputKind::Operation => Trigger::Operation,
+        },
+        Happening::Ask { .. } => Trigger::Send,
+        Happening::Answered { answer, .. } => {
+            Trigger::Response { is_final: P::disposition(answer) == Disposition::Done }
+        }
+        Happening::Intervention { act, .. } => fault(act).map_or(Trigger::Other, Trigger::Fault),
+        Happening::Boot | Happening::Ignored { .. } | Happening::NotPossible { .. } => Trigger::Other,
+    }
+}
+
+/// `None` for an intervention that only gives the clients work.
+fn fault<C, O>(act: &Intervention<C, O>) -> Option<Fault> {
+    use Intervention as I;
+    Some(match *act {
+        I::Command { .. } | I::Workload { .. } | I::Chaos { .. } => return None,
+        I::Crash { .. } => Fault::Crash,
+        I::Restart { .. } => Fault::Restart,
+        I::Pause { .. } => Fault::Pause,
+        I::Cut { .. } | I::Partition { .. } => Fault::Partition,
+        I::Drop { event } => Fault::Drop(event),
+        I::Hold { event } | I::Delay { event, .. } | I::Duplicate { event, .. } => Fault::Disturb(event),
+        I::Heal | I::Mend { .. } | I::Resume { .. } | I::Release { .. } => Fault::Repair,
+        _ => Fault::Other,
+    })
+}

@@ -1,0 +1,252 @@
+//! Replays the selected steps, and turns each into a sentence and rows of the diagram.
+
+use super::log::{Fault, Log, Record, Trigger};
+use super::select::{Need, Selection};
+use super::{EventKind, Row, StoryMessage};
+use crate::detail::Detail;
+use crate::lang::time;
+use crate::model::Cell;
+use crate::names::{self, Names, Roles, phrase};
+use crate::protocol::{EffectBody, Input, NodeId};
+use crate::sim::cluster::kind_code;
+use crate::sim::{Address, Cluster, EventId, Happening, Intervention, InterventionOf, Recording};
+use crate::sorted::SortedMap;
+use crate::{Lang, Portray, say, telling, word};
+
+/// A row shows the end of a log.
+const CELLS_MAX: usize = 4;
+
+/// A selected step.
+pub(super) struct Beat {
+    pub record: Record,
+    pub need: Need,
+    pub sentence: String,
+    /// The protocol's own summary of the cluster before the step.
+    pub headline_before: String,
+    pub rows: Vec<Row>,
+}
+
+/// How a node was last drawn.
+#[derive(Clone, PartialEq, Default)]
+struct Look {
+    role: Option<(EventKind, String)>,
+    cells: Vec<Cell>,
+}
+
+pub(super) struct Narrator<'a, P: Portray> {
+    recording: &'a Recording<P>,
+    log: &'a Log,
+    names: Roles<'a, P>,
+    looks: SortedMap<NodeId, Look>,
+}
+
+impl<'a, P: Portray> Narrator<'a, P> {
+    pub(super) fn new(recording: &'a Recording<P>, log: &'a Log, lang: Lang) -> Self {
+        Narrator {
+            recording,
+            log,
+            names: Roles::in_cluster(recording.head().setup(), lang),
+            looks: SortedMap::new(),
+        }
+    }
+
+    /// The roles and logs of these nodes in a cluster.
+    pub(super) fn opening(&mut self, cluster: &Cluster<P>, nodes: &[NodeId]) -> Vec<Row> {
+        nodes.iter().flat_map(|node| self.changes(*node, cluster.node(*node))).collect()
+    }
+
+    pub(super) fn beats(&mut self, selection: &Selection, mut cluster: Cluster<P>) -> Vec<Beat> {
+        let mut beats = Vec::new();
+        for (index, pick) in selection.picks.iter() {
+            self.recording.move_to(&mut cluster, *index);
+            let headline = P::headline(&cluster);
+            let Some((record, mut detail)) =
+                self.log.get(*index).zip(Detail::next(self.recording, &mut cluster))
+            else {
+                continue;
+            };
+            // The failure has its own passage.
+            detail.violation = None;
+            let mut rows: Vec<Row> = Vec::new();
+            rows.extend(self.arrival(&detail).filter(|_| pick.has_arrow).map(Row::Message));
+            rows.extend(self.event(record, &detail));
+            if let Some(node) = detail.party.and_then(Address::node) {
+                rows.extend(self.changes(node, detail.after.as_ref()));
+            }
+            for (_, loss) in selection.losses.iter().filter(|(at, _)| at == index) {
+                let message =
+                    self.message(loss.event).unwrap_or_else(|| self.bare(loss.from, loss.to, loss.kind));
+                rows.push(Row::Message(StoryMessage { is_lost: true, ..message }));
+            }
+            beats.push(Beat {
+                record: *record,
+                need: pick.need,
+                sentence: self.sentence(record, &detail),
+                headline_before: names::sentence(&self.names, &|names| P::named_headline(&headline, names)),
+                rows,
+            });
+        }
+        beats
+    }
+
+    fn sentence(&self, record: &Record, detail: &Detail<P>) -> String {
+        let lang = self.names.lang();
+        match &detail.happening {
+            Happening::Intervention { act, .. } => self.intervention(act),
+            Happening::Ask { command, node, .. } => names::sentence(&self.names, &|names| {
+                let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
+                let (command, node) = (P::command_text(command), names.of(*node));
+                say!(
+                    lang,
+                    "Client {client} sends “{command}” to {node}.",
+                    "客户端 {client} 向 {node} 发送“{command}”。"
+                )
+            }),
+            Happening::Answered { command, answer, .. } => names::sentence(&self.names, &|names| {
+                let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
+                let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
+                say!(
+                    lang,
+                    "Client {client} gets the response to “{command}”: {answer}.",
+                    "客户端 {client} 收到“{command}”的响应：{answer}。"
+                )
+            }),
+            happening if record.trigger == Trigger::Operation && !detail.effects.is_empty() => {
+                let request = telling::named_happening(happening, detail.party, &self.names);
+                request + word!(lang, " ", "") + &telling::named_sentence(detail, &self.names).text
+            }
+            _ => telling::named_sentence(detail, &self.names).text,
+        }
+    }
+
+    /// An intervention on a message names the message, not its number.
+    fn intervention(&self, act: &InterventionOf<P>) -> String {
+        let Some(event) = act.event() else { return telling::named_act::<P>(act, &self.names) };
+        let lost = self.log.losses.iter().map(|(loss, _)| loss).find(|loss| loss.event == event);
+        let message = self.message(event).or_else(|| lost.map(|it| self.bare(it.from, it.to, it.kind)));
+        names::sentence(&self.names, &|names| {
+            let lang = names.lang();
+            let what = match &message {
+                Some(StoryMessage { from, to, name, .. }) => {
+                    let (from, to) = (names.party(*from), names.party(*to));
+                    say!(lang, "The {name} from {from} to {to}", "{from} 发往 {to} 的 {name} ")
+                }
+                None => word!(lang, "A pending event", "一个待处理的事件").to_owned(),
+            };
+            match act {
+                Intervention::Drop { .. } => say!(lang, "{what} is lost.", "{what}丢失。"),
+                Intervention::Hold { .. } => say!(lang, "{what} is held back.", "{what}被扣留。"),
+                Intervention::Release { .. } => say!(lang, "{what} is released.", "{what}被放行。"),
+                Intervention::Duplicate { .. } => say!(lang, "{what} is duplicated.", "{what}被复制。"),
+                Intervention::Delay { by_us, .. } => {
+                    say!(lang, "{what} is delayed by {}.", "{what}被延迟 {}。", time(*by_us, lang))
+                }
+                _ => say!(lang, "{what} is lost.", "{what}丢失。"),
+            }
+        })
+    }
+
+    fn event(&self, record: &Record, detail: &Detail<P>) -> Option<Row> {
+        let lang = self.names.lang();
+        let (kind, text) = match (record.trigger, &detail.happening) {
+            (Trigger::Fault(Fault::Drop(_)), _) => return None,
+            (Trigger::Fault(Fault::Crash), _) => (EventKind::Crash, word!(lang, "crashes", "崩溃").into()),
+            (Trigger::Fault(Fault::Restart), _) => {
+                (EventKind::Restart, word!(lang, "restarts", "重启").into())
+            }
+            (_, Happening::Intervention { act, .. }) => {
+                (EventKind::Intervention, self.intervention(act).trim_end_matches(['.', '。']).to_owned())
+            }
+            (_, Happening::Input { input: Some(Input::Operation(operation)), .. }) => {
+                (EventKind::Intervention, P::operation_text(operation))
+            }
+            (_, Happening::Input { input: Some(Input::Timer(timer)), .. }) => {
+                let timer = phrase(&self.names, &|names| P::named_timer(*timer, names));
+                (EventKind::Note, say!(lang, "{timer} timer", "{timer}定时器"))
+            }
+            _ => return None,
+        };
+        let spans_lanes = matches!(record.trigger, Trigger::Fault(fault) if !matches!(fault, Fault::Crash | Fault::Restart));
+        Some(Row::Event { party: detail.party.filter(|_| !spans_lanes), kind, text })
+    }
+
+    /// The rows for what has changed about a node since it was last drawn.
+    fn changes(&mut self, node: NodeId, process: Option<&P>) -> Vec<Row> {
+        let Some(process) = process else {
+            self.looks.remove(&node);
+            return Vec::new();
+        };
+        let lang = self.names.lang();
+        let portrait = process.portrait(node, &self.recording.head().setup().options, lang);
+        let mut cells: Vec<Cell> = portrait.tail.into_iter().chain(process.badge(lang)).collect();
+        cells.drain(..cells.len().saturating_sub(CELLS_MAX));
+        let has_era = !P::era_text(process.lane().era, lang).is_empty() && !portrait.figure.is_empty();
+        let role = match has_era {
+            true => say!(lang, "{}, {}", "{}，{}", portrait.role, portrait.figure),
+            false => portrait.role,
+        };
+        let look = Look { role: Some((EventKind::Role(portrait.tone), role)), cells };
+        let old = self.looks.insert(node, look.clone()).unwrap_or_default();
+        let party = Address::Node(node);
+        // "brick" beside the lane "brick 1" says nothing.
+        let name = self.names.party(party);
+        let role = look.role.filter(|role| Some(role) != old.role.as_ref() && !name.starts_with(&role.1));
+        let role = role.map(|(kind, text)| Row::Event { party: Some(party), kind, text });
+        let state = (look.cells != old.cells).then_some(Row::State { party, cells: look.cells });
+        role.into_iter().chain(state).collect()
+    }
+
+    fn arrival(&self, detail: &Detail<P>) -> Option<StoryMessage> {
+        let to = detail.party?;
+        match &detail.happening {
+            Happening::Input { input: Some(Input::Message { from, message }), .. } => {
+                Some(self.between_nodes(Address::Node(*from), to, message))
+            }
+            Happening::Input { input: Some(Input::Request { client, command, .. }), .. } => {
+                let request = self.bare(Address::Client(*client), to, kind_code::REQUEST);
+                Some(StoryMessage { gist: P::command_text(command), ..request })
+            }
+            Happening::Answered { answer, .. } => {
+                Some(self.response(self.recording.info(detail.cause?)?.party?, to, answer))
+            }
+            _ => None,
+        }
+    }
+
+    /// A message that a node sent.
+    fn message(&self, event: EventId) -> Option<StoryMessage> {
+        let sent = self.log.sent(event)?;
+        let detail = Detail::of(self.recording, sent.step)?;
+        match &detail.effects.get(sent.effect)?.body {
+            EffectBody::Send { to, message } => {
+                Some(self.between_nodes(detail.party?, Address::Node(*to), message))
+            }
+            EffectBody::Reply { client, answer, .. } => {
+                Some(self.response(detail.party?, Address::Client(*client), answer))
+            }
+            _ => None,
+        }
+    }
+
+    fn between_nodes(&self, from: Address, to: Address, message: &P::Message) -> StoryMessage {
+        let gist = P::message_gist(message, self.names.lang());
+        StoryMessage { gist, ..self.bare(from, to, P::message_kind(message)) }
+    }
+
+    fn response(&self, from: Address, to: Address, answer: &P::Answer) -> StoryMessage {
+        let gist = phrase(&self.names, &|names| P::named_answer(answer, names));
+        StoryMessage { gist, ..self.bare(from, to, kind_code::ANSWER) }
+    }
+
+    /// A message of which only the [`kind_code`] is known.
+    fn bare(&self, from: Address, to: Address, kind: u8) -> StoryMessage {
+        let lang = self.names.lang();
+        let (name, is_response) = match kind {
+            kind_code::REQUEST => (word!(lang, "Request", "请求"), false),
+            kind_code::ANSWER => (word!(lang, "Response", "响应"), true),
+            _ => (P::MESSAGE_KINDS.get(usize::from(kind)).copied().unwrap_or_default(), P::face(kind).answer),
+        };
+        let name = name.replace('_', " ");
+        StoryMessage { from, to, name, gist: String::new(), is_response, is_lost: false, is_wrong: false }
+    }
+}

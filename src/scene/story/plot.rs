@@ -1,0 +1,152 @@
+//! The turning points of a story: where the broken rule acts, and which failures follow.
+
+use super::PassageKind;
+use super::passages::{Turn, join};
+use super::select::Goals;
+use crate::names::Names;
+use crate::property::Property;
+use crate::protocol::NodeId;
+use crate::verdict::{Verdict, VerdictKind};
+use crate::{Lang, say, word};
+
+/// Longer evidence, such as a whole history, is cut.
+const EVIDENCE_CHARS_MAX: usize = 360;
+
+/// The failures that a story tells.
+pub(super) struct Failures {
+    /// The one that it ends with: the first harm, or else the first violated invariant, or else the first of any kind.
+    pub last: Verdict,
+    /// An invariant that was violated before that.
+    invariant: Option<Verdict>,
+    /// What a step checker objected to before that. It shows where the broken rule acted, and is not told.
+    objection: Option<Verdict>,
+}
+
+impl Failures {
+    pub(super) fn of(verdicts: &[Verdict]) -> Option<Failures> {
+        let first = |is_wanted: &dyn Fn(&Verdict) -> bool| verdicts.iter().find(|it| is_wanted(it));
+        let last = first(&|it| it.is_harm && it.kind != VerdictKind::Liveness)
+            .or_else(|| first(&|it| it.is_harm))
+            .or_else(|| first(&|it| it.kind == VerdictKind::Invariant))
+            .or(verdicts.first())?;
+        let earlier = |kind| first(&|it| it.kind == kind && it.step <= last.step && it != last).cloned();
+        Some(Failures {
+            invariant: earlier(VerdictKind::Invariant),
+            objection: earlier(VerdictKind::Durability),
+            last: last.clone(),
+        })
+    }
+
+    pub(super) fn goals(&self) -> Goals {
+        let index = |step: u32| step.saturating_sub(1);
+        Goals {
+            end: index(self.last.step),
+            failures: self.invariant.iter().map(|verdict| index(verdict.step)).collect(),
+            objection: self.objection.as_ref().map(|verdict| index(verdict.step)),
+            related: self.last.related_steps.iter().copied().map(index).collect(),
+        }
+    }
+
+    /// The names of the violated properties, the last one first.
+    pub(super) fn properties(&self) -> impl Iterator<Item = &str> {
+        [&self.last].into_iter().chain(&self.invariant).map(|verdict| verdict.property.as_str())
+    }
+
+    /// What the checkers say about them.
+    pub(super) fn text(&self) -> String {
+        let verdicts = [&self.last].into_iter().chain(&self.invariant);
+        let texts =
+            verdicts.flat_map(|it| [it.explanation.as_str(), it.evidence.as_deref().unwrap_or_default()]);
+        texts.collect::<Vec<_>>().join(" ")
+    }
+
+    /// Adds the failures to the turns of the broken rules.
+    pub(super) fn add_turns(&self, turns: &mut Vec<Turn>, properties: &[Property], names: &dyn Names) {
+        let lang = names.lang();
+        if let Some(verdict) = &self.invariant {
+            add(
+                turns,
+                verdict,
+                word!(lang, "An invariant breaks.", "不变式被违反。"),
+                explanation(verdict, names),
+                lang,
+            );
+        }
+        let text = explanation(&self.last, names);
+        if self.last.is_harm {
+            return add(turns, &self.last, word!(lang, "The harm.", "危害。"), text, lang);
+        }
+        let property = properties.iter().find(|property| property.name == self.last.property);
+        let statement = property.map(|it| say!(lang, "The guarantee: {}", "该保证是：{}", it.statement));
+        let caveat = word!(lang, "No client has seen harm yet.", "客户端尚未看到危害。");
+        add(
+            turns,
+            &self.last,
+            word!(lang, "The violation.", "违反。"),
+            join([text.as_str(), statement.as_deref().unwrap_or_default(), caveat], lang),
+            lang,
+        );
+    }
+}
+
+/// A step that is already a turn gains the text and the label.
+fn add(turns: &mut Vec<Turn>, verdict: &Verdict, label: &'static str, text: String, lang: Lang) {
+    let index = verdict.step.saturating_sub(1);
+    let warning = Some(say!(lang, "violates {}", "违反{}", verdict.property));
+    match turns.iter_mut().find(|turn| turn.index == index) {
+        Some(turn) if turn.kind == PassageKind::Rule => {
+            turn.after = join([turn.after.as_str(), &text], lang);
+        }
+        Some(turn) => {
+            (turn.label, turn.after, turn.warning) =
+                (label, join([turn.after.as_str(), &text], lang), warning)
+        }
+        None => turns.push(Turn {
+            index,
+            kind: PassageKind::Failure,
+            label,
+            before: String::new(),
+            after: text,
+            warning,
+        }),
+    }
+}
+
+fn explanation(verdict: &Verdict, names: &dyn Names) -> String {
+    let (lang, evidence) = (names.lang(), evidence(verdict, names).unwrap_or_default());
+    match verdict.kind {
+        // Their explanations only say which checker objects.
+        VerdictKind::Durability | VerdictKind::History if !evidence.is_empty() => {
+            say!(lang, "“{}” is violated. {evidence}", "违反了“{}”。{evidence}", verdict.property)
+        }
+        _ => join([verdict.explanation.as_str(), &evidence], lang),
+    }
+}
+
+/// The evidence as one sentence.
+fn evidence(verdict: &Verdict, names: &dyn Names) -> Option<String> {
+    let lang = names.lang();
+    let lines: Vec<&str> = verdict.evidence.as_ref()?.lines().map(str::trim).collect();
+    let text = lines.join(word!(lang, "; ", "；")).replace(":; ", ": ").replace("：；", "：");
+    let text = with_role_names(text.trim_end_matches(['.', '。']), names);
+    Some(match text.char_indices().nth(EVIDENCE_CHARS_MAX).and_then(|(end, _)| text.get(..end)) {
+        Some(start) => say!(lang, "Evidence: {start}…", "证据：{start}……"),
+        None => say!(lang, "Evidence: {text}.", "证据：{text}。"),
+    })
+}
+
+/// Checkers know nodes by their addresses, but the lanes have role names. Quoted text is the user's, and stays.
+fn with_role_names(text: &str, names: &dyn Names) -> String {
+    let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"._/".contains(c);
+    let (mut named, mut is_quoted) = (String::new(), false);
+    for piece in text.split_inclusive(is_separator) {
+        let word = piece.trim_end_matches(is_separator);
+        let number = word.strip_prefix('n').and_then(|digits| digits.parse::<u16>().ok()?.checked_sub(1));
+        match number.filter(|_| !is_quoted).zip(piece.strip_prefix(word)) {
+            Some((index, separator)) => named.extend([names.of(NodeId(index)).as_str(), separator]),
+            None => named.push_str(piece),
+        }
+        is_quoted = piece.ends_with('“') || (is_quoted && !piece.ends_with('”'));
+    }
+    named
+}

@@ -1,0 +1,143 @@
+//! Repeats a run's faults with its broken rules restored, and reports what happens.
+
+use lamplight_scenario::plan::pending;
+use lamplight_scenario::saved::Evidence;
+
+use super::Restored;
+use super::setup::{BREAK_RULES, Setup};
+use crate::detail::Detail;
+use crate::lang::{plural, time};
+use crate::names::{self, Roles};
+use crate::protocol::Disposition;
+use crate::scenario::{Scenario, json, link};
+use crate::settings::{Setting, SettingValue, changed_setup};
+use crate::sim::cluster::kind_code;
+use crate::sim::{Cluster, EventId, Happening, Recording};
+use crate::verdict::verdicts;
+use crate::{Lang, Portray, say};
+
+/// The restored run is watched for this much longer than the original, in case its failure is only late.
+const MARGIN_US: u64 = 1_000_000;
+/// A healthy run may take many more steps than the original in the same time, but not more than this.
+const EXTRA_STEPS_MAX: u32 = 50_000;
+/// How many of the client's responses are searched for the one that corresponds to the harm.
+const RESPONSES_MAX: usize = 50;
+
+/// `None` if no rule is broken. `end` is the original's last step, counted from 1.
+pub(super) fn restored<P: Portray>(
+    scenario: &Scenario<P>,
+    original: &Recording<P>,
+    setup: &Setup,
+    end: u32,
+    lang: Lang,
+) -> Option<Restored> {
+    setup.broken.first()?;
+    let restore = |rule: &&crate::protocol::RuleName| Setting {
+        path: format!("options.{BREAK_RULES}.{}", rule.name),
+        value: SettingValue::Switch(false),
+    };
+    let changes: Vec<Setting> = setup.broken.iter().map(restore).collect();
+    let mut intact =
+        Scenario::of_setup(changed_setup::<P>(&json::write(scenario), &changes).ok()?, scenario.seed);
+    let (mut recording, skipped) = repeat(original, Recording::new(intact.setup.clone(), intact.seed), end);
+    let end_us = original.time_at(end);
+    // At a limit, the steps up to it are still checked.
+    let _ = recording.record_until(end_us.saturating_add(MARGIN_US), end.saturating_add(EXTRA_STEPS_MAX));
+
+    let failure = verdicts(&recording, recording.steps(), lang).into_iter().next();
+    let response = counterpart(original, &recording, end, lang);
+    let mut outcome = match &failure {
+        Some(failure) => say!(
+            lang,
+            "With every rule intact, the same faults still violate “{}”.",
+            "所有规则都完好时，同样的故障仍会违反“{}”。",
+            failure.property
+        ),
+        None => say!(
+            lang,
+            "With every rule intact, the same faults violate no property within {}.",
+            "所有规则都完好时，同样的故障在 {} 内没有违反任何性质。",
+            time(recording.time_at(recording.steps()), lang)
+        ),
+    };
+    if let Some((_, sentence)) = &response {
+        outcome += sentence;
+    }
+    if skipped > 0 {
+        let s = plural(skipped);
+        outcome += &say!(
+            lang,
+            " The run differs, so {skipped} intervention{s} cannot be repeated.",
+            "由于运行过程不同，有 {skipped} 项干预无法重复。"
+        );
+    }
+    intact.interventions.clone_from(recording.interventions());
+    let shown = failure.map(|failure| failure.step).or(response.map(|(step, _)| step));
+    intact.cursor = shown.unwrap_or_else(|| recording.steps_at(end_us));
+    Some(Restored { link: link::write_saved(&intact, &Evidence::of(&recording, intact.cursor)), outcome })
+}
+
+/// Applies each intervention at the same step while both runs agree, and at the same time after that. Also returns how
+/// many no longer apply.
+fn repeat<P: Portray>(
+    original: &Recording<P>,
+    mut recording: Recording<P>,
+    end: u32,
+) -> (Recording<P>, usize) {
+    let (mut before, mut skipped, mut agrees) = (original.at(0), 0, true);
+    for (step, act) in original.interventions().iter().filter(|(step, _)| **step < end) {
+        let key =
+            |run: &Recording<P>, index| run.info(index).map(|info| (info.time_us, info.party, info.kind));
+        while agrees && recording.steps() < *step {
+            let index = recording.steps();
+            agrees = recording.record().is_ok() && key(&recording, index) == key(original, index);
+            if !agrees {
+                recording = recording.fork(index);
+            }
+        }
+        if !agrees {
+            let _ = recording.record_until(original.time_at(*step), EXTRA_STEPS_MAX);
+        }
+        original.move_to(&mut before, *step);
+        let act = match act.event() {
+            Some(event) => {
+                similar_event(&before, event, recording.head()).map(|it| act.clone().with_event(it))
+            }
+            None => Some(act.clone()),
+        };
+        if act.is_none_or(|act| recording.intervene(act).is_err()) {
+            (skipped, agrees) = (skipped + 1, false);
+        }
+    }
+    (recording, skipped)
+}
+
+/// The pending event of the same kind between the same parties that is due closest to the original.
+fn similar_event<P: Portray>(original: &Cluster<P>, event: EventId, cluster: &Cluster<P>) -> Option<EventId> {
+    let wanted = pending(original, event.0).into_iter().find(|it| it.id == event)?;
+    let alike = pending(cluster, 0).into_iter();
+    let alike = alike.filter(|it| (it.kind, it.from, it.to) == (wanted.kind, wanted.from, wanted.to));
+    alike.min_by_key(|it| it.due_us.abs_diff(wanted.due_us)).map(|it| it.id)
+}
+
+/// If the original ends with a response, the step and sentence of the response to the same request.
+fn counterpart<P: Portray>(
+    original: &Recording<P>,
+    recording: &Recording<P>,
+    end: u32,
+    lang: Lang,
+) -> Option<(u32, String)> {
+    let last = Detail::of(original, end.checked_sub(1)?)?;
+    let Happening::Answered { request: wanted, command: asked, .. } = last.happening else { return None };
+    let responses = recording.infos(0).filter(|it| it.party == last.party && it.kind == kind_code::ANSWER);
+    let indexes: Vec<u32> = responses.map(|info| info.index).take(RESPONSES_MAX).collect();
+    Detail::of_all(recording, &indexes).into_iter().find_map(|detail| {
+        let Happening::Answered { request, command, answer, .. } = &detail.happening else { return None };
+        let is_it = (*request, command) == (wanted, &asked) && P::disposition(answer) == Disposition::Done;
+        let sentence = names::sentence(&Roles::in_cluster(recording.head().setup(), lang), &|names| {
+            let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
+            say!(lang, " The response to “{command}” is: {answer}.", "“{command}”的响应是：{answer}。")
+        });
+        is_it.then_some((detail.index + 1, sentence))
+    })
+}

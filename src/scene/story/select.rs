@@ -1,0 +1,261 @@
+//! Chooses the steps and messages that matter.
+//!
+//! The failures, the broken rule, the faults and the clients' operations are *anchors*. Each is followed back along its
+//! recorded causes, and messages are taken nearest first until the diagram is full.
+
+use super::log::{Fault, Log, Record, Trigger};
+use crate::protocol::Standing;
+use crate::sim::step::Loss;
+use crate::sorted::SortedMap;
+
+/// How many messages a story shows, and how many if the reader asks for all.
+const MESSAGES_MAX: usize = 20;
+const ALL_MESSAGES_MAX: usize = 400;
+/// Of each kind of anchor, the latest few are kept.
+const FAULTS_MAX: usize = 10;
+const RESPONSES_MAX: usize = 3;
+const LANDMARKS_MAX: usize = 3;
+/// How many steps ahead the consequences of a step are looked for.
+const CONSEQUENCE_STEPS: usize = 400;
+/// A crash is about what its node did in this many steps of its own before it.
+const STEPS_BEFORE_CRASH: usize = 3;
+/// Bounds a chain that has no messages, such as a timer that sets itself.
+const CHAIN_STEPS_MAX: usize = 40;
+
+/// How much a step's sentence is needed. A passage tells its most needed ones.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(super) enum Need {
+    #[default]
+    None,
+    Link,
+    Landmark,
+    Client,
+    Always,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Pick {
+    /// Whether the message that arrives in it is drawn.
+    pub has_arrow: bool,
+    pub need: Need,
+}
+
+#[derive(Default)]
+pub(super) struct Selection {
+    /// By step index.
+    pub picks: SortedMap<u32, Pick>,
+    /// The lost messages that are drawn, each with the step after which it is.
+    pub losses: Vec<(u32, Loss)>,
+    /// The steps at which a broken rule is shown to act.
+    pub rule_steps: Vec<u32>,
+}
+
+impl Selection {
+    pub(super) fn messages(&self) -> usize {
+        self.picks.iter().filter(|(_, pick)| pick.has_arrow).count() + self.losses.len()
+    }
+
+    fn mark(&mut self, index: u32, need: Need, has_arrow: bool) {
+        let old = self.picks.get(&index).copied().unwrap_or_default();
+        self.picks.insert(index, Pick { has_arrow: old.has_arrow || has_arrow, need: old.need.max(need) });
+    }
+}
+
+/// The steps that a story must tell, by index.
+#[derive(Default)]
+pub(super) struct Goals {
+    /// Its last step.
+    pub end: u32,
+    /// The steps of earlier failures.
+    pub failures: Vec<u32>,
+    /// The step at which a step checker first objects.
+    pub objection: Option<u32>,
+    /// The steps that the last failure contradicts.
+    pub related: Vec<u32>,
+}
+
+/// A step, and how far its causes are followed. A lower rank is served first.
+struct Anchor {
+    index: u32,
+    need: Need,
+    rank: u8,
+    messages_max: u8,
+}
+
+/// `topic` has the steps that concern the same things as the failure.
+pub(super) fn select(log: &Log, goals: &Goals, topic: &[u32], shows_all: bool) -> Selection {
+    let mut selection = Selection { rule_steps: rule_steps(log, goals), ..Selection::default() };
+    let mut anchors = Vec::new();
+    let mut add = |index, need, rank, messages_max| anchors.push(Anchor { index, need, rank, messages_max });
+    add(goals.end, Need::Always, 0, 6);
+    for index in &selection.rule_steps {
+        add(*index, Need::Always, 0, 4);
+        deliveries(log, *index).take(2).for_each(|next| add(next, Need::Landmark, 1, 1));
+    }
+    goals.failures.iter().for_each(|index| add(*index, Need::Always, 1, 3));
+    goals.objection.iter().for_each(|index| add(*index, Need::Landmark, 2, 2));
+    goals.related.iter().for_each(|index| add(*index, Need::Client, 1, 4));
+    topic.iter().for_each(|index| add(*index, Need::Landmark, 2, 1));
+    let latest = |is_wanted: fn(&Record) -> bool| log.records.iter().rev().filter(move |it| is_wanted(it));
+    let is_fault = |record: &Record| {
+        matches!(record.trigger, Trigger::Fault(_) | Trigger::Operation) || record.is_forced
+    };
+    for fault in latest(is_fault).take(FAULTS_MAX) {
+        add(fault.index, Need::Always, 0, 0);
+        match fault.trigger {
+            Trigger::Fault(Fault::Drop(event) | Fault::Disturb(event)) => {
+                let loss = log.losses.iter().map(|(loss, _)| loss).find(|loss| loss.event == event);
+                let is_dropped = matches!(fault.trigger, Trigger::Fault(Fault::Drop(_)));
+                selection.losses.extend(loss.filter(|_| is_dropped).map(|loss| (fault.index, *loss)));
+                log.sent(event).into_iter().for_each(|sent| add(sent.step, Need::Link, 3, 2));
+            }
+            Trigger::Fault(Fault::Crash | Fault::Pause) => {
+                let last = steps_before(log, fault).find(|record| is_telling(record));
+                last.into_iter().for_each(|record| add(record.index, Need::Landmark, 3, 2));
+            }
+            _ => {}
+        }
+    }
+    let responses = latest(|record| record.trigger == Trigger::Response { is_final: true });
+    responses.take(RESPONSES_MAX).for_each(|record| add(record.index, Need::Client, 2, 4));
+    unanswered_requests(log).take(RESPONSES_MAX).for_each(|index| add(index, Need::None, 2, 1));
+
+    // What comes before all of these is the setup, of which only the outcome is told.
+    let start = anchors.iter().map(|anchor| anchor.index).min().unwrap_or(goals.end);
+    let mut add = |index, need, rank, messages_max| anchors.push(Anchor { index, need, rank, messages_max });
+    let takes_lead = |record: &Record| record.new_standing.is_some_and(|it| it != Standing::Member);
+    for record in latest(takes_lead).take(LANDMARKS_MAX).filter(|record| record.index > start) {
+        let need = if record.new_standing == Some(Standing::Leader) { Need::Client } else { Need::Link };
+        add(record.index, need, 3, 2);
+    }
+    // Under load, most milestones concern other keys than the failure.
+    let milestones = if topic.is_empty() { LANDMARKS_MAX } else { 0 };
+    for record in latest(|record| record.is_milestone).take(milestones).filter(|it| it.index > start) {
+        add(record.index, Need::Landmark, 5, 1);
+    }
+
+    follow_causes(log, &anchors, &mut selection);
+    add_lost_siblings(log, &mut selection);
+    if shows_all {
+        add_all_messages(log, &mut selection);
+    }
+    selection
+}
+
+/// A rule may act many times. It matters most just before its node crashes, and just before the first failure.
+fn rule_steps(log: &Log, goals: &Goals) -> Vec<u32> {
+    let acts = |record: &&Record| record.broken.0 != 0;
+    let first_failure = goals.failures.iter().copied().min().unwrap_or(goals.end);
+    let earlier = || log.records.iter().rev().filter(|record| record.index <= first_failure);
+    let crashes = earlier().filter(|record| record.trigger == Trigger::Fault(Fault::Crash));
+    let before_crash = crashes.take(FAULTS_MAX).find_map(|crash| steps_before(log, crash).find(acts));
+    let among_causes = || causes(log, first_failure).find(acts);
+    let last = || earlier().find(acts).or_else(|| log.records.iter().rev().find(acts));
+    let objected = goals.objection.and_then(|index| causes(log, index).take(3).find(acts));
+    let decisive = before_crash.or_else(among_causes).or(objected).or_else(last);
+    decisive.map(|record| record.index).into_iter().collect()
+}
+
+/// A step and its chain of causes, latest first.
+fn causes(log: &Log, index: u32) -> impl Iterator<Item = &Record> {
+    std::iter::successors(log.get(index), |record| log.get(record.cause?)).take(CHAIN_STEPS_MAX)
+}
+
+/// The last few steps of a fault's node, latest first.
+fn steps_before<'a>(log: &'a Log, fault: &'a Record) -> impl Iterator<Item = &'a Record> {
+    let earlier = log.records.iter().rev().skip_while(|record| record.index >= fault.index);
+    let own = earlier.take(CONSEQUENCE_STEPS).filter(|record| record.party == fault.party);
+    own.take_while(|record| !matches!(record.trigger, Trigger::Fault(_))).take(STEPS_BEFORE_CRASH)
+}
+
+/// Whether a step is more than bookkeeping.
+fn is_telling(record: &Record) -> bool {
+    record.weight >= 5 && record.trigger != Trigger::Message { is_heartbeat: true }
+}
+
+/// The arrivals of what a step sent, at once or after its fsync.
+fn deliveries(log: &Log, index: u32) -> impl Iterator<Item = u32> {
+    let is_its_own = move |cause: u32| {
+        let synced = log.get(cause).filter(|record| record.trigger == Trigger::Synced);
+        cause == index || synced.is_some_and(|record| record.cause == Some(index))
+    };
+    let later = log.since(index).iter().take(CONSEQUENCE_STEPS);
+    later.filter(move |record| record.is_arrival() && record.cause.is_some_and(is_its_own)).map(|it| it.index)
+}
+
+/// For each client that is still waiting, the last arrival of its request.
+fn unanswered_requests(log: &Log) -> impl Iterator<Item = u32> {
+    let mut settled = Vec::new();
+    log.records.iter().rev().filter_map(move |record| {
+        let client = match record.trigger {
+            Trigger::Response { is_final: true } => record.party,
+            Trigger::Request => log.get(record.cause?)?.party,
+            _ => return None,
+        };
+        let is_latest = !settled.contains(&client);
+        settled.extend(is_latest.then_some(client));
+        (is_latest && record.trigger == Trigger::Request).then_some(record.index)
+    })
+}
+
+fn follow_causes(log: &Log, anchors: &[Anchor], selection: &mut Selection) {
+    let mut arrows: Vec<(u8, u32)> = Vec::new();
+    for anchor in anchors {
+        selection.mark(anchor.index, anchor.need, false);
+        let chain = causes(log, anchor.index).take_while(|record| {
+            let is_heartbeat = record.trigger == Trigger::Message { is_heartbeat: true };
+            let continues = record.is_arrival() || record.trigger == Trigger::Synced;
+            continues && (record.index == anchor.index || !is_heartbeat)
+        });
+        let arrivals = chain.filter(|record| record.is_arrival()).take(anchor.messages_max.into());
+        arrows.extend((anchor.rank..).step_by(2).zip(arrivals.map(|record| record.index)));
+    }
+    // Among equals, the later message is nearer to the failure.
+    arrows.sort_by_key(|(rank, index)| (*rank, u32::MAX - index));
+    for (_, index) in arrows {
+        if selection.messages() >= MESSAGES_MAX {
+            return;
+        }
+        selection.mark(index, Need::None, true);
+        // The sender's step says why the message was sent. After an fsync, the step before it does.
+        let senders = causes(log, index).skip(1).take(2);
+        for sender in senders {
+            let need = match sender.trigger {
+                Trigger::Send => Need::Client,
+                _ if is_telling(sender) => Need::Link,
+                _ => Need::None,
+            };
+            selection.mark(sender.index, need, false);
+            if sender.trigger != Trigger::Synced {
+                break;
+            }
+        }
+    }
+}
+
+/// A step that is told also shows which of its messages never arrived, while there is room.
+fn add_lost_siblings(log: &Log, selection: &mut Selection) {
+    for (loss, is_heartbeat) in log.losses.iter().rev() {
+        let is_told = selection.picks.get(&loss.cause).is_some_and(|pick| pick.need > Need::None);
+        let is_known = selection.losses.iter().any(|(_, known)| {
+            known.event == loss.event || (known.from, known.to, known.kind) == (loss.from, loss.to, loss.kind)
+        });
+        if is_told && !is_heartbeat && !is_known && selection.messages() < MESSAGES_MAX + 2 {
+            selection.losses.push((loss.cause, *loss));
+        }
+    }
+}
+
+fn add_all_messages(log: &Log, selection: &mut Selection) {
+    let mut start = 0;
+    for record in log.records.iter().rev().filter(|record| record.is_arrival()).take(ALL_MESSAGES_MAX) {
+        selection.mark(record.index, Need::None, true);
+        start = record.index;
+    }
+    for (loss, _) in log.losses.iter().rev().filter(|(loss, _)| loss.cause >= start).take(ALL_MESSAGES_MAX) {
+        if selection.losses.iter().all(|(_, known)| known.event != loss.event) {
+            selection.mark(loss.cause, Need::None, false);
+            selection.losses.push((loss.cause, *loss));
+        }
+    }
+}

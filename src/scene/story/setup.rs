@@ -1,0 +1,124 @@
+//! What a story says about a run's setup: its broken rules, its options and its faults.
+
+use serde_json::Value;
+
+use super::log::{Fault, Log, Trigger};
+use crate::lang::plural;
+use crate::protocol::{RuleName, RuleSet};
+use crate::scenario::json::value_of;
+use crate::sim::ClusterSetup;
+use crate::{Lang, Portray, say, word};
+
+/// The field of every protocol's options that lists its broken rules.
+pub(super) const BREAK_RULES: &str = "break_rules";
+/// The summary only counts more changed options than this.
+const OPTIONS_MAX: usize = 3;
+
+pub(super) struct Setup {
+    nodes: u16,
+    pub broken: Vec<&'static RuleName>,
+    /// The options that differ from their defaults, in words.
+    changed: Vec<String>,
+}
+
+impl Setup {
+    pub(super) fn of<P: Portray>(setup: &ClusterSetup<P>, lang: Lang) -> Setup {
+        let (options, defaults) = (value_of(&setup.options), value_of(&P::Options::default()));
+        let is_broken =
+            |rule: &&RuleName| options.get(BREAK_RULES).and_then(|all| all.get(rule.name)).is_some();
+        let fields = options.as_object().into_iter().flatten();
+        let changed =
+            fields.filter(|(name, value)| *name != BREAK_RULES && defaults.get(name) != Some(value));
+        let changed = changed.map(|(name, value)| option(name, P::option_label(name, lang), value, lang));
+        Setup {
+            nodes: setup.nodes,
+            broken: P::RULES.iter().filter(is_broken).collect(),
+            changed: changed.collect(),
+        }
+    }
+
+    pub(super) fn broken_set(&self) -> RuleSet {
+        let mut set = RuleSet::default();
+        self.broken.iter().for_each(|rule| set.insert(rule.index));
+        set
+    }
+
+    /// The changed options as a sentence, if the summary only counts them.
+    pub(super) fn many_options(&self, lang: Lang) -> String {
+        if self.changed.len() <= OPTIONS_MAX {
+            return String::new();
+        }
+        say!(lang, "Changed options: {}.", "改动的选项：{}。", self.changed.join(word!(lang, "; ", "；")))
+    }
+
+    /// Such as "3 nodes; default options; 1 crash, 1 lost message."
+    pub(super) fn summary(&self, log: &Log, lang: Lang) -> String {
+        let (nodes, s) = (self.nodes, plural(self.nodes));
+        let comma = word!(lang, ", ", "，");
+        let options = match self.changed.len() {
+            0 => word!(lang, "default options", "默认选项").to_owned(),
+            1..=OPTIONS_MAX => self.changed.join(comma),
+            count => say!(lang, "{count} changed options", "{count} 个改动的选项"),
+        };
+        let faults = match faults(log, lang).join(comma) {
+            faults if faults.is_empty() => word!(lang, "no injected faults", "未注入故障").to_owned(),
+            faults => faults,
+        };
+        say!(lang, "{nodes} node{s}; {options}; {faults}.", "{nodes} 个节点；{options}；{faults}。")
+    }
+}
+
+fn option(name: &str, label: Option<&str>, value: &Value, lang: Lang) -> String {
+    let is_duration = name.split('_').any(|word| word == "us");
+    let value = match value {
+        Value::Bool(true) => word!(lang, "on", "开").to_owned(),
+        Value::Bool(false) => word!(lang, "off", "关").to_owned(),
+        Value::String(choice) => choice.replace('_', " "),
+        Value::Number(number) => match number.as_u64().filter(|_| is_duration) {
+            Some(us) => crate::lang::time(us, lang),
+            None => number.to_string(),
+        },
+        _ => word!(lang, "custom", "自定义").to_owned(),
+    };
+    // The value has its own unit.
+    let label = label.unwrap_or(name);
+    let label =
+        [", µs", "（µs"].iter().find_map(|unit| label.split_once(unit)).map_or(label, |(name, _)| name);
+    say!(lang, "{label} = {value}", "{label} = {value}")
+}
+
+/// How many faults there are of each kind. Repairs are not counted.
+fn faults(log: &Log, lang: Lang) -> Vec<String> {
+    let count = |is_kind: fn(Fault) -> bool| {
+        log.records
+            .iter()
+            .filter(|record| matches!(record.trigger, Trigger::Fault(it) if is_kind(it)))
+            .count()
+    };
+    let mut all = Vec::new();
+    let mut add = |count: usize, [one, several]: [&str; 2]| {
+        all.extend((count > 0).then(|| format!("{count} {}", if count == 1 { one } else { several })));
+    };
+    add(count(|it| it == Fault::Crash), [word!(lang, "crash", "次崩溃"), word!(lang, "crashes", "次崩溃")]);
+    add(count(|it| it == Fault::Pause), [word!(lang, "pause", "次暂停"), word!(lang, "pauses", "次暂停")]);
+    add(
+        count(|it| it == Fault::Partition),
+        [word!(lang, "partition", "次网络分区"), word!(lang, "partitions", "次网络分区")],
+    );
+    add(
+        count(|it| matches!(it, Fault::Drop(_))),
+        [word!(lang, "dropped message", "条消息被丢弃"), word!(lang, "dropped messages", "条消息被丢弃")],
+    );
+    add(
+        count(|it| matches!(it, Fault::Disturb(_))),
+        [
+            word!(lang, "delay or duplicate", "次延迟或重复"),
+            word!(lang, "delays or duplicates", "次延迟或重复"),
+        ],
+    );
+    add(
+        count(|it| it == Fault::Other) + log.records.iter().filter(|record| record.is_forced).count(),
+        [word!(lang, "other fault", "个其他故障"), word!(lang, "other faults", "个其他故障")],
+    );
+    all
+}

@@ -1,0 +1,88 @@
+//! Finds the steps that concern the same key, transaction or version as a failure.
+//!
+//! Recorded causes lead from a message to its sender, but not from a read to the write that it saw. Sentences name such
+//! things by identifiers, which are the same in every language, so those stand in for the missing links.
+
+use super::log::{Log, Trigger};
+use crate::detail::Detail;
+use crate::names::Roles;
+use crate::sim::Recording;
+use crate::{Lang, Portray, telling};
+
+/// How many of the last steps are compared with the failure, and how many are chosen.
+const CANDIDATES_MAX: usize = 300;
+const STEPS_MAX: usize = 6;
+/// A lighter step is bookkeeping. See [`Portray::reason_weight`].
+const WEIGHT_MIN: u8 = 3;
+/// An identifier scores this, divided by the number of steps that mention it.
+const SCORE: usize = 10_000;
+
+/// Such as `k4`, `T3`, `1:2`, `/a` or a quoted value. Plain numbers and the addresses of parties say too little.
+fn identifiers(text: &str) -> Vec<&str> {
+    let quoted = text.split('“').skip(1).filter_map(|rest| Some(rest.split_once('”')?.0));
+    let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !":./_".contains(c));
+    let named = words.map(|word| word.trim_matches([':', '.'])).filter(|word| {
+        let is_number = |digits: &str| digits.chars().all(|c| c.is_ascii_digit() || c == '.');
+        let is_numbered = word.contains(|c: char| c.is_ascii_digit())
+            && !is_number(word.strip_prefix(['n', 'c']).unwrap_or(word));
+        is_numbered || word.starts_with('/')
+    });
+    let mut all: Vec<&str> = quoted.chain(named).filter(|it| !it.is_empty()).collect();
+    all.sort_unstable();
+    all.dedup();
+    all
+}
+
+/// The indexes of the steps that share the rarest identifiers with this text.
+pub(super) fn steps<P: Portray>(recording: &Recording<P>, log: &Log, failure: &str, lang: Lang) -> Vec<u32> {
+    let wanted = identifiers(failure);
+    if wanted.is_empty() {
+        return Vec::new();
+    }
+    let candidates = log.records.iter().rev().skip(1).filter(|record| {
+        record.weight >= WEIGHT_MIN && record.trigger != Trigger::Message { is_heartbeat: true }
+    });
+    let mut indexes: Vec<u32> = candidates.map(|record| record.index).take(CANDIDATES_MAX).collect();
+    indexes.reverse();
+    let names = Roles::in_cluster(recording.head().setup(), lang);
+    let mut cluster = recording.at(indexes.first().copied().unwrap_or(0));
+    let sentence = |index: u32| {
+        recording.move_to(&mut cluster, index);
+        let detail = Detail { violation: None, ..Detail::next(recording, &mut cluster)? };
+        Some((index, telling::named_sentence(&detail, &names).text))
+    };
+    best_matches(&wanted, &indexes.into_iter().filter_map(sentence).collect::<Vec<_>>())
+}
+
+fn best_matches(wanted: &[&str], sentences: &[(u32, String)]) -> Vec<u32> {
+    let mentions: Vec<Vec<&str>> = sentences.iter().map(|(_, text)| identifiers(text)).collect();
+    let mut scored: Vec<(usize, u32)> = sentences.iter().map(|(index, _)| (0, *index)).collect();
+    for name in wanted {
+        let score = SCORE / mentions.iter().filter(|it| it.contains(name)).count().max(1);
+        let mentioning = scored.iter_mut().zip(&mentions).filter(|(_, it)| it.contains(name));
+        mentioning.for_each(|((sum, _), _)| *sum += score);
+    }
+    let best = scored.iter().map(|(score, _)| *score).max().unwrap_or(0);
+    scored.retain(|(score, _)| *score > best * 2 / 5);
+    scored.sort_unstable();
+    scored.into_iter().rev().take(STEPS_MAX).map(|(_, index)| index).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn identifiers_are_the_same_in_both_languages() {
+        let expected = ["/a", "1:2", "k4", "tea"];
+        assert_eq!(identifiers("n2 gives c1 “tea” for k4 and /a after 2.5 ms, in 1:2."), expected);
+        assert_eq!(identifiers("2.5 ms 后，n2 在 1:2 中把 /a 和 k4 的“tea”交给 c1。"), expected);
+    }
+
+    #[test]
+    fn a_common_identifier_alone_does_not_make_a_step_relevant() {
+        let texts = ["stores k1 v1", "lease on k4", "stores k2 v1", "stores k4 v1", "stores k3 v1", "idle"];
+        let sentences: Vec<(u32, String)> = (0..).zip(texts.map(str::to_owned)).collect();
+        assert_eq!(best_matches(&["k4", "v1"], &sentences), [3, 1]);
+    }
+}

@@ -1,0 +1,97 @@
+//! What the checkers other than the monitor find, in words. Replays and counterexamples share them.
+
+use lamplight_check::liveness::Liveness;
+use lamplight_check::replay::{Checker, Gap, OPERATIONS_MAX, STEPS_MAX};
+
+use crate::lang::Lang;
+use crate::property::{Property, PropertyKind};
+use crate::{say, word};
+
+/// The name of the guarantee to clients among a protocol's properties.
+pub fn history_name(properties: &[Property]) -> Option<&'static str> {
+    let mut guarantees = properties.iter().filter(|property| property.kind == PropertyKind::ClientHistory);
+    // The checker does not say which of several guarantees failed.
+    guarantees.next().filter(|_| guarantees.next().is_none()).map(|property| property.name)
+}
+
+/// The name of the property that a checker decides. `history` is the result of [`history_name`].
+pub fn property_name(checker: Checker, history: Option<&'static str>, lang: Lang) -> &'static str {
+    match checker {
+        Checker::Steps => word!(lang, "Durability and protocol rules", "持久性与协议规则"),
+        Checker::History => history.unwrap_or(word!(lang, "Client history", "客户端历史")),
+        Checker::Liveness(Liveness::AfterRepair) => word!(lang, "Liveness after repair", "修复后的活性"),
+        Checker::Liveness(Liveness::UnderFailures) => {
+            word!(lang, "Liveness under tolerated failures", "可容忍故障下的活性")
+        }
+        Checker::Liveness(Liveness::NonBlocking) => word!(lang, "Non-blocking", "非阻塞"),
+        Checker::Liveness(Liveness::Convergence) => word!(lang, "Convergence", "收敛性"),
+    }
+}
+
+/// The sentence that says that the property with this name is violated.
+pub fn explanation(checker: Checker, name: &str, lang: Lang) -> String {
+    let why = match checker {
+        Checker::Steps => word!(
+            lang,
+            "the disk checker found a step that contradicts the nodes' records and messages.",
+            "磁盘检查器发现某一步与节点的记录和消息相矛盾。"
+        ),
+        Checker::History => word!(
+            lang,
+            "the responses that clients received break the protocol's guarantee.",
+            "客户端收到的响应不符合协议的保证。"
+        ),
+        Checker::Liveness(Liveness::AfterRepair) => word!(
+            lang,
+            "no fault remains, but a client does not complete three commands before the deadline.",
+            "故障已全部消除，但有客户端未能在期限内完成三条命令。"
+        ),
+        Checker::Liveness(Liveness::UnderFailures) => word!(
+            lang,
+            "only tolerated failures remain, but a client does not complete three commands before the deadline.",
+            "只剩下可容忍的故障，但有客户端未能在期限内完成三条命令。"
+        ),
+        Checker::Liveness(Liveness::NonBlocking) => word!(
+            lang,
+            "an operational node does not finish its work while the crashed nodes stay down.",
+            "崩溃的节点未恢复时，有正常节点无法完成工作。"
+        ),
+        Checker::Liveness(Liveness::Convergence) => word!(
+            lang,
+            "no fault remains and no new commands arrive, but the cluster does not settle before the deadline.",
+            "故障已全部消除，也没有新命令，但集群未能在期限内收敛。"
+        ),
+    };
+    say!(lang, "“{name}” is violated: {why}", "违反了“{name}”：{why}")
+}
+
+/// What is not known about a run, as a sentence.
+pub fn gap_text(gap: Gap, lang: Lang) -> String {
+    match gap {
+        Gap::Steps => say!(
+            lang,
+            "After step {STEPS_MAX}, only the invariants were checked.",
+            "第 {STEPS_MAX} 步之后只检查了不变式。"
+        ),
+        Gap::Operations { step } => say!(
+            lang,
+            "The client history was checked only up to step {step}: the limit is {OPERATIONS_MAX} operations.",
+            "客户端历史只检查到第 {step} 步：上限是 {OPERATIONS_MAX} 个操作。"
+        ),
+        Gap::HistoryWork => say!(
+            lang,
+            "The client history is undecided: its checker reached the work limit.",
+            "无法判定客户端历史：检查器达到了工作量上限。"
+        ),
+        Gap::ForeignFault => say!(
+            lang,
+            "The run has a fault outside the protocol's fault model. From there on, only the invariants and the client history were checked.",
+            "本次运行中有超出协议故障模型的故障，此后只检查了不变式和客户端历史。"
+        ),
+        Gap::PausedChecker => say!(
+            lang,
+            "A checker of the protocol's rules lost track of a node, so some steps were not checked.",
+            "协议规则的某个检查器无法继续跟踪某个节点，因此部分步骤未经检查。"
+        ),
+    }
+}

@@ -1,0 +1,134 @@
+//! Opening and leaving the Story view. It covers Watch or Inspect, and the URL's query says whether it is open.
+
+use std::rc::Rc;
+
+use super::page::Page;
+use super::watch::needs_inspect;
+use super::{Entry, Sequel};
+use crate::scene::Command;
+use crate::scene::draw::svg::Theme;
+use crate::scene::export::story_mermaid;
+use crate::scene::model::MarkKind;
+use crate::scene::story::{self, Story, StoryRequest};
+use crate::ui::ask::Ask;
+use crate::ui::export::StoryFormat;
+use crate::ui::prefs::{MODE_PARAMETER, Mode};
+use crate::ui::session::Wanted;
+use crate::ui::story::Telling;
+use crate::ui::{dom, words};
+use crate::wire::Remote;
+use crate::{say, word};
+
+const VIEW: &str = "story";
+/// The query parameter with the step to explain.
+const STEP_PARAMETER: &str = "explain";
+
+/// The story that the URL asks for.
+pub(super) fn requested_story() -> Option<StoryRequest> {
+    let step = dom::query_parameter(STEP_PARAMETER).and_then(|step| step.parse().ok());
+    (dom::query_parameter(MODE_PARAMETER)? == VIEW).then_some(StoryRequest { step, shows_all: false })
+}
+
+/// Whether a request moves or changes the run, or needs a view that the story covers.
+pub(super) fn leaves_story(ask: &Ask) -> bool {
+    needs_inspect(ask)
+        || matches!(ask, Ask::Player(_) | Ask::Again | Ask::Mode(_) | Ask::Present | Ask::WatchRun)
+}
+
+impl Page {
+    pub(super) async fn open_story(&mut self, request: StoryRequest) {
+        let (Some(run), lang) = (self.run.clone(), self.ui.lang) else { return };
+        if run.is_moving() {
+            self.command(Command::Pause).await;
+        }
+        let mut story = run.story(request, lang).await;
+        let found_no_failure = story.is_none() && request.step.is_none();
+        if found_no_failure {
+            story = run.story(StoryRequest { step: Some(run.state().cursor), ..request }, lang).await;
+        }
+        // The story takes the focus, unless it stays open below a dialog.
+        if self.telling.is_none() {
+            (self.dialog, self.opener) = (None, None);
+            self.toasts.clear();
+        }
+        let telling = Telling { request, story: story.map(Rc::new), found_no_failure };
+        self.telling = run.fault().is_none().then_some(telling);
+        self.write_story_query();
+    }
+
+    /// Returns whether a story was open.
+    pub(super) fn close_story(&mut self) -> bool {
+        let was_open = self.telling.take().is_some();
+        self.write_story_query();
+        was_open
+    }
+
+    pub(super) fn write_story_query(&self) {
+        let Some(telling) = &self.telling else {
+            if requested_story().is_some() {
+                dom::set_query_parameter(MODE_PARAMETER, None);
+                dom::set_query_parameter(STEP_PARAMETER, None);
+            }
+            return;
+        };
+        dom::set_query_parameter(MODE_PARAMETER, Some(VIEW));
+        dom::set_query_parameter(
+            STEP_PARAMETER,
+            telling.request.step.map(|step| step.to_string()).as_deref(),
+        );
+    }
+
+    /// The view whose top bar and menu are shown. A story has those of Watch.
+    pub(super) fn shown_mode(&self) -> Mode {
+        if self.telling.is_some() { Mode::Watch } else { self.mode }
+    }
+
+    /// The stage shows only violated invariants, but a counterexample's link may open at another kind of failure.
+    pub(super) async fn report_checker_failure(&mut self, run: &Remote) {
+        let lang = self.ui.lang;
+        let property = run.checker_failure(lang).await;
+        self.opened_at_failure = property.is_some();
+        if let Some(property) = property {
+            let text = say!(lang, "“{property}” is violated at this step.", "这一步违反了“{property}”。");
+            let offer = (word!(lang, "Read the story", "阅读故事"), Ask::Story(StoryRequest::default()));
+            self.toast_with(text, vec![offer]);
+        }
+    }
+
+    /// Whether the run is known to fail. After it has opened, only the invariants are checked at every step.
+    pub(super) fn has_violation(&self) -> bool {
+        self.opened_at_failure || self.shot.tape.marks.iter().any(|mark| mark.kind == MarkKind::Violation)
+    }
+
+    /// Plays the run in Watch from its start.
+    pub(super) async fn watch_run(&mut self) {
+        self.set_mode(Mode::Watch).await;
+        self.command(Command::First).await;
+        // The URL is not written during playback.
+        self.save().await;
+        self.command(Command::Play).await;
+    }
+
+    pub(super) async fn replay_restored(&mut self) -> bool {
+        let Some(restored) = self.story().and_then(|story| story.restored.clone()) else { return false };
+        self.open_with(Wanted::text(restored.link), Entry::New, Sequel::Play(restored.outcome)).await
+    }
+
+    pub(super) fn export_story(&mut self, format: StoryFormat) -> bool {
+        let (Some(story), lang) = (self.story(), self.ui.lang) else { return false };
+        let (ending, media_type, text) = match format {
+            StoryFormat::Svg => ("svg", "image/svg+xml", story::svg(story, Theme::Light, lang)),
+            StoryFormat::Mermaid => ("mmd", "text/plain;charset=utf-8", story_mermaid(story, lang)),
+        };
+        let name = format!("{}-{}-story.{ending}", self.facts().scenario.replace('/', "-"), story.step);
+        dom::download(&name, media_type, &text);
+        if dom::is_framed() {
+            self.toast(words::may_not_save(lang).to_owned());
+        }
+        true
+    }
+
+    fn story(&self) -> Option<&Story> {
+        self.telling.as_ref()?.story.as_deref()
+    }
+}

@@ -1,0 +1,127 @@
+//! The calls that only a chaos experiment makes, at both ends of the wire.
+
+use lamplight_scenario::experiment::{Exposure, Injection, LinkChange};
+use lamplight_scenario::script::Variation;
+use serde::{Deserialize, Serialize};
+
+use super::call::Call;
+use super::host::Host;
+use super::remote::Remote;
+use super::reply::{Opened, Wrong};
+use crate::scene::{Action, Lang, registry};
+use crate::sim::Scripted;
+
+/// Each is answered like the method of [`Remote`] that sends it.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) enum ExperimentCall {
+    Script,
+    OpenScript {
+        text: String,
+        #[serde(with = "crate::scene::as_json")]
+        timed: Vec<Scripted<Action>>,
+        seed: u64,
+        cursor: u32,
+        lang: Lang,
+    },
+    IsAboutRequests(String),
+    LinkChanges,
+    Exposure(Vec<Injection>, Lang),
+    OpenRequests {
+        sent_before_us: u64,
+        at_us: u64,
+    },
+}
+
+/// Where a script ended.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct ScriptEnd {
+    pub step: u32,
+    pub time_us: u64,
+    /// Why it stopped before its last line.
+    pub halt: Option<String>,
+}
+
+impl Host {
+    pub(super) fn serve_experiment(&mut self, call: ExperimentCall) -> Result<Vec<u8>, Wrong> {
+        let log = || self.bench()?.log().ok_or(Wrong::NoRun);
+        Ok(match call {
+            ExperimentCall::Script => self.reply(&self.script),
+            ExperimentCall::OpenScript { text, timed, seed, cursor, lang } => {
+                let variation = Variation { seed: Some(seed), changes: &[], timed: &timed };
+                let opened = self.open_varied(&text, variation, cursor, lang);
+                self.reply(&opened)
+            }
+            ExperimentCall::IsAboutRequests(text) => {
+                let log = log()?;
+                self.reply(&self.bench()?.condition(&text).is_ok_and(|read| log.is_about_requests(&read)))
+            }
+            ExperimentCall::LinkChanges => self.reply(&log()?.link_changes()),
+            ExperimentCall::Exposure(faults, lang) => self.reply(&log()?.exposure(&faults, lang)),
+            ExperimentCall::OpenRequests { sent_before_us, at_us } => {
+                self.reply(&log()?.open_requests(sent_before_us, at_us))
+            }
+        })
+    }
+
+    fn open_varied(
+        &mut self,
+        text: &str,
+        variation: Variation<'_>,
+        cursor: u32,
+        lang: Lang,
+    ) -> Result<(Opened, ScriptEnd), String> {
+        self.forget_opening();
+        let report = registry::run_script_with(self.protocols, text, variation, lang);
+        let halt = report.error.map(|error| error.text);
+        let Some(mut bench) = report.run else { return Err(halt.unwrap_or_default()) };
+        let end = ScriptEnd { step: bench.cursor(), time_us: bench.now_us(), halt };
+        bench.seek(cursor);
+        Ok((self.show(bench, None), end))
+    }
+}
+
+impl Remote {
+    /// The script that the run was opened from, if it was.
+    #[doc(hidden)]
+    pub async fn script(&self) -> Option<String> {
+        self.call::<Option<String>>(Call::Experiment(ExperimentCall::Script)).await.flatten()
+    }
+
+    /// Runs a script together with timed actions, and opens the run at `cursor`, even if the script stops early.
+    pub(crate) async fn open_script(
+        &self,
+        text: String,
+        timed: Vec<Scripted<Action>>,
+        seed: u64,
+        cursor: u32,
+        lang: Lang,
+    ) -> Result<ScriptEnd, String> {
+        let call = Call::Experiment(ExperimentCall::OpenScript { text, timed, seed, cursor, lang });
+        let reply: Option<Result<(Opened, ScriptEnd), String>> = self.call(call).await;
+        let (opened, end) = reply.unwrap_or_else(|| Err(say_stopped(lang)))?;
+        self.opened(opened);
+        Ok(end)
+    }
+
+    pub(crate) async fn is_about_requests(&self, condition: &str) -> bool {
+        let call = ExperimentCall::IsAboutRequests(condition.to_owned());
+        self.call(Call::Experiment(call)).await.unwrap_or_default()
+    }
+
+    pub(crate) async fn link_changes(&self) -> Vec<(u64, LinkChange)> {
+        self.call(Call::Experiment(ExperimentCall::LinkChanges)).await.unwrap_or_default()
+    }
+
+    pub(crate) async fn exposure(&self, faults: Vec<Injection>, lang: Lang) -> Exposure {
+        self.call(Call::Experiment(ExperimentCall::Exposure(faults, lang))).await.unwrap_or_default()
+    }
+
+    pub(crate) async fn open_requests(&self, sent_before_us: u64, at_us: u64) -> u32 {
+        let call = ExperimentCall::OpenRequests { sent_before_us, at_us };
+        self.call(Call::Experiment(call)).await.unwrap_or_default()
+    }
+}
+
+fn say_stopped(lang: Lang) -> String {
+    crate::scene::word!(lang, "The experiment's engine stopped.", "实验所用的引擎已停止。").to_owned()
+}
