@@ -77,7 +77,7 @@ fn safeguard(view: &View) -> String {
     } else if settings.retries > 0 {
         say!(lang, "max retries: {}", "最多重试 {} 次", settings.retries)
     } else if options.check_ends_ejection && options.eject_after > 0 && options.check_us > 0 {
-        say!(lang, "checks end ejection", "通过检查即结束摘除")
+        say!(lang, "a good check readmits", "通过检查即结束摘除")
     } else if options.check_us > 0 {
         say!(lang, "health checks on", "已启用健康检查")
     } else {

@@ -22,5 +22,5 @@ pub(super) fn explain(view: &View, picture: Picture) -> Picture {
     picture
         .explain(mark(Tone::Bad), Label::or(wasted, abandoned))
         .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), free)
-        .explain(Symbol::Worker, Label::or(word!(lang, "being served", "处理中"), ""))
+        .explain(Symbol::Worker, Label::or(word!(lang, "service slot", "处理槽位"), ""))
 }

@@ -1,5 +1,6 @@
 //! The two lines below the picture: what is going right or wrong, and the options that decide it.
 
+use lamplight_protocol::load::Distribution;
 use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
@@ -79,6 +80,17 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
         (word!(lang, "The cache is older than the database", "缓存比数据库旧").into(), Tone::Bad)
     } else if is_loaded && rejected > 0 {
         (say!(lang, "No query rejected in the last second", "最近一秒没有查询被拒绝").into(), Tone::Plain)
+    } else if is_loaded && moment.options().service != Distribution::Constant {
+        (
+            label!(
+                lang,
+                "No overload, but query times vary: a few reads take far longer than the median",
+                "没有过载，但查询耗时不一：少数读取远慢于中位数",
+                "No overload, but a few queries are slow",
+                "没有过载，但少数查询很慢"
+            ),
+            Tone::Plain,
+        )
     } else if is_loaded {
         let served = statistics.queries;
         (

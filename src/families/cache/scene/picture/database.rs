@@ -63,6 +63,8 @@ pub(super) fn with_queue(moment: &Moment, is_wide: bool) -> Block {
     let (options, station) = (moment.options(), running(moment).map(|database| &database.station));
     let mut serving: Vec<_> =
         station.iter().flat_map(|station| station.slots()).map(|slot| slot.as_ref().map(glyph)).collect();
+    // Not all slots are drawn, so the busy ones come first.
+    serving.sort_by_key(Option::is_none);
     serving.resize(if is_wide { usize::from(options.slots).min(SLOTS_SHOWN) } else { 0 }, None);
     let waiting = station.iter().flat_map(|station| station.queue()).map(glyph).collect();
     let queue = Queue { waiting, capacity: options.queue_capacity, serving, ..Queue::default() };

@@ -44,7 +44,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
                 Symbol::Glyph(Glyph::Diamond, Tone::Contender),
                 Label::or(word!(lang, "write query", "写查询"), word!(lang, "write", "写入")),
             )
-            .explain(Symbol::Worker, Label::or(word!(lang, "being served", "处理中"), ""))
+            .explain(Symbol::Worker, Label::or(word!(lang, "service slot", "处理槽位"), ""))
             .explain(
                 Symbol::Glyph(Glyph::Speck, Tone::Plain),
                 Label::or(word!(lang, "room in the queue", "队列空位"), word!(lang, "room", "空位")),

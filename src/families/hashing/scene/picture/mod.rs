@@ -99,9 +99,14 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
             word!(lang, "a key; each arc is a range of one node", "一个键；每段弧是一个节点的区间"),
             word!(lang, "a key", "一个键"),
         );
+        // A crowded ring draws its virtual nodes as ticks.
+        let point = Label::or(
+            word!(lang, "or tick: virtual node", "或刻度：虚拟节点"),
+            word!(lang, "or tick: vnode", "或刻度：虚拟节点"),
+        );
         picture = picture
             .explain(Symbol::Glyph(Glyph::Dot, Tone::Plain), meaning)
-            .explain(Symbol::Glyph(Glyph::HollowDot, Tone::Plain), word!(lang, "virtual node", "虚拟节点"));
+            .explain(Symbol::Glyph(Glyph::HollowDot, Tone::Plain), point);
     }
     let kept = match is_ring {
         true => word!(lang, "keys that stay; color: node", "不迁移的键；颜色表示节点"),

@@ -197,7 +197,13 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
             } else if options.weights.is_empty() {
                 say!(lang, "{ratio} × the mean", "平均值的 {ratio} 倍")
             } else {
-                say!(lang, "weight {weight}: {ratio} × the mean", "权重 {weight}：平均值的 {ratio} 倍")
+                let all: usize = placed.members.then.iter().map(|id| options.weight(*id) as usize).sum();
+                let expected = mean(keys * weight as usize, all).unwrap_or(0);
+                say!(
+                    lang,
+                    "weight {weight}: about {expected} intended",
+                    "权重 {weight}：预期约 {expected} 个"
+                )
             };
             (Label::or(text, ""), Tone::Plain)
         });
@@ -238,7 +244,7 @@ fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
     match options.settings().virtual_nodes {
         Some(count) => Label::or(
             say!(lang, "{counted}{scale} · virtual nodes: {count}", "{counted}{scale} · 虚拟节点：{count}"),
-            counted,
+            say!(lang, "Hash ring: {keys} keys, ≈{unit} per tile", "哈希环：{keys} 个键，每格约 {unit} 个"),
         ),
         None if has_ranges(options.algorithm) => Label::or(format!("{counted}{scale}"), counted),
         None => Label::or(
@@ -286,12 +292,27 @@ fn narrow(moment: &Moment<'_, Dynamo>, mut lanes: Lanes) -> Block {
         let short = row.note.short.as_deref().unwrap_or_default();
         Text::new(Label::or(format!("{id} {}", row.note.text), format!("{id} {short}"))).tone(row.note_tone)
     });
+    let remark = remark.or_else(|| weights(moment));
     // The line about a broken rule takes the place of a row.
     shorten(moment, &mut lanes, NARROW_ROWS_MAX - usize::from(moment.options().break_rules.any()));
     // The nodes appear nowhere else in this arrangement.
     lanes.rows.iter_mut().for_each(|row| row.is_selectable = row.address.is_some());
     let lanes = Lanes { name_width: 104, tile_width: 7, ..lanes };
     Block::column(vec![lanes.block(), remark.unwrap_or_else(|| Text::new("")).block()]).gaps(0, 2)
+}
+
+/// Says that unequal shares are intended, if they are.
+fn weights(moment: &Moment<'_, Dynamo>) -> Option<Text> {
+    let (options, lang) = (moment.options(), moment.lang);
+    let heaviest = moment.node_ids().max_by_key(|id| (options.weight(*id), Reverse(*id)))?;
+    let weight = options.weight(heaviest);
+    moment.node_ids().any(|id| options.weight(id) < weight).then(|| {
+        Text::new(say!(
+            lang,
+            "Uneven by design: {heaviest} has weight {weight}",
+            "有意不均：{heaviest} 的权重为 {weight}"
+        ))
+    })
 }
 
 /// How many requests each of these nodes has coordinated.

@@ -6,6 +6,7 @@ use lamplight_scene::picture::Label;
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::history::Event;
+use crate::protocol::worker::Worker;
 use crate::protocol::{Locks, Options, Rule};
 use crate::scene::roles;
 
@@ -103,6 +104,19 @@ fn state(moment: &Moment<'_, Locks>) -> (String, Tone) {
             say!(lang, "Only {} is using the lock.", "只有{} 在使用锁。", roles::worker(holder, lang)),
             Tone::Good,
         ),
+        (_, Some(holder))
+            if moment.cluster.node(holder).and_then(Locks::worker).is_some_and(Worker::is_waiting) =>
+        {
+            (
+                say!(
+                    lang,
+                    "The lock has passed to {}, which does not know it yet.",
+                    "锁已交给{}，但它尚未得知。",
+                    roles::worker(holder, lang)
+                ),
+                Tone::Plain,
+            )
+        }
         (_, Some(holder)) => (
             say!(
                 lang,

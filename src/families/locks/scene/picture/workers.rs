@@ -26,6 +26,13 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
             (label(word!(lang, "holds the lock", "持有锁"), word!(lang, "holder", "持有锁")), Tone::Good)
         }
         (true, false) => (false_belief(moment, id), Tone::Bad),
+        (false, true) if worker.is_some_and(Worker::is_waiting) => (
+            label(
+                word!(lang, "granted the lock, but not yet told", "已获授锁，但尚未得知"),
+                word!(lang, "granted", "已获授锁"),
+            ),
+            Tone::Contender,
+        ),
         (false, true) => (
             label(
                 word!(lang, "listed as the owner, but not using the lock", "是记录的持有者，但未使用锁"),

@@ -98,7 +98,7 @@ fn metrics(view: &View) -> (String, Tone) {
     } else if rate.is_some_and(|rate| rate < 0) {
         (say!(lang, "Prometheus reports a negative rate", "Prometheus 算出了负的速率"), Tone::Bad)
     } else if history.counter_resets > 0 && view.options.break_rules.ignore_counter_resets {
-        (say!(lang, "rate() took a counter reset for a fall", "rate() 把计数器重置当成下降"), Tone::Bad)
+        (say!(lang, "rate() read a counter reset as a drop", "rate() 把计数器重置当成下降"), Tone::Bad)
     } else if pages > 1 {
         let within_s = (view.cluster.now_us() - view.pages().next().unwrap_or_default()).div_ceil(1_000_000);
         (say!(lang, "Paged {pages} times within {within_s} s", "{within_s} 秒内呼叫了 {pages} 次"), Tone::Bad)

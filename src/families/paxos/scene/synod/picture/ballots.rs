@@ -104,7 +104,7 @@ pub(super) fn history(decree: &Decree) -> Lanes {
         _ => vec![say!(lang, "acceptors", "接受者")],
     };
     Lanes {
-        title: word!(lang, "Who accepted what in each ballot", "各提案编号下谁接受了什么").into(),
+        title: word!(lang, "Accepted, and on disk or announced", "已接受，且已落盘或已告知").into(),
         axis: word!(lang, "ballot", "编号").into(),
         tile_width: if columns.len() == 1 { 100 } else { 48 },
         columns,

@@ -143,9 +143,10 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Promise { accepted: Some(accepted), .. } => {
             say!(lang, "reports {}", "报告 {}", quoted(&accepted.value))
         }
-        Message::Accept(proposal) | Message::Accepted(proposal) | Message::Chosen(proposal) => {
-            quoted(&proposal.value)
+        Message::Accept(proposal) | Message::Accepted(proposal) => {
+            say!(lang, "{} in {}", "{}，编号 {}", quoted(&proposal.value), proposal.ballot)
         }
+        Message::Chosen(proposal) => quoted(&proposal.value),
         Message::Refused { promised, .. } => say!(lang, "promised {promised}", "已承诺 {promised}"),
         Message::Ask { .. } => say!(lang, "for the result", "询问结果"),
     }
