@@ -22,6 +22,7 @@
 //! The walk stops at the first answer that no order explains, so what it reports is the shortest prefix that
 //! is wrong, and the few commands in it that contradict each other whatever the others did.
 
+mod allowance;
 mod witness;
 
 use std::cell::RefCell;
@@ -98,6 +99,8 @@ pub struct Contradiction<M: Model> {
     /// The answer that came last, without which there is no contradiction yet: the step that brought it.
     pub at_step: u32,
 }
+
+pub use allowance::within_allowance;
 
 /// How many pairs of a state and a set of commands a search may visit.
 pub const WORK_MAX: usize = 2_000_000;
@@ -470,7 +473,7 @@ impl<'a, M: Model> Walk<'a, M> {
         open.sort_by_key(|(_, done)| std::cmp::Reverse(done.count_ones()));
         while let Some((state, done)) = open.pop() {
             *work += 1;
-            if *work > work_max {
+            if *work > work_max || !allowance::spend() {
                 return None;
             }
             // A smaller one may have come since it was put here.

@@ -138,7 +138,7 @@ pub fn first_judgement(steps: u32, judge: &dyn Fn(u32) -> Judgement) -> (u32, Ju
 }
 
 /// The first finding of each checker in the first `steps` steps. The evidence is in the current
-/// [language](crate::evidence).
+/// [language](mod@crate::evidence).
 pub fn findings<P: Checkable>(recording: &Recording<P>, steps: u32) -> Findings {
     let (setup, steps) = (recording.head().setup(), steps.min(recording.steps()));
     let mut cluster = Cluster::new(setup.clone(), recording.head().seed());

@@ -322,8 +322,13 @@ pub type ResultText<P> = fn(&<P as Participant>::Answer) -> String;
 
 /// Any fact of a client.
 #[doc(hidden)]
-pub fn client_fact<P: Participant>(client: &Client<P>, key: &str, result_text: ResultText<P>) -> FactValue {
-    match (key, &client.result) {
+pub fn client_fact<P: Participant>(
+    cluster: &Cluster<P>,
+    client: &Client<P>,
+    key: &str,
+    result_text: ResultText<P>,
+) -> FactValue {
+    match (key, cluster.result(client.id)) {
         ("result", Some(answer)) => FactValue::Text(result_text(answer)),
         _ => of_client(client, key),
     }

@@ -88,7 +88,7 @@ pub(crate) fn facts<P: Portray>(cluster: &Cluster<P>) -> Vec<(Address, Vec<Fact>
     let clients = cluster.clients().iter().map(|client| {
         let of_client = |name: &facts::FactName| Fact {
             key: name.key,
-            value: facts::client_fact(client, name.key, P::result_text),
+            value: facts::client_fact(cluster, client, name.key, P::result_text),
         };
         (Address::Client(client.id), OF_EVERY_CLIENT.iter().map(of_client).collect())
     });

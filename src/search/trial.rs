@@ -1,5 +1,6 @@
 //! One run in progress, and the trace that it leaves.
 
+use crate::check::linearizability::within_allowance;
 use crate::limits::Excess;
 use crate::meter::Meter;
 use crate::narration;
@@ -9,6 +10,9 @@ use crate::subject::{
     Act, Contract, Finding, Kind, Label, LastStep, NodeState, Pending, Run, Setup, Simulation, Subject, Text,
     Watching,
 };
+
+/// The work of an easy check of a client history, beyond one unit per step.
+const USUAL_HISTORY_WORK: usize = 2_000;
 
 /// Starting a cluster takes about as long as this many steps.
 const START_WORK: u64 = 40;
@@ -279,13 +283,13 @@ impl<'a> Trial<'a> {
     pub(crate) async fn check_history(&mut self) {
         let mut wrong = self.trace.steps - u32::from(self.finding.is_some()).min(self.trace.steps);
         self.meter.charge(u64::from(wrong) / 8);
-        let Some(mut evidence) = self.sim.wrong_history(wrong) else { return };
+        let Some(mut evidence) = self.wrong_history(wrong) else { return };
         let mut right = 0;
         while wrong - right > 1 {
             let middle = right.midpoint(wrong);
             self.meter.charge(u64::from(middle) / 8);
             self.meter.pause().await;
-            match self.sim.wrong_history(middle) {
+            match self.wrong_history(middle) {
                 Some(why) => (wrong, evidence) = (middle, why),
                 None => right = middle,
             }
@@ -296,6 +300,16 @@ impl<'a> Trial<'a> {
         self.trace.marks.truncate(wrong as usize - self.trace.acts.len());
         self.lines.iter_mut().for_each(|lines| lines.retain(|(step, _)| *step <= wrong));
         self.finding = Some(Finding::of(Kind::History, Some(evidence)));
+    }
+
+    /// A history with many concurrent operations can take seconds to decide, in which thousands of other runs could be tried.
+    /// So only a run that is narrated, as every result is, gets the checker's whole limit.
+    fn wrong_history(&self, steps: u32) -> Option<String> {
+        let usual = USUAL_HISTORY_WORK + steps as usize;
+        let allowance = if self.lines.is_some() { usize::MAX } else { 10 * usual };
+        let (evidence, work) = within_allowance(allowance, || self.sim.wrong_history(steps));
+        self.meter.charge(work.saturating_sub(usual) as u64);
+        evidence
     }
 
     pub(crate) fn found(self) -> Option<Found> {

@@ -75,9 +75,6 @@ pub struct Client<P: Participant> {
     pub issued: u64,
     /// How many of its requests are done.
     pub done: u64,
-    /// The last final response that it received.
-    #[doc(hidden)]
-    pub result: Option<P::Answer>,
     /// How many commands of the workload it has issued.
     pub(super) worked: u32,
     /// The event that will wake it. Any other one is void.
@@ -96,7 +93,6 @@ impl<P: Participant> Client<P> {
             target: NodeId(id.0 % nodes.max(1)),
             issued: 0,
             done: 0,
-            result: None,
             worked: 0,
             wake: None,
             follows_redirect: false,

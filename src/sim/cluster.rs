@@ -76,6 +76,8 @@ pub struct Cluster<P: Participant> {
     nodes: Vec<Option<P>>,
     hosts: Vec<Host<P>>,
     clients: Vec<Client<P>>,
+    /// The last final response to each client. Inside `Client`, it would change that released type's auto traits.
+    results: Vec<Option<P::Answer>>,
     network: Network,
     queue: Queue<Event<P>>,
     workload: Option<Workload>,
@@ -123,6 +125,7 @@ impl<P: Participant> Cluster<P> {
             .zip(P::format_all(nodes, &setup.options))
             .map(|(node, records)| Host::new(seed, node, setup.disk, &records))
             .collect();
+        let results = (0..setup.clients).map(|_| None).collect();
         let clients = (0..setup.clients).map(|id| Client::new(seed, ClientId(id), nodes)).collect();
         let mut cluster = Cluster {
             seed,
@@ -131,6 +134,7 @@ impl<P: Participant> Cluster<P> {
             nodes: (0..nodes).map(|_| None).collect(),
             hosts,
             clients,
+            results,
             network: Network::new(setup.network),
             queue: Queue::default(),
             workload: setup.workload,
@@ -198,6 +202,12 @@ impl<P: Participant> Cluster<P> {
     /// The timer that this event stands for, unless it was cancelled or set anew since.
     pub fn running_timer(&self, node: NodeId, timer: P::Timer, event: EventId) -> Option<&Timer<P>> {
         self.host(node)?.timer_of(timer, event)
+    }
+
+    /// The last final response that a client received.
+    #[doc(hidden)]
+    pub fn result(&self, client: ClientId) -> Option<&P::Answer> {
+        self.results.get(client.index())?.as_ref()
     }
 
     /// The clients.

@@ -59,7 +59,7 @@ impl<'a, M: Model> Walk<'a, M> {
             if !seen.insert((explained, number, done)) {
                 continue;
             }
-            if seen.len() > self.work_max {
+            if seen.len() > self.work_max || !super::allowance::spend() {
                 return None;
             }
             if let Some((answered, _)) = under_way.first().filter(|(mask, _)| done & mask != 0) {

@@ -194,7 +194,7 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
             (Whom::Cluster, _) => Some(facts::of_cluster(cluster, self.cluster_facts, key)),
             (Whom::Clients, _) => {
                 let client = cluster.clients().get(ClientId(party).index());
-                client.map(|client| facts::client_fact(client, key, self.result_text))
+                client.map(|client| facts::client_fact(cluster, client, key, self.result_text))
             }
             (Whom::Nodes, Some(fact)) => {
                 let process = cluster.node(NodeId(party));

@@ -19,6 +19,7 @@ use self::log::Log;
 use self::narrate::Narrator;
 use self::passages::Turn;
 use self::plot::Failures;
+use self::restored::Intact;
 use self::select::{Goals, Selection};
 use self::setup::Setup;
 use crate::names::{Names, Roles};
@@ -83,14 +84,21 @@ fn compose<P: Portray>(
     let log = Log::of(recording, step, setup.broken_set());
     let topic = failures.map(|it| topic::steps(recording, &log, &it.text(), lang)).unwrap_or_default();
     let selection = select::select(&log, goals, &topic, shows_all);
-    let parties = parties(&log, &selection);
     let start = recording.at(selection.picks.iter().next().map_or(0, |(index, _)| *index));
     let mut narrator = Narrator::new(recording, &log, lang);
+    let in_flight: Vec<_> =
+        selection.rule_steps.iter().flat_map(|index| narrator.in_flight(*index)).collect();
+    let parties = parties(&log, &selection, &in_flight);
     let opening = narrator.opening(&start, &parties.iter().filter_map(|it| it.node()).collect::<Vec<_>>());
     let beats = narrator.beats(&selection, start);
 
     let rule_text = |rule: &RuleName| P::rule_text(rule.name, lang).unwrap_or(rule.meaning).trim();
     let mut turns = rule_turns(&log, &selection, &setup, &rule_text, lang);
+    let intact = failures.and_then(|_| Intact::of(scenario, recording, &setup, step));
+    for turn in &mut turns {
+        turn.after =
+            intact.as_ref().and_then(|it| it.instead(recording, turn.index, lang)).unwrap_or_default();
+    }
     let names = Roles::in_cluster(&scenario.setup, lang);
     match failures {
         Some(failures) => failures.add_turns(&mut turns, &P::properties(&scenario.setup, lang), &names),
@@ -105,22 +113,29 @@ fn compose<P: Portray>(
         }),
     }
     let introduction = passages::join([P::summary(lang), &setup.many_options(lang)], lang);
+    let passages = passages::passages(beats, &turns, &introduction, opening, lang);
     Story {
         headline: headline(failures, &setup, step, lang),
         summary: say!(lang, "{}: {}", "{}：{}", P::title(lang), setup.summary(&log, lang)),
-        lanes: parties.iter().map(|&address| Lane { address, name: names.party(address) }).collect(),
-        passages: passages::passages(beats, &turns, &introduction, opening, lang),
-        footer: footer(failures, selection.messages(), log.messages(), lang),
+        lanes: parties.iter().map(|&address| lane(address, &passages, &names)).collect(),
+        passages,
+        footer: footer(
+            failures,
+            selection.messages() + in_flight.len(),
+            log.messages() + in_flight.len(),
+            lang,
+        ),
         step,
         ends_in_harm: failures.is_some_and(|failures| failures.last.is_harm),
         omits_messages: !shows_all && selection.messages() < log.messages(),
-        restored: failures.and_then(|_| restored::restored(scenario, recording, &setup, step, lang)),
+        restored: intact.map(|intact| intact.told(recording, lang)),
     }
 }
 
 /// The parties of the selected steps and messages, clients first.
-fn parties(log: &Log, selection: &Selection) -> Vec<Address> {
+fn parties(log: &Log, selection: &Selection, in_flight: &[StoryMessage]) -> Vec<Address> {
     let mut parties: Vec<Address> = selection.losses.iter().flat_map(|(_, it)| [it.from, it.to]).collect();
+    parties.extend(in_flight.iter().map(|message| message.to));
     for (record, pick) in selection.picks.iter().filter_map(|(index, pick)| Some((log.get(*index)?, pick))) {
         let sender = record.cause.filter(|_| pick.has_arrow).and_then(|cause| log.get(cause)?.party);
         parties.extend(record.party.into_iter().chain(sender));
@@ -128,6 +143,14 @@ fn parties(log: &Log, selection: &Selection) -> Vec<Address> {
     parties.sort_by_key(|party| (party.node().is_some(), *party));
     parties.dedup();
     parties
+}
+
+/// A lane has its address too if the text uses that, as commands and some violations do.
+fn lane(address: Address, passages: &[Passage], names: &dyn Names) -> Lane {
+    let (name, plain) = (names.party(address), address.to_string());
+    let mut words = passages.iter().flat_map(|it| it.text.split(|c: char| !c.is_ascii_alphanumeric()));
+    let needs_address = address.node().is_some() && name != plain && words.any(|word| word == plain);
+    Lane { address, name: if needs_address { format!("{name} ({plain})") } else { name } }
 }
 
 fn rule_turns(

@@ -15,6 +15,7 @@ use crate::{Lang, Portray, say, telling, word};
 
 /// A row shows the end of a log.
 const CELLS_MAX: usize = 4;
+const IN_FLIGHT_MAX: usize = 2;
 
 /// A selected step.
 pub(super) struct Beat {
@@ -55,11 +56,29 @@ impl<'a, P: Portray> Narrator<'a, P> {
         nodes.iter().flat_map(|node| self.changes(*node, cluster.node(*node))).collect()
     }
 
+    /// The first messages of a step whose messages are all still in flight when the story ends.
+    pub(super) fn in_flight(&self, index: u32) -> Vec<StoryMessage> {
+        let has_arrived = self.log.since(index).iter().any(|it| it.is_arrival() && it.cause == Some(index));
+        let is_lost = |event| self.log.losses.iter().any(|(loss, _)| loss.event == event);
+        let sent =
+            self.log.sent.iter().filter(|sent| sent.step == index && !has_arrived && !is_lost(sent.event));
+        let unfinished = |message: StoryMessage| StoryMessage {
+            gist: say!(self.names.lang(), "{} (in flight)", "{}（传输中）", message.gist)
+                .trim_start()
+                .to_owned(),
+            ..message
+        };
+        sent.filter_map(|sent| self.message(sent.event)).take(IN_FLIGHT_MAX).map(unfinished).collect()
+    }
+
     pub(super) fn beats(&mut self, selection: &Selection, mut cluster: Cluster<P>) -> Vec<Beat> {
         let mut beats = Vec::new();
         for (index, pick) in selection.picks.iter() {
             self.recording.move_to(&mut cluster, *index);
             let headline = P::headline(&cluster);
+            let node = self.log.get(*index).and_then(|record| record.party?.node());
+            let has_unsynced =
+                node.and_then(|node| cluster.host(node)).is_some_and(|host| host.disk.has_unsynced());
             let Some((record, mut detail)) =
                 self.log.get(*index).zip(Detail::next(self.recording, &mut cluster))
             else {
@@ -78,10 +97,13 @@ impl<'a, P: Portray> Narrator<'a, P> {
                     self.message(loss.event).unwrap_or_else(|| self.bare(loss.from, loss.to, loss.kind));
                 rows.push(Row::Message(StoryMessage { is_lost: true, ..message }));
             }
+            if selection.rule_steps.contains(index) {
+                rows.extend(self.in_flight(*index).into_iter().map(Row::Message));
+            }
             beats.push(Beat {
                 record: *record,
                 need: pick.need,
-                sentence: self.sentence(record, &detail),
+                sentence: self.sentence(record, &detail, has_unsynced),
                 headline_before: names::sentence(&self.names, &|names| P::named_headline(&headline, names)),
                 rows,
             });
@@ -89,9 +111,15 @@ impl<'a, P: Portray> Narrator<'a, P> {
         beats
     }
 
-    fn sentence(&self, record: &Record, detail: &Detail<P>) -> String {
+    fn sentence(&self, record: &Record, detail: &Detail<P>, has_unsynced: bool) -> String {
         let lang = self.names.lang();
         match &detail.happening {
+            // The usual sentence would blame the loss of unsynced writes where there are none.
+            Happening::Intervention { act: Intervention::Crash { node, unsent: 0, .. }, .. }
+                if !has_unsynced =>
+            {
+                names::sentence(&self.names, &|names| say!(lang, "{} crashes.", "{} 崩溃。", names.of(*node)))
+            }
             Happening::Intervention { act, .. } => self.intervention(act),
             Happening::Ask { command, node, .. } => names::sentence(&self.names, &|names| {
                 let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
@@ -178,7 +206,7 @@ impl<'a, P: Portray> Narrator<'a, P> {
         };
         let lang = self.names.lang();
         let portrait = process.portrait(node, &self.recording.head().setup().options, lang);
-        let mut cells: Vec<Cell> = portrait.tail.into_iter().chain(process.badge(lang)).collect();
+        let mut cells: Vec<Cell> = portrait.tail;
         cells.drain(..cells.len().saturating_sub(CELLS_MAX));
         let has_era = !P::era_text(process.lane().era, lang).is_empty() && !portrait.figure.is_empty();
         let role = match has_era {

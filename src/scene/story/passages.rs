@@ -10,7 +10,7 @@ use crate::{Lang, say, word};
 /// Including the setup.
 const PASSAGES_MAX: usize = 8;
 /// A passage tells this many steps, unless more are always needed.
-const SENTENCES: usize = 3;
+const SENTENCES: usize = 4;
 /// A cluster is still starting up to about this step.
 const BOOT_STEPS_MAX: u32 = 20;
 /// A shorter pause between two steps is not marked.
@@ -102,7 +102,7 @@ fn starts(beats: &[Beat], is_turn: &dyn Fn(&Beat) -> bool) -> Vec<u32> {
 
 /// Where a stretch with too much to tell is best split, and how much that gains.
 fn best_break(stretch: &[Beat]) -> Option<(usize, u32)> {
-    let told = |beats: &[Beat]| beats.iter().filter(|beat| beat.need >= Need::Landmark).count();
+    let told = |beats: &[Beat]| beats.iter().filter(|beat| beat.need >= Need::Link).count();
     let score = |at: usize| {
         let (before, after) = stretch.split_at_checked(at)?;
         let (last, first) = (before.last()?, after.first()?);
@@ -116,7 +116,7 @@ fn best_break(stretch: &[Beat]) -> Option<(usize, u32)> {
         let balance = told(before).min(told(after));
         (balance > 0).then_some((2 * balance + clarity + usize::from(has_gap), first.record.index))
     };
-    (told(stretch) > SENTENCES).then(|| (1..stretch.len()).filter_map(score).max()).flatten()
+    (told(stretch) >= SENTENCES).then(|| (1..stretch.len()).filter_map(score).max()).flatten()
 }
 
 fn plain(group: &[Beat], lang: Lang) -> Passage {

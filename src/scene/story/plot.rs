@@ -52,11 +52,12 @@ impl Failures {
         [&self.last].into_iter().chain(&self.invariant).map(|verdict| verdict.property.as_str())
     }
 
-    /// What the checkers say about them.
+    /// What the checkers say about them, without the properties' names.
     pub(super) fn text(&self) -> String {
         let verdicts = [&self.last].into_iter().chain(&self.invariant);
-        let texts =
-            verdicts.flat_map(|it| [it.explanation.as_str(), it.evidence.as_deref().unwrap_or_default()]);
+        let texts = verdicts.flat_map(|it| {
+            [it.explanation.replace(&it.property, ""), it.evidence.clone().unwrap_or_default()]
+        });
         texts.collect::<Vec<_>>().join(" ")
     }
 

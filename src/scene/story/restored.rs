@@ -12,9 +12,9 @@ use crate::protocol::Disposition;
 use crate::scenario::{Scenario, json, link};
 use crate::settings::{Setting, SettingValue, changed_setup};
 use crate::sim::cluster::kind_code;
-use crate::sim::{Cluster, EventId, Happening, Recording};
+use crate::sim::{Address, Cluster, EventId, Happening, Recording};
 use crate::verdict::verdicts;
-use crate::{Lang, Portray, say};
+use crate::{Lang, Portray, say, telling};
 
 /// The restored run is watched for this much longer than the original, in case its failure is only late.
 const MARGIN_US: u64 = 1_000_000;
@@ -23,58 +23,99 @@ const EXTRA_STEPS_MAX: u32 = 50_000;
 /// How many of the client's responses are searched for the one that corresponds to the harm.
 const RESPONSES_MAX: usize = 50;
 
-/// `None` if no rule is broken. `end` is the original's last step, counted from 1.
-pub(super) fn restored<P: Portray>(
-    scenario: &Scenario<P>,
-    original: &Recording<P>,
-    setup: &Setup,
+/// A run with the original's faults, and all rules intact.
+pub(super) struct Intact<P: Portray> {
+    scenario: Scenario<P>,
+    recording: Recording<P>,
+    /// The original's last step, counted from 1.
     end: u32,
-    lang: Lang,
-) -> Option<Restored> {
-    setup.broken.first()?;
-    let restore = |rule: &&crate::protocol::RuleName| Setting {
-        path: format!("options.{BREAK_RULES}.{}", rule.name),
-        value: SettingValue::Switch(false),
-    };
-    let changes: Vec<Setting> = setup.broken.iter().map(restore).collect();
-    let mut intact =
-        Scenario::of_setup(changed_setup::<P>(&json::write(scenario), &changes).ok()?, scenario.seed);
-    let (mut recording, skipped) = repeat(original, Recording::new(intact.setup.clone(), intact.seed), end);
-    let end_us = original.time_at(end);
-    // At a limit, the steps up to it are still checked.
-    let _ = recording.record_until(end_us.saturating_add(MARGIN_US), end.saturating_add(EXTRA_STEPS_MAX));
+    /// How many interventions no longer apply.
+    skipped: usize,
+    /// The time up to which it is recorded.
+    checked_us: u64,
+}
 
-    let failure = verdicts(&recording, recording.steps(), lang).into_iter().next();
-    let response = counterpart(original, &recording, end, lang);
-    let mut outcome = match &failure {
-        Some(failure) => say!(
-            lang,
-            "With every rule intact, the same faults still violate “{}”.",
-            "所有规则都完好时，同样的故障仍会违反“{}”。",
-            failure.property
-        ),
-        None => say!(
-            lang,
-            "With every rule intact, the same faults violate no property within {}.",
-            "所有规则都完好时，同样的故障在 {} 内没有违反任何性质。",
-            time(recording.time_at(recording.steps()), lang)
-        ),
-    };
-    if let Some((_, sentence)) = &response {
-        outcome += sentence;
+impl<P: Portray> Intact<P> {
+    /// `None` if no rule is broken.
+    pub(super) fn of(
+        scenario: &Scenario<P>,
+        original: &Recording<P>,
+        setup: &Setup,
+        end: u32,
+    ) -> Option<Self> {
+        setup.broken.first()?;
+        let restore = |rule: &&crate::protocol::RuleName| Setting {
+            path: format!("options.{BREAK_RULES}.{}", rule.name),
+            value: SettingValue::Switch(false),
+        };
+        let changes: Vec<Setting> = setup.broken.iter().map(restore).collect();
+        let scenario =
+            Scenario::of_setup(changed_setup::<P>(&json::write(scenario), &changes).ok()?, scenario.seed);
+        let (mut recording, skipped) =
+            repeat(original, Recording::new(scenario.setup.clone(), scenario.seed), end);
+        let (until_us, steps_max) =
+            (original.time_at(end).saturating_add(MARGIN_US), end.saturating_add(EXTRA_STEPS_MAX));
+        // At a limit, the steps up to it are still checked.
+        let is_complete =
+            recording.record_until(until_us, steps_max).is_ok() && recording.steps() < steps_max;
+        let checked_us = if is_complete { until_us } else { recording.time_at(recording.steps()) };
+        Some(Intact { scenario, recording, end, skipped, checked_us })
     }
-    if skipped > 0 {
-        let s = plural(skipped);
-        outcome += &say!(
-            lang,
-            " The run differs, so {skipped} intervention{s} cannot be repeated.",
-            "由于运行过程不同，有 {skipped} 项干预无法重复。"
-        );
+
+    /// What happens instead in the step with this index, if both runs agree until it and it is told differently.
+    pub(super) fn instead(&self, original: &Recording<P>, index: u32, lang: Lang) -> Option<String> {
+        let names = Roles::in_cluster(original.head().setup(), lang);
+        let sentence = |run: &Recording<P>, names: &Roles<'_, P>| {
+            let detail = Detail { violation: None, ..Detail::of(run, index)? };
+            Some(telling::named_sentence(&detail, names).text)
+        };
+        let agrees = (0..=index).all(|index| identity(original, index) == identity(&self.recording, index));
+        let intact = sentence(&self.recording, &Roles::in_cluster(&self.scenario.setup, lang))?;
+        (agrees && intact != sentence(original, &names)?)
+            .then(|| say!(lang, "With the rule intact: {intact}", "规则完好时：{intact}"))
     }
-    intact.interventions.clone_from(recording.interventions());
-    let shown = failure.map(|failure| failure.step).or(response.map(|(step, _)| step));
-    intact.cursor = shown.unwrap_or_else(|| recording.steps_at(end_us));
-    Some(Restored { link: link::write_saved(&intact, &Evidence::of(&recording, intact.cursor)), outcome })
+
+    /// Its link and its outcome.
+    pub(super) fn told(self, original: &Recording<P>, lang: Lang) -> Restored {
+        let Intact { scenario: mut intact, recording, end, skipped, checked_us } = self;
+        let end_us = original.time_at(end);
+        let failure = verdicts(&recording, recording.steps(), lang).into_iter().next();
+        let response = counterpart(original, &recording, end, lang);
+        let mut outcome = match &failure {
+            Some(failure) => say!(
+                lang,
+                "With every rule intact, the same faults still violate “{}”.",
+                "所有规则都完好时，同样的故障仍会违反“{}”。",
+                failure.property
+            ),
+            None => say!(
+                lang,
+                "With every rule intact, the same faults violate no property within {}.",
+                "所有规则都完好时，同样的故障在 {} 内没有违反任何性质。",
+                time(checked_us, lang)
+            ),
+        };
+        if let Some((_, sentence)) = &response {
+            outcome += sentence;
+        }
+        if skipped > 0 {
+            let s = plural(skipped);
+            outcome += &say!(
+                lang,
+                " The run differs, so {skipped} intervention{s} cannot be repeated.",
+                "由于运行过程不同，有 {skipped} 项干预无法重复。"
+            );
+        }
+        intact.interventions.clone_from(recording.interventions());
+        let shown = failure.map(|failure| failure.step).or(response.map(|(step, _)| step));
+        intact.cursor = shown.unwrap_or_else(|| recording.steps_at(end_us));
+        Restored { link: link::write_saved(&intact, &Evidence::of(&recording, intact.cursor)), outcome }
+    }
+}
+
+/// Steps of two runs count as the same if this is.
+fn identity<P: Portray>(run: &Recording<P>, index: u32) -> Option<(u64, Option<Address>, u8)> {
+    run.info(index).map(|info| (info.time_us, info.party, info.kind))
 }
 
 /// Applies each intervention at the same step while both runs agree, and at the same time after that. Also returns how
@@ -86,11 +127,9 @@ fn repeat<P: Portray>(
 ) -> (Recording<P>, usize) {
     let (mut before, mut skipped, mut agrees) = (original.at(0), 0, true);
     for (step, act) in original.interventions().iter().filter(|(step, _)| **step < end) {
-        let key =
-            |run: &Recording<P>, index| run.info(index).map(|info| (info.time_us, info.party, info.kind));
         while agrees && recording.steps() < *step {
             let index = recording.steps();
-            agrees = recording.record().is_ok() && key(&recording, index) == key(original, index);
+            agrees = recording.record().is_ok() && identity(&recording, index) == identity(original, index);
             if !agrees {
                 recording = recording.fork(index);
             }
@@ -120,7 +159,7 @@ fn similar_event<P: Portray>(original: &Cluster<P>, event: EventId, cluster: &Cl
     alike.min_by_key(|it| it.due_us.abs_diff(wanted.due_us)).map(|it| it.id)
 }
 
-/// If the original ends with a response, the step and sentence of the response to the same request.
+/// If the original ends with a response, the step and sentence of the response to the same request, if that differs.
 fn counterpart<P: Portray>(
     original: &Recording<P>,
     recording: &Recording<P>,
@@ -128,12 +167,16 @@ fn counterpart<P: Portray>(
     lang: Lang,
 ) -> Option<(u32, String)> {
     let last = Detail::of(original, end.checked_sub(1)?)?;
-    let Happening::Answered { request: wanted, command: asked, .. } = last.happening else { return None };
+    let Happening::Answered { request: wanted, command: asked, answer: got, .. } = last.happening else {
+        return None;
+    };
     let responses = recording.infos(0).filter(|it| it.party == last.party && it.kind == kind_code::ANSWER);
     let indexes: Vec<u32> = responses.map(|info| info.index).take(RESPONSES_MAX).collect();
     Detail::of_all(recording, &indexes).into_iter().find_map(|detail| {
         let Happening::Answered { request, command, answer, .. } = &detail.happening else { return None };
-        let is_it = (*request, command) == (wanted, &asked) && P::disposition(answer) == Disposition::Done;
+        let is_it = (*request, command) == (wanted, &asked)
+            && P::disposition(answer) == Disposition::Done
+            && *answer != got;
         let sentence = names::sentence(&Roles::in_cluster(recording.head().setup(), lang), &|names| {
             let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
             say!(lang, " The response to “{command}” is: {answer}.", "“{command}”的响应是：{answer}。")

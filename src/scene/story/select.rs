@@ -15,6 +15,10 @@ const ALL_MESSAGES_MAX: usize = 400;
 const FAULTS_MAX: usize = 10;
 const RESPONSES_MAX: usize = 3;
 const LANDMARKS_MAX: usize = 3;
+const TOPIC_STEPS_MAX: usize = 7;
+const LOST_SIBLINGS_MAX: usize = 3;
+/// How many earlier steps of its node a turning point is taken to rely on.
+const PREMISES_MAX: usize = 3;
 /// How many steps ahead the consequences of a step are looked for.
 const CONSEQUENCE_STEPS: usize = 400;
 /// A crash is about what its node did in this many steps of its own before it.
@@ -84,7 +88,7 @@ struct Anchor {
 
 /// `topic` has the steps that concern the same things as the failure.
 pub(super) fn select(log: &Log, goals: &Goals, topic: &[u32], shows_all: bool) -> Selection {
-    let mut selection = Selection { rule_steps: rule_steps(log, goals), ..Selection::default() };
+    let mut selection = Selection { rule_steps: rule_steps(log, goals, topic), ..Selection::default() };
     let mut anchors = Vec::new();
     let mut add = |index, need, rank, messages_max| anchors.push(Anchor { index, need, rank, messages_max });
     add(goals.end, Need::Always, 0, 6);
@@ -93,9 +97,20 @@ pub(super) fn select(log: &Log, goals: &Goals, topic: &[u32], shows_all: bool) -
         deliveries(log, *index).take(2).for_each(|next| add(next, Need::Landmark, 1, 1));
     }
     goals.failures.iter().for_each(|index| add(*index, Need::Always, 1, 3));
-    goals.objection.iter().for_each(|index| add(*index, Need::Landmark, 2, 2));
     goals.related.iter().for_each(|index| add(*index, Need::Client, 1, 4));
-    topic.iter().for_each(|index| add(*index, Need::Landmark, 2, 1));
+    topic.iter().take(TOPIC_STEPS_MAX).for_each(|index| add(*index, Need::Landmark, 2, 1));
+    let turns = selection.rule_steps.iter().chain(&goals.failures).chain(&goals.related).chain([&goals.end]);
+    // A response shows what its sender decided.
+    let decisions = turns
+        .filter_map(|index| causes(log, *index).find(|it| it.party.is_some_and(|it| it.node().is_some())));
+    // Under load, a node's previous steps mostly concern other keys.
+    let premises_max = if topic.is_empty() { PREMISES_MAX } else { 1 };
+    for decision in decisions {
+        add(decision.index, Need::Landmark, 1, 1);
+        let earlier = log.records.iter().rev().skip_while(|record| record.index >= decision.index);
+        let own = earlier.take(CONSEQUENCE_STEPS).filter(|it| it.party == decision.party && is_telling(it));
+        own.take(premises_max).for_each(|record| add(record.index, Need::Landmark, 3, 2));
+    }
     let latest = |is_wanted: fn(&Record) -> bool| log.records.iter().rev().filter(move |it| is_wanted(it));
     let is_fault = |record: &Record| {
         matches!(record.trigger, Trigger::Fault(_) | Trigger::Operation) || record.is_forced
@@ -135,6 +150,7 @@ pub(super) fn select(log: &Log, goals: &Goals, topic: &[u32], shows_all: bool) -
     }
 
     follow_causes(log, &anchors, &mut selection);
+    add_short_run(log, &mut selection);
     add_lost_siblings(log, &mut selection);
     if shows_all {
         add_all_messages(log, &mut selection);
@@ -143,16 +159,20 @@ pub(super) fn select(log: &Log, goals: &Goals, topic: &[u32], shows_all: bool) -
 }
 
 /// A rule may act many times. It matters most just before its node crashes, and just before the first failure.
-fn rule_steps(log: &Log, goals: &Goals) -> Vec<u32> {
+fn rule_steps(log: &Log, goals: &Goals, topic: &[u32]) -> Vec<u32> {
     let acts = |record: &&Record| record.broken.0 != 0;
     let first_failure = goals.failures.iter().copied().min().unwrap_or(goals.end);
     let earlier = || log.records.iter().rev().filter(|record| record.index <= first_failure);
     let crashes = earlier().filter(|record| record.trigger == Trigger::Fault(Fault::Crash));
     let before_crash = crashes.take(FAULTS_MAX).find_map(|crash| steps_before(log, crash).find(acts));
-    let among_causes = || causes(log, first_failure).find(acts);
+    // A chain that passes a timer may lead to unrelated work.
+    let among_causes = || causes(log, first_failure).take_while(|it| it.trigger != Trigger::Timer).find(acts);
     let last = || earlier().find(acts).or_else(|| log.records.iter().rev().find(acts));
     let objected = goals.objection.and_then(|index| causes(log, index).take(3).find(acts));
-    let decisive = before_crash.or_else(among_causes).or(objected).or_else(last);
+    let on_topic =
+        || topic.iter().filter(|it| **it <= first_failure).filter_map(|it| log.get(*it)).find(acts);
+    let decisive = before_crash.or_else(among_causes).or_else(on_topic).or(objected);
+    let decisive = decisive.or_else(|| causes(log, first_failure).find(acts)).or_else(last);
     decisive.map(|record| record.index).into_iter().collect()
 }
 
@@ -233,14 +253,28 @@ fn follow_causes(log: &Log, anchors: &[Anchor], selection: &mut Selection) {
     }
 }
 
+/// In a run that has been shrunk this far, little is left that does not matter.
+fn add_short_run(log: &Log, selection: &mut Selection) {
+    let is_needed = |it: &&Record| it.is_arrival() && it.trigger != Trigger::Message { is_heartbeat: true };
+    let is_drawn = |it: &&Record| selection.picks.get(&it.index).is_some_and(|pick| pick.has_arrow);
+    let missing: Vec<&Record> =
+        log.records.iter().filter(is_needed).filter(|it| !is_drawn(it)).take(MESSAGES_MAX + 1).collect();
+    if selection.messages() + missing.len() <= MESSAGES_MAX {
+        for record in missing {
+            selection.mark(record.index, if is_telling(record) { Need::Link } else { Need::None }, true);
+        }
+    }
+}
+
 /// A step that is told also shows which of its messages never arrived, while there is room.
 fn add_lost_siblings(log: &Log, selection: &mut Selection) {
+    let most = (selection.messages() + LOST_SIBLINGS_MAX).min(MESSAGES_MAX + 2);
     for (loss, is_heartbeat) in log.losses.iter().rev() {
         let is_told = selection.picks.get(&loss.cause).is_some_and(|pick| pick.need > Need::None);
         let is_known = selection.losses.iter().any(|(_, known)| {
             known.event == loss.event || (known.from, known.to, known.kind) == (loss.from, loss.to, loss.kind)
         });
-        if is_told && !is_heartbeat && !is_known && selection.messages() < MESSAGES_MAX + 2 {
+        if is_told && !is_heartbeat && !is_known && selection.messages() < most {
             selection.losses.push((loss.cause, *loss));
         }
     }

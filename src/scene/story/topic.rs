@@ -9,15 +9,14 @@ use crate::names::Roles;
 use crate::sim::Recording;
 use crate::{Lang, Portray, telling};
 
-/// How many of the last steps are compared with the failure, and how many are chosen.
+/// How many of the last steps are compared with the failure.
 const CANDIDATES_MAX: usize = 300;
-const STEPS_MAX: usize = 6;
 /// A lighter step is bookkeeping. See [`Portray::reason_weight`].
 const WEIGHT_MIN: u8 = 3;
 /// An identifier scores this, divided by the number of steps that mention it.
 const SCORE: usize = 10_000;
 
-/// Such as `k4`, `T3`, `1:2`, `/a` or a quoted value. Plain numbers and the addresses of parties say too little.
+/// In the order of the text. Such as `k4`, `T3`, `1:2`, `/a` or a quoted value. Plain numbers and the addresses of parties say too little.
 fn identifiers(text: &str) -> Vec<&str> {
     let quoted = text.split('“').skip(1).filter_map(|rest| Some(rest.split_once('”')?.0));
     let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !":./_".contains(c));
@@ -28,19 +27,20 @@ fn identifiers(text: &str) -> Vec<&str> {
         is_numbered || word.starts_with('/')
     });
     let mut all: Vec<&str> = quoted.chain(named).filter(|it| !it.is_empty()).collect();
-    all.sort_unstable();
+    all.sort_by_key(|name| (text.find(name), *name));
     all.dedup();
     all
 }
 
-/// The indexes of the steps that share the rarest identifiers with this text.
+/// The indexes of the steps that share identifiers with this text, best first.
 pub(super) fn steps<P: Portray>(recording: &Recording<P>, log: &Log, failure: &str, lang: Lang) -> Vec<u32> {
     let wanted = identifiers(failure);
     if wanted.is_empty() {
         return Vec::new();
     }
     let candidates = log.records.iter().rev().skip(1).filter(|record| {
-        record.weight >= WEIGHT_MIN && record.trigger != Trigger::Message { is_heartbeat: true }
+        (record.weight >= WEIGHT_MIN || record.broken.0 != 0)
+            && record.trigger != Trigger::Message { is_heartbeat: true }
     });
     let mut indexes: Vec<u32> = candidates.map(|record| record.index).take(CANDIDATES_MAX).collect();
     indexes.reverse();
@@ -57,15 +57,17 @@ pub(super) fn steps<P: Portray>(recording: &Recording<P>, log: &Log, failure: &s
 fn best_matches(wanted: &[&str], sentences: &[(u32, String)]) -> Vec<u32> {
     let mentions: Vec<Vec<&str>> = sentences.iter().map(|(_, text)| identifiers(text)).collect();
     let mut scored: Vec<(usize, u32)> = sentences.iter().map(|(index, _)| (0, *index)).collect();
-    for name in wanted {
-        let score = SCORE / mentions.iter().filter(|it| it.contains(name)).count().max(1);
+    for (place, name) in wanted.iter().enumerate() {
+        // A failure names its subject first, and a busy key is still that subject.
+        let rivals = if place == 0 { 1 } else { mentions.iter().filter(|it| it.contains(name)).count() };
+        let score = SCORE / rivals.max(1);
         let mentioning = scored.iter_mut().zip(&mentions).filter(|(_, it)| it.contains(name));
         mentioning.for_each(|((sum, _), _)| *sum += score);
     }
     let best = scored.iter().map(|(score, _)| *score).max().unwrap_or(0);
     scored.retain(|(score, _)| *score > best * 2 / 5);
     scored.sort_unstable();
-    scored.into_iter().rev().take(STEPS_MAX).map(|(_, index)| index).collect()
+    scored.into_iter().rev().map(|(_, index)| index).collect()
 }
 
 #[cfg(test)]
@@ -74,9 +76,14 @@ mod tests {
 
     #[test]
     fn identifiers_are_the_same_in_both_languages() {
-        let expected = ["/a", "1:2", "k4", "tea"];
-        assert_eq!(identifiers("n2 gives c1 “tea” for k4 and /a after 2.5 ms, in 1:2."), expected);
-        assert_eq!(identifiers("2.5 ms 后，n2 在 1:2 中把 /a 和 k4 的“tea”交给 c1。"), expected);
+        assert_eq!(
+            identifiers("n2 gives c1 “tea” for k4 and /a after 2.5 ms, in 1:2."),
+            ["tea", "k4", "/a", "1:2"]
+        );
+        assert_eq!(
+            identifiers("2.5 ms 后，n2 在 1:2 中把 /a 和 k4 的“tea”交给 c1。"),
+            ["1:2", "/a", "k4", "tea"]
+        );
     }
 
     #[test]

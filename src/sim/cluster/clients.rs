@@ -136,8 +136,10 @@ impl<P: Participant> Cluster<P> {
                 actor.outstanding = None;
                 actor.target = from;
                 actor.done += 1;
-                actor.result = Some(answer.clone());
                 actor.wake = None;
+                if let Some(result) = self.results.get_mut(client.index()) {
+                    *result = Some(answer.clone());
+                }
             }
             // A redirect is followed at once a few times; nodes that point at each other are left to settle.
             Disposition::Redirect(to) if outstanding.attempts % 4 != 0 && to != from => {
