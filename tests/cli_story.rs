@@ -5,6 +5,8 @@ use std::process::Command;
 use serde_json::Value;
 
 const FIGURE_8: &str = "raft/figure-8-broken";
+const HSYNC_WITHOUT_FSYNC: &str = "#run=3.ImhkZnMiCo2VQQrCMBBF184xus7CmSRjsvQcoataSUEoSFHRI3k8L2AyUVEqJcuQyfD_MP_lvl09ghDDEDu93lhvW7i9qaiXsBiFJOdhipmJ-3z6BBmsswSMEBgVes0e2RlsIfmp2PVYmqW0D4dsbDd2aeGn_pIqm2sjoYJARs1s0o9NGUipVX8GRnJVpejYd-OpYOFL00sImroW5X-YvX8C";
+const ACCEPT_BELOW_PROMISE: &str = "#run=3.InBheG9zIgqdlT0OgCAMRvcewdHZATClegaPYIzBBGYHN67nwUTEXwwxrm3SoV_fa2PnrPXGqBjyqpaMOrCnH0VxlcJPE0h_hk8b4FZNGuHQc5nys_LZ9YNeH8MYAt2VAlTWBMigRVYITkJIjoQduJ2-Usfv1EXguq4xWueebHD5fGE3njJpFUYs";
 
 /// The exit status, standard output and standard error.
 fn lamplight(arguments: &[&str]) -> (i32, String, String) {
@@ -30,7 +32,7 @@ fn a_story_shows_the_rule_acting_and_says_that_only_an_invariant_broke() {
     assert_eq!((kinds(&story), &story["ends_in_harm"]), (vec!["rule", "failure"], &Value::Bool(false)));
     let (_, text, _) = lamplight(&["explain", FIGURE_8]);
     assert!(
-        text.contains("n1 advances commitIndex to 2") && text.contains("No client has seen harm"),
+        text.contains("n1 advances commitIndex to 2") && text.contains("No harm to a client is found"),
         "{text}"
     );
 }
@@ -41,6 +43,16 @@ fn the_restored_run_has_the_same_faults_and_no_violation() {
     let link = format!("#{}", story["restored"]["link"].as_str().unwrap());
     let (status, output, _) = lamplight(&["run", &link, "--narrate"]);
     assert!(status == 0 && output.contains("violations: 0") && output.contains("n1 crashes"), "{output}");
+}
+
+#[test]
+fn a_narrated_request_is_drawn_and_the_intact_rule_is_told_last() {
+    let (_, text, _) = lamplight(&["explain", HSYNC_WITHOUT_FSYNC]);
+    assert!(text.contains("c1 → writer: Request hsync doc z"), "{text}");
+    let (_, text, _) = lamplight(&["explain", ACCEPT_BELOW_PROMISE]);
+    let passage = text.lines().find(|line| line.contains("The broken rule acts.")).unwrap();
+    let (broken, intact) = passage.split_once("With the rule intact: n2 rejects").unwrap();
+    assert!(broken.contains("is violated") && !intact.contains("is violated"), "{passage}");
 }
 
 #[test]

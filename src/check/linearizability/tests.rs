@@ -261,3 +261,13 @@ proptest! {
         prop_assert_eq!(found.operations.len(), 1, "nothing that was written can be blamed");
     }
 }
+
+#[test]
+fn a_spent_allowance_leaves_a_history_undecided_and_ends_with_its_closure() {
+    let history = [put(0, "x", 1, 2), put(0, "y", 3, 4), get(1, Some("x"), 5, 6)];
+    let (limited, work) = within_allowance(1, || verdict(&history));
+    assert!(matches!(limited, Verdict::Undecided { .. }) && work == 1, "{limited:?}");
+    let (ample, work) = within_allowance(1_000, || verdict(&history));
+    assert!(matches!(ample, Verdict::Contradiction(_)) && (2..1_000).contains(&work), "{ample:?}");
+    assert!(matches!(verdict(&history), Verdict::Contradiction(_)));
+}

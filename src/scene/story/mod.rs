@@ -95,13 +95,9 @@ fn compose<P: Portray>(
     let rule_text = |rule: &RuleName| P::rule_text(rule.name, lang).unwrap_or(rule.meaning).trim();
     let mut turns = rule_turns(&log, &selection, &setup, &rule_text, lang);
     let intact = failures.and_then(|_| Intact::of(scenario, recording, &setup, step));
-    for turn in &mut turns {
-        turn.after =
-            intact.as_ref().and_then(|it| it.instead(recording, turn.index, lang)).unwrap_or_default();
-    }
     let names = Roles::in_cluster(&scenario.setup, lang);
     match failures {
-        Some(failures) => failures.add_turns(&mut turns, &P::properties(&scenario.setup, lang), &names),
+        Some(failures) => failures.add_turns(&mut turns, &P::properties(&scenario.setup, lang), lang),
         None if turns.iter().any(|turn| turn.index == goals.end) => {}
         None => turns.push(Turn {
             index: goals.end,
@@ -111,6 +107,11 @@ fn compose<P: Portray>(
             after: String::new(),
             warning: None,
         }),
+    }
+    // This comes last, or a violation in the same step would seem to belong to the intact run.
+    for turn in turns.iter_mut().filter(|turn| turn.kind == PassageKind::Rule) {
+        let instead = intact.as_ref().and_then(|it| it.instead(recording, turn.index, lang));
+        turn.after = passages::join([turn.after.as_str(), &instead.unwrap_or_default()], lang);
     }
     let introduction = passages::join([P::summary(lang), &setup.many_options(lang)], lang);
     let passages = passages::passages(beats, &turns, &introduction, opening, lang);

@@ -3,9 +3,7 @@
 use super::PassageKind;
 use super::passages::{Turn, join};
 use super::select::Goals;
-use crate::names::Names;
 use crate::property::Property;
-use crate::protocol::NodeId;
 use crate::verdict::{Verdict, VerdictKind};
 use crate::{Lang, say, word};
 
@@ -62,24 +60,27 @@ impl Failures {
     }
 
     /// Adds the failures to the turns of the broken rules.
-    pub(super) fn add_turns(&self, turns: &mut Vec<Turn>, properties: &[Property], names: &dyn Names) {
-        let lang = names.lang();
+    pub(super) fn add_turns(&self, turns: &mut Vec<Turn>, properties: &[Property], lang: Lang) {
         if let Some(verdict) = &self.invariant {
             add(
                 turns,
                 verdict,
                 word!(lang, "An invariant breaks.", "不变式被违反。"),
-                explanation(verdict, names),
+                explanation(verdict, lang),
                 lang,
             );
         }
-        let text = explanation(&self.last, names);
+        let text = explanation(&self.last, lang);
         if self.last.is_harm {
             return add(turns, &self.last, word!(lang, "The harm.", "危害。"), text, lang);
         }
         let property = properties.iter().find(|property| property.name == self.last.property);
         let statement = property.map(|it| say!(lang, "The guarantee: {}", "该保证是：{}", it.statement));
-        let caveat = word!(lang, "No client has seen harm yet.", "客户端尚未看到危害。");
+        let caveat = word!(
+            lang,
+            "No harm to a client is found up to this step.",
+            "到这一步为止，未发现客户端受到危害。"
+        );
         add(
             turns,
             &self.last,
@@ -113,8 +114,8 @@ fn add(turns: &mut Vec<Turn>, verdict: &Verdict, label: &'static str, text: Stri
     }
 }
 
-fn explanation(verdict: &Verdict, names: &dyn Names) -> String {
-    let (lang, evidence) = (names.lang(), evidence(verdict, names).unwrap_or_default());
+fn explanation(verdict: &Verdict, lang: Lang) -> String {
+    let evidence = evidence(verdict, lang).unwrap_or_default();
     match verdict.kind {
         // Their explanations only say which checker objects.
         VerdictKind::Durability | VerdictKind::History if !evidence.is_empty() => {
@@ -125,29 +126,12 @@ fn explanation(verdict: &Verdict, names: &dyn Names) -> String {
 }
 
 /// The evidence as one sentence.
-fn evidence(verdict: &Verdict, names: &dyn Names) -> Option<String> {
-    let lang = names.lang();
+fn evidence(verdict: &Verdict, lang: Lang) -> Option<String> {
     let lines: Vec<&str> = verdict.evidence.as_ref()?.lines().map(str::trim).collect();
     let text = lines.join(word!(lang, "; ", "；")).replace(":; ", ": ").replace("：；", "：");
-    let text = with_role_names(text.trim_end_matches(['.', '。']), names);
+    let text = text.trim_end_matches(['.', '。']);
     Some(match text.char_indices().nth(EVIDENCE_CHARS_MAX).and_then(|(end, _)| text.get(..end)) {
         Some(start) => say!(lang, "Evidence: {start}…", "证据：{start}……"),
         None => say!(lang, "Evidence: {text}.", "证据：{text}。"),
     })
-}
-
-/// Checkers know nodes by their addresses, but the lanes have role names. Quoted text is the user's, and stays.
-fn with_role_names(text: &str, names: &dyn Names) -> String {
-    let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"._/".contains(c);
-    let (mut named, mut is_quoted) = (String::new(), false);
-    for piece in text.split_inclusive(is_separator) {
-        let word = piece.trim_end_matches(is_separator);
-        let number = word.strip_prefix('n').and_then(|digits| digits.parse::<u16>().ok()?.checked_sub(1));
-        match number.filter(|_| !is_quoted).zip(piece.strip_prefix(word)) {
-            Some((index, separator)) => named.extend([names.of(NodeId(index)).as_str(), separator]),
-            None => named.push_str(piece),
-        }
-        is_quoted = piece.ends_with('“') || (is_quoted && !piece.ends_with('”'));
-    }
-    named
 }

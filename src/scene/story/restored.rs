@@ -13,7 +13,7 @@ use crate::scenario::{Scenario, json, link};
 use crate::settings::{Setting, SettingValue, changed_setup};
 use crate::sim::cluster::kind_code;
 use crate::sim::{Address, Cluster, EventId, Happening, Recording};
-use crate::verdict::verdicts;
+use crate::verdict::{Review, review};
 use crate::{Lang, Portray, say, telling};
 
 /// The restored run is watched for this much longer than the original, in case its failure is only late.
@@ -79,22 +79,9 @@ impl<P: Portray> Intact<P> {
     pub(super) fn told(self, original: &Recording<P>, lang: Lang) -> Restored {
         let Intact { scenario: mut intact, recording, end, skipped, checked_us } = self;
         let end_us = original.time_at(end);
-        let failure = verdicts(&recording, recording.steps(), lang).into_iter().next();
+        let review = review(&recording, recording.steps(), lang);
         let response = counterpart(original, &recording, end, lang);
-        let mut outcome = match &failure {
-            Some(failure) => say!(
-                lang,
-                "With every rule intact, the same faults still violate “{}”.",
-                "所有规则都完好时，同样的故障仍会违反“{}”。",
-                failure.property
-            ),
-            None => say!(
-                lang,
-                "With every rule intact, the same faults violate no property within {}.",
-                "所有规则都完好时，同样的故障在 {} 内没有违反任何性质。",
-                time(checked_us, lang)
-            ),
-        };
+        let mut outcome = outcome(&review, checked_us, lang);
         if let Some((_, sentence)) = &response {
             outcome += sentence;
         }
@@ -107,13 +94,36 @@ impl<P: Portray> Intact<P> {
             );
         }
         intact.interventions.clone_from(recording.interventions());
-        let shown = failure.map(|failure| failure.step).or(response.map(|(step, _)| step));
+        let shown = review.verdicts.first().map(|failure| failure.step).or(response.map(|(step, _)| step));
         intact.cursor = shown.unwrap_or_else(|| recording.steps_at(end_us));
         Restored { link: link::write_saved(&intact, &Evidence::of(&recording, intact.cursor)), outcome }
     }
 }
 
-/// Steps of two runs count as the same if this is.
+/// What the checkers say about the intact run. It is clear only if they have decided everything.
+fn outcome(review: &Review, checked_us: u64, lang: Lang) -> String {
+    let within = time(checked_us, lang);
+    match (review.verdicts.first(), review.undecided.first()) {
+        (Some(failure), _) => say!(
+            lang,
+            "With every rule intact, the same faults still violate “{}”.",
+            "所有规则都完好时，同样的故障仍会违反“{}”。",
+            failure.property
+        ),
+        (None, Some(gap)) => say!(
+            lang,
+            "With every rule intact, no violation is found within {within}, but the check is incomplete. {gap}",
+            "所有规则都完好时，在 {within} 内未发现违反，但检查不完整。{gap}"
+        ),
+        (None, None) => say!(
+            lang,
+            "With every rule intact, the same faults violate no property within {within}.",
+            "所有规则都完好时，同样的故障在 {within} 内没有违反任何性质。"
+        ),
+    }
+}
+
+/// What must agree for a step to count as the same in two runs.
 fn identity<P: Portray>(run: &Recording<P>, index: u32) -> Option<(u64, Option<Address>, u8)> {
     run.info(index).map(|info| (info.time_us, info.party, info.kind))
 }
@@ -183,4 +193,20 @@ fn counterpart<P: Portray>(
         });
         is_it.then_some((detail.index + 1, sentence))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_undecided_check_is_no_all_clear() {
+        assert!(outcome(&Review::default(), 1_000, Lang::En).contains("violate no property"));
+        let review = Review { undecided: vec!["Too much work.".into()], ..Review::default() };
+        let text = outcome(&review, 1_000, Lang::En);
+        assert!(
+            text.ends_with("incomplete. Too much work.") && !text.contains("violate no property"),
+            "{text}"
+        );
+    }
 }

@@ -150,6 +150,7 @@ pub(super) fn select(log: &Log, goals: &Goals, topic: &[u32], shows_all: bool) -
     }
 
     follow_causes(log, &anchors, &mut selection);
+    add_requests(log, &mut selection);
     add_short_run(log, &mut selection);
     add_lost_siblings(log, &mut selection);
     if shows_all {
@@ -249,6 +250,16 @@ fn follow_causes(log: &Log, anchors: &[Anchor], selection: &mut Selection) {
             if sender.trigger != Trigger::Synced {
                 break;
             }
+        }
+    }
+}
+
+/// A client's request that is told is also drawn, while there is room.
+fn add_requests(log: &Log, selection: &mut Selection) {
+    for request in log.records.iter().rev().filter(|record| record.trigger == Trigger::Request) {
+        let send = request.cause.and_then(|cause| selection.picks.get(&cause));
+        if send.is_some_and(|pick| pick.need > Need::None) && selection.messages() < MESSAGES_MAX + 2 {
+            selection.mark(request.index, Need::None, true);
         }
     }
 }
