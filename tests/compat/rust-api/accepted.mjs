@@ -1,6 +1,7 @@
 // @ts-check
 
 const FOR_BOTH_PAYLOADS = "The blanket impl was bounded by a hidden trait with two implementors. Each of them now has its own impl.";
+const BOUND_OF_PARTICIPANT = "`Participant` has always required this of its `Answer`, so the derived bound holds for every protocol.";
 
 /**
  * Compatible changes that the checker cannot prove. The key is the exact line of the report, and the value says why code that
@@ -11,6 +12,10 @@ const FOR_BOTH_PAYLOADS = "The blanket impl was bounded by a hidden trait with t
  * @type {Record<string, string>}
  */
 export const ACCEPTED = {
+  "lamplight_sim::Cluster: impl Clone for Cluster<T0> now requires `<T0 as Participant>::Answer: Clone`":
+    BOUND_OF_PARTICIPANT,
+  "lamplight_sim::Cluster: impl Debug for Cluster<T0> now requires `<T0 as Participant>::Answer: Debug`":
+    BOUND_OF_PARTICIPANT,
   "lamplight_raft::Group: impl Checkable for Group<Store, T0> is missing":
     FOR_BOTH_PAYLOADS,
   "lamplight_raft::Group: impl Commands for Group<Store, T0> is missing":
