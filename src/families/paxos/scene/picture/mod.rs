@@ -128,7 +128,7 @@ pub(super) fn stuck(reached: u16, needed: u16, lang: Lang) -> Option<Note> {
         Note::or(
             say!(
                 lang,
-                "reaches {reached} of the {needed} acceptors it needs",
+                "can get {reached} of the {needed} responses it needs",
                 "连通 {reached} 个接受者，需要 {needed} 个"
             ),
             say!(lang, "reaches {reached}, needs {needed}", "连通 {reached} 个，需 {needed} 个"),

@@ -65,6 +65,7 @@ fn row(log: &Log, id: NodeId, window: RangeInclusive<Slot>) -> Lane {
         Some(Role::Recording { .. } | Role::Preparing(_)) => {
             (word!(lang, "proposer", "提议者"), Tone::Contender)
         }
+        _ if node.is_some_and(MultiPaxos::is_out) => (word!(lang, "learner", "学习者"), Tone::Member),
         _ if log.acceptors.contains(id) => (word!(lang, "acceptor", "接受者"), Tone::Member),
         _ => (word!(lang, "learner", "学习者"), Tone::Member),
     };

@@ -59,7 +59,14 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
         vote(id, VoteState::Yes, Label::or(report, ""))
     };
     let short = word!(lang, "Phase 1: promises", "阶段一：承诺");
+    // Once other nodes accept, the holders of the promise may differ from the quorum of phase 1.
+    let has_spread =
+        |ballot: Ballot| decree.proposal(ballot).is_some_and(|(_, by)| by.iter().any(|id| id != ballot.node));
     let title = match ballot {
+        Some(ballot) if has_spread(ballot) => Label::or(
+            say!(lang, "Promised {ballot}, in either phase", "在任一阶段承诺了 {ballot}"),
+            word!(lang, "Promised", "已承诺"),
+        ),
         Some(ballot) => {
             Label::or(say!(lang, "Phase 1: promises for {ballot}", "阶段一：对 {ballot} 的承诺"), short)
         }

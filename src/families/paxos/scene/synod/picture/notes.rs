@@ -105,8 +105,8 @@ pub(super) fn adoption(decree: &Decree) -> Note {
             let (value, from) = (quoted(&reported.value), reported.ballot);
             let text = say!(
                 lang,
-                "A promise reports {value} from {from}. {proposer} must adopt the value of the highest ballot reported.",
-                "有承诺报告了 {from} 的 {value}。{proposer} 必须沿用所报告的编号最高的值。"
+                "Highest report so far: {value} from {from}. {proposer} waits for a quorum, then adopts the highest.",
+                "目前最高的报告是 {from} 的 {value}。{proposer} 凑齐承诺后沿用最高者。"
             );
             return Note::new(text, Tone::Contender);
         }
