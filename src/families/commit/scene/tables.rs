@@ -294,8 +294,8 @@ pub(super) fn writes(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
         title: word!(lang, "Writes", "写入").to_owned(),
         note: word!(
             lang,
-            "commit protocol records since the last restart or checkpoint; a forced write waits for fsync",
-            "自上次重启或检查点以来的提交协议记录；强制写需等待 fsync"
+            "protocol records since the node restarted or trimmed its log; a forced write waits for fsync",
+            "自上次重启或清理日志以来的协议记录；强制写需等待 fsync"
         )
         .to_owned(),
         columns: [word!(lang, "forced", "强制"), word!(lang, "non-forced", "非强制")]

@@ -91,7 +91,8 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         }
         Message::WriteAnswer { .. } | Message::HandoffAnswer { .. } => say!(lang, "stored", "已保存"),
         Message::Fetch { .. } => say!(lang, "keys", "键"),
-        Message::Tree { .. } => say!(lang, "hashes", "哈希值"),
+        Message::Tree { level: 0, .. } => say!(lang, "root", "根"),
+        Message::Tree { level, .. } => say!(lang, "level {level}", "第 {level} 层"),
         Message::Gossip { .. } => say!(lang, "member list", "成员列表"),
     }
 }

@@ -144,7 +144,7 @@ pub(super) fn loads(nodes: &[Option<Dynamo>], circle: &Circle, with_rows: bool, 
             word!(lang, "requests", "请求"),
             word!(lang, "assigned", "应存"),
             word!(lang, "stored", "已存"),
-            word!(lang, "to hand off", "待移交"),
+            word!(lang, "to delete", "待删除"),
         ]
         .map(str::to_owned)
         .to_vec(),

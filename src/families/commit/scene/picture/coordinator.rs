@@ -82,7 +82,7 @@ fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId
     let lang = moment.lang;
     let received = focus.book.and_then(|book| book.votes.get(&site));
     let is_counted = received.is_some()
-        || focus.committed.contains(COORDINATOR)
+        || (focus.committed.contains(COORDINATOR) && moment.cluster.node(COORDINATOR).is_some())
         || matches!(focus.abort_cause(moment.cluster), Some(AbortCause::VotedNo { site: voter, .. }) if voter == site);
     let ended = moment.cluster.node(site).and_then(|node| node.site()?.ended(focus.t));
     let is_read_only = received == Some(&Vote::ReadOnly) || ended == Some(Ended::DroppedOut);

@@ -62,8 +62,10 @@ fn doubt<V: Staged>(
             word!(lang, "all said yes", "全票赞成"),
         )
     } else if V::settings(moment.options()).asks_outcomes && !branch.recovered {
-        let is_coming = moment.in_flight().any(|(_, to, message)| {
-            to == id && matches!(message, Message::PreCommit { transaction } if *transaction == t)
+        let is_coming = moment.in_flight().any(|(from, to, message)| {
+            to == id
+                && moment.cluster.network().is_open(Address::Node(from), Address::Node(to))
+                && matches!(message, Message::PreCommit { transaction } if *transaction == t)
         });
         let text = match is_coming {
             true => word!(lang, "its pre-commit is in flight", "给它的预提交仍在途"),

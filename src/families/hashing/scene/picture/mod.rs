@@ -101,8 +101,8 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
         );
         // A crowded ring draws its virtual nodes as ticks.
         let point = Label::or(
-            word!(lang, "or tick: virtual node", "或刻度：虚拟节点"),
-            word!(lang, "or tick: vnode", "或刻度：虚拟节点"),
+            word!(lang, "or tick: a node's position", "或刻度：节点的位置"),
+            word!(lang, "or tick: node", "或刻度：节点"),
         );
         picture = picture
             .explain(Symbol::Glyph(Glyph::Dot, Tone::Plain), meaning)

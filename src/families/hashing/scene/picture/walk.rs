@@ -113,7 +113,17 @@ impl Walk<'_> {
         let held = copies.on(node);
         let rank = copies.replicas.iter().position(|other| *other == node).map(|place| place + 1);
         let hint = held.and_then(|held| held.hints.first());
+        let cluster = self.moment.cluster;
+        let has_crashed =
+            cluster.node(node).is_none() && cluster.host(node).is_some_and(|host| host.life > 0);
         let (caption, tone) = match (rank, hint) {
+            (Some(rank), _) if has_crashed => (
+                Label::or(
+                    say!(lang, "replica {rank}: down", "副本 {rank}：宕机"),
+                    word!(lang, "down", "宕机"),
+                ),
+                Tone::Bad,
+            ),
             (Some(rank), _) if copies.is_behind(node) && held.is_some() => (
                 Label::or(
                     say!(lang, "replica {rank}: stale", "副本 {rank}：过时"),

@@ -9,9 +9,9 @@ use lamplight_sim::Address;
 
 use super::{bank_status, is_split, name, title};
 use crate::protocol::Duty;
-use crate::protocol::paxos_commit::PaxosCommit;
 use crate::protocol::paxos_commit::leader::Phase;
 use crate::protocol::paxos_commit::monitor::Watch;
+use crate::protocol::paxos_commit::{Message, PaxosCommit};
 use crate::scene::causes::outcome_text;
 use crate::scene::paxos_commit::messages::vote_name;
 use crate::scene::picture::parts;
@@ -218,5 +218,17 @@ fn note(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -> 
     let note = promised.map(|instances| {
         say!(lang, "will refuse ballots below {}", "将拒绝低于 {} 的提案", instances.promised.round)
     });
-    (note.unwrap_or_default(), Tone::Plain)
+    (note.or_else(|| incoming_votes(moment, watch, id)).unwrap_or_default(), Tone::Plain)
+}
+
+/// Arrows end at the edge of the table, so they do not show which acceptor a vote is for.
+fn incoming_votes(moment: &Moment<'_, PaxosCommit>, watch: &Watch, id: NodeId) -> Option<String> {
+    let votes = moment.in_flight().filter(|&(from, to, message)| {
+        to == id
+            && matches!(message, Message::Phase2a { .. })
+            && watch.txn.participants.contains(from)
+            && moment.cluster.network().is_open(Address::Node(from), Address::Node(to))
+    });
+    let count = votes.count();
+    (count > 0).then(|| say!(moment.lang, "votes on the way: {count}", "{count} 张票在途"))
 }

@@ -59,7 +59,7 @@ fn title(lang: Lang) -> Label {
     Label::or(
         word!(
             lang,
-            "Paxos Commit: a vote is chosen once a majority of acceptors has it",
+            "Paxos Commit: a vote is chosen once a majority has saved it",
             "Paxos Commit：多数接受者接受后，一张票才被选定"
         ),
         word!(lang, "Paxos Commit: one Paxos per vote", "Paxos Commit：每张票一次 Paxos"),
