@@ -34,7 +34,7 @@ fn a_pause_loses_an_update_unless_the_storage_checks_tokens() {
     );
     assert_states::<Locks>(
         "locks/gc-pause-fenced",
-        &["Fencing stopped worker 1: its token 1 is older than 2"],
+        &["Fencing stopped worker 1: its token 1 is older than 2", "The fencing token of this grant"],
     );
     assert!(!picture_at_point::<Locks>("locks/gc-pause-fenced").contains("Lost update"));
 }
@@ -62,5 +62,5 @@ fn a_lease_that_ends_during_a_pause_is_shown_as_expired() {
 fn a_key_that_a_clock_jump_expires_is_not_held() {
     let picture =
         picture_when(lamplight_locks::PROTOCOLS, include_str!("../lessons/redlock.lamp"), "step >= 36");
-    assert!(picture.contains("key expired"), "{picture}");
+    assert!(picture.contains("key expired") && picture.contains("worker 1 has expired"), "{picture}");
 }

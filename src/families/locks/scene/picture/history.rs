@@ -8,8 +8,8 @@ use lamplight_scene::{Lang, say};
 
 use super::loss::Loss;
 use crate::protocol::history::{Event, History, Period, State};
-use crate::protocol::{Locks, Service};
-use crate::scene::{roles, timeline};
+use crate::protocol::{Locks, Options, Service};
+use crate::scene::{roles, timeline, token_text};
 
 /// With more workers than this, the last row stands for several.
 const ROWS_MAX: usize = 5;
@@ -36,6 +36,9 @@ pub(super) fn timeline(moment: &Moment<'_, Locks>) -> Timeline {
             }
         }
         flag_unlocked_writes(row, worker, history, lang);
+        if shows_tokens(moment.options()) {
+            mark_tokens(row, worker, moment);
+        }
         row.marks.sort_by_key(|mark| mark.at_us);
     }
     // Leave out the time before the first request, in which a replicated service elects its leader.
@@ -48,6 +51,33 @@ pub(super) fn timeline(moment: &Moment<'_, Locks>) -> Timeline {
         timeline.rows.push(merged(others, lang));
     }
     timeline
+}
+
+/// With more workers, the tokens would hide the wake-ups.
+pub(super) fn shows_tokens(options: &Options) -> bool {
+    options.fencing && options.workers <= 2
+}
+
+/// Labels the start of each belief with its token. The history has a past token only if a write carried it.
+fn mark_tokens(row: &mut TimelineRow, worker: NodeId, moment: &Moment<'_, Locks>) {
+    let (lang, history) = (moment.lang, &moment.cluster.monitor().history);
+    let is_belief = |period: &&Period| period.worker == worker && period.state == State::Believes;
+    let mut beliefs = history.closed.iter().chain(&history.open).filter(is_belief).peekable();
+    let believer = moment.cluster.node(worker).and_then(Locks::worker).filter(|it| it.believes());
+    while let Some(belief) = beliefs.next() {
+        let next_us = beliefs.peek().map(|next| next.from_us);
+        let span = belief.from_us..next_us.unwrap_or(u64::MAX);
+        let events = history.events.iter().filter(|(at_us, by, _)| *by == worker && span.contains(at_us));
+        let written = events.filter_map(|(.., event)| match *event {
+            Event::Stored { token, .. } | Event::Rejected { token, .. } => Some(token),
+            Event::Woken | Event::Crashed => None,
+        });
+        let current = believer.filter(|_| next_us.is_none()).map(|it| it.token);
+        if let Some(token) = current.or_else(|| written.max()).filter(|token| *token > 0) {
+            let hint = say!(lang, "The fencing token of this grant", "这次授予的防护令牌");
+            row.marks.push(TimelineMark::new(belief.from_us, token_text(token, lang), hint, Tone::Plain));
+        }
+    }
 }
 
 /// A write during another worker's hold is not a success, even if it loses no update itself.

@@ -85,7 +85,7 @@ fn timeline_title(moment: &Moment<'_, Locks>) -> Label {
             "Redlock：持锁需要 {majority}/{servers} 台服务器"
         ));
     }
-    if options.fencing {
+    if history::shows_tokens(options) {
         text += &say!(lang, " Each grant has a number, its token.", "每次授予都带一个编号，即令牌。");
         short.get_or_insert_with(|| {
             say!(lang, "Lock holders; each grant has a token", "锁的持有情况；每次授予附带令牌")

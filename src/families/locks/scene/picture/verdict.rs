@@ -5,6 +5,7 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::Label;
 use lamplight_scene::{Lang, say, word};
 
+use super::workers::has_expired;
 use crate::protocol::history::Event;
 use crate::protocol::worker::Worker;
 use crate::protocol::{Locks, Options, Rule};
@@ -97,7 +98,11 @@ fn state(moment: &Moment<'_, Locks>) -> (String, Tone) {
             Tone::Bad,
         ),
         (_, holder) if believer.is_some() && believer != holder => (
-            say!(lang, "A worker acts on a lock that it does not hold.", "有工作节点在使用它并未持有的锁。"),
+            say!(lang, "A worker wrongly believes it holds the lock.", "有工作节点误以为自己持有锁。"),
+            Tone::Bad,
+        ),
+        (_, Some(holder)) if believer.is_some() && has_expired(moment, holder) => (
+            say!(lang, "The lock of {} has expired.", "{} 的锁已过期。", roles::worker(holder, lang)),
             Tone::Bad,
         ),
         (_, Some(holder)) if believer.is_some() => (

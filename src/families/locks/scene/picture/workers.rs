@@ -74,7 +74,7 @@ pub(super) fn card(moment: &Moment<'_, Locks>, id: NodeId) -> Card {
 }
 
 /// Whether its lock depends on a Redis key that has expired. The monitor counts such a key until the server deletes it.
-fn has_expired(moment: &Moment<'_, Locks>, id: NodeId) -> bool {
+pub(super) fn has_expired(moment: &Moment<'_, Locks>, id: NodeId) -> bool {
     let (cluster, options) = (moment.cluster, moment.options());
     let servers = || options.servers(cluster.setup().nodes).map(NodeId);
     let is_expired = |server| {

@@ -195,8 +195,8 @@ fn cut(group: &Group) -> Option<Text> {
             ),
             say!(
                 lang,
-                "{from} → {to} is cut. Acks via other nodes: {count}.",
-                "{from} → {to} 断开。经转发的 Ack：{count} 个。"
+                "{from} → {to} is cut. Probes via helpers: {count}.",
+                "{from} → {to} 断开。间接探测成功：{count} 次。"
             ),
             Tone::Contender,
         ),

@@ -51,8 +51,10 @@ fn peer(group: &Group, &Subject { id, truth, .. }: &Subject) -> Peer {
             (say!(lang, "no Ack from {target}", "未收到 {target} 的 Ack").into(), Tone::Contender)
         }
         _ if incarnation > 0 && group.options.detector.probes() && !truth.is_gone() => {
-            let short = say!(lang, "incarnation {incarnation}", "inc. {incarnation}");
-            let long = say!(lang, "declared itself alive: {short}", "已宣布自己存活：{short}");
+            // The whole word has no room beside the lower peers of a narrow ring.
+            let short = format!("inc. {incarnation}");
+            let long =
+                say!(lang, "declared itself alive: incarnation {incarnation}", "已宣布自己存活：{short}");
             (Label::or(long, short), Tone::Plain)
         }
         _ => (Label::default(), Tone::Plain),

@@ -33,8 +33,8 @@ pub(super) fn bug(options: &Options, lang: Lang) -> Option<&'static str> {
             rules.ack_newleader_before_fsync,
             word!(
                 lang,
-                "followers acknowledge a history before it is on disk; a crash can erase it",
-                "跟随者在历史落盘之前就确认它，崩溃会使其丢失"
+                "followers acknowledge a history before it is on disk",
+                "跟随者在历史落盘之前就确认它"
             ),
         ),
         (

@@ -156,8 +156,8 @@ fn broadcast(ensemble: &Ensemble<'_>, id: NodeId, leader: &Server) -> Verdict {
     } else if let Some((follower, _)) = joining {
         let text = say!(
             lang,
-            "{leads} {follower} must synchronize with it before serving clients.",
-            "{leads}{follower} 必须先与它同步，才能服务客户端。"
+            "{leads} {follower} serves clients once its sync phase ends.",
+            "{leads}{follower} 在同步阶段结束后才服务客户端。"
         );
         (text, Tone::Plain)
     } else if let Some(Change::CloseSession(session)) = change {
