@@ -27,7 +27,7 @@ pub(super) fn face(kind: u8) -> Face {
         "BrokerHeartbeat" | "GroupHeartbeat" => ('H', Tone::Plain),
         _ => (name.chars().next().unwrap_or('?'), Tone::Plain),
     };
-    Face { letter, tone, answer: name.ends_with("Response") || name == "Metadata" }
+    Face { letter, tone, answer: name.ends_with("Response") || matches!(name, "Metadata" | "Records") }
 }
 
 pub(super) fn error_text(error: Error, lang: Lang) -> &'static str {
@@ -126,6 +126,9 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match message {
         Message::Produce(produce) | Message::ProduceResponse(produce, Ok(_)) => {
             of(produce.partition, record(produce.item))
+        }
+        Message::ProduceResponse(produce, Err(Error::OutOfOrderSequence)) => {
+            say!(lang, "{} #{} refused", "拒绝 {} #{}", produce.item, produce.item.sequence)
         }
         Message::ProduceResponse(_, Err(_)) | Message::FetchResponse(_, Fetched::Refused(_)) => {
             say!(lang, "refused", "拒绝")

@@ -69,7 +69,12 @@ fn tile(shown: &Shown<'_>, replica: &Replica, offset: u64, is_leader: bool) -> O
         false => hint,
     };
     let tone = if is_harmful { Tone::Bad } else { Tone::Era(epoch.into()) };
-    Some(Tile::new(item.to_string(), fill, tone).corner(format!("e{epoch}")).hint(hint))
+    // Producers are idempotent by default, so the numbers are left out until a broker has needed them.
+    let text = match shown.cluster.monitor().deduplications {
+        0 => Label::from(item.to_string()),
+        _ => Label::or(format!("{item} #{}", item.sequence), item.to_string()),
+    };
+    Some(Tile::new(text, fill, tone).corner(format!("e{epoch}")).hint(hint))
 }
 
 /// A lost record in the place where this broker had appended it.
@@ -232,7 +237,7 @@ fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
                 "retries recognized, not appended again: {retries}",
                 "已识别、未重复追加的重试：{retries}"
             ),
-            say!(lang, "retry deduplicated", "重试已去重"),
+            say!(lang, "repeats seen: {retries}", "已去重 {retries} 次"),
             Tone::Good,
         );
     }

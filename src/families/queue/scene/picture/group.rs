@@ -181,7 +181,12 @@ pub(super) fn consumers(shown: &Shown<'_>, width: Width) -> Vec<Block> {
 
 /// The same row as the card of the group's only consumer.
 pub(super) fn consumer_lane(shown: &Shown<'_>) -> Lane {
-    let (lane, lang) = (lane(shown), shown.lang);
+    let (mut lane, lang) = (lane(shown), shown.lang);
+    // Inside the consumer's card, the saved offset would seem to be stored there.
+    if let Some(saved) = lane.pointers.iter_mut().find(|it| it.shape == PointerShape::Triangle) {
+        let text = std::mem::take(&mut saved.label.text);
+        saved.label = Label::or(say!(lang, "{text} (at controller)", "{text}（在控制器上）"), text);
+    }
     let Some((node, consumer)) = members(shown).next() else { return lane };
     let working = consumer.filter(|it| it.batch.is_some_and(|batch| batch.is_working));
     let lane = match working.map(|it| activity(shown, it)) {

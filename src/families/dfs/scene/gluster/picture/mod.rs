@@ -33,7 +33,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     );
     let mut column = vec![stage, Text::new(quorum(moment)).centered().block().secondary()];
     column.extend(broken_rule::<Gluster>(&options.break_rules, lang));
-    let blame = word!(lang, "= says it missed a write", "即称对方错过写入");
+    let blame = word!(lang, "= says who is behind", "即称对方错过写入");
     // The bricks of a single set have room to say this themselves on a wide stage.
     let blame = Label::or(if sets.len() == 1 { "" } else { blame }, blame);
     Picture::new(Block::column(column).gaps(0, 4))

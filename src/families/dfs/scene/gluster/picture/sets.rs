@@ -110,7 +110,10 @@ fn table(moment: &Moment, set: &Set) -> Block {
         let targets = file.and_then(|file| Some(blamed(node, file.copy(node)?, moment.options())));
         let blame = Tile::new(bricks(moment, targets.unwrap_or(NodeSet::EMPTY)), Fill::Bare, Tone::Plain);
         let tiles = vec![file.and_then(|file| content(moment, file, node)), Some(blame)];
-        Lane::new(Some(Address::Node(node)), bricks(moment, NodeSet::of(node)), tiles)
+        let number = bricks(moment, NodeSet::of(node));
+        // A blamed copy is red whether or not its brick is running.
+        let cross = if moment.cluster.node(node).is_none() { " ×" } else { "" };
+        Lane::new(Some(Address::Node(node)), Label::or(format!("{number}{cross}"), number), tiles)
     };
     let lanes = Lanes {
         axis: word!(moment.lang, "brick", "brick").into(),
@@ -186,7 +189,7 @@ fn accusation(moment: &Moment, file: &File, node: NodeId) -> Option<Note> {
     let (others, s) = (bricks(moment, targets), plural(targets.iter().count()));
     let short = match Vec::from_iter(targets.iter()).as_slice() {
         [_] => say!(lang, "blames #{others}", "标记 {others} 号"),
-        [_, _] => say!(lang, "blames pair", "标记两个"),
+        [_, _] => say!(lang, "blames {others}", "标记 {others}"),
         _ => say!(lang, "blames all", "标记全部"),
     };
     let label =

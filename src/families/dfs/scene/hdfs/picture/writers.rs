@@ -73,7 +73,12 @@ pub(super) fn summary(moment: &Moment) -> Block {
     // An idle writer's "no file open" would also speak for a crashed one, whose file may still be open.
     let is_idle = writer(moment, chosen).is_some_and(|it| it.task().is_none() && it.stream.is_none());
     let task = task(moment, chosen).filter(|_| down == 0 || !is_idle);
-    let lines = [pipeline(moment, chosen).or(task), result(moment, chosen)];
+    let mut lines = [pipeline(moment, chosen).or(task), result(moment, chosen)];
+    if let Some(first) = lines.iter_mut().flatten().next() {
+        let name = roles::name(chosen, moment.options(), lang);
+        let Label { text, short } = std::mem::take(&mut first.label);
+        first.label = Label::or(say!(lang, "{name}: {text}", "{name}：{text}"), short.unwrap_or(text));
+    }
     let lines = lines.map(|line| line.unwrap_or_else(Note::empty).text().block());
     let card = Card::new(ids(moment).map(Address::Node), say!(lang, "{count} writers", "{count} 个写入者"));
     card.status(status, Tone::Plain).with(Block::column(lines.into()).gaps(0, 0)).block()
