@@ -56,8 +56,7 @@ fn samples(node: Option<&Monitoring>, lang: Lang) -> Table {
             .map(|round| cell(round.text(target, column), tone(round.metrics(target).is_some())));
         row(series, cells.collect())
     });
-    let note =
-        word!(lang, "the latest scrapes, in promtool's notation", "最近几次抓取，采用 promtool 的记法");
+    let note = word!(lang, "one column for each recent scrape", "最近几次抓取，每次一列");
     table(
         word!(lang, "Samples", "样本"),
         note,

@@ -106,7 +106,8 @@ fn metrics(view: &View) -> (String, Tone) {
     } else if history.counter_resets > 0 && view.options.break_rules.ignore_counter_resets {
         (say!(lang, "rate() read a counter reset as a drop", "rate() 把计数器重置当成下降"), Tone::Bad)
     } else if pages > 1 {
-        let within_s = (view.cluster.now_us() - view.pages().next().unwrap_or_default()).div_ceil(1_000_000);
+        let span_us = view.pages().max().unwrap_or_default() - view.pages().min().unwrap_or_default();
+        let within_s = span_us.div_ceil(1_000_000).max(1);
         (say!(lang, "Paged {pages} times within {within_s} s", "{within_s} 秒内呼叫了 {pages} 次"), Tone::Bad)
     } else if let Some(at_us) =
         view.pages().last().filter(|_| history.paged_us.len() == 1 || last.state == State::Firing)
@@ -138,7 +139,7 @@ fn metrics(view: &View) -> (String, Tone) {
             Tone::Good,
         )
     } else {
-        (say!(lang, "Prometheus's view lags behind reality", "Prometheus 看到的情况滞后于实际"), Tone::Plain)
+        (say!(lang, "Prometheus's view and reality", "Prometheus 所见与实际情况"), Tone::Plain)
     }
 }
 

@@ -105,7 +105,7 @@ fn rule(view: &View, rule: &AlertRule, state: Option<State>) -> Text {
     let text = if state.is_some() { text } else { word!(lang, "unknown", "未知") };
     let setting = match (rule.keep_firing_for_us, rule.for_us) {
         _ if state.is_none() => String::new(),
-        _ if rule.expr == "up == 0" => say!(lang, " (if a scrape fails)", "（抓取失败时触发）"),
+        _ if rule.expr == "up == 0" => say!(lang, " (watches scrapes)", "（监视抓取）"),
         (0, 0) => String::new(),
         (0, for_us) if state == Some(State::Firing) => {
             say!(lang, " (after {} pending)", "（已待定 {}）", duration(for_us))
