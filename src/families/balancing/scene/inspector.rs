@@ -65,8 +65,9 @@ pub(super) fn portrait(node: &Balancing, id: NodeId, options: &Options, lang: La
 }
 
 /// What a balancer knows about a server, as far as its options use it.
-fn view(peer: &Peer, options: &Options, lang: Lang) -> Cell {
-    let mut parts = vec![say!(lang, "{} in flight", "在途 {}", peer.in_flight)];
+fn view(peer: &Peer, options: &Options, shows_in_flight: bool, lang: Lang) -> Cell {
+    let mut parts =
+        Vec::from_iter(shows_in_flight.then(|| say!(lang, "{} in flight", "在途 {}", peer.in_flight)));
     if options.load_reports {
         parts.push(say!(lang, "reported {}", "报告 {}", peer.reported_load));
     }
@@ -128,7 +129,7 @@ pub(super) fn fields(node: &Balancing, options: &Options, lang: Lang) -> Vec<Fie
                 Field::new(
                     peer.id.to_string(),
                     roles::name(peer.id, options, lang),
-                    view(peer, options, lang).text,
+                    view(peer, options, true, lang).text,
                 )
             };
             fields.extend(balancer.pool.peers.iter().map(field));
@@ -166,8 +167,11 @@ pub(super) fn tables(nodes: &[Option<Balancing>], options: &Options, lang: Lang)
         let server = node(NodeId(id)).and_then(Balancing::server);
         let truth = [server.map(|it| it.received), server.map(|it| it.station.queue().len() as u64)];
         let truth = truth.map(|count| Some(cell(count?.to_string(), Tone::Plain)));
-        let views =
-            balancers().map(|id| Some(view(node(id)?.balancer()?.pool.peers.get(index)?, options, lang)));
+        let views = balancers().map(|id| {
+            // Several columns have no room for both numbers. The balancer's inspector shows both.
+            let shows_in_flight = !options.load_reports || matches!(options.policy, Policy::PeakEwma);
+            Some(view(node(id)?.balancer()?.pool.peers.get(index)?, options, shows_in_flight, lang))
+        });
         row(NodeId(id), truth.into_iter().chain(views).collect())
     };
     let picks = |id| {

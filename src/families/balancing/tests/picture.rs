@@ -65,7 +65,10 @@ fn traffic_from_before_a_fault_is_labeled_as_such() {
 fn a_failure_is_reported_before_its_second_ends() {
     for condition in ["sends Failure", "cluster.failed = 1"] {
         let picture = picture("balancing/outlier-ejection", condition);
-        assert!(picture.contains("some fail") && !picture.contains("No request fails"), "{condition}");
+        assert!(
+            picture.contains("some fail") && !picture.contains("No finished request failed"),
+            "{condition}"
+        );
     }
 }
 
