@@ -165,10 +165,10 @@ fn remark(moment: &Moment, key: Key) -> Option<Text> {
         (Holding::Dirty, _) => (
             label!(
                 lang,
-                "{key} is acknowledged, but not flushed",
-                "{key} 已确认，但尚未回写",
-                "not flushed",
-                "尚未回写"
+                "{key} is acknowledged, but not saved",
+                "{key} 已确认，但尚未保存",
+                "not saved",
+                "尚未保存"
             ),
             Tone::Contender,
         ),

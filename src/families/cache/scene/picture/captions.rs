@@ -151,7 +151,7 @@ pub(super) fn settings(moment: &Moment) -> Text {
     let pattern = match (options.mode, options.invalidation) {
         (Mode::WriteThrough, _) => word!(lang, "Write-through", "同步写穿"),
         (Mode::WriteBehind, _) => word!(lang, "Write-behind", "异步回写"),
-        (_, Invalidation::Never) => word!(lang, "no invalidation", "没有失效机制"),
+        (_, Invalidation::Never) => word!(lang, "writes skip the cache", "写入不经过缓存"),
         (_, Invalidation::DeleteBefore) => word!(lang, "delete, then write", "先删缓存，再写数据库"),
         (_, Invalidation::DeleteAfter) => word!(lang, "write, then delete", "先写数据库，再删缓存"),
         (_, Invalidation::CommitLog) => word!(lang, "the database invalidates", "由数据库通知失效"),
@@ -170,7 +170,7 @@ pub(super) fn settings(moment: &Moment) -> Text {
     let negative = if options.negative_caching {
         word!(lang, "negative caching", "缓存空值")
     } else {
-        word!(lang, "no negative caching", "不缓存空值")
+        word!(lang, "only rows are cached", "只缓存存在的行")
     };
     let misses = match (options.leases, options.single_flight) {
         (true, _) => word!(lang, "leases (one reader refills a key)", "租约（一个键只许一方回填）"),

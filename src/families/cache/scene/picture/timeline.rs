@@ -54,12 +54,7 @@ fn kinds(moment: &Moment) -> Vec<(Holding, BarKind)> {
         kind(Holding::Stale, word!(lang, "stale", "陈旧"), BarStyle::Hatched, Tone::Bad),
     ];
     if options.mode == Mode::WriteBehind {
-        kinds.push(kind(
-            Holding::Dirty,
-            word!(lang, "not flushed", "未回写"),
-            BarStyle::Solid,
-            Tone::Contender,
-        ));
+        kinds.push(kind(Holding::Dirty, word!(lang, "unsaved", "未保存"), BarStyle::Solid, Tone::Contender));
     } else if options.leases && options.mode == Mode::CacheAside {
         kinds.push(kind(Holding::Lease, word!(lang, "lease", "租约"), BarStyle::Dashed, Tone::Member));
     }
@@ -87,9 +82,9 @@ pub(super) fn block(moment: &Moment, is_wide: bool) -> Block {
             if let Event::Committed(row) = event {
                 committed = row.version;
             }
-            // A narrow row has little room, and without write-behind the commit already marks a write.
+            // A narrow row has little room, and with cache-aside the commit already marks a write.
             let is_implied = matches!(event, Event::Finished(Outcome::Wrote(_)))
-                && moment.options().mode != Mode::WriteBehind;
+                && moment.options().mode == Mode::CacheAside;
             if is_implied && !is_wide {
                 continue;
             }
@@ -109,10 +104,8 @@ pub(super) fn block(moment: &Moment, is_wide: bool) -> Block {
         .filter(|(at_us, event)| *at_us >= from_us && matches!(event, Event::Committed(_)));
     let starts: Vec<_> = start_us.into_iter().chain(commits.map(|(at_us, _)| *at_us)).collect();
     let ends = starts.iter().copied().skip(1).chain([now_us]);
-    // The kind for the database's earlier versions follows those of the holdings.
-    let kind = |index: usize| if index + 1 < starts.len() { kinds.len() as u8 } else { 0 };
-    let spans = starts.iter().zip(ends).enumerate();
-    database.bars.extend(spans.map(|(index, (start_us, end_us))| (kind(index), *start_us, end_us)));
+    // As in the cache's row, a bar shows what was true at its time, so each version is current.
+    database.bars.extend(starts.iter().zip(ends).map(|(start_us, end_us)| (0, *start_us, end_us)));
     let mut cache = row(Place::Cache, word!(lang, "cache", "缓存"));
     let ends = history.holdings.iter().skip(1).map(|(at_us, _)| *at_us).chain([now_us]);
     for (&(start_us, holding), end_us) in history.holdings.iter().zip(ends) {
@@ -127,7 +120,7 @@ pub(super) fn block(moment: &Moment, is_wide: bool) -> Block {
     apps.marks.sort_by_key(|mark| mark.at_us);
     // The kind for reads is the last.
     apps.bars.extend(history.events.iter().filter_map(|&(at_us, event)| match event {
-        Event::Finished(Outcome::Read { began_us, .. }) => Some((kinds.len() as u8 + 1, began_us, at_us)),
+        Event::Finished(Outcome::Read { began_us, .. }) => Some((kinds.len() as u8, began_us, at_us)),
         _ => None,
     }));
     let mut timeline = Timeline::default();
@@ -135,8 +128,6 @@ pub(super) fn block(moment: &Moment, is_wide: bool) -> Block {
     timeline.to_us = from_us + (now_us.saturating_sub(from_us) * 9 / 8).max(WINDOW_US_MIN);
     timeline.from_us = from_us;
     timeline.kinds = kinds.into_iter().map(|(_, kind)| kind).collect();
-    let replaced = word!(lang, "old", "旧值");
-    timeline.kinds.push(BarKind::new(replaced, replaced, BarStyle::Outlined, Tone::Plain));
     let reading = word!(lang, "reading", "读取中");
     timeline.kinds.push(BarKind::new(reading, reading, BarStyle::Solid, Tone::Member));
     timeline.rows = vec![database, cache, apps];
