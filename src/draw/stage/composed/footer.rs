@@ -171,8 +171,8 @@ impl Composed {
         let (lang, s) = (view.lang, if count == 1 { "" } else { "s" });
         let long = say!(
             lang,
-            "not drawn: {count} other message{s} in flight",
-            "未画出：另有 {count} 条消息在传输中"
+            "not drawn: {count} other message{s}",
+            "未画出：另有 {count} 条消息"
         );
         let short = say!(lang, "{count} message{s} not drawn", "{count} 条消息未画出");
         let (text, place) = strips.first_of(&[&long, &short], |text| TEXT.width(text), 0.0)?;
