@@ -1,0 +1,90 @@
+//! Recognizes a file's encoding and format by its content.
+
+use std::borrow::Cow;
+
+use super::columns;
+use super::notation::Notation;
+use crate::error::{Problem, ReadError};
+
+/// How much of a file decides whether it is a history.
+const SNIFFED_BYTES: usize = 64 << 10;
+
+pub(super) enum Format {
+    /// Jepsen's `history.txt` and `jepsen.log`.
+    Columns,
+    /// A map for each event.
+    Records(Notation),
+}
+
+/// The text, with replacement characters if need be, and whether it needed none.
+fn decode(bytes: &[u8]) -> (Cow<'_, str>, bool) {
+    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
+        let (pairs, odd) = bytes.as_chunks();
+        let units = Vec::from_iter(pairs.iter().copied().map(unit));
+        match String::from_utf16(&units) {
+            Ok(text) => (Cow::Owned(text), odd.is_empty()),
+            Err(_) => (Cow::Owned(String::from_utf16_lossy(&units)), false),
+        }
+    };
+    let (text, is_exact) = match bytes {
+        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => (String::from_utf8_lossy(rest), str::from_utf8(rest).is_ok()),
+    };
+    (if text.contains('\n') { text } else { text.replace('\r', "\n").into() }, is_exact)
+}
+
+/// Replacement characters could make different values equal, so they are an error.
+pub(super) fn decode_exactly(bytes: &[u8]) -> Result<Cow<'_, str>, ReadError> {
+    let (text, is_exact) = decode(bytes);
+    if is_exact {
+        return Ok(text);
+    }
+    let valid = text.split(char::REPLACEMENT_CHARACTER).next().unwrap_or_default();
+    Err(Problem::Encoding.at(valid.split('\n').count() as u32))
+}
+
+/// Columns win, because a `jepsen.log` also has maps: the test's options, and operations that its analysis quotes.
+pub(super) fn detect(text: &str) -> Option<Format> {
+    if text.lines().any(columns::is_event) {
+        return Some(Format::Columns);
+    }
+    text.split('{').skip(1).find_map(|inside| match inside.trim_start().chars().next()? {
+        ':' => Some(Format::Records(Notation::Edn)),
+        '"' | '\'' => Some(Format::Records(Notation::Json)),
+        _ => None,
+    })
+}
+
+/// Whether a file that starts with these bytes is meant as a history, and not as a scenario, a script or a trace.
+pub fn is_history(bytes: &[u8]) -> bool {
+    let (text, _) = decode(bytes.get(..SNIFFED_BYTES).unwrap_or(bytes));
+    let lines = Vec::from_iter(text.lines().filter(|line| !columns::is_comment(line)));
+    let is_jepsen =
+        |line: &&str| columns::is_event(line) || (columns::is_log_entry(line) && line.contains(" jepsen."));
+    lines.iter().any(is_jepsen) || first_map_is_event(&lines.join("\n"))
+}
+
+/// Looks only at the map's own fields: a tape can hold anything in its messages, and a scenario in its description.
+fn first_map_is_event(text: &str) -> bool {
+    let (mut depth, mut is_quoted, mut is_escaped) = (0u32, false, false);
+    let mut outline = String::new();
+    for letter in text.chars().skip_while(|letter| *letter != '{') {
+        match letter {
+            '"' if !is_escaped => is_quoted = !is_quoted,
+            '{' | '[' if !is_quoted => depth += 1,
+            '}' | ']' if !is_quoted => depth -= 1,
+            _ => {}
+        }
+        match depth {
+            0 => break,
+            1 if is_escaped || (is_quoted && letter == ':') => outline.push('_'),
+            1 => outline.push(letter.to_ascii_lowercase()),
+            _ => {}
+        }
+        is_escaped = letter == '\\' && !is_escaped;
+    }
+    let has =
+        |field: &&str| outline.contains(&format!("\"{field}\"")) || outline.contains(&format!(":{field} "));
+    ["process", "type", "f"].into_iter().filter(has).count() >= 2
+}

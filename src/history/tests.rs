@@ -1,0 +1,190 @@
+//! From a file to its report.
+
+use lamplight_lang::Lang;
+
+use crate::error::Problem;
+use crate::{BUDGET_DEFAULT, Model, Options, check, is_history, read};
+
+const EDN: &str = include_str!("samples/history.edn");
+const TEXT: &str = include_str!("samples/history.txt");
+const LOG: &str = include_str!("samples/jepsen.log");
+const JSON: &str = include_str!("samples/history.ndjson");
+
+fn report(file: impl AsRef<[u8]>) -> String {
+    check(&read(file.as_ref(), &Options::default()).unwrap(), BUDGET_DEFAULT, Lang::En).to_string()
+}
+
+/// `|` separates lines.
+fn is_valid(text: &str, options: &Options) -> bool {
+    check(&read(text.replace('|', "\n").as_bytes(), options).unwrap(), BUDGET_DEFAULT, Lang::En)
+        .is_linearizable()
+}
+
+fn prefixed(text: &str, prefix: &str) -> String {
+    text.lines().map(|line| format!("{prefix}{line}\n")).collect()
+}
+
+#[test]
+fn every_format_tells_the_same_stale_read() {
+    for (file, lines) in [(EDN, "9–11"), (TEXT, "9–11"), (LOG, "17–19"), (JSON, "8–10")] {
+        let report = report(file);
+        for part in [
+            "Not linearizable at key 1\n6 operations by 4 processes on 2 keys: 4 ok, 1 failed, 1 unknown. 1 fault.",
+            &format!("C  process 0: read → 1 (lines {lines})"),
+            "Fault: start-partition",
+            "B changed 1 to 2 and completed before C began. Yet C read 1",
+            "A, the last write of 1, completed before B began.",
+        ] {
+            assert!(report.contains(part), "{part}\n{report}");
+        }
+    }
+}
+
+#[test]
+fn other_spellings_read_like_clean_files() {
+    let assert_same = |variant: &[u8], clean: &str| {
+        assert!(is_history(variant), "{}", variant.escape_ascii());
+        assert_eq!(report(variant), report(clean));
+    };
+    for file in [EDN, TEXT, LOG, JSON] {
+        let windows = format!("\u{feff}{}", file.replace('\n', "\r\n"));
+        assert_same(windows.as_bytes(), file);
+        assert_same(&Vec::from_iter(windows.encode_utf16().flat_map(u16::to_le_bytes)), file);
+        assert_same(file.replace('\t', "   ").trim_end().as_bytes(), file);
+    }
+    for file in [EDN, TEXT, JSON] {
+        for prefix in ["INFO  jepsen.util - ", "[2025-03-01 10:00:00] ", "control-1  | "] {
+            assert_same(prefixed(file, prefix).as_bytes(), file);
+        }
+    }
+    let exception = r#":exception #error {:via [{:type java.io.IOException, :at [a.b$c__1 invoke "b.clj" 3]}], :data #object[a.B 0x1f "b"]}, :error"#;
+    for variant in [
+        format!("[{EDN}]"),
+        format!("({EDN} #_{{:f :x}}) ; end"),
+        prefixed(EDN, "#jepsen.history.Op"),
+        EDN.replace(":error", exception),
+    ] {
+        assert_same(variant.as_bytes(), EDN);
+    }
+    assert_same(format!("[{}]", JSON.trim_end().replace('\n', ",\n")).as_bytes(), JSON);
+}
+
+#[test]
+fn a_damaged_line_is_reported_by_number() {
+    for file in [EDN, TEXT, JSON, &prefixed(TEXT, "INFO  jepsen.util - ")] {
+        let line = file.lines().nth(1).unwrap();
+        for damaged in [&line[..line.len() - 1], "garbage", &line.replace("ok", "okay"), &format!("{line} 5")]
+        {
+            let error = read(file.replacen(line, damaged, 1).as_bytes(), &Options::default()).unwrap_err();
+            assert!(error.text(Lang::En).starts_with("Line 2: "), "{damaged}: {error:?}");
+        }
+    }
+}
+
+#[test]
+fn what_could_be_misread_gets_no_verdict() {
+    let cases: [(&str, u32, Problem); 17] = [
+        ("0 :invoke :txn [[:r 1 nil]]", 1, Problem::UnknownFunction("txn".into())),
+        ("0 :ok :read 1", 1, Problem::NoInvocation { process: "0".into() }),
+        (
+            "0 :invoke :read nil\n0 :invoke :read nil",
+            2,
+            Problem::StillPending { process: "0".into(), line: 1 },
+        ),
+        ("0 :invoke :read nil\n0 :ok :write 1", 2, Problem::Differs { field: "f", line: 1 }),
+        ("0 :invoke :cas [1 2]\n0 :ok :cas false", 2, Problem::Differs { field: "value", line: 1 }),
+        ("0 :invoke :read [1 nil]\n0 :ok :read [2 1]", 2, Problem::Differs { field: "key", line: 1 }),
+        ("0 :invoke :read [1 nil]\n1 :invoke :write 3", 2, Problem::MissingKey),
+        ("0 :invoke :write [1 2]\n1 :invoke :read nil", 1, Problem::AmbiguousModel),
+        ("0 :invoke :cas 1", 1, Problem::CasShape),
+        ("0 :invoke :append 1", 1, Problem::NotAString),
+        (&format!("[{EDN}"), 1, Problem::Unclosed),
+        (&EDN.repeat(2), 17, Problem::OutOfOrder("index")),
+        (&JSON.repeat(2), 15, Problem::OutOfOrder("time")),
+        (&LOG.repeat(2), 34, Problem::SecondHistory),
+        (r#"{"value": 1, "value": 2}"#, 1, Problem::RepeatedField("value".into())),
+        (r#"{"value": 123456789012345678901}"#, 1, Problem::InexactNumber),
+        (&format!("{{:value {}{}}}", "[".repeat(20_000), "]".repeat(20_000)), 1, Problem::EventTooLarge),
+    ];
+    for (file, line, problem) in cases {
+        assert_eq!(read(file.as_bytes(), &Options::default()).unwrap_err(), problem.at(line));
+    }
+    let register = Options { model: Some(Model::Register), ..Options::default() };
+    assert_eq!(read(EDN.as_bytes(), &register).unwrap_err(), Problem::UnexpectedKey.at(9));
+    assert_eq!(read(b"\n0 :invoke :write \"\xe9\"", &register).unwrap_err(), Problem::Encoding.at(2));
+    assert_eq!(read(b"", &register).unwrap_err(), Problem::NoEvents.into());
+}
+
+#[test]
+fn info_may_take_effect_later_and_fail_never_does() {
+    let history = |kind| {
+        format!(
+            "0 :invoke :write 1|0 :{kind} :write 1|1 :invoke :read nil|1 :ok :read nil|1 :invoke :read nil|1 :ok :read 1"
+        )
+    };
+    assert_eq!(
+        ["info", "fail", "ok"].map(|kind| is_valid(&history(kind), &Options::default())),
+        [true, false, false]
+    );
+    assert!(report(history("fail").replace('|', "\n")).contains("A tried to write 1, but reported failure."));
+}
+
+#[test]
+fn each_option_changes_the_verdict_that_it_should() {
+    let plain = Options::default;
+    let strict = Options { strict_cas: true, ..plain() };
+    let failed_cas = "0 :invoke :cas [nil 1]|0 :fail :cas [nil 1]";
+    assert!(is_valid(failed_cas, &plain()) && !is_valid(failed_cas, &strict));
+    assert!(is_valid(&format!("{failed_cas} :no-leader"), &strict));
+    let zero = "0 :invoke :read nil|0 :ok :read 0";
+    assert!(!is_valid(zero, &plain()) && is_valid(zero, &Options { initial: Some("0".into()), ..plain() }));
+    let lost = "0 :invoke :write 1|0 :ok :write 1|0 :invoke :read nil|0 :ok :read nil";
+    assert!(!is_valid(lost, &plain()) && is_valid(lost, &Options { ignore_nil_reads: true, ..plain() }));
+    let pairs = "0 :invoke :write [1 1]|0 :ok :write [1 1]|0 :invoke :write [2 2]|0 :ok :write [2 2]|0 :invoke :read nil|0 :ok :read [1 1]";
+    assert_eq!(
+        [Model::Kv, Model::Register].map(|model| is_valid(pairs, &Options { model: Some(model), ..plain() })),
+        [true, false]
+    );
+}
+
+#[test]
+fn a_deleted_key_reads_as_the_empty_string_and_a_lost_append_is_named() {
+    let get = "0 :invoke :get nil\n0 :ok :get \"\"";
+    assert!(is_valid(
+        &format!("0 :invoke :put 1|0 :ok :put 1|0 :invoke :delete nil|0 :ok :delete nil|{get}"),
+        &Options::default()
+    ));
+    assert!(
+        report(format!("0 :invoke :append \"a\"\n0 :ok :append \"a\"\n{get}"))
+            .contains("its text is missing from what B saw")
+    );
+}
+
+#[test]
+fn faults_last_until_their_repair() {
+    let bands = |names: &str| {
+        let text =
+            String::from_iter(names.split(' ').map(|name| format!(":nemesis :info :{name} nil\n").repeat(2)));
+        let faults = read(text.as_bytes(), &Options::default()).unwrap().faults;
+        Vec::from_iter(faults.iter().map(|fault| (fault.start.line, fault.end.map(|end| end.line))))
+    };
+    assert_eq!(bands("start stop start"), [(1, Some(4)), (5, None)]);
+    assert_eq!(
+        bands("kill start-partition start compact stop-partition"),
+        [(1, Some(6)), (3, Some(10)), (7, Some(8))]
+    );
+    assert_eq!(bands("pause bump-clock resume reset-clock"), [(1, Some(6)), (3, Some(8))]);
+}
+
+#[test]
+fn lamplights_own_files_are_not_histories() {
+    for file in [
+        r#"{"format":1,"protocol":"raft","description":"INFO jepsen.util 0 :ok :read {:process 0, :type :ok, :f :read}"}"#,
+        r#"{"description":"\"process\" \"type\" }","options":{"tape":[{"process":0,"type":"invoke","f":"read"}]},"protocol":"lab"}"#,
+        "{\"format\":1,\"protocol\":\"raft\"}\n{\"step\":0,\"type\":\"ok\",\"f\":1}",
+        "# 0 :invoke :read nil\n# {:process 0, :type :ok}\nscenario raft/calm\ncrash n1",
+        "",
+    ] {
+        assert!(!is_history(file.as_bytes()), "{file}");
+    }
+}

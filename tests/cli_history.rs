@@ -1,0 +1,82 @@
+//! `lamplight history`: its exit status, flags and JSON. `src/history/` tests the formats and the verdicts.
+
+use std::io::Write;
+use std::process::{Command, Stdio};
+
+use serde_json::{Value, json};
+
+/// The exit status, standard output and standard error.
+fn history(arguments: &[&str], input: &str) -> (i32, String, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_lamplight"));
+    command
+        .arg("history")
+        .args(arguments)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
+    let mut child = command.spawn().unwrap();
+    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+    let done = child.wait_with_output().unwrap();
+    (
+        done.status.code().unwrap(),
+        String::from_utf8(done.stdout).unwrap(),
+        String::from_utf8(done.stderr).unwrap(),
+    )
+}
+
+#[test]
+fn the_guides_example_prints_what_the_guide_shows() {
+    let guide = include_str!("../docs/guides/HISTORIES.md");
+    let block = |language: &str| {
+        guide.split(&format!("```{language}\n")).nth(1).unwrap().split("```").next().unwrap()
+    };
+    let (status, output, _) = history(&["-"], block("ndjson"));
+    assert_eq!(status, 1);
+    assert!(output.split_whitespace().eq(block("text").split_whitespace()), "{output}");
+}
+
+#[test]
+fn a_tests_folder_is_reported_as_json() {
+    let (status, output, _) =
+        history(&["src/history/samples", "--model", "kv", "--json", "--lang", "zh"], "");
+    let report: Value = serde_json::from_str(&output).unwrap();
+    assert_eq!((status, &report["verdict"], &report["key"]), (1, &json!("not-linearizable"), &json!("1")));
+    assert_eq!(report["headline"], "不满足线性一致性：键 1");
+    assert_eq!(report["contradiction"][2]["end"]["line"], 11);
+    assert_eq!(report["faults"][0]["name"], "start-partition");
+}
+
+#[test]
+fn flags_decide_the_exit_status() {
+    let input = "0 :invoke :read nil\n0 :ok :read nil\n0 :invoke :cas [nil 1]\n0 :fail :cas [nil 1]\n";
+    for (flags, status) in [
+        ("", 0),
+        ("--strict-cas", 1),
+        ("--initial -1", 1),
+        ("--initial -1 --ignore-nil-reads", 0),
+        ("--model kv", 2),
+    ] {
+        assert_eq!(
+            history(&Vec::from_iter(flags.split_whitespace().chain(["-"])), input).0,
+            status,
+            "{flags}"
+        );
+    }
+}
+
+#[test]
+fn an_exhausted_budget_is_undecided() {
+    let events = [":invoke :write", ":ok :write", ":invoke :read", ":ok :read"];
+    let input = String::from_iter(
+        events.iter().flat_map(|event| (0..12).map(move |at| format!("{at} {event} {at}\n"))),
+    );
+    let (status, output, _) = history(&["-", "--budget", "100"], &input);
+    assert_eq!((status, output.lines().next()), (1, Some("Undecided")));
+}
+
+#[test]
+fn a_malformed_line_gets_an_error_and_no_verdict() {
+    let (status, output, error) = history(&["-"], "0 :invoke :read nil\n0 :ok :read [1\n");
+    assert_eq!((status, output.as_str(), error.lines().count()), (2, "", 1));
+    assert!(error.contains("Line 2: "), "{error}");
+}
