@@ -37,9 +37,10 @@ const engineOf = (name) => /^engine-(.*)-[0-9a-f]{16}(_bg\.wasm|\.js)$/.exec(nam
 const checkerOf = (name) => /^checker-(.*)-[0-9a-f]{16}(_bg\.wasm|\.js)$/.exec(name)?.[1];
 const isAnalysis = (name) => name.startsWith("analysis-");
 const isLabPanel = (name) => name.startsWith("lab-");
+const isHistory = (name) => name.startsWith("history-");
 const isEditor = (name) => name === "embed/editor.js";
 // The service worker comes after the page is there.
-const isPage = (name) => isCode(name) && !engineOf(name) && !checkerOf(name) && !isAnalysis(name) && !isLabPanel(name) && name !== "offline.js" && !/^(embed|learn)\//.test(name);
+const isPage = (name) => isCode(name) && !engineOf(name) && !checkerOf(name) && !isAnalysis(name) && !isHistory(name) && !isLabPanel(name) && name !== "offline.js" && !/^(embed|learn)\//.test(name);
 
 if (!existsSync(join(dist, "index.html"))) {
   console.error(`${dist} holds no page: make build`);
@@ -78,6 +79,7 @@ const parts = [
   })),
   { part: "analysis tools, without a checker", budget: MODULE_ALARM, holds: isAnalysis },
   { part: "lab panel, with its editor and tasks", budget: MODULE_ALARM, holds: isLabPanel },
+  { part: "history dialog, with its checker", budget: MODULE_ALARM, holds: isHistory },
   { part: "editor of an editable figure", budget: MODULE_ALARM, holds: isEditor },
   ...engines.filter((engine) => engine !== "lab").map((engine) => ({ part: `checker: ${engine}`, budget: alarmOf(engine), holds: (name) => checkerOf(name) === engine })),
   { part: "loader of the element for other pages", budget: LOADER_ALARM, holds: (name) => loader.has(name), lists: true },

@@ -3,6 +3,7 @@
 
 // `src/site/build-site.mjs` bundles these imports.
 import "../src/analysis/loader.ts";
+import "../src/history/page/element.ts";
 import { workOffline } from "../src/offline/page.ts";
 
 // Whoever is on the way to the first page (`early.js`) needs nothing of this one.

@@ -8,6 +8,7 @@ import { extname, join, sep } from "node:path";
 import { addAnalysis } from "./analysis.mjs";
 import { bundleEmbed } from "./embed.mjs";
 import { findEngines } from "../../scripts/families.mjs";
+import { addHistory } from "./history.mjs";
 import { placeLabEngine } from "./labs/engine.mjs";
 import { addLabPanel } from "./labs/panel.mjs";
 import { lessonLinks } from "./lessons/lesson-pages.mjs";
@@ -53,7 +54,7 @@ if (!places.length || !document.includes(places[0])) throw new Error("the docume
 if (FAMILY) document = document.replace(/ data-welcome="[^"]*"/, ` data-home="${built[0].scenarios[0]}"`);
 writeFileSync(page, document);
 
-const define = { ...addAnalysis(staging, built, LAMPLIGHT_PROFILE), ...addLabPanel(staging) };
+const define = { ...addAnalysis(staging, built, LAMPLIGHT_PROFILE), ...addLabPanel(staging), ...addHistory(staging, LAMPLIGHT_PROFILE) };
 buildSync({ entryPoints: ["static/start.js"], outdir: staging, define, bundle: true, format: "esm", target: "es2022", external: ["./learn/*"] });
 
 if (isRelease) {

@@ -105,6 +105,7 @@ fn more_items(mode: Mode, lang: Lang) -> Vec<Item> {
     let mut items = vec![
         dialog(word!(lang, "Analyze …", "分析……"), Dialog::Analysis),
         dialog(word!(lang, "Chaos experiment …", "混沌实验……"), Dialog::Experiment),
+        dialog(word!(lang, "Check a Jepsen history …", "检查 Jepsen 历史记录……"), Dialog::History),
         Item::new(word!(lang, "Story of this run", "这次运行的故事"), Ask::Story(StoryRequest::default())),
     ];
     if mode == Mode::Inspect {

@@ -25,6 +25,9 @@ pub enum Ask {
     Replace(String),
     /// Opens what stands in a file: its beginning, and how many bytes it has.
     OpenFile(Rc<[u8]>, u64),
+    /// Checks an imported history, and leaves the run open.
+    #[doc(hidden)]
+    CheckHistory(web_sys::File),
     /// Opens the same scenario from the start, with this seed or the same.
     Reopen(Option<u64>),
     /// Plays the same run from its start.
@@ -139,6 +142,9 @@ pub enum Dialog {
     Branches,
     /// What the reader did.
     Deeds,
+    /// An imported history.
+    #[doc(hidden)]
+    History,
 }
 
 /// A part of the page that shares its place with others on small screens.

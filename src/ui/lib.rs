@@ -29,6 +29,7 @@ mod dom;
 mod engines;
 mod export;
 mod hands;
+mod history;
 mod icons;
 mod inspector;
 mod keys;

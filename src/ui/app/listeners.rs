@@ -8,7 +8,7 @@ use yew::html::Scope;
 use super::story::requested_story;
 use super::{App, Msg};
 use crate::ui::ask::Ask;
-use crate::ui::{analysis, dom, keys, story};
+use crate::ui::{analysis, dom, history, keys, story};
 
 /// Listens until the page is gone.
 pub(crate) fn install(link: &Scope<App>) -> Vec<EventListener> {
@@ -49,7 +49,7 @@ pub(crate) fn install(link: &Scope<App>) -> Vec<EventListener> {
         to.send_message(Msg::Ask(analysis::request(event)));
     }));
 
-    // A scenario file can be dropped anywhere.
+    // A scenario file or a history can be dropped anywhere.
     listeners.push(EventListener::new_with_options(&document, "dragover", active(), |event| {
         event.prevent_default()
     }));
@@ -60,9 +60,7 @@ pub(crate) fn install(link: &Scope<App>) -> Vec<EventListener> {
         if let Some(file) = event.data_transfer().and_then(|data| data.files()).and_then(|files| files.get(0))
         {
             let to = to.clone();
-            dom::read_file(file, move |bytes, length| {
-                to.send_message(Msg::Ask(Ask::OpenFile(bytes, length)))
-            });
+            history::open_or_check(file, move |ask| to.send_message(Msg::Ask(ask)));
         }
     }));
     listeners

@@ -340,7 +340,7 @@ impl Page {
         match self.dialog {
             None => Html::default(),
             Some(Dialog::Share) => html! {
-                <Share {ui} address={dom::address_with(&self.link)} digest={self.digest}
+                <Share {ui} address={self.fragment().map(dom::address_with).unwrap_or_default()} digest={self.digest}
                     shown={self.diagram.with(|diagram| diagram.steps_shown()).flatten()}
                     cursor={run.state().cursor} recorded={run.state().recorded} />
             },
@@ -376,10 +376,21 @@ impl Page {
             Some(Dialog::Experiment) => html! { <ExperimentDialog {ui} target={known.experiment.clone()} /> },
             Some(Dialog::Analysis) => html! {
                 <DialogFrame ui={ui.clone()} title={word!(lang, "Analyze", "分析")}>
-                    <button type="button" class="boxed to-experiment" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Experiment))}>
-                        { word!(lang, "Chaos experiment …", "混沌实验……") }
-                    </button>
+                    <div class="to-dialogs">
+                        <button type="button" class="boxed to-history" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::History))}>
+                            { word!(lang, "Check a Jepsen history …", "检查 Jepsen 历史记录……") }
+                        </button>
+                        <button type="button" class="boxed" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Experiment))}>
+                            { word!(lang, "Chaos experiment …", "混沌实验……") }
+                        </button>
+                    </div>
                     { self.analysis("tools") }
+                </DialogFrame>
+            },
+            // The key makes it a new dialog, which takes the focus, when it replaces Analyze.
+            Some(Dialog::History) => html! {
+                <DialogFrame key="history" {ui} title={word!(lang, "Check a history", "检查历史记录")}>
+                    <lamplight-history />
                 </DialogFrame>
             },
             Some(Dialog::Seed) => html! { <SeedDialog {ui} seed={run.facts().seed} /> },

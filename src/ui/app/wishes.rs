@@ -13,7 +13,7 @@ use crate::scene::story::StoryRequest;
 use crate::ui::ask::{Ask, Dialog, Panel};
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
-use crate::ui::{diagram, dom, words};
+use crate::ui::{diagram, dom, history, words};
 use crate::wire::{Rebuilt, Source};
 
 impl Page {
@@ -58,6 +58,10 @@ impl Page {
             Ask::OpenFile(bytes, length) => {
                 let wanted = Wanted::from(Source::File(bytes, length));
                 self.open(wanted, Entry::New).await
+            }
+            Ask::CheckHistory(file) => {
+                self.history_file = Some(file).filter(|file| !history::deliver(file));
+                Box::pin(self.carry_out(Ask::Dialog(Dialog::History))).await
             }
             Ask::Reopen(seed) => self.reopen(seed).await,
             Ask::Retry => {
@@ -110,7 +114,7 @@ impl Page {
                 self.dialog = Some(dialog);
                 let Some(run) = self.run.clone() else { return true };
                 self.shot.refresh_branches(&run).await;
-                if matches!(dialog, Dialog::Share | Dialog::Analysis) {
+                if matches!(dialog, Dialog::Share | Dialog::Analysis | Dialog::History) {
                     self.command(Command::Pause).await;
                     self.save().await;
                     self.keep_link(&run).await;

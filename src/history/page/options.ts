@@ -1,0 +1,26 @@
+// The form for what a history does not say about itself.
+
+import { html } from "../../embed/dom.ts";
+import { row, say } from "./parts.ts";
+import type { Options } from "./types.ts";
+
+export function optionsForm(onchange: () => void, values?: Options) {
+  const models = [["", say("Automatic", "自动")], ["register", say("register: one value", "register：单个值")], ["kv", say("kv: a value for each key", "kv：每个键一个值")]];
+  const model = html("select", { className: "boxed" }, ...models.map(([value, label]) => html("option", { value }, label)));
+  model.value = values?.model ?? "";
+  const initial = html("input", { type: "text", placeholder: "nil", value: values?.initial ?? "", autocomplete: "off", autocapitalize: "off", spellcheck: false });
+  const ignoreNil = html("input", { type: "checkbox", checked: values?.ignore_nil_reads ?? false });
+  const strictCas = html("input", { type: "checkbox", checked: values?.strict_cas ?? false });
+  const fields = row(
+    html("label", {}, say("Model", "模型"), model),
+    html("label", {}, say("Initial value", "初始值"), initial),
+    html("label", {}, ignoreNil, say("Ignore reads of nil", "忽略读到 nil 的操作")),
+    html("label", {}, strictCas, say("A failed cas saw another value", "失败的 cas 看到了其他值")),
+  );
+  const form = html("form", { onchange, onsubmit: (event) => event.preventDefault() }, fields);
+  return {
+    element: html("details", {}, html("summary", {}, say("Options", "选项")), form),
+    read: (): Options => ({ model: model.value || null, initial: initial.value.trim() || null, ignore_nil_reads: ignoreNil.checked, strict_cas: strictCas.checked }),
+    reset: () => form.reset(),
+  };
+}

@@ -1,0 +1,26 @@
+// @ts-check
+// Adds the history dialog (`src/history/page/`) and its checker module to the site. The page loads them on demand.
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { bundle } from "./labs/bundle.mjs";
+import { hashedName, placeModule } from "./modules.mjs";
+
+/**
+ * Returns the definition with which `src/history/page/element.ts` has to be bundled.
+ * @param {string} site
+ * @param {string} profile
+ */
+export function addHistory(site, profile) {
+  /** @type {(name: string, extension: string, text: string) => string} */
+  const place = (name, extension, text) => {
+    const file = `${hashedName(name, text)}.${extension}`;
+    writeFileSync(join(site, file), text);
+    return `./${file}`;
+  };
+  const checker = `./${placeModule("history-checker", profile, site)}.js`;
+  const worker = place("history-worker", "js", bundle("src/history/page/worker.ts", { define: { HISTORY_CHECKER: JSON.stringify(checker) } }));
+  const define = { HISTORY_WORKER: JSON.stringify(worker), HISTORY_EXAMPLE: JSON.stringify(readFileSync("src/history/samples/history.edn", "utf8")) };
+  const files = { script: place("history", "js", bundle("src/history/page/panel.ts", { define })), style: place("history", "css", bundle("styles/history.css")) };
+  return { HISTORY_FILES: JSON.stringify(files) };
+}

@@ -1,0 +1,113 @@
+// Imported histories: opening one, its verdict, and the timeline.
+
+import { readFileSync } from "node:fs";
+import { expect, expectNoAxeViolations, goOn, openPage, stepNow, test } from "../support/lamplight.js";
+
+const sample = (name) => readFileSync(new URL(`../../../src/history/samples/${name}`, import.meta.url), "utf8");
+const upload = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+const verdict = (page) => page.locator(".history-verdict");
+const detail = (page) => page.locator(".history-detail");
+
+const drop = (page, name, text) =>
+  page.evaluate(([name, text]) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], name));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, [name, text]);
+
+test("a dropped history is explained and drawn, and the run stays", async ({ page }) => {
+  const requests = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await openPage(page);
+  await goOn(page, 1);
+  const step = await stepNow(page);
+  expect(requests.filter((url) => url.includes("/history-"))).toEqual([]);
+
+  await drop(page, "jepsen.log", sample("jepsen.log"));
+  await expect(verdict(page)).toContainText("B changed 1 to 2 and completed before C began");
+  const [a, b, c] = await page.locator(".history-track .history-bar").evaluateAll((bars) => bars.map((bar) => bar.getBoundingClientRect().toJSON()));
+  expect([a.right < b.left, b.right < c.left]).toEqual([true, true]);
+  await expect(page.locator(".history-plot .history-fault")).toHaveText("start-partition");
+  await expect(detail(page)).toContainText("read → 1 · key 1 · ok · lines 17–19");
+  await page.locator(".history-label").first().click();
+  await expect(detail(page)).toContainText("write 1");
+  await expectNoAxeViolations(page, "dialog");
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  expect(await stepNow(page)).toBe(step);
+
+  await drop(page, "history.json", sample("history.ndjson"));
+  await expect(detail(page)).toContainText("lines 8–10");
+  await drop(page, "history.json", '{"format":1,"protocol":"raft","setup":{"nodes":7}}');
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  await expect(page.locator(".top-bar .nodes")).toContainText("7");
+});
+
+test("the keyboard opens a history, and options and errors apply to it", async ({ page }) => {
+  await openPage(page);
+  await page.keyboard.press("a");
+  await expect(page.getByRole("tab", { name: "Find a counterexample" })).toBeFocused();
+  await page.getByRole("button", { name: "Check a Jepsen history" }).press("Enter");
+  await expect(verdict(page)).toContainText("Choose or drop");
+  const chooser = page.waitForEvent("filechooser");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Space");
+  await (await chooser).setFiles(upload("a.txt", '0 :invoke :read nil\n0 :ok :read "<b>"'));
+  await expect(verdict(page)).toContainText('A read "<b>", but nothing could have stored');
+  await page.locator(".history summary").press("Enter");
+  await page.getByLabel("Initial value").fill('"<b>"');
+  await page.keyboard.press("Enter");
+  await expect(verdict(page).getByRole("heading")).toHaveText("Linearizable");
+
+  await drop(page, "b.txt", sample("history.txt").replace(":ok", ":okay"));
+  await expect(verdict(page)).toContainText("No verdictLine 2:");
+  await expect(page.locator(".history-plot")).toHaveCount(0);
+  await expectNoAxeViolations(page, "dialog");
+});
+
+test("a long check can be canceled, and its timeline stays", async ({ page }) => {
+  await openPage(page);
+  const events = [":invoke :write", ":ok :write", ":invoke :read", ":ok :read"];
+  await drop(page, "hard.txt", events.flatMap((event) => Array.from({ length: 64 }, (_, at) => `${at} ${event} ${at}\n`)).join(""));
+  await expect(verdict(page)).toContainText("Checking…");
+  await page.getByRole("button", { name: "Cancel" }).press("Enter");
+  await expect(verdict(page)).toBeFocused();
+  await expect.poll(() => page.workers().filter((worker) => worker.url().includes("history-worker")).length).toBe(0);
+  await page.getByRole("application").press("End");
+  await expect(detail(page)).toContainText("read → 63");
+});
+
+test("100,000 operations can be navigated", async ({ page }) => {
+  test.slow();
+  await openPage(page);
+  const lines = [];
+  for (let at = 0; at < 50_000; at += 1) {
+    if (at % 5_000 === 0) lines.push(`:nemesis :info :${at % 10_000 ? "stop" : "start"} nil`);
+    lines.push(`0 :invoke :write ${at}`, "1 :invoke :read nil", `0 :ok :write ${at}`, `1 :ok :read ${at === 42_000 ? 7 : at}`);
+  }
+  await drop(page, "long.txt", lines.join("\n"));
+  await expect(verdict(page)).toContainText("100000 operations", { timeout: 90_000 });
+  await expect(page.locator(".history-label.is-culprit")).toHaveText("C · 1: read → 7");
+  for (const key of ["-", "-", "-", "End", "ArrowLeft"]) await page.getByRole("application").press(key);
+  await expect(detail(page)).toContainText("write 49999");
+  expect(await page.locator(".history *").count()).toBeLessThan(1000);
+  await page.getByRole("button", { name: "Previous fault" }).click();
+  await expect(detail(page)).toHaveText("Fault: start · lines 160009–180010");
+  await page.getByRole("textbox", { name: "Line" }).fill("402");
+  await page.keyboard.press("Enter");
+  await expect(detail(page)).toContainText("write 100 ");
+});
+
+test.describe("in Chinese, on a dark phone", () => {
+  test.use({ locale: "zh-CN", colorScheme: "dark", viewport: { width: 375, height: 700 }, startsInInspect: false });
+
+  test("the menu leads to an example that fits", async ({ page }) => {
+    await openPage(page);
+    await page.locator(".top-bar .more").click();
+    await page.getByRole("menuitem", { name: "检查 Jepsen 历史记录" }).click();
+    await page.getByRole("button", { name: "查看示例" }).click();
+    await expect(verdict(page)).toContainText("不满足线性一致性：键 1");
+    expect(await page.getByRole("dialog").evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth)).toBe(0);
+    await expectNoAxeViolations(page, "dialog");
+  });
+});
