@@ -7,7 +7,7 @@ import { showTools } from "./tools.ts";
 
 /** A lab has no checker module: its own panel runs its checks. */
 function showLabNotice(host: HTMLElement): View {
-  const update = () => host.replaceChildren(html("p", { className: "empty" }, say("In a lab, use Run checks in Watch.", "在实验中，请使用“观看”视图里的“运行检查”。")));
+  const update = () => host.replaceChildren(html("p", { className: "empty" }, say("A lab's checks and a tape's properties are in the Code view.", "实验的检查和录制文件的性质在“代码”视图中。")));
   update();
   return { update, close() {} };
 }

@@ -22,7 +22,7 @@ use crate::scenario::link;
 use crate::scenario::schema::{document, part};
 use crate::scenario::slips;
 use crate::scenario::spelling::{join_words, same_name, unquote};
-use crate::scene::registry::PROTOCOLS;
+use crate::scene::registry::{PROTOCOLS, text_of_file};
 use crate::scene::script::Expectation;
 use crate::scene::source::{self, Rejected, SourceError, Variation};
 use crate::scene::{FILE_BYTES_READ, Workbench, catalogue, svg};
@@ -37,8 +37,10 @@ pub mod facts;
 pub mod figure;
 pub mod grade;
 pub mod hash;
+mod history;
 mod keys;
 mod lab;
+mod lab_grade;
 pub mod manifest;
 pub mod mdbook;
 mod narrate;
@@ -94,6 +96,10 @@ enum Command {
     Experiment(experiment::ExperimentArgs),
     /// Measure the time until a condition holds over many seeds, and compare settings (docs/reference/PROPERTIES.md)
     Distribution(distribution::DistributionArgs),
+    /// Test a program that speaks Maelstrom's protocol, and save its run as a tape (docs/guides/PROGRAMS.md)
+    Lab(lab::LabArgs),
+    /// Check a Jepsen or NDJSON history for linearizability (docs/guides/HISTORIES.md)
+    History(history::HistoryArgs),
     /// Export a run for Mermaid, ShiViz, Prometheus or other tools
     Export(export::ExportArgs),
     /// Draw the cluster at one step as SVG
@@ -195,7 +201,7 @@ pub enum Ending {
 
 /// Runs the command line and returns the exit status.
 pub fn main() -> ExitCode {
-    if let Some(graded) = lab::grade() {
+    if let Some(graded) = lab_grade::grade() {
         return graded.unwrap_or_else(|why| {
             print_line(why);
             ExitCode::from(2)
@@ -221,7 +227,9 @@ pub fn main() -> ExitCode {
         | Command::Merge(_)
         | Command::Experiment(_)
         | Command::Grade { .. }
+        | Command::History(_)
         | Command::Shrink(_)
+        | Command::Lab(_)
         | Command::Run { args: run::RunArgs { until: Some(_), .. }, .. } => {
             Box::new(pipe::IgnoreClosed(io::stdout().lock()))
         }
@@ -297,6 +305,8 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
         Command::Explain(args) => return explain::run(&args, output),
         Command::Experiment(args) => return experiment::run(&args, output),
         Command::Distribution(args) => return distribution::run(&args, output),
+        Command::Lab(args) => return lab::run(&args, output),
+        Command::History(args) => return history::run(&args, output),
         Command::Export(args) => export::run(&args, output)?,
         Command::Render { scenario, step, until, poster, lang, output: path } => {
             let mut bench = open_scenario(&scenario, None)?;
@@ -429,9 +439,12 @@ fn built_in_named(name: &str) -> Result<String, CliError> {
 
 /// Opens what was given.
 fn open_source(source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, Rejected> {
+    let among = |text: &str| lamplight_lab::external::protocols_for(text).unwrap_or(PROTOCOLS);
     source::finish(match source {
-        Source::Text(text) => source::begin(PROTOCOLS, &text, seed),
-        Source::File(bytes, length) => source::begin_file(PROTOCOLS, &bytes, length, seed),
+        Source::Text(text) => source::begin(among(&text), &text, seed),
+        Source::File(bytes, length) => {
+            source::begin_file(among(&text_of_file(&bytes, length).unwrap_or_default()), &bytes, length, seed)
+        }
     })
 }
 

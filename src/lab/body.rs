@@ -10,8 +10,21 @@ use crate::text::{clipped, literal, plain};
 
 const COMMAND_BYTES_MAX: usize = 1_024;
 const GIST_CHARS_MAX: usize = 100;
+/// The field of a tape's final request that has its node's index. The program does not see it.
+pub(crate) const FINAL_TARGET: &str = "_final";
 /// The fields that route a message, which sentences leave out.
-const ROUTING: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+const ROUTING: [&str; 4] = ["type", "msg_id", "in_reply_to", FINAL_TARGET];
+
+/// Maelstrom's error codes that are results of an operation (`doc/protocol.md`).
+pub(crate) const KEY_DOES_NOT_EXIST: u64 = 20;
+pub(crate) const PRECONDITION_FAILED: u64 = 22;
+
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Answer {
+    Response(Body),
+    Timeout,
+}
 
 /// JSON text. It is not reformatted, so that a program receives exactly the numbers that were sent.
 #[derive(Clone, PartialEq, Debug)]

@@ -14,7 +14,7 @@ use crate::options::Workload;
 use crate::request::Request;
 use crate::text::{VALUE_CHARS_MAX, clipped};
 
-type StoreOperation = Operation<Command, Outcome>;
+pub(crate) type StoreOperation = Operation<Command, Outcome>;
 
 /// After Maelstrom's other error codes, and after a timeout, the operation may have happened.
 const DEFINITE_ERRORS: [u64; 6] = [1, 10, 11, 12, 14, 30];
@@ -75,7 +75,7 @@ fn shown(json: Option<&str>) -> String {
     clipped(json.unwrap_or("null"), VALUE_CHARS_MAX)
 }
 
-fn line(Operation { client, command, asked, answered, .. }: &StoreOperation) -> String {
+pub(crate) fn line(Operation { client, command, asked, answered, .. }: &StoreOperation) -> String {
     let request = match command {
         Command::Get { .. } => "read".to_owned(),
         Command::Put { value, .. } => format!("write {}", shown(Some(value))),

@@ -1,21 +1,13 @@
 //! A lab's options: the program, and the workload that it must serve.
 
-use std::cell::RefCell;
 use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-pub(crate) const PROGRAM_BYTES_MAX: usize = 64 * 1024;
-/// Each type has a second kind for its response, and a protocol has at most 64 kinds.
-const TYPES_MAX: usize = 31;
-const TYPE_BYTES_MAX: usize = 40;
-/// Names of kinds must be `'static`, so each distinct table is leaked. This bounds the leak.
-const TABLES_MAX: usize = 4_096;
-/// The kinds of a program that names no types.
-pub(crate) const BASE_KINDS: Kinds = &["other", "error"];
+use crate::kinds::{Kinds, kinds_of};
+use crate::tape::Tape;
 
-/// Requests at even positions, each followed by its response.
-type Kinds = &'static [&'static str];
+pub(crate) const PROGRAM_BYTES_MAX: usize = 64 * 1024;
 
 /// What the clients ask for, and which properties are checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -60,6 +52,15 @@ pub struct Options {
     /// Whether the page shows the playground instead of the workload's lab.
     pub(crate) playground: bool,
     pub(crate) program: Program,
+    /// What an external program did. It replaces the other options.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "crate::tape::read")]
+    pub(crate) tape: Option<Arc<Tape>>,
+}
+
+impl Options {
+    pub(crate) fn kinds(&self) -> Kinds {
+        self.tape.as_ref().map_or(self.program.kinds, |tape| tape.kinds)
+    }
 }
 
 /// JavaScript source. A file has it as a list of lines, and a call of the grader as one string.
@@ -74,7 +75,7 @@ pub(crate) struct Program {
 impl Program {
     fn new(lines: Vec<String>) -> Program {
         let source = lines.join("\n");
-        Program { lines: lines.into(), kinds: interned(kinds_in(&source)), source: source.into() }
+        Program { lines: lines.into(), kinds: kinds_of(types_in(&source)), source: source.into() }
     }
 }
 
@@ -106,33 +107,8 @@ impl<'de> Deserialize<'de> for Program {
 }
 
 /// The types that the source names in `on("…")` or `type: "…"`. They only label messages, so a missed one is `other`.
-fn kinds_in(source: &str) -> Vec<String> {
+fn types_in(source: &str) -> impl Iterator<Item = &str> {
     const QUOTES: [char; 3] = ['"', '\'', '`'];
-    let mut kinds = Vec::from_iter(BASE_KINDS.iter().map(|kind| (*kind).to_owned()));
-    for rest in [".on(", "type:"].iter().flat_map(|lead| source.split(lead).skip(1)) {
-        let Some((name, _)) = rest.trim_start().strip_prefix(QUOTES).and_then(|it| it.split_once(QUOTES))
-        else {
-            continue;
-        };
-        let name = name.trim_end_matches("_ok");
-        let is_word = (1..=TYPE_BYTES_MAX).contains(&name.len())
-            && name.chars().all(|c| c.is_alphanumeric() || "_-".contains(c));
-        if is_word && kinds.len() <= 2 * TYPES_MAX && kinds.iter().all(|known| known != name) {
-            kinds.extend([name.to_owned(), format!("{name}_ok")]);
-        }
-    }
-    kinds
-}
-
-fn interned(kinds: Vec<String>) -> Kinds {
-    thread_local!(static TABLES: RefCell<Vec<Kinds>> = const { RefCell::new(Vec::new()) });
-    TABLES.with_borrow_mut(|tables| match tables.iter().find(|table| ***table == *kinds) {
-        Some(table) => table,
-        None if tables.len() >= TABLES_MAX => BASE_KINDS,
-        None => {
-            let table: Kinds = Vec::from_iter(kinds.into_iter().map(|kind| &*kind.leak())).leak();
-            tables.push(table);
-            table
-        }
-    })
+    let rests = [".on(", "type:"].into_iter().flat_map(|lead| source.split(lead).skip(1));
+    rests.filter_map(|rest| Some(rest.trim_start().strip_prefix(QUOTES)?.split_once(QUOTES)?.0))
 }

@@ -6,12 +6,8 @@ use lamplight_protocol::NodeId;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use crate::body::Body;
+use crate::body::{Body, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
 use crate::options::Workload;
-
-/// Maelstrom's error codes that are results of an operation (`doc/protocol.md`).
-const KEY_DOES_NOT_EXIST: u64 = 20;
-const PRECONDITION_FAILED: u64 = 22;
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]

@@ -14,6 +14,10 @@ pub(crate) struct Bilingual {
 }
 
 impl Bilingual {
+    pub(crate) fn of(say: impl Fn(Lang) -> String) -> Bilingual {
+        Bilingual { en: say(Lang::En), zh: say(Lang::Zh) }
+    }
+
     pub(crate) fn get(&self, lang: Lang) -> &str {
         if lang.language == Language::Zh { &self.zh } else { &self.en }
     }

@@ -30,6 +30,16 @@ pub trait Commands: Participant {
         0..nodes
     }
 
+    /// The node that must get this command, in place of the client's usual one.
+    #[doc(hidden)]
+    fn command_target(
+        _options: &Self::Options,
+        _client: ClientId,
+        _command: &Self::Command,
+    ) -> Option<NodeId> {
+        None
+    }
+
     /// The nodes that a command names, so that a scenario can be refused that names one that there is not.
     fn nodes_of_command(command: &Self::Command) -> Vec<NodeId> {
         let _ = command;

@@ -343,9 +343,6 @@ pub trait Participant: Clone + PartialEq + Debug + Sized + 'static {
     const TIMERS: &'static [&'static str];
     /// The rules that can be broken on purpose, in the order of their places.
     const RULES: &'static [RuleName] = &[];
-    /// A lower limit on the steps of a run than the simulator's.
-    #[doc(hidden)]
-    const RUN_STEPS_MAX: u32 = u32::MAX;
     /// Whether a view may call [`Participant::start`] to show what a crashed node would recover.
     #[doc(hidden)]
     const PREVIEWS_RECOVERY: bool = true;
@@ -432,6 +429,12 @@ pub trait Participant: Clone + PartialEq + Debug + Sized + 'static {
     #[doc(hidden)]
     fn timeout_answer() -> Option<Self::Answer> {
         None
+    }
+
+    /// A lower limit on the steps of a run than the simulator's.
+    #[doc(hidden)]
+    fn run_steps_max(_options: &Self::Options) -> u32 {
+        u32::MAX
     }
 
     /// Position of the timer in [`Participant::TIMERS`].

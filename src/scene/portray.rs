@@ -490,7 +490,7 @@ pub trait Portray: Presets {
 
     /// The sentence of a whole step, in place of that of its leading reason.
     #[doc(hidden)]
-    fn step_text(_detail: &super::detail::Detail<Self>, _lang: Lang) -> Option<String> {
+    fn step_text(_detail: &super::detail::Detail<Self>, _names: &dyn Names) -> Option<String> {
         None
     }
 

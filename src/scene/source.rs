@@ -38,6 +38,11 @@ pub fn finish(begun: Begun) -> Result<Box<dyn Workbench>, Rejected> {
     Ok(super::registry::finish(Ok(begun?))?)
 }
 
+/// Opens a run that is already recorded.
+pub fn recorded<P: Portray>(scenario: &Scenario<P>, recording: Recording<P>) -> Box<dyn Workbench> {
+    Box::new(OpenRun::new(scenario, recording))
+}
+
 /// Begins to open a file. `bytes` is its start, and `length` its whole length.
 ///
 /// # Errors

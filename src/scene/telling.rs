@@ -38,7 +38,7 @@ pub(crate) fn named_sentence<P: Portray>(detail: &Detail<P>, names: &dyn Names) 
         let gap = word!(names.lang(), " ", "");
         let node = detail.party.and_then(Address::node);
         let reason = leading.zip(node).map(|(effect, node)| P::named_reason(&effect.why, node, names));
-        let text = P::step_text(detail, names.lang()).unwrap_or_else(|| match (&detail.happening, reason) {
+        let text = P::step_text(detail, names).unwrap_or_else(|| match (&detail.happening, reason) {
             (Happening::Input { .. } | Happening::Boot, Some(reason)) => reason,
             (Happening::NotPossible { act, problem }, _) if detail.chosen => {
                 skipped_text::<P>(act, problem, names)

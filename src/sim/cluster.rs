@@ -118,8 +118,9 @@ pub(super) struct Occasion {
 }
 
 impl<P: Participant> Cluster<P> {
-    const STEPS_MAX: u32 =
-        if P::RUN_STEPS_MAX < limits::STEPS_MAX { P::RUN_STEPS_MAX } else { limits::STEPS_MAX };
+    fn steps_max(&self) -> u32 {
+        P::run_steps_max(&self.setup.options).min(limits::STEPS_MAX)
+    }
 
     /// A cluster in which nothing has happened yet. The setup has been validated.
     pub fn new(setup: Arc<ClusterSetup<P>>, seed: u64) -> Self {
@@ -300,8 +301,8 @@ impl<P: Watched + Commands> Cluster<P> {
     /// # Errors
     /// [`Problem::AtRest`] where nothing is pending, [`Problem::Full`] at a limit.
     pub fn step(&mut self, scratch: &mut Scratch<P>, watcher: &mut dyn Watcher<P>) -> Result<(), Problem> {
-        if self.steps >= Self::STEPS_MAX {
-            return Err(Problem::Full { what: "steps".into(), limit: u64::from(Self::STEPS_MAX) });
+        if self.steps >= self.steps_max() {
+            return Err(Problem::Full { what: "steps".into(), limit: u64::from(self.steps_max()) });
         }
         if self.steps.is_multiple_of(lapse_steps(self.queue.len())) {
             self.forget_lapsed();
@@ -346,8 +347,8 @@ impl<P: Watched + Commands> Cluster<P> {
         scratch: &mut Scratch<P>,
         watcher: &mut dyn Watcher<P>,
     ) -> Result<(), Problem> {
-        if self.steps >= Self::STEPS_MAX {
-            return Err(Problem::Full { what: "steps".into(), limit: u64::from(Self::STEPS_MAX) });
+        if self.steps >= self.steps_max() {
+            return Err(Problem::Full { what: "steps".into(), limit: u64::from(self.steps_max()) });
         }
         super::act::intervene(self, act, by, scratch, watcher)
     }
@@ -460,8 +461,8 @@ impl<P: Watched + Commands> Cluster<P> {
         scratch: &mut Scratch<P>,
         watcher: &mut dyn Watcher<P>,
     ) -> Result<(), Problem> {
-        if self.steps >= Self::STEPS_MAX {
-            return Err(Problem::Full { what: "steps".into(), limit: u64::from(Self::STEPS_MAX) });
+        if self.steps >= self.steps_max() {
+            return Err(Problem::Full { what: "steps".into(), limit: u64::from(self.steps_max()) });
         }
         scratch.effects.clear();
         let party = act.subject().filter(|party| match party {

@@ -73,7 +73,10 @@ pub fn check_simulated(calls: &[Call], lang: Lang) -> Simulated<'_> {
                 step: found.culprit.deadline(),
                 key: keys.get(found.culprit.key).copied().unwrap_or_default().to_owned(),
                 text: explanation.text(),
-                cited: calls.iter().filter(|call| explanation.cited.iter().any(|it| it.start.event == call.asked)).collect(),
+                cited: calls
+                    .iter()
+                    .filter(|call| explanation.cited.iter().any(|it| it.start.event == call.asked))
+                    .collect(),
             }
         }
     }
@@ -86,10 +89,14 @@ fn value(text: Option<&str>) -> Value {
 /// With its key and its name.
 fn action(call: &Call) -> (&str, &'static str, Action) {
     match (&call.command, &call.answered) {
-        (Command::Get { key }, Some((_, Answer::Value(found)))) => (key, "read", Action::Read(value(found.as_deref()))),
+        (Command::Get { key }, Some((_, Answer::Value(found)))) => {
+            (key, "read", Action::Read(value(found.as_deref())))
+        }
         (Command::Get { key }, _) => (key, "read", Action::Read(value(None))),
         (Command::Put { key, value: new }, _) => (key, "write", Action::Write(value(Some(new)))),
         (Command::Delete { key }, _) => (key, "delete", Action::Write(value(None))),
-        (Command::CompareAndSet { key, expected, value: new }, _) => (key, "cas", Action::Cas { from: value(expected.as_deref()), to: value(Some(new)) }),
+        (Command::CompareAndSet { key, expected, value: new }, _) => {
+            (key, "cas", Action::Cas { from: value(expected.as_deref()), to: value(Some(new)) })
+        }
     }
 }

@@ -32,6 +32,10 @@ enum Call {
     Options {
         link: String,
     },
+    /// The verdict on the tape of a link, and the recorded run as a file that opens at its failure.
+    Tape {
+        link: String,
+    },
     /// A link to a workload's sample run.
     Sample {
         options: Options,
@@ -93,6 +97,16 @@ pub fn call(call: &str, lang: Lang) -> Result<String, String> {
             };
             json::text_of(&scenario_of(&link).map(|it| it.setup.options.clone()).or_else(preset))
         }
+        Call::Tape { link } => {
+            let judged =
+                scenario_of(&link).and_then(|it| Some((crate::tape::report::judge(&it, lang)?.0, it)));
+            let (report, scenario) = judged.ok_or("the run has no tape")?;
+            let cursor = report.failure.as_ref().map_or(0, |it| it.step);
+            json::text_of(&(
+                report,
+                json::write(&Scenario { cursor, interventions: Default::default(), ..scenario }),
+            ))
+        }
         Call::Sample { options } => {
             let setup = presets::sample(options);
             json::text_of(&link::write(&Scenario {
@@ -107,7 +121,11 @@ pub fn call(call: &str, lang: Lang) -> Result<String, String> {
     })
 }
 
+/// A run that is too large for a link comes as a file.
 fn scenario_of(link: &str) -> Option<Scenario<Foreign>> {
+    if link.starts_with('{') {
+        return json::read_saved(link).ok().map(|(scenario, _)| scenario);
+    }
     link::read(&link::unpack(link).ok().filter(|it| it.protocol == Foreign::NAME)?).scenario
 }
 
@@ -235,29 +253,46 @@ fn script(options: &Options, text: &str, seed: u64, lang: Lang) -> Outcome {
     }
 }
 
-/// Shrinks by delta debugging (Zeller and Hildebrandt 2002) over timed events. The search's shrinker needs a hundred times
+/// Shrinks over timed events. The search's shrinker needs a hundred times
 /// more steps, and its result names messages by number, which would not survive an edit of the program.
 fn random(options: Options, seed: u64, kept: Option<Vec<usize>>, shrinks: bool, lang: Lang) -> Outcome {
     let schedule = Schedule::draw(options, seed);
     let mut kept = kept.unwrap_or_else(|| (0..schedule.len()).collect());
     let mut best = Trial::run(schedule.setup(&kept), seed, lang);
-    let (mut size, mut work) = (kept.len().div_ceil(2), 0);
-    while shrinks && best.failure.is_some() && size > 0 && work < SHRINK_STEPS_MAX {
+    let mut work = 0;
+    if shrinks && best.failure.is_some() {
+        kept = minimize(kept, |fewer| {
+            let trial = (work < SHRINK_STEPS_MAX).then(|| Trial::run(schedule.setup(fewer), seed, lang))?;
+            work += trial.scenario.cursor + if trial.line.is_some() { HALT_STEPS } else { START_STEPS };
+            let fails = (trial.property(), trial.line) == (best.property(), best.line);
+            if fails {
+                best = trial;
+            }
+            Some(fails)
+        });
+    }
+    best.outcome(Some(kept))
+}
+
+/// Delta debugging (Zeller and Hildebrandt 2002). `still_fails` returns `None` to stop.
+pub(crate) fn minimize<T: Clone>(
+    mut kept: Vec<T>,
+    mut still_fails: impl FnMut(&[T]) -> Option<bool>,
+) -> Vec<T> {
+    let mut size = kept.len().div_ceil(2);
+    while size > 0 {
         let length = kept.len();
         // From the end, because the runs then share a prefix, whose outputs are cached.
         for start in (0..length).step_by(size).rev() {
             let mut fewer = kept.clone();
             fewer.drain(start..(start + size).min(kept.len()));
-            let trial = Trial::run(schedule.setup(&fewer), seed, lang);
-            work += trial.scenario.cursor + if trial.line.is_some() { HALT_STEPS } else { START_STEPS };
-            if (trial.property(), trial.line) == (best.property(), best.line) {
-                (kept, best) = (fewer, trial);
-            }
-            if work >= SHRINK_STEPS_MAX {
-                break;
+            match still_fails(&fewer) {
+                Some(true) => kept = fewer,
+                Some(false) => {}
+                None => return kept,
             }
         }
         size = if size == 1 { usize::from(kept.len() < length) } else { size.div_ceil(2) };
     }
-    best.outcome(Some(kept))
+    kept
 }

@@ -38,6 +38,24 @@ pub(crate) struct Entry {
 }
 
 impl Entry {
+    /// An entry of a tape, which is never replayed into a program, and so keeps only its parent's view.
+    pub(crate) fn detached(parent: Option<&Entry>, input: &str, output: Output) -> Arc<Entry> {
+        let entry = |parent, hash, view, output| {
+            Arc::new(Entry {
+                parent,
+                hash,
+                input: String::new(),
+                output_hash: 0,
+                chain_bytes: 0,
+                output,
+                view,
+            })
+        };
+        let view = output.view.as_ref().or(parent.map(|it| &it.view)).cloned().unwrap_or_default();
+        let hash = hash_of(parent.map_or(0, |it| it.hash), input);
+        entry(parent.map(|it| entry(None, it.hash, it.view.clone(), Output::default())), hash, view, output)
+    }
+
     pub(crate) fn previous_view(&self) -> Option<&View> {
         self.parent.as_ref().map(|parent| &*parent.view)
     }
@@ -85,7 +103,7 @@ pub(super) fn install(interpreter: Box<dyn Interpreter>) {
     STORE.set(Store { interpreter: Some(interpreter), ..Store::default() });
 }
 
-fn hash_of(before: u128, text: &str) -> u128 {
+pub(crate) fn hash_of(before: u128, text: &str) -> u128 {
     SipHasher13::new_with_key(&before.to_le_bytes()).hash(text.as_bytes()).as_u128()
 }
 

@@ -2,32 +2,37 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::NodeId;
-use serde::Deserialize;
+use lamplight_scene::{Lang, say};
+use serde::{Deserialize, Serialize};
 
 use super::view::View;
-use crate::text::{Bilingual, clipped};
+use crate::text::clipped;
 
-const OUTPUT_BYTES_MAX: usize = 256 * 1024;
-const ACTIONS_MAX: usize = 1_000;
+pub(crate) const OUTPUT_BYTES_MAX: usize = 256 * 1024;
+pub(crate) const ACTIONS_MAX: usize = 1_000;
 const ERROR_CHARS_MAX: usize = 200;
 
-#[derive(Debug, Default, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Output {
     /// Each with the line that caused it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub actions: Vec<(u32, Action)>,
     /// The lines that ran.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub lines: Vec<u32>,
     /// The timer that fired, if the input was one.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub timer: Option<Timer>,
     /// Absent if it is unchanged.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub view: Option<Arc<View>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<ProgramError>,
 }
 
 impl Output {
-    pub(super) fn parse(text: &str) -> Output {
+    pub(crate) fn parse(text: &str) -> Output {
         if text.len() > OUTPUT_BYTES_MAX {
             return Output::failed(ErrorKind::Output);
         }
@@ -35,12 +40,12 @@ impl Output {
         output.unwrap_or_else(|| Output::failed(ErrorKind::Unreadable))
     }
 
-    pub(super) fn failed(kind: ErrorKind) -> Output {
-        Output { error: Some(ProgramError { kind, line: 0, text: String::new() }), ..Output::default() }
+    pub(crate) fn failed(kind: ErrorKind) -> Output {
+        Output { error: Some(ProgramError::new(kind, "")), ..Output::default() }
     }
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Timer {
     /// The line that set it.
     pub line: u32,
@@ -48,14 +53,14 @@ pub(crate) struct Timer {
     pub rpc: Option<Rpc>,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Rpc {
     pub dest: String,
     pub kind: String,
 }
 
 /// Bodies and records are JSON text.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Action {
     Send { node: u16, kind: String, body: Arc<str> },
@@ -67,7 +72,7 @@ pub(crate) enum Action {
     Log { text: String },
 }
 
-#[derive(Clone, Copy, PartialEq, Debug, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum ErrorKind {
     Syntax,
@@ -84,10 +89,18 @@ pub(crate) enum ErrorKind {
     Unreadable,
     Nondeterministic,
     Interpreter,
+    Exit,
+    /// With what it did not respond to.
+    Hang,
+    Deaf,
+    NotJson,
+    Protocol,
+    /// Not the program's fault: the run has left its tape.
+    OffTape,
 }
 
 /// It halts the node until its next restart.
-#[derive(Clone, PartialEq, Debug, Deserialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct ProgramError {
     pub kind: ErrorKind,
     /// 0 if it is unknown.
@@ -96,7 +109,11 @@ pub(crate) struct ProgramError {
 }
 
 impl ProgramError {
-    pub(crate) fn sentence(&self, node: NodeId) -> Bilingual {
+    pub(crate) fn new(kind: ErrorKind, text: &str) -> ProgramError {
+        ProgramError { kind, line: 0, text: clipped(text, ERROR_CHARS_MAX) }
+    }
+
+    pub(crate) fn sentence(&self, node: &str, lang: Lang) -> String {
         let (text, line) = (clipped(&self.text, ERROR_CHARS_MAX), self.line);
         let what = match self.kind {
             ErrorKind::Syntax => both!("the program has a syntax error: {text}", "程序有语法错误：{text}"),
@@ -123,8 +140,8 @@ impl ProgramError {
                 both!("more than 1,024 timers and RPCs are pending", "待处理的定时器和 RPC 超过 1,024 个")
             }
             ErrorKind::Flood => both!(
-                "it floods the network with more than 3,000 messages in a second",
-                "它在一秒内发送了超过 3,000 条消息"
+                "it floods the network with more than {text} messages in a second",
+                "它在一秒内发送了超过 {text} 条消息"
             ),
             ErrorKind::Volume => both!(
                 "it has sent, received, written and shown more than 32 MB",
@@ -141,11 +158,26 @@ impl ProgramError {
             ErrorKind::Interpreter => {
                 both!("the interpreter has stopped after an earlier error", "解释器已因先前的错误而停止")
             }
+            ErrorKind::Exit => both!("the program ended ({text})", "程序已退出（{text}）"),
+            ErrorKind::Hang => both!(
+                "the program did not respond to {text} in time. It hangs, or does not flush its standard output",
+                "程序未能及时响应 {text}。它可能已挂起，或没有刷新标准输出"
+            ),
+            ErrorKind::Deaf => both!("the program does not read its standard input", "程序没有读取标准输入"),
+            ErrorKind::NotJson => both!(
+                "the program printed “{text}”, which is not JSON. Write logs to standard error",
+                "程序输出的“{text}”不是 JSON。请把日志写到标准错误"
+            ),
+            ErrorKind::Protocol => {
+                both!("the program printed an invalid message: {text}", "程序输出了无效的消息：{text}")
+            }
+            ErrorKind::OffTape => both!(
+                "the tape does not say what the program does here. A tape replays only the run that was recorded",
+                "录制文件中没有程序在此处的行为。它只能重放录制时的那次运行"
+            ),
         };
-        let place = if line == 0 { both!("", "") } else { both!(" at line {line}", "在第 {line} 行") };
-        Bilingual {
-            en: format!("{node} halts{}: {}.", place.en, what.en),
-            zh: format!("{node} {}停止运行：{}。", place.zh, what.zh),
-        }
+        let place =
+            if line == 0 { String::new() } else { say!(lang, " at line {line}", "在第 {line} 行") };
+        say!(lang, "{node} halts{place}: {}.", "{node} {place}停止运行：{}。", what.get(lang))
     }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::text::{clipped, plain};
 
 /// Named fields, in the program's order.
-#[derive(PartialEq, Debug, Default, Deserialize)]
+#[derive(PartialEq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct View(pub Vec<(String, Shown)>);
 
 #[derive(PartialEq, Debug, Serialize, Deserialize)]

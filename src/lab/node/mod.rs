@@ -12,15 +12,21 @@ use lamplight_protocol::{
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
+pub(crate) use crate::body::Answer;
 use crate::body::Body;
 use crate::guest::chain::{self, Entry};
 use crate::guest::output::{Action, ErrorKind, ProgramError};
 use crate::guest::view::View;
-use crate::options::{BASE_KINDS, Options, PROGRAM_BYTES_MAX};
+use crate::kinds::BASE_KINDS;
+use crate::maelstrom;
+use crate::options::{Options, PROGRAM_BYTES_MAX};
 use crate::request::Request;
+use crate::tape::{self, Position};
 
 const NODES_MAX: u64 = 9;
 const MESSAGES_PER_SECOND_MAX: u32 = 3_000;
+/// A branch replays each node's inputs, so its cost grows with the run.
+const STEPS_MAX: u32 = 50_000;
 
 /// A node that runs the program of its options.
 #[derive(Clone, PartialEq, Debug)]
@@ -29,6 +35,8 @@ pub struct Foreign {
     pub(crate) error: Option<ProgramError>,
     /// The second of its clock in which it last sent, and how many messages it sent in that second.
     traffic: (u64, u32),
+    /// Its next frame, if it is played from a tape.
+    position: Option<Position>,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -39,13 +47,6 @@ pub struct Message {
     #[serde(skip)]
     name: &'static str,
     pub(crate) body: Body,
-}
-
-#[derive(Clone, PartialEq, Debug, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Answer {
-    Response(Body),
-    Timeout,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -80,6 +81,10 @@ impl Foreign {
         &self.entry.view
     }
 
+    pub(crate) fn is_off_tape(&self) -> bool {
+        self.error.as_ref().is_some_and(|error| error.kind == ErrorKind::OffTape)
+    }
+
     /// Emits the output of its last entry.
     fn emit(&mut self, options: &Options, now_us: u64, effects: &mut Effects<Self>) {
         let output = &self.entry.output;
@@ -87,10 +92,13 @@ impl Foreign {
         if self.traffic.0 != now_us / 1_000_000 {
             self.traffic = (now_us / 1_000_000, 0);
         }
+        let limit =
+            if options.tape.is_some() { tape::MESSAGES_PER_SECOND_MAX } else { MESSAGES_PER_SECOND_MAX };
         for (line, action) in &output.actions {
             self.traffic.1 += u32::from(matches!(action, Action::Send { .. } | Action::Reply { .. }));
-            if self.traffic.1 > MESSAGES_PER_SECOND_MAX {
-                self.error = Some(ProgramError { kind: ErrorKind::Flood, line: *line, text: String::new() });
+            if self.traffic.1 > limit {
+                let text = format!("{},{:03}", limit / 1_000, limit % 1_000);
+                self.error = Some(ProgramError { kind: ErrorKind::Flood, line: *line, text });
                 break;
             }
             emit_action(action, *line, options, effects);
@@ -105,11 +113,25 @@ impl Foreign {
     }
 }
 
+fn next_entry(
+    setup: &Setup<'_, Options>,
+    parent: Option<&Arc<Entry>>,
+    position: &mut Option<Position>,
+    input: String,
+) -> Arc<Entry> {
+    match &setup.options.tape {
+        Some(tape) => {
+            Entry::detached(parent.map(|it| &**it), &input, tape.output(setup.id, position, &input))
+        }
+        None => chain::extend(&setup.options.program.source, parent, input),
+    }
+}
+
 fn emit_action(action: &Action, line: u32, options: &Options, effects: &mut Effects<Foreign>) {
     let why = |verb| Reason { verb, line };
     match action {
         Action::Send { node, kind, body } => {
-            let mut kinds = (0..).zip(options.program.kinds.iter().copied());
+            let mut kinds = (0..).zip(options.kinds().iter().copied());
             let (kind, name) = kinds.find(|(_, name)| name == kind).unwrap_or((0, "other"));
             effects.send(NodeId(*node), Message { kind, name, body: Body(body.clone()) }, why(Verb::Sends));
         }
@@ -144,11 +166,13 @@ impl Participant for Foreign {
     const NAME: &'static str = "lab";
     const MESSAGE_KINDS: &'static [&'static str] = BASE_KINDS;
     const TIMERS: &'static [&'static str] = &["program"];
-    // A branch replays each node's inputs, so its cost grows with the run.
-    const RUN_STEPS_MAX: u32 = 50_000;
     const PREVIEWS_RECOVERY: bool = false;
 
     fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        if let Some(tape) = &options.tape {
+            let differs = Cause::custom("differs from the tape's", "与录制文件中的不同");
+            return Vec::from_iter((!tape.fits(nodes)).then(|| OptionError::new("nodes", differs)));
+        }
         let size =
             Problem::of_range(nodes.into(), 1, NODES_MAX).map(|problem| OptionError::new("nodes", problem));
         let length = (options.program.source.len() > PROGRAM_BYTES_MAX)
@@ -166,15 +190,17 @@ impl Participant for Foreign {
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let ids = Vec::from_iter((0..setup.nodes).map(|node| NodeId(node).to_string()));
+        let nodes = setup.options.tape.as_ref().map_or(setup.nodes, |tape| tape.nodes);
+        let ids = Vec::from_iter((0..nodes).map(|node| NodeId(node).to_string()));
         let start = json!({ "id": setup.id.to_string(), "ids": ids, "seed": surroundings.random.next_u32(), "records": disk.records });
         let input = json!({ "now": surroundings.now_us, "start": start }).to_string();
         if disk.tail != lamplight_protocol::wal::Tail::Clean {
             // Later records would be unreadable behind a torn one, and a program has no way to cut it off.
             effects.rewrite(disk.records, Reason { verb: Verb::Runs, line: 0 });
         }
-        let entry = chain::extend(&setup.options.program.source, None, input);
-        let mut node = Foreign { entry, error: None, traffic: (0, 0) };
+        let mut position = None;
+        let entry = next_entry(&setup, None, &mut position, input);
+        let mut node = Foreign { entry, error: None, traffic: (0, 0), position };
         node.emit(setup.options, surroundings.now_us, effects);
         node
     }
@@ -202,7 +228,7 @@ impl Participant for Foreign {
             Input::Timer(id) => format!(r#"{{"now":{now},"timer":{id}}}"#),
             Input::Synced(SyncId(id)) => format!(r#"{{"now":{now},"synced":{id}}}"#),
         };
-        self.entry = chain::extend(&setup.options.program.source, Some(&self.entry), input);
+        self.entry = next_entry(&setup, Some(&self.entry), &mut self.position, input);
         self.emit(setup.options, now, effects);
     }
 
@@ -211,11 +237,15 @@ impl Participant for Foreign {
     }
 
     fn message_kinds(options: &Options) -> &'static [&'static str] {
-        options.program.kinds
+        options.kinds()
     }
 
     fn message_kind_name(message: &Message) -> &'static str {
         message.name
+    }
+
+    fn run_steps_max(options: &Options) -> u32 {
+        if options.tape.is_some() { tape::STEPS_MAX } else { STEPS_MAX }
     }
 
     fn timer_index(_: u32) -> u8 {
@@ -241,12 +271,24 @@ impl Commands for Foreign {
         client: ClientId,
         count: u32,
         nodes: u16,
-        _: u16,
+        keys: u16,
         random: &mut dyn rand::Rng,
     ) -> Option<Body> {
         let serial = count * u32::from(lamplight_sim::limits::CLIENTS_MAX) + u32::from(client.0);
+        if let Some(tape) = &options.tape {
+            return Some(tape.workload.draw(serial, keys, random.next_u32()).body());
+        }
         Request::draw(options.workload, NodeId(client.0 % nodes.max(1)), nodes, serial, random.next_u32())
             .map(|it| it.body())
+    }
+
+    // A client's random numbers depend on this, and a tape has fewer services than its live run had.
+    fn client_targets(nodes: u16, options: &Options) -> std::ops::Range<u16> {
+        0..options.tape.as_ref().map_or(nodes, |tape| tape.nodes)
+    }
+
+    fn command_target(options: &Options, client: ClientId, command: &Body) -> Option<NodeId> {
+        options.tape.as_ref().map(|tape| maelstrom::target(tape.nodes, client, command))
     }
 }
 

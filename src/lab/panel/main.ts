@@ -4,12 +4,13 @@ import { type View, lang, openRun, openStory, playRun, readRun, replaceRun, say 
 import { html } from "../../embed/dom.ts";
 import type { Result } from "../runtime/checks.ts";
 import { TOO_LARGE, isTooLarge } from "../runtime/source-file.ts";
-import type { Lab, Options } from "../runtime/types.ts";
+import type { Lab, Options, Tape } from "../runtime/types.ts";
 import { CheckList } from "./check-list.ts";
 import { Code, button } from "./code.ts";
 import { Grader, Stopped } from "./grader.ts";
 import { api, language, task } from "./reading.ts";
 import { Tabs } from "./tabs.ts";
+import { TapePanel } from "./tape.ts";
 
 /** Defined by `src/site/labs/panel.mjs`. The playground is last. */
 declare const LABS: Lab[];
@@ -46,6 +47,9 @@ class Panel implements View {
   #error = html("p", { role: "alert", className: "lab-notice" });
   #runButton = button("", () => this.#openSample((link) => this.#reveal(playRun, link)));
   #checkButton = button("", () => (this.#isChecking ? this.#grader.stop() : this.#runChecks()), "strong");
+  #elements: HTMLElement[];
+  /** It replaces those elements while the run is a tape. */
+  #tape?: TapePanel;
   /** The options of the open run. */
   #options?: Options;
   #link = "";
@@ -57,10 +61,11 @@ class Panel implements View {
   constructor(host: HTMLElement) {
     this.#host = host;
     const head = html("div", { className: "lab-head" }, this.#title, this.#runButton, this.#checkButton);
-    host.replaceChildren(head, html("div", { className: "lab-tabs" }, this.#tabs.element, this.#legend, this.#splitLabel), this.#error, ...Object.values(this.#panels), this.#checks.element);
+    this.#elements = [head, html("div", { className: "lab-tabs" }, this.#tabs.element, this.#legend, this.#splitLabel), this.#error, ...Object.values(this.#panels), this.#checks.element];
+    host.replaceChildren(...this.#elements);
     // These keys scroll the panel, and must not also move the run.
     host.onkeydown = (event) => void ([" ", "Home", "End"].includes(event.key) && event.stopPropagation());
-    narrow.onchange = () => this.#panels.stage.hidden || this.#tabs.select("code");
+    narrow.onchange = () => (this.#tape ? this.#tape.showProperties() : this.#panels.stage.hidden || this.#tabs.select("code"));
     this.#tabs.select("task");
     this.update();
   }
@@ -76,6 +81,7 @@ class Panel implements View {
       this.#render();
       this.#code.render();
       this.#marks = "";
+      if (this.#tape) this.#link = "";
     }
     if (link !== this.#link) void this.#attempt(() => this.#follow((this.#link = link)));
     this.#markLines();
@@ -96,13 +102,19 @@ class Panel implements View {
   }
 
   async #follow(link: string): Promise<void> {
-    type Written = Omit<Options, "program"> & { program: string[] };
+    type Written = Omit<Options, "program"> & { program: string[]; tape?: Tape };
     const written = await this.#grader.grade<Written | null>({ options: { link } }, lang).catch((error) => {
       if (error instanceof Stopped) return error;
       throw error;
     });
     if (!written || link !== this.#link) return;
     if (written instanceof Stopped) return this.#follow(link);
+    if (Boolean(written.tape) !== Boolean(this.#tape)) {
+      if (this.#isChecking) this.#grader.stop();
+      this.#tape = written.tape && new TapePanel();
+      this.#host.replaceChildren(...(this.#tape?.elements ?? this.#elements));
+    }
+    if (written.tape) return this.#tape?.follow(written.tape, link, this.#grader.grade, () => narrow.matches);
     const [before, options] = [this.#options, { ...written, program: written.program.join("\n") }];
     const [labBefore, text] = [before && this.#lab, this.#code.editor.text];
     this.#options = options;

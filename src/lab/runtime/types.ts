@@ -17,6 +17,7 @@ export interface Options {
 
 export type Call =
   | { options: { link: string } }
+  | { tape: { link: string } }
   | { sample: { options: Options } }
   | { script: { options: Options; text: string; seed: number } }
   | { random: { options: Options; seed: number; kept?: number[] | null; shrinks: boolean } };
@@ -45,4 +46,20 @@ export interface Lab {
   text: Bilingual<{ title: string; task: string; hints: string[]; starter: string }>;
   reference: string;
   checks: Check[];
+}
+
+/** The header of a tape (`tape/mod.rs`), as far as the page shows it. */
+export interface Tape {
+  title: string;
+  workload: string;
+  lock_step: boolean;
+  nodes: number;
+}
+
+/** See `tape/report.rs`. */
+export interface TapeReport {
+  properties: { name: string; statement: string; status: "passed" | "failed" | "undecided" }[];
+  failure: { property: string; text: string; step: number } | null;
+  undecided: string | null;
+  counts: { ok: number; failed: number; unknown: number; messages: number };
 }

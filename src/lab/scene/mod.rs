@@ -9,6 +9,7 @@ use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb as FactVerb, VerbTest};
 use lamplight_scene::model::{Cell, Field, Prompt, SourceSpot, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::{Lang, property, say, word};
@@ -31,6 +32,7 @@ const TAIL_CELLS: usize = 4;
 #[derive(Clone, PartialEq, Debug)]
 pub enum Headline {
     Violated(Property),
+    OffTape,
     Leader { node: NodeId, term: u64 },
     Running { up: usize, nodes: u16 },
 }
@@ -87,7 +89,11 @@ impl Portray for Foreign {
     const VERBS: &'static [FactVerb] =
         &[FactVerb { one: "leads", many: "lead", fact: "is_leader", test: VerbTest::Flag(true) }];
     const RUNS_PROGRAM: bool = true;
-    const CHECKER: Option<RunChecker<Self>> = Some(crate::history::findings);
+    const CHECKER: Option<RunChecker<Self>> =
+        Some(|recording, steps| match &recording.head().setup().options.tape {
+            Some(tape) => crate::maelstrom::check::findings(tape, recording, steps),
+            None => crate::history::findings(recording, steps),
+        });
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Lab", "实验")
@@ -111,6 +117,14 @@ impl Portray for Foreign {
     }
 
     fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<property::Property> {
+        if let Some(tape) = &setup.options.tape {
+            let invariants = [Property::NoErrors, Property::ValidResponses, Property::Recovery]
+                .into_iter()
+                .chain((tape.availability_ppm > 0).then_some(Property::Availability));
+            let invariants = invariants
+                .map(|it| property::Property::invariant(it.name(lang), it.statement(lang)).client_visible());
+            return invariants.chain([tape.workload.property(lang)]).collect();
+        }
         let invariants = Property::all_of(setup.options.workload).into_iter().map(|it| {
             let invariant = property::Property::invariant(it.name(lang), it.statement(lang));
             if it.is_internal() { invariant } else { invariant.client_visible() }
@@ -133,8 +147,20 @@ impl Portray for Foreign {
         Some(picture::picture(moment))
     }
 
-    fn step_text(detail: &Detail<Self>, lang: Lang) -> Option<String> {
-        sentence::step(detail, lang)
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        sentence::step(detail, names)
+    }
+
+    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+        options.tape.as_ref()?.role(node, lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        sentence::reason(*why, &names.of(node), names.lang())
+    }
+
+    fn timer_rank(timer: u32) -> Option<u8> {
+        (timer != crate::tape::WAKE).then_some(0)
     }
 
     fn step_source(detail: &Detail<Self>) -> Option<Vec<SourceSpot>> {
@@ -157,6 +183,7 @@ impl Portray for Foreign {
         let view = self.view();
         let role = clipped(view.role().unwrap_or_default(), NAME_CHARS_MAX);
         let (role, tone) = match self.lane().standing {
+            _ if self.is_off_tape() => (say!(lang, "not recorded", "未录制"), Tone::Plain),
             _ if self.error.is_some() => (say!(lang, "halted", "已停止"), Tone::Bad),
             Standing::Leader => (role, Tone::Leader),
             Standing::Contender => (role, Tone::Contender),
@@ -181,13 +208,14 @@ impl Portray for Foreign {
     fn headline(cluster: &Cluster<Self>) -> Headline {
         let leader =
             cluster.leader().and_then(|node| Some((node, cluster.node(node)?.view().number("term")?)));
+        let nodes = cluster.setup().options.tape.as_ref().map_or(cluster.setup().nodes, |tape| tape.nodes);
         match (cluster.monitor().violated(), leader) {
             (Some(property), _) => Headline::Violated(property),
+            _ if cluster.nodes().iter().flatten().any(Foreign::is_off_tape) => Headline::OffTape,
             (None, Some((node, term))) => Headline::Leader { node, term },
-            (None, None) => Headline::Running {
-                up: cluster.nodes().iter().flatten().count(),
-                nodes: cluster.setup().nodes,
-            },
+            (None, None) => {
+                Headline::Running { up: cluster.nodes().iter().take(nodes.into()).flatten().count(), nodes }
+            }
         }
     }
 
@@ -196,6 +224,9 @@ impl Portray for Foreign {
             Headline::Violated(Property::NoErrors) => say!(lang, "The program has an error.", "程序出错。"),
             Headline::Violated(property) => {
                 say!(lang, "The program violates “{}”.", "程序违反了“{}”。", property.name(lang))
+            }
+            Headline::OffTape => {
+                say!(lang, "This part of the run is not on the tape.", "这部分运行不在录制文件中。")
             }
             Headline::Leader { node, term } => {
                 say!(lang, "{node} leads term {term}.", "{node} 是任期 {term} 的领导者。")
@@ -226,7 +257,7 @@ impl Portray for Foreign {
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        sentence::reason(*why, node, lang)
+        sentence::reason(*why, &node.to_string(), lang)
     }
 
     fn reason_weight(why: &Reason) -> u8 {

@@ -63,7 +63,9 @@ pub(super) fn picture(moment: &Moment) -> Picture {
 }
 
 fn views(cluster: &Cluster<Foreign>) -> Vec<Option<&View>> {
-    cluster.nodes().iter().map(|node| node.as_ref().map(Foreign::view)).collect()
+    // A service shows nothing.
+    let nodes = cluster.setup().options.tape.as_ref().map_or(usize::MAX, |tape| tape.nodes.into());
+    cluster.nodes().iter().take(nodes).map(|node| node.as_ref().map(Foreign::view)).collect()
 }
 
 fn peer(moment: &Moment, node: NodeId) -> Peer {
@@ -72,7 +74,7 @@ fn peer(moment: &Moment, node: NodeId) -> Peer {
         portrait.map_or((String::new(), String::new(), Tone::Plain), |it| (it.role, it.figure, it.tone));
     Peer {
         address: Address::Node(node),
-        name: node.to_string(),
+        name: Foreign::role_name(node, moment.options(), moment.lang).unwrap_or_else(|| node.to_string()),
         role: if role.is_empty() { word!(moment.lang, "running", "运行中").into() } else { role.into() },
         detail: detail.into(),
         tone,

@@ -2,6 +2,7 @@
 
 use lamplight_protocol::{ClientId, Input, NodeId};
 use lamplight_scene::detail::Detail;
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Happening;
 
@@ -9,6 +10,7 @@ use super::NAME_CHARS_MAX;
 use crate::body::Body;
 use crate::guest::output::{Action, Rpc, Timer};
 use crate::node::{Answer, Foreign, Reason, Verb};
+use crate::tape::WAKE;
 use crate::text::clipped;
 
 const LOG_CHARS_MAX: usize = 300;
@@ -22,8 +24,9 @@ pub(super) fn ran(detail: &Detail<Foreign>) -> Option<&Foreign> {
     detail.after.as_ref().filter(|_| !detail.effects.is_empty())
 }
 
-pub(super) fn step(detail: &Detail<Foreign>, lang: Lang) -> Option<String> {
-    let party = detail.party?;
+pub(super) fn step(detail: &Detail<Foreign>, names: &dyn Names) -> Option<String> {
+    let (address, lang) = (detail.party?, names.lang());
+    let party = address.node().map_or_else(|| address.to_string(), |node| names.of(node));
     if let Happening::Answered { command, answer: Answer::Timeout, .. } = &detail.happening {
         return Some(say!(
             lang,
@@ -33,6 +36,9 @@ pub(super) fn step(detail: &Detail<Foreign>, lang: Lang) -> Option<String> {
         ));
     }
     let node = ran(detail)?;
+    if let Some(error) = node.error.as_ref().filter(|_| node.is_off_tape()) {
+        return Some(error.sentence(&party, lang));
+    }
     let logs = node
         .entry
         .output
@@ -47,9 +53,10 @@ pub(super) fn step(detail: &Detail<Foreign>, lang: Lang) -> Option<String> {
         Happening::Input { input, .. } => match input.as_ref()? {
             Input::Message { from, message } => say!(
                 lang,
-                "{party} receives “{}” from {from}.",
-                "{party} 收到 {from} 发来的“{}”。",
-                clipped(&message.body.text(), MESSAGE_CHARS_MAX)
+                "{party} receives “{0}” from {1}.",
+                "{party} 收到 {1} 发来的“{0}”。",
+                clipped(&message.body.text(), MESSAGE_CHARS_MAX),
+                names.of(*from)
             ),
             Input::Request { client, command, .. } => say!(
                 lang,
@@ -58,13 +65,16 @@ pub(super) fn step(detail: &Detail<Foreign>, lang: Lang) -> Option<String> {
                 command.kind()
             ),
             Input::Synced(_) => say!(lang, "{party}'s sync completes.", "{party} 的 sync 完成。"),
-            _ => timeout(party.node()?, node.entry.output.timer.as_ref(), lang),
+            Input::Timer(WAKE) => {
+                say!(lang, "{party} acts without a new message.", "{party} 在没有新消息时自行运行。")
+            }
+            _ => timeout(&party, node.entry.output.timer.as_ref(), lang),
         },
         Happening::Boot => say!(lang, "{party} starts.", "{party} 启动。"),
         _ => say!(lang, "{party} restarts.", "{party} 重启。"),
     };
     let comma = word!(lang, ", ", "，");
-    let (actions, changes) = (actions(node, lang).join(comma), changes(node).join(comma));
+    let (actions, changes) = (actions(node, names).join(comma), changes(node).join(comma));
     let sentences = [
         (!actions.is_empty()).then(|| say!(lang, " It {actions}.", "它{actions}。")),
         (!changes.is_empty()).then(|| say!(lang, " Now {changes}.", "现在 {changes}。")),
@@ -73,7 +83,7 @@ pub(super) fn step(detail: &Detail<Foreign>, lang: Lang) -> Option<String> {
     Some(input + &String::from_iter(sentences.into_iter().flatten()))
 }
 
-fn timeout(node: NodeId, timer: Option<&Timer>, lang: Lang) -> String {
+fn timeout(node: &str, timer: Option<&Timer>, lang: Lang) -> String {
     let line = at_line(timer.map_or(0, |timer| timer.line), lang);
     match timer.and_then(|timer| timer.rpc.as_ref()) {
         Some(Rpc { dest, kind }) => {
@@ -99,15 +109,15 @@ fn changes(node: &Foreign) -> Vec<String> {
 }
 
 /// The first actions of a step. Sends of one type from one line count as one.
-fn actions(node: &Foreign, lang: Lang) -> Vec<String> {
-    let all = &node.entry.output.actions;
+fn actions(node: &Foreign, names: &dyn Names) -> Vec<String> {
+    let (all, lang) = (&node.entry.output.actions, names.lang());
     let mut told = Vec::new();
     for (line, action) in all {
         let text = match action {
             Action::Send { kind, .. } => {
                 let receivers = all.iter().filter_map(|other| match other {
                     (at, Action::Send { node, kind: other, .. }) if (at, other) == (line, kind) => {
-                        Some(NodeId(*node).to_string())
+                        Some(names.of(NodeId(*node)))
                     }
                     _ => None,
                 });
@@ -140,7 +150,7 @@ fn at_line(line: u32, lang: Lang) -> String {
     if line == 0 { String::new() } else { say!(lang, " (line {line})", "（第 {line} 行）") }
 }
 
-pub(super) fn reason(why: Reason, node: NodeId, lang: Lang) -> String {
+pub(super) fn reason(why: Reason, node: &str, lang: Lang) -> String {
     let what = match why.verb {
         Verb::Runs => word!(lang, "runs the program", "运行程序"),
         Verb::Sends => word!(lang, "sends a message", "发送消息"),

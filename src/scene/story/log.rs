@@ -93,6 +93,8 @@ pub(super) struct Log {
     pub losses: Vec<(Loss, bool)>,
     /// See [`Portray::RUNS_PROGRAM`].
     pub is_program: bool,
+    /// Whether a program runs under a steady workload. Such a run was not shrunk, so most of its steps are unrelated.
+    pub is_busy: bool,
 }
 
 impl Log {
@@ -100,7 +102,8 @@ impl Log {
     pub(super) fn of<P: Portray>(recording: &Recording<P>, end: u32, broken: RuleSet) -> Log {
         let mut cluster = recording.at(end.saturating_sub(STEPS_MAX));
         let lanes = cluster.nodes().iter().map(|node| node.as_ref().map(P::lane)).collect();
-        let log = Log { is_program: P::RUNS_PROGRAM, ..Log::default() };
+        let is_busy = P::RUNS_PROGRAM && cluster.setup().workload.is_some();
+        let log = Log { is_program: P::RUNS_PROGRAM, is_busy, ..Log::default() };
         let mut logger = Logger { log, broken, lanes, heartbeats: Heartbeats::of(recording) };
         recording.run_on(&mut cluster, end, &mut logger);
         logger.log
@@ -126,7 +129,7 @@ impl Log {
 
     /// By how much a story's limits on messages and passages are multiplied.
     pub(super) fn detail(&self) -> usize {
-        if self.is_program { 3 } else { 1 }
+        if self.is_program && !self.is_busy { 3 } else { 1 }
     }
 
     pub(super) fn messages(&self) -> usize {

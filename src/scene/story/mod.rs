@@ -129,10 +129,12 @@ fn compose<P: Portray>(
         setup.broken.first().filter(|_| is_to_blame && setup.broken.len() == 1).map(|rule| rule_text(rule));
     let introduction = passages::join([P::primer(lang), &setup.many_options(lang)], lang);
     let passages = passages::passages(beats, &turns, &introduction, opening, log.detail(), lang);
+    // A program's messages use its own names for the nodes, which are not our addresses.
+    let prose = if P::RUNS_PROGRAM { &[] } else { passages.as_slice() };
     Story {
         headline: headline(failures, bug, step, lang),
         summary: say!(lang, "{}: {}", "{}：{}", P::title(lang), setup.summary(&log, lang)),
-        lanes: parties.iter().map(|&address| lane(address, &passages, &names)).collect(),
+        lanes: parties.iter().map(|&address| lane(address, prose, &names)).collect(),
         passages,
         footer: footer(
             failures,

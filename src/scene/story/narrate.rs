@@ -192,7 +192,9 @@ impl<'a, P: Portray> Narrator<'a, P> {
             (_, Happening::Input { input: Some(Input::Operation(operation)), .. }) => {
                 (EventKind::Intervention, P::operation_text(operation))
             }
-            (Trigger::Timer, _) if P::RUNS_PROGRAM => {
+            (_, Happening::Input { input: Some(Input::Timer(timer)), .. }) if P::RUNS_PROGRAM => {
+                // A timer that is not drawn is not the program's own.
+                P::timer_rank(*timer)?;
                 (EventKind::Note, word!(lang, "timeout", "超时").into())
             }
             (_, Happening::Input { input: Some(Input::Timer(timer)), .. }) => {

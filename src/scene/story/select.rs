@@ -102,6 +102,9 @@ pub(super) fn select(
     shows_all: bool,
 ) -> Selection {
     let mut selection = Selection { rule_steps: rule_steps(log, goals, topic), ..Selection::default() };
+    if log.is_busy {
+        return finish(log, &anchors_under_load(log, goals), selection, shows_all);
+    }
     let mut anchors = Vec::new();
     let mut add = |index, need, rank, messages_max| anchors.push(Anchor { index, need, rank, messages_max });
     if goals.is_deadline {
@@ -188,7 +191,37 @@ pub(super) fn select(
         add(record.index, Need::Landmark, 5, 1);
     }
 
-    follow_causes(log, &anchors, &mut selection);
+    finish(log, &anchors, selection, shows_all)
+}
+
+/// A program does not say what its steps mean. Its story has the contradicting operations, the faults around them, and the
+/// messages that are rare in that time, such as those of an election.
+fn anchors_under_load(log: &Log, goals: &Goals) -> Vec<Anchor> {
+    let anchor = |index, need, rank, messages_max| Anchor { index, need, rank, messages_max };
+    let mut anchors = vec![anchor(goals.end, Need::Always, 0, 3)];
+    anchors.extend(goals.related.iter().map(|index| anchor(*index, Need::Always, 1, 3)));
+    let start = goals.related.iter().copied().min().unwrap_or(goals.end);
+    let faults = log.records.iter().rev().filter(|it| matches!(it.trigger, Trigger::Fault(_)));
+    let earlier = faults.clone().skip_while(|it| it.index > start).take(FAULTS_MAX / 2);
+    let later = faults.take_while(|it| it.index > start).take(FAULTS_MAX);
+    anchors.extend(earlier.chain(later).map(|it| anchor(it.index, Need::Always, 0, 0)));
+    let mut kinds: SortedMap<u8, (usize, u32)> = SortedMap::new();
+    for record in log.records.iter().filter(|it| matches!(it.trigger, Trigger::Message { .. })) {
+        let count = kinds.get(&record.kind).map_or(0, |(count, _)| *count);
+        kinds.insert(record.kind, (count + 1, record.index));
+    }
+    // A forwarded request may be rare too, but it belongs to another operation.
+    let is_own = |index| causes(log, index).take(3).all(|it| it.trigger != Trigger::Request);
+    let rare = kinds
+        .iter()
+        .map(|(_, it)| *it)
+        .filter(|&(count, last)| last > start && 10 * count < log.messages() && is_own(last));
+    anchors.extend(rare.take(LANDMARKS_MAX).map(|(_, last)| anchor(last, Need::Client, 2, 2)));
+    anchors
+}
+
+fn finish(log: &Log, anchors: &[Anchor], mut selection: Selection, shows_all: bool) -> Selection {
+    follow_causes(log, anchors, &mut selection);
     add_requests(log, &mut selection);
     add_short_run(log, &mut selection);
     add_lost_siblings(log, &mut selection);
@@ -296,7 +329,9 @@ fn follow_causes(log: &Log, anchors: &[Anchor], selection: &mut Selection) {
         selection.mark(anchor.index, anchor.need, false);
         let chain = causes(log, anchor.index).take_while(|record| {
             let is_heartbeat = record.trigger == Trigger::Message { is_heartbeat: true };
-            let continues = record.is_arrival() || record.trigger == Trigger::Synced;
+            let continues = record.is_arrival()
+                || record.trigger == Trigger::Synced
+                || log.is_busy && record.trigger == Trigger::Timer;
             continues && (record.index == anchor.index || !is_heartbeat)
         });
         let arrivals =
@@ -359,13 +394,14 @@ fn add_short_run(log: &Log, selection: &mut Selection) {
 /// A step that is told also shows which of its messages never arrived, while there is room.
 fn add_lost_siblings(log: &Log, selection: &mut Selection) {
     let most = (selection.messages() + LOST_SIBLINGS_MAX * log.detail()).min(MESSAGES_MAX * log.detail() + 2);
+    let start = selection.picks.iter().next().filter(|_| log.is_busy).map_or(0, |(index, _)| *index);
     for (loss, is_heartbeat) in log.losses.iter().rev() {
         let is_told = selection.picks.get(&loss.cause).is_some_and(|pick| pick.need > Need::None);
         let is_known = selection.losses.iter().any(|(_, known)| {
             known.event == loss.event || (known.from, known.to, known.kind) == (loss.from, loss.to, loss.kind)
         });
         // A program's last retry shows when it gave up.
-        let is_wanted = is_told || log.is_program;
+        let is_wanted = is_told || log.is_program && loss.cause >= start;
         if is_wanted && !is_heartbeat && !is_known && selection.messages() < most {
             if log.is_program {
                 selection.mark(loss.cause, Need::Client, false);

@@ -71,8 +71,8 @@ impl<P: Participant> Cluster<P> {
                 actor.issued += 1;
                 actor.outstanding = Some(Outstanding {
                     request: RequestId(actor.issued),
+                    asked: P::command_target(&self.setup.options, client, &command).unwrap_or(actor.target),
                     command,
-                    asked: actor.target,
                     attempts: 1,
                     since_us: now_us,
                 });

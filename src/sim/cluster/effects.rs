@@ -121,7 +121,9 @@ impl<P: Participant> Cluster<P> {
         Ok(())
     }
 
-    pub(super) fn set_timer(
+    /// Public for a driver that learns only afterwards when a real process woke up.
+    #[doc(hidden)]
+    pub fn set_timer(
         &mut self,
         node: NodeId,
         timer: P::Timer,

@@ -121,6 +121,8 @@ pub struct Page {
     pub(super) wrong: Rc<Vec<WrongSetting>>,
     pub(super) digest: u64,
     pub(super) opener: Option<Element>,
+    /// A history that waits for its dialog to be drawn.
+    pub(super) history_file: Option<web_sys::File>,
     pub(super) toasts: Vec<Toast>,
     pub(super) toasts_shown: u32,
     pub(super) announcement: AttrValue,
@@ -188,6 +190,7 @@ impl Page {
             wrong: Rc::default(),
             digest: 0,
             opener: None,
+            history_file: None,
             toasts: Vec::new(),
             toasts_shown: 0,
             announcement: AttrValue::default(),
@@ -317,6 +320,7 @@ impl Page {
 
     /// The page was drawn.
     async fn on_drawn(&mut self) {
+        self.history_file.take_if(|file| crate::ui::history::deliver(file));
         let is_moving = self.run.as_ref().is_some_and(|run| run.is_moving());
         if is_moving {
             self.paint().await;
@@ -608,18 +612,29 @@ impl Page {
             return;
         }
         match entry {
-            Entry::Same => dom::set_fragment(&self.link),
-            Entry::New => dom::push_fragment(&self.link),
+            Entry::Same => dom::set_fragment(self.fragment().unwrap_or_default()),
+            Entry::New => dom::push_fragment(self.fragment().unwrap_or_default()),
         }
         self.write_story_query();
         self.address = dom::fragment();
-        prefs::remember_run(&self.link, &run.facts().protocol);
+        if let Some(link) = self.fragment() {
+            prefs::remember_run(link, &run.facts().protocol);
+        }
+    }
+
+    /// The link to the run, unless the run is too large for one.
+    pub(super) fn fragment(&self) -> Option<&str> {
+        Some(self.link.as_str()).filter(|link| !link.starts_with('{'))
     }
 
     /// Keeps a link to the run as it is now, in case its engine stops. Returns whether there is one: an engine that has
     /// stopped gives none.
     pub(super) async fn keep_link(&mut self, run: &Remote) -> bool {
-        let link = run.link().await;
+        let mut link = run.link().await;
+        if link.len() > crate::scene::scenario::link::LINK_CHARS_MAX {
+            // Such a link would be refused. A file opens wherever a link does.
+            link = run.file().await;
+        }
         let is_there = run.fault().is_none();
         if is_there {
             self.link = link;

@@ -10,6 +10,7 @@ use super::exports::Exports;
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::dom;
 use crate::ui::export::Export;
+use crate::ui::history;
 use crate::{say, word};
 
 /// What the dialog is drawn from.
@@ -17,7 +18,7 @@ use crate::{say, word};
 pub(crate) struct ShareProps {
     /// Language and wishes.
     pub ui: Ui,
-    /// The whole address.
+    /// The whole address. It is empty if the run is too large for a link.
     pub address: String,
     /// The digest of the run up to the cursor.
     pub digest: u64,
@@ -39,10 +40,28 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             let input = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
             if let Some(file) = input.and_then(|input| input.files()).and_then(|files| files.get(0)) {
                 let ui = ui.clone();
-                dom::read_file(file, move |bytes, length| ui.ask(Ask::OpenFile(bytes, length)));
+                history::open_or_check(file, move |ask| ui.ask(ask));
             }
         })
     };
+    let files = html! {
+        <div class="button-row">
+            <label class="boxed file">
+                <input type="file" accept=".json,.ndjson,.lamp,.edn,.jsonl,.log,.txt,application/json" class="visually-hidden" {onchange} />
+                { word!(lang, "Open a scenario file …", "打开场景文件……") }
+            </label>
+            <button type="button" class="boxed" onclick={props.ui.on(Ask::Export(Export::Scenario))}>{ word!(lang, "Save as a scenario file", "保存为场景文件") }</button>
+        </div>
+    };
+    if props.address.is_empty() {
+        return html! {
+            <DialogFrame ui={props.ui.clone()} title={word!(lang, "Share this run", "分享这次运行")}>
+                <p>{ word!(lang, "This run is too large for a link. Share it as a file.", "这次运行太大，无法放入链接。请以文件形式分享。") }</p>
+                { files }
+                <Exports ui={props.ui.clone()} cursor={props.cursor} recorded={props.recorded} />
+            </DialogFrame>
+        };
+    }
     let here = dom::address_with("");
     // A query may contain slashes.
     let here = here.split('?').next().unwrap_or_default();
@@ -78,13 +97,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
                     { say!(lang, "digest {:016x}", "摘要 {:016x}", props.digest) }
                 </span>
             </p>
-            <div class="button-row">
-                <label class="boxed file">
-                    <input type="file" accept=".json,.ndjson,.lamp,application/json" class="visually-hidden" {onchange} />
-                    { word!(lang, "Open a scenario file …", "打开场景文件……") }
-                </label>
-                <button type="button" class="boxed" onclick={props.ui.on(Ask::Export(Export::Scenario))}>{ word!(lang, "Save as a scenario file", "保存为场景文件") }</button>
-            </div>
+            { files }
             <h3>{ word!(lang, "Embed in your page", "嵌入你的页面") }</h3>
             <p>{ word!(lang,
                 "Embed an interactive figure. Use the element if your page allows scripts, or the iframe if it does not.",

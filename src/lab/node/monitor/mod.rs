@@ -11,6 +11,7 @@ mod progress;
 pub(crate) mod property;
 mod raft;
 mod snapshot;
+pub(crate) mod taped;
 mod values;
 
 use lamplight_protocol::run_event::RunEvent;
@@ -21,7 +22,7 @@ use self::property::{Checked, Property, Violation};
 use crate::node::{Answer, Foreign};
 use crate::options::{Options, Workload};
 use crate::request::{Failure, Response};
-use crate::text::clipped;
+use crate::text::{Bilingual, clipped};
 
 const RESPONSE_CHARS_MAX: usize = 120;
 
@@ -30,6 +31,8 @@ pub struct Properties {
     ledger: Ledger,
     raft: raft::Views,
     elections: elections::Elections,
+    /// It replaces the others in the run of a tape.
+    pub(crate) taped: Option<taped::Responses>,
     /// Only a run's first violation is reported. Later ones mostly follow from it.
     violated: Option<Property>,
 }
@@ -101,6 +104,7 @@ impl Monitor<Foreign> for Properties {
             ledger: Ledger::new(nodes, options.workload),
             raft: raft::Views::new(nodes),
             elections: elections::Elections::new(nodes),
+            taped: options.tape.clone().map(taped::Responses::new),
             violated: None,
         }
     }
@@ -110,6 +114,9 @@ impl Monitor<Foreign> for Properties {
     }
 
     fn observe_input(&mut self, node: NodeId, now_us: u64, input: &Input<Foreign>) {
+        if let Some(taped) = &mut self.taped {
+            return taped.receive(input);
+        }
         self.ledger.now_us = now_us;
         self.ledger.receive(node, input);
         if let Input::Message { from, .. } = input {
@@ -120,6 +127,9 @@ impl Monitor<Foreign> for Properties {
 
     fn observe(&mut self, step: &Observation<'_, Foreign>) -> Option<Violation> {
         self.first(|this| {
+            if let Some(taped) = &mut this.taped {
+                return taped.observe(step);
+            }
             this.ledger.observe(step);
             if this.ledger.workload == Workload::Election {
                 this.elections.observe(&this.ledger, step.node, step.subject().map(Foreign::view));
@@ -127,7 +137,7 @@ impl Monitor<Foreign> for Properties {
             match step.subject() {
                 Some(Foreign { error: Some(error), .. }) => Err(Violation {
                     property: Property::NoErrors,
-                    facts: error.sentence(step.node),
+                    facts: Bilingual::of(|lang| error.sentence(&step.node.to_string(), lang)),
                     line: error.line,
                 }),
                 Some(node) if this.ledger.workload.is_raft() => {
@@ -141,6 +151,9 @@ impl Monitor<Foreign> for Properties {
     fn observe_run(&mut self, now_us: u64, event: RunEvent<'_, Foreign>) -> Option<Violation> {
         self.ledger.now_us = now_us;
         self.first(|this| {
+            if let Some(taped) = &mut this.taped {
+                return taped.observe_run(now_us, &event);
+            }
             match event {
                 RunEvent::Health(health) => this.ledger.set_health(health),
                 RunEvent::Request { client, request, node, command } => {

@@ -45,6 +45,8 @@ pub enum Property {
     LeaderCompleteness,
     CommitBeforeReply,
     ElectionTimeout,
+    Recovery,
+    Availability,
 }
 
 impl Property {
@@ -121,6 +123,8 @@ impl Property {
             Property::StateMachineSafety => word!(lang, "State Machine Safety", "状态机安全性"),
             Property::LeaderCompleteness => word!(lang, "Leader Completeness", "领导者完整性"),
             Property::CommitBeforeReply => word!(lang, "Commit before reply", "先提交再响应"),
+            Property::Recovery => word!(lang, "Final progress", "最终进展"),
+            Property::Availability => word!(lang, "Availability", "可用性"),
         }
     }
 
@@ -231,6 +235,16 @@ impl Property {
                 lang,
                 "A write is acknowledged only after its entry is committed.",
                 "写入只有在其条目提交之后才被确认。"
+            ),
+            Property::Recovery => word!(
+                lang,
+                "At the end, when no fault remains, the cluster serves requests.",
+                "运行结束时故障已全部消除，集群能够处理请求。"
+            ),
+            Property::Availability => word!(
+                lang,
+                "At least the required fraction of the requests succeeds.",
+                "成功的请求不低于要求的比例。"
             ),
         }
     }

@@ -15,7 +15,8 @@ use crate::{Portray, say, telling, word};
 impl<P: Portray> Narrator<'_, P> {
     pub(super) fn sentence(&self, record: &Record, detail: &Detail<P>, has_unsynced: bool) -> String {
         let lang = self.names.lang();
-        if let Some(text) = P::step_text(detail, lang).filter(|_| !record.is_forced) {
+        let text = names::sentence(&self.names, &|names| P::step_text(detail, names).unwrap_or_default());
+        if !text.is_empty() && !record.is_forced {
             return text;
         }
         match &detail.happening {
@@ -83,7 +84,7 @@ impl<P: Portray> Narrator<'_, P> {
 
     /// Follows the sentence of the step after which a lost message is drawn. It counts the earlier attempts.
     pub(super) fn loss_sentence(&self, loss: &Loss, name: &str) -> String {
-        let (lang, Loss { from, to, .. }) = (self.names.lang(), loss);
+        let (lang, from, to) = (self.names.lang(), self.names.party(loss.from), self.names.party(loss.to));
         let is_earlier =
             |it: &Loss| (it.from, it.to, it.kind) == (loss.from, loss.to, loss.kind) && it.event < loss.event;
         match self.log.losses.iter().filter(|(it, _)| is_earlier(it)).count() {
@@ -102,7 +103,7 @@ impl<P: Portray> Narrator<'_, P> {
         let send = sends.max_by_key(|effect| P::reason_weight(&effect.why));
         let Some((send, node)) = send.zip(detail.party.and_then(Address::node)) else { return };
         let more = names::sentence(&self.names, &|names| P::named_reason(&send.why, node, names));
-        if *sentence != more && P::step_text(detail, self.names.lang()).is_none() {
+        if *sentence != more && P::step_text(detail, &self.names).is_none() {
             sentence.extend([word!(self.names.lang(), " ", ""), &more]);
         }
     }

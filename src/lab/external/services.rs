@@ -1,0 +1,119 @@
+//! The stores and the timestamp oracle that programs may call (Maelstrom's `doc/services.md`).
+
+use std::collections::{BTreeMap, VecDeque};
+
+use lamplight_sim::random::Stream;
+
+use super::directory::Envelope;
+use crate::body::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
+use crate::maelstrom::{NESTING_MAX, canonical};
+use crate::tape::Service;
+
+/// A read of seq-kv may miss fewer writes than this, as in Maelstrom.
+const STALE_WRITES_MAX: u64 = 32;
+const NOT_SUPPORTED: u64 = 10;
+const MALFORMED_REQUEST: u64 = 12;
+const STREAM: u64 = 1 << 44;
+
+/// The last versions of each key: the number of the write, and the value as canonical JSON. The tape's size bounds it.
+type Versions = BTreeMap<String, VecDeque<(u64, String)>>;
+
+pub(super) struct Store {
+    service: Service,
+    versions: Versions,
+    /// The second replica of lww-kv.
+    other: Versions,
+    writes: u64,
+    /// The latest write that each client of seq-kv has seen.
+    seen: BTreeMap<String, u64>,
+    stream: Stream,
+}
+
+enum Response {
+    Value(String),
+    Timestamp(u64),
+    Written,
+    Error(u64, &'static str),
+}
+
+impl Store {
+    pub(super) fn new(service: Service, seed: u64) -> Store {
+        let stream = Stream::new(seed, STREAM + service as u64);
+        Store {
+            service,
+            versions: Versions::new(),
+            other: Versions::new(),
+            writes: 0,
+            seen: BTreeMap::new(),
+            stream,
+        }
+    }
+
+    /// The body of the response, as JSON.
+    pub(super) fn respond(&mut self, request: &Envelope) -> String {
+        let kind: String = request.field("type").unwrap_or_default();
+        let malformed = Response::Error(MALFORMED_REQUEST, "a field is missing");
+        let fields = match self.execute(&kind, request).unwrap_or(malformed) {
+            Response::Value(value) => format!(r#""type":"read_ok","value":{value}"#),
+            Response::Timestamp(ts) => format!(r#""type":"ts_ok","ts":{ts}"#),
+            Response::Written => format!(r#""type":"{kind}_ok""#),
+            Response::Error(code, text) => format!(r#""type":"error","code":{code},"text":"{text}""#),
+        };
+        format!(r#"{{{fields},"in_reply_to":{}}}"#, request.body.get("msg_id").map_or("null", |it| it.get()))
+    }
+
+    fn execute(&mut self, kind: &str, request: &Envelope) -> Option<Response> {
+        let field = |name: &str| request.body.get(name).map(|it| canonical(it.get(), NESTING_MAX));
+        let missing = Response::Error(KEY_DOES_NOT_EXIST, "key does not exist");
+        match (self.service == Service::LinTso, kind) {
+            (true, "ts") => {
+                self.writes += 1;
+                return Some(Response::Timestamp(self.writes - 1));
+            }
+            (false, "read" | "write" | "cas") => {}
+            _ => return Some(Response::Error(NOT_SUPPORTED, "unknown request type")),
+        }
+        let key = field("key")?;
+        if self.service == Service::LwwKv {
+            self.choose_replica(&key);
+        }
+        let seen = self.seen.entry(request.src.clone()).or_default();
+        *seen = match (self.service, kind) {
+            (Service::SeqKv, "read") => {
+                self.stream.between(self.writes.saturating_sub(STALE_WRITES_MAX - 1).max(*seen), self.writes)
+            }
+            _ => self.writes,
+        };
+        let versions = self.versions.entry(key).or_default();
+        let current = versions.iter().rfind(|(write, _)| write <= seen).map(|(_, value)| value.clone());
+        let value = match (kind, current) {
+            ("read", current) => return Some(current.map_or(missing, Response::Value)),
+            ("write", _) => field("value")?,
+            (_, None) if request.field("create_if_not_exists") != Some(true) => return Some(missing),
+            (_, Some(current)) if current != field("from")? => {
+                return Some(Response::Error(PRECONDITION_FAILED, "the current value differs"));
+            }
+            _ => field("to")?,
+        };
+        self.writes += 1;
+        *seen = self.writes;
+        if versions.len() as u64 == STALE_WRITES_MAX {
+            versions.pop_front();
+        }
+        versions.push_back((self.writes, value));
+        Some(Response::Written)
+    }
+
+    /// Either replica serves a request, and sometimes first learns of a later write at the other.
+    fn choose_replica(&mut self, key: &str) {
+        if self.stream.chance(500_000) {
+            std::mem::swap(&mut self.versions, &mut self.other);
+        }
+        let own = self.versions.entry(key.to_owned()).or_default();
+        if let Some(later) =
+            self.other.get(key).filter(|it| it.back() > own.back() && self.stream.chance(250_000))
+        {
+            own.clone_from(later);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! A tape: the outputs of an external program in one run, which replay without the program (`docs/guides/PROGRAMS.md`).
+
+mod frames;
+pub(crate) mod report;
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::{Lang, say};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize};
+use serde_json::Value;
+
+pub(crate) use self::frames::*;
+use crate::guest::output::{ErrorKind, Output};
+use crate::kinds::{Kinds, kinds_of};
+use crate::maelstrom::Workload;
+
+pub(crate) const FORMAT: u32 = 1;
+pub(crate) const STEPS_MAX: u32 = 500_000;
+pub(crate) const MESSAGES_PER_SECOND_MAX: u32 = 20_000;
+/// The timer that stands for an unchanged program's output between two inputs. A program's own timers count from 1.
+pub(crate) const WAKE: u32 = 0;
+
+pub(crate) type Recorder = Box<dyn FnMut(NodeId, &str) -> Output>;
+
+// Only `external` sets it, while it runs the command that the user typed. Nothing in a file can.
+thread_local!(pub(crate) static RECORDER: RefCell<Option<Recorder>> = const { RefCell::new(None) });
+
+/// One of Maelstrom's services, which runs as a further node.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Service {
+    LinKv,
+    SeqKv,
+    LwwKv,
+    LinTso,
+}
+
+impl Service {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Service::LinKv => "lin-kv",
+            Service::SeqKv => "seq-kv",
+            Service::LwwKv => "lww-kv",
+            Service::LinTso => "lin-tso",
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Tape {
+    pub format: u32,
+    /// Only shown.
+    pub title: String,
+    pub workload: Workload,
+    pub lock_step: bool,
+    /// How many nodes run the program. The services follow them.
+    pub nodes: u16,
+    pub services: Vec<Service>,
+    /// The final reads must include the updates that were acknowledged by this time.
+    pub settled_us: u64,
+    /// Nothing later was recorded.
+    pub end_us: u64,
+    pub availability_ppm: u32,
+    /// The types of the messages between nodes.
+    pub types: Vec<String>,
+    #[serde(skip)]
+    pub kinds: Kinds,
+    pub frames: Frames,
+}
+
+/// Checks the format first, because a later one may have other fields.
+pub(crate) fn read<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Arc<Tape>>, D::Error> {
+    let value = Value::deserialize(deserializer)?;
+    if let Some(format) = value.get("format").and_then(Value::as_u64).filter(|it| *it != u64::from(FORMAT)) {
+        return Err(D::Error::custom(format!(
+            "the tape uses format {format}; this version supports format {FORMAT}"
+        )));
+    }
+    serde_json::from_value(value).map(|tape: Tape| Some(tape.shared())).map_err(D::Error::custom)
+}
+
+impl Tape {
+    pub(crate) fn shared(self) -> Arc<Tape> {
+        Arc::new(Tape { kinds: kinds_of(self.types.iter().map(String::as_str)), ..self })
+    }
+
+    pub(crate) fn fits(&self, nodes: u16) -> bool {
+        self.nodes > 0 && usize::from(self.nodes) + self.services.len() == usize::from(nodes)
+    }
+
+    /// What a process does for an input. `position` is `None` at its start.
+    pub(crate) fn output(&self, node: NodeId, position: &mut Option<Position>, input: &str) -> Output {
+        RECORDER
+            .with_borrow_mut(|recorder| recorder.as_mut().map(|record| record(node, input)))
+            .or_else(|| self.frames.next(position, input).map(Output::parse))
+            .unwrap_or_else(|| Output::failed(ErrorKind::OffTape))
+    }
+
+    pub(crate) fn service(&self, node: NodeId) -> Option<Service> {
+        self.services.get(node.index().checked_sub(self.nodes.into())?).copied()
+    }
+
+    /// Maelstrom counts nodes from n0, and our addresses from n1, so its n0 is "node 0".
+    pub(crate) fn role(&self, node: NodeId, lang: Lang) -> Option<String> {
+        match self.service(node) {
+            Some(service) => Some(service.name().to_owned()),
+            None => (!self.lock_step).then(|| say!(lang, "node {}", "节点 {}", node.0)),
+        }
+    }
+
+    pub(crate) fn name(&self, node: NodeId, lang: Lang) -> String {
+        self.role(node, lang).unwrap_or_else(|| node.to_string())
+    }
+}

@@ -1,0 +1,287 @@
+//! `lamplight lab`, with the programs in `tests/programs/` and `docs/examples/`.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use serde_json::{Value, json};
+
+const BROADCAST: &str = include_str!("../docs/examples/python/broadcast.py");
+const SAVED_TAPE: &str = include_str!("programs/format-1.tape.json");
+
+struct Folder(PathBuf);
+
+impl Folder {
+    fn new(name: &str) -> Folder {
+        let folder = Folder(Path::new(env!("CARGO_TARGET_TMPDIR")).join("lab").join(name));
+        drop(fs::remove_dir_all(&folder.0));
+        fs::create_dir_all(&folder.0).unwrap();
+        folder.write("lamplight.py", &folder.expect("lab --python-library", 0, &[]));
+        folder.write("node.py", include_str!("programs/maelstrom_node.py"));
+        folder.write("proxy.py", include_str!("programs/proxy.py"));
+        folder
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::write(self.0.join(name), text).unwrap();
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.join(name)).unwrap_or_default()
+    }
+
+    /// `PYTHON` stands for the interpreter itself: a version manager's wrapper takes longer than most of these runs.
+    fn command(&self, words: &str) -> Command {
+        static PYTHON: std::sync::LazyLock<String> = std::sync::LazyLock::new(|| {
+            let output = Command::new("python3").args(["-c", "import sys; print(sys.executable)"]).output();
+            String::from_utf8(output.expect("the tests need python3").stdout).unwrap()
+        });
+        let mut command = Command::new(env!("CARGO_BIN_EXE_lamplight"));
+        command.args(
+            words
+                .split_whitespace()
+                .flat_map(|word| if word == "PYTHON" { vec![PYTHON.trim(), "-S"] } else { vec![word] }),
+        );
+        command.current_dir(&self.0);
+        command
+    }
+
+    #[track_caller]
+    fn expect(&self, words: &str, status: i32, parts: &[&str]) -> String {
+        expect(self.command(words), status, parts)
+    }
+}
+
+#[track_caller]
+fn expect(mut command: Command, status: i32, parts: &[&str]) -> String {
+    let done = command.output().unwrap();
+    let text = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
+    assert_eq!(done.status.code(), Some(status), "{command:?}\n{text}");
+    assert!(parts.iter().all(|part| text.contains(part)), "{command:?} lacks one of {parts:?}:\n{text}");
+    assert!(!text.contains('\x1b'));
+    text
+}
+
+/// These runs mostly wait, so a test runs several at once.
+fn paced(name: &str, status: i32, cases: &[(&str, &str, &[&str])]) {
+    std::thread::scope(|scope| {
+        for (number, (flags, arguments, parts)) in cases.iter().enumerate() {
+            let words = format!("lab {flags} --time-limit 2 --recovery-time 3 -- PYTHON node.py {arguments}");
+            scope.spawn(move || Folder::new(&format!("{name}-{number}")).expect(&words, status, parts));
+        }
+    });
+}
+
+#[test]
+fn a_correct_unchanged_program_passes_every_workload() {
+    paced(
+        "correct",
+        0,
+        &[
+            ("echo --node-count 1 --availability total", "lin-kv", &["holds      Availability"]),
+            ("unique-ids --nemesis partition", "lin-kv", &["holds      Uniqueness"]),
+            (
+                "broadcast --nemesis partition --availability total",
+                "lin-kv",
+                &["holds      Eventual delivery"],
+            ),
+            ("-w g-set --concurrency 2 --latency 0", "lin-kv", &["PASSED"]),
+            ("counter", "seq-kv", &["holds      Counter value"]),
+            ("pn-counter --latency 5 --latency-dist exponential", "seq-kv", &["PASSED"]),
+            ("lin-kv --nemesis partition,one-way,delay,loss", "lin-kv", &["holds      Linearizability"]),
+        ],
+    );
+}
+
+#[test]
+fn wrong_responses_are_found() {
+    paced(
+        "wrong",
+        1,
+        &[
+            ("echo", "lin-kv upper", &["VIOLATED   Echo", "returned \"PLEASE ECHO"]),
+            ("echo", "lin-kv shape", &["Expected { type: \"echo_ok\", echo: … }"]),
+            ("unique-ids", "lin-kv local", &["The ID 126765060022822940149670320537"]),
+            ("broadcast", "lin-kv forget", &["The final read at node"]),
+            ("set", "lin-kv invent", &["returned 1000000, which no client had sent"]),
+            ("g-counter", "seq-kv forget", &["returned 0, but the acknowledged deltas add up to"]),
+            ("pn-counter", "seq-kv invent", &["the deltas so far allow only"]),
+        ],
+    );
+}
+
+#[test]
+fn a_program_that_misbehaves_gets_an_error_with_its_stderr() {
+    let one = "echo --node-count 1";
+    paced(
+        "errors",
+        1,
+        &[
+            (one, "lin-kv exit", &["the program ended (exit status: 3)", "about to exit"]),
+            (one, "lin-kv print", &["which is not JSON", "about to print"]),
+            (one, "lin-kv stray", &["\"n99\" is not a node", "about to stray"]),
+            (one, "lin-kv ramble", &["more than 256 KB", "about to ramble"]),
+            (one, "lin-kv hang", &["did not respond to init", "about to hang"]),
+            (one, "lin-kv stall", &["VIOLATED   Final progress", "about to stall"]),
+        ],
+    );
+}
+
+#[test]
+fn a_flood_is_stopped() {
+    let folder = Folder::new("flood");
+    folder.write(
+        "flood.sh",
+        r#"echo flooding >&2; yes '{"src":"n0","dest":"n0","body":{"type":"noise"}}' & cat > /dev/null"#,
+    );
+    folder.expect(
+        "lab echo --node-count 1 --latency 1000 --response-timeout 600 -- sh flood.sh",
+        1,
+        &["floods the network", "flooding"],
+    );
+}
+
+#[cfg(unix)]
+#[test]
+fn no_process_outlives_the_command() {
+    let wait_until = |holds: &dyn Fn() -> bool| {
+        assert!((0..6_000).any(|_| {
+            std::thread::sleep(std::time::Duration::from_millis(10));
+            holds()
+        }));
+    };
+    let is_gone = |pid: &str| {
+        let state = Command::new("ps").args(["-o", "stat=", "-p", pid]).output().unwrap().stdout;
+        state.trim_ascii().first().is_none_or(|it| *it == b'Z')
+    };
+    for (signal, seconds, status) in [("0", "1", Some(0)), ("INT", "600", Some(130)), ("KILL", "600", None)] {
+        let folder = Folder::new(&format!("signal-{signal}"));
+        let mut command = folder.command(&format!(
+            "lab echo --node-count 2 --time-limit {seconds} -- PYTHON node.py lin-kv fork"
+        ));
+        let mut child = command.stdout(Stdio::null()).spawn().unwrap();
+        wait_until(&|| folder.read("pids").lines().count() == 4);
+        Command::new("sh").arg("-c").arg(format!("kill -s {signal} {}", child.id())).status().unwrap();
+        assert_eq!(child.wait().unwrap().code(), status);
+        wait_until(&|| folder.read("pids").lines().all(is_gone));
+        assert_eq!(folder.0.join("echo.tape.json").exists(), status.is_some());
+    }
+}
+
+#[test]
+fn lock_step_repeats_and_shrinks() {
+    let folder = Folder::new("lock-step");
+    let run = |flags: &str, status, parts: &[&str]| {
+        folder.expect(
+            &format!("lab broadcast --lock-step --time-limit 1 {flags} -- PYTHON b.py"),
+            status,
+            parts,
+        )
+    };
+    folder.write("b.py", BROADCAST);
+    for _ in 0..2 {
+        assert!(
+            !run(
+                "--seeds 1..3 --nemesis partition,one-way,delay,loss,duplicate,kill",
+                0,
+                &["PASSED: 2 seeds"]
+            )
+            .contains("warning")
+        );
+    }
+    assert!(folder.read("broadcast.tape.json").contains("frames"));
+    assert_eq!(folder.read("broadcast.tape.json"), folder.read("broadcast-2.tape.json"));
+    run("--nemesis kill --availability 0.99", 1, &["VIOLATED   Availability"]);
+
+    folder.write("b.py", &BROADCAST.replace("while not await", "if not await"));
+    run("--nemesis partition --tape t.json", 1, &["requests and faults to 2.", "The final read at n"]);
+    folder.write("b.py", &BROADCAST.replace("messages.add(message)", "messages.add(message / 0)"));
+    run("", 1, &["to 1.", "halts at line 18: uncaught ZeroDivisionError", "Traceback"]);
+    folder.write("b.py", &BROADCAST.replace("node.run()", "import os; node.log(os.getpid()); node.run()"));
+    run("--seeds 1..2", 0, &["not deterministic"]);
+    folder.write("b.py", &BROADCAST.replace("request.body[\"type\"] + \"_ok\"", "\"error\", \"code\": 13"));
+    run("--seeds 1..2", 1, &["UNDECIDED", "No update succeeded"]);
+    folder.expect("lab broadcast -- PYTHON b.py", 1, &["--lock-step"]);
+
+    fs::remove_file(folder.0.join("b.py")).unwrap();
+    let link = folder.expect("link t.json", 0, &[]);
+    assert_eq!(
+        folder.expect("explain t.json", 0, &["Eventual delivery"]),
+        folder.expect(&format!("explain {link}"), 0, &[])
+    );
+}
+
+#[test]
+fn only_the_linearizable_service_is_linearizable() {
+    let folder = Folder::new("services");
+    for (service, status, verdict) in
+        [("lin-kv", 0, "holds      Lin"), ("seq-kv", 1, "VIOLATED   Lin"), ("lww-kv", 1, "VIOLATED   Lin")]
+    {
+        folder.expect(&format!("lab lin-kv --lock-step --node-count 2 --key-count 1 --time-limit 1 --seeds 1..6 -- PYTHON proxy.py {service}"), status, &[verdict]);
+    }
+}
+
+#[test]
+fn a_rust_core_runs_through_the_guest_adapter() {
+    let folder = Folder::new("guest");
+    let example = Path::new(env!("CARGO_BIN_EXE_lamplight")).with_file_name("examples").join("raft-guest");
+    assert!(example.exists(), "run `cargo build -p lamplight-guest --example raft-guest` first");
+    let run = |flags: &str, argument: &str, status, part| {
+        let mut command = folder.command(&format!("lab lin-kv --lock-step --time-limit 3 {flags} --"));
+        command.arg(&example).arg(argument);
+        assert!(!expect(command, status, &[part]).contains("warning"));
+    };
+    run("--seeds 1..4 --nemesis partition,duplicate,kill", "", 0, "PASSED");
+    run(
+        "--nemesis partition --key-count 1 --recovery-time 1",
+        "--local-reads",
+        1,
+        "VIOLATED   Linearizability",
+    );
+}
+
+#[test]
+fn a_saved_tape_opens_whole_and_a_damaged_one_is_refused() {
+    let folder = Folder::new("saved");
+    folder.write("t.json", SAVED_TAPE);
+    assert!(
+        !folder.expect("explain t.json", 0, &["Linearizability", "node 0", "lww-kv"]).contains("warning")
+    );
+    let edited = |path: &str, value: Value| {
+        let mut file: Value = SAVED_TAPE.parse().unwrap();
+        *file.pointer_mut(path).unwrap() = value;
+        folder.write("t.json", &file.to_string());
+    };
+    for (field, value, error) in [
+        ("format", json!(2), "the tape uses format 2"),
+        ("frames", json!("AAAA"), "damaged"),
+        ("nodes", json!(0), "differs from the tape's"),
+    ] {
+        edited(&format!("/setup/options/tape/{field}"), value);
+        folder.expect("explain t.json", 2, &[error]);
+    }
+    // A run that leaves its tape blames no program.
+    edited("/setup/network/latency_us_min", json!(1_234));
+    folder.expect("explain t.json", 1, &["shows no failure"]);
+    edited("/setup/options/tape/title", json!("touch started"));
+    folder.expect("explain t.json", 0, &[]);
+    assert!(!folder.0.join("started").exists());
+}
+
+#[test]
+fn bad_flags_are_refused_before_anything_runs() {
+    let folder = Folder::new("flags");
+    for (flags, error) in [
+        ("echo", "name a workload and a command"),
+        ("kafka -- true", "expected one of"),
+        ("echo --nemesis fire -- true", "partition"),
+        ("echo --rate NaN -- true", "--rate"),
+        ("echo --time-limit 0 -- true", "0.01 to 3600"),
+        ("echo --concurrency 0n -- true", "--concurrency"),
+        ("echo --lock-step --rate 5000 -- true", "at most 5000 requests"),
+        ("echo --tape no/such/t.json -- true", "existing directory"),
+        ("echo --bin missing", "cannot start ./missing"),
+    ] {
+        folder.expect(&format!("lab {flags}"), 2, &[error]);
+    }
+}
