@@ -39,8 +39,8 @@ test: ## Run every check that must pass (STAGES="fmt native" runs some of them, 
 soak: ## The same with the long tests, and each end-to-end test in all its languages and ways
 	@SOAK=1 scripts/test $(STAGES)
 
-lint: ## Run ESLint and strict tsc
-	@scripts/test eslint tsc
+lint: ## Run ESLint, strict tsc, ruff and mypy
+	@scripts/test eslint tsc python
 
 generate: ## Rewrite the files that are generated from the Rust code (catalogue, schema, TypeScript types)
 	@scripts/generate

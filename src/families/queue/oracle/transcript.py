@@ -32,8 +32,8 @@ for length in [*range(20)] * 5:
 
 for key in [*range(50), *draw.sample(range(50, 65_536), 150)]:
     serialized = str(key).encode()
-    partition = lambda count: DefaultPartitioner().partition(TOPIC, key, serialized, None, None, cluster(count))
-    emit(key=key, partitions=[partition(count) for count in range(1, 9)])
+    partition = DefaultPartitioner().partition
+    emit(key=key, partitions=[partition(TOPIC, key, serialized, None, None, cluster(count)) for count in range(1, 9)])
 
 for name, assignor in [("range", RangePartitionAssignor), ("round_robin", RoundRobinPartitionAssignor)]:
     for partitions in range(1, 13):
