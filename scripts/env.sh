@@ -86,8 +86,9 @@ copy_for_sweep() {
     local tree="$1" family checker
     shift
     rm -rf "$tree"
-    mkdir -p "$tree/scripts" "$tree/tests"
+    mkdir -p "$tree/docs" "$tree/scripts" "$tree/tests"
     cp -Rp Cargo.toml Cargo.lock rust-toolchain.toml build.rs benches src "$tree/"
+    cp -Rp docs/examples "$tree/docs/"
     cp -Rp scripts/sweep "$tree/scripts/"
     cp -p tests/*.rs "$tree/tests/"
     for family; do

@@ -1,0 +1,6 @@
+//! The SDK as its users see it. Each protocol type compiles the whole simulator again, so there are only two.
+
+#![cfg(test)]
+
+mod counter;
+mod rumor;
