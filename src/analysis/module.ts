@@ -45,7 +45,9 @@ export class Module {
   }
 
   static checker(protocol: string) {
-    return new Module("Checker", MODULE_FILES.checkers[protocol] ?? "");
+    // A user's engine contains its checker.
+    const own = document.querySelector(`link[data-protocol]#engine-${CSS.escape(protocol)}`)?.getAttribute("href");
+    return new Module("Checker", own ?? MODULE_FILES.checkers[protocol] ?? "");
   }
 
   static engine(protocol: string) {

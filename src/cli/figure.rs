@@ -169,6 +169,11 @@ impl Figure {
         }
     }
 
+    /// Whether it runs a user's engine, which the command line cannot load either.
+    pub(super) fn has_engine(&self) -> bool {
+        self.get("engine").is_some()
+    }
+
     pub(super) fn check_markup(&self) -> Result<(), String> {
         if let Some(damage) = self.damage {
             return Err(damage.cause.to_string());
@@ -281,6 +286,13 @@ mod tests {
         assert_eq!(checked("\n"), Ok(()));
         assert!(checked("").is_err());
         assert!(!find("<lamplight-cluster scenario=raft/calm></lamplight-cluster>")[0].is_lab());
+    }
+
+    #[test]
+    fn a_figure_can_name_an_engine() {
+        let figures = find("<lamplight-cluster engine=own/ scenario=own/calm></lamplight-cluster>");
+        assert!(figures[0].has_engine() && !figures[0].is_lab());
+        assert_eq!(figures[0].check_markup(), Ok(()));
     }
 
     #[test]

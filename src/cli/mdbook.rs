@@ -136,11 +136,11 @@ impl Book {
         }
         let (mut protocols, mut pictures) = (BTreeSet::new(), Vec::new());
         for figure in &figures {
-            if figure.is_lab() {
+            if figure.is_lab() || figure.has_engine() {
                 let outcome = figure.check_markup().and_then(|()| figure.check_end_tag());
                 self.wrong
                     .extend(outcome.err().map(|why| format!("{}: {why}", locate(figure, &page, &file))));
-                protocols.insert("lab".to_owned());
+                protocols.extend(figure.is_lab().then(|| "lab".to_owned()));
                 continue;
             }
             match figure.try_with_notices(self.lang) {

@@ -9,7 +9,7 @@ const SEED_MAX = 2n ** 64n - 1n;
 const QUOTE_LENGTH_MAX = 80;
 
 const SOURCES = ["scenario", "link", "file"] as const;
-const OPTIONS = ["protocol", ...SOURCES, "seed", "settings", "lang", "carrier"];
+const OPTIONS = ["protocol", ...SOURCES, "seed", "settings", "lang", "carrier", "engine"];
 const FORMATS = ["mermaid", "shiviz", "trace", "prometheus"];
 
 const isAbsent = (value: unknown) => value === undefined || value === null;
@@ -166,10 +166,14 @@ function checkScenario(value: unknown, protocol: string | undefined): string {
   return scenario;
 }
 
-/** The text that the engine opens. A name that ends in a slash stands for the protocol's first scenario. */
+/**
+ * The text that the engine opens. A name that ends in a slash stands for the protocol's first scenario. A user's engine
+ * completes its names once it is loaded.
+ */
 function sourceText(given: Record<string, unknown>, protocol: string | undefined): string {
   const [name, other] = SOURCES.filter((name) => !isAbsent(given[name]));
   if (other) console.warn(`Lamplight: Ignoring ${other}, because ${name} was also given.`);
+  if (given.engine && (!name || name === "scenario")) return text("scenario", given.scenario ?? "");
   if (!name) return `${protocol ?? "raft"}/`;
   const value = given[name];
   if (name === "scenario") return checkScenario(value, protocol);
@@ -178,11 +182,17 @@ function sourceText(given: Record<string, unknown>, protocol: string | undefined
   return isRecord(value) ? JSON.stringify(value) : text(name, value, "a scenario file as text or as an object");
 }
 
+function checkEngine(value: unknown): string | undefined {
+  return isAbsent(value) ? undefined : text("engine", Object(value).href ?? value, "a string or a URL") || undefined;
+}
+
 /** The options of `Cluster.open` and `load`. */
 export function checkSource(value: unknown) {
   const given = options("source", value, OPTIONS, '{ scenario: "raft/calm" }');
-  const protocol = checkProtocol(given.protocol);
+  const engine = checkEngine(given.engine);
+  const protocol = engine ? undefined : checkProtocol(given.protocol);
   return {
+    engine,
     protocol,
     source: sourceText(given, protocol),
     seed: checkSeed(given.seed),

@@ -3,7 +3,7 @@
 
 import { EngineFault } from "./engine-fault.ts";
 import { ENGINES, ORIGIN, readFile, startWorker } from "./engines.js";
-import { retryImport } from "./retry-import.js";
+import { importUrl, retryImport } from "./retry-import.js";
 
 /** How long a worker may take to start before the page's own thread is taken instead, in ms. */
 const WORKER_START_MS_MAX = 8_000;
@@ -23,8 +23,9 @@ export function moduleOf(name) {
   return modules.get(name);
 }
 
+/** `name` is a built-in protocol, or the URL of the script of a user's engine. */
 async function start(name) {
-  const place = ENGINES[name];
+  const place = ENGINES[name] ?? { script: () => importUrl(name), wasm: new URL(name.replace(/\.js$/, "_bg.wasm")) };
   const glue = await retryImport(place.script());
   // An address, or what gives the bytes where they came with the script.
   const wasm = typeof place.wasm === "function" ? await place.wasm() : place.wasm;

@@ -6,6 +6,7 @@ import {
 } from "./arguments.ts";
 import { EngineFault, inThread, inWorker } from "./carrier.js";
 import { ENGINES } from "./engines.js";
+import { findEngine, sourceFor } from "./own-engine.ts";
 import { scriptProtocol } from "./script-source.ts";
 import { protocolOf, protocols } from "./source.js";
 
@@ -56,7 +57,7 @@ export class Cluster {
 
   /**
    * Opens a run: `scenario` ("raft/calm"), `link` ("#run=…"), or `file` (the text of a scenario file or script, or a
-   * scenario file as an object); `protocol` alone opens its first scenario.
+   * scenario file as an object); `protocol` alone opens its first scenario. `engine` is the address of a user's engine.
    */
   static async open(options = {}) {
     const cluster = new Cluster();
@@ -72,13 +73,15 @@ export class Cluster {
   }
 
   async #load(checked) {
-    const { protocol, source, seed, settings, carrier } = checked;
+    const { engine, protocol, seed, settings, carrier } = checked;
     const closes = this.#closes;
-    const of = (await protocolOf(source)) ?? protocol;
+    const own = engine && (await findEngine(engine, this.#lang));
+    const source = own ? sourceFor(own, checked.source) : checked.source;
+    const of = own?.script ?? (await protocolOf(source)) ?? protocol;
     if (!of) {
       throw new RangeError(`Unknown protocol in ${JSON.stringify(source.slice(0, 80))}. Use one of: ${protocols().join(", ")}.`);
     }
-    const run = await open(of, source.endsWith("/") && !scriptProtocol(source) ? ENGINES[of].first : source, seed, { settings, carrier, lang: this.#lang });
+    const run = await open(of, !own && source.endsWith("/") && !scriptProtocol(source) ? ENGINES[of].first : source, seed, { settings, carrier, lang: this.#lang });
     if (closes !== this.#closes) {
       run.close();
       throw closedError();

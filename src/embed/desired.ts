@@ -15,7 +15,7 @@ export type SourceName = "scenario" | "link" | "file";
 type Place = { step: number } | { condition: string } | undefined;
 
 export interface Desired {
-  run: { protocol?: string; scenario?: string; link?: string; file?: string; seed?: string; settings?: object; lang: string };
+  run: { engine?: string; protocol?: string; scenario?: string; link?: string; file?: string; seed?: string; settings?: object; lang: string };
   /** The program that the reader can edit. */
   editable?: string;
   start: Place;
@@ -126,6 +126,7 @@ export function readDesired(element: HTMLElement, scenarioFile: string | undefin
   if (isForeign) warn(`Ignoring protocol="${protocol}": it does not match scenario="${scenario}".`);
   const run = {
     ...(source ? { [source]: values[source] } : { protocol }),
+    engine: text("engine"),
     seed: integer("seed"),
     settings: Object.keys(changes).length ? changes : undefined,
     lang: element.closest("[lang]")?.getAttribute("lang") || document.documentElement.lang || navigator.language,

@@ -769,7 +769,8 @@ export class Figure {
   }
 
   async #writeOpen() {
-    const site = this.#asked.site ?? SITE;
+    // Only the page's author knows which site has a user's engine.
+    const site = this.#asked.site ?? (this.#asked.run.engine ? undefined : SITE);
     const { open } = this.#controls;
     open.hidden = !site;
     if (!site) {

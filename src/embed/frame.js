@@ -4,7 +4,8 @@
 // talk to the figure names its origin there; to any other one the figure neither listens nor speaks.
 
 import "./lamplight.js";
-import { ATTRIBUTES } from "./desired.ts";
+import { ATTRIBUTES, warn } from "./desired.ts";
+import { PROTOCOL_NAME } from "./engine-manifest.js";
 
 /** The version of the messages. */
 const VERSION = 1;
@@ -43,7 +44,14 @@ const asked = new URLSearchParams(hash.startsWith("run=") ? "" : hash);
 const element = document.createElement("lamplight-cluster");
 if (hash.startsWith("run=")) element.setAttribute("link", `#${hash.split("&")[0]}`);
 const after = hash.startsWith("run=") ? new URLSearchParams(hash.slice(hash.indexOf("&") + 1 || hash.length)) : asked;
-for (const name of ATTRIBUTES) if (after.has(name)) element.setAttribute(name, after.get(name));
+for (const name of ATTRIBUTES) if (after.has(name) && name !== "engine") element.setAttribute(name, after.get(name));
+// Anyone can write this address, so it names an engine that the site has, and never a URL.
+if (PROTOCOL_NAME.test(after.get("engine") ?? "")) {
+  element.setAttribute("engine", `./engine-${after.get("engine")}.json`);
+  if (!after.has("site")) element.setAttribute("site", "./");
+} else if (after.has("engine")) {
+  warn("Ignoring engine: in a frame, it must be the name of a protocol that `lamplight site --engine` has added.");
+}
 if (after.has("lang")) document.documentElement.lang = after.get("lang");
 document.body.append(element);
 

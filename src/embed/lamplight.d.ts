@@ -25,16 +25,23 @@ export interface Source {
   lang?: string;
   /** What carries the engine: a worker where one is allowed ("auto"), or this thread. */
   carrier?: "auto" | "thread";
+  /** Your own engine, whose code is executed. The run is then of its protocol. */
+  engine?: EngineAddress;
 }
 
-/** A `Source` as an argument. Literals are checked against `ScenarioId`, `Settings` and `ScenarioFile`. */
-export interface CheckedSource<Name extends string, Changes, File> extends Omit<Source, "scenario" | "settings" | "file"> {
+/** The folder that `lamplight build` wrote, as a `URL`, or relative to the page or to Node's working directory. */
+export type EngineAddress = string | { href: string };
+
+/** A `Source` as an argument. Literals are checked against `ScenarioId`, `Settings` and `ScenarioFile`, unless it has an engine. */
+export interface CheckedSource<Name extends string, Changes, File, Engine = never> extends Omit<Source, "engine" | "scenario" | "settings" | "file"> {
+  /** Your own engine, whose code is executed. The run is then of its protocol. */
+  engine?: Engine;
   /** A built-in scenario: "raft/leader-crash", or "leader-crash" beside `protocol`. */
-  scenario?: CheckedScenario<Name>;
+  scenario?: [Engine] extends [never] ? CheckedScenario<Name> : string;
   /** Other settings, by their paths in a scenario file: `{ nodes: 7 }`. */
-  settings?: Checked<Changes, Settings, Settings | Record<string, number | boolean | string>>;
+  settings?: [Engine] extends [never] ? Checked<Changes, Settings, Settings | Record<string, number | boolean | string>> : Settings | Record<string, number | boolean | string>;
   /** A scenario file, as text or as an object. */
-  file?: string | CheckedFile<File>;
+  file?: string | ([Engine] extends [never] ? CheckedFile<File> : object);
 }
 
 export type CheckedFile<File> = Checked<File, Partial<ScenarioFile>, object>;
@@ -156,9 +163,9 @@ export function protocols(): Protocol[];
 export class Cluster {
   private constructor();
   /** @throws if it cannot be opened, with what is wrong and what to do. */
-  static open<Name extends string = never, Changes = unknown, File = unknown>(source?: CheckedSource<Name, Changes, File>): Promise<Cluster>;
+  static open<Name extends string = never, Changes = unknown, File = unknown, Engine extends EngineAddress = never>(source?: CheckedSource<Name, Changes, File, Engine>): Promise<Cluster>;
   /** Opens another run in place of this one, which stays open where that is refused. */
-  load<Name extends string = never, Changes = unknown, File = unknown>(source: CheckedSource<Name, Changes, File>): Promise<void>;
+  load<Name extends string = never, Changes = unknown, File = unknown, Engine extends EngineAddress = never>(source: CheckedSource<Name, Changes, File, Engine>): Promise<void>;
   /** The same run from its start, without what was done to it. */
   reset(): Promise<void>;
   /** What carries the engine. */

@@ -10,6 +10,7 @@ export interface LamplightAttributes {
   nodes?: number | bigint | string | null | undefined;
   settings?: Settings | Record<string, number | boolean | string> | string | null | undefined;
   link?: string | null | undefined;
+  engine?: string | null | undefined;
   start?: number | string | null | undefined;
   end?: number | string | null | undefined;
   until?: number | string | null | undefined;
@@ -42,6 +43,8 @@ export interface LamplightProperties {
   set nodes(value: LamplightAttributes["nodes"]);
   get settings(): string | undefined;
   set settings(value: LamplightAttributes["settings"]);
+  get engine(): string | undefined;
+  set engine(value: LamplightAttributes["engine"]);
   get start(): string | undefined;
   set start(value: LamplightAttributes["start"]);
   get end(): string | undefined;

@@ -12,6 +12,12 @@ const retries = new Map();
 let attempts = 0;
 
 /**
+ * Imports a module that no bundler knows.
+ * @param {string} url
+ */
+export const importUrl = (url) => import(/* webpackIgnore: true */ /* @vite-ignore */ url);
+
+/**
  * Resolves like `imported`, but fetches the module again if its fetch has failed.
  * @template Module
  * @param {Promise<Module>} imported
@@ -26,7 +32,7 @@ export async function retryImport(imported) {
     if (!retries.has(address)) {
       const url = new URL(address);
       url.searchParams.set("retry", String((attempts += 1)));
-      retries.set(address, import(/* webpackIgnore: true */ /* @vite-ignore */ url.href));
+      retries.set(address, importUrl(url.href));
     }
     try {
       return await retries.get(address);

@@ -19,7 +19,7 @@ const posters = new Map<string, Promise<string>>();
  * author wants another run or moment, or the network.
  */
 function builtInPoster({ run, start, drawing }: Desired, stage: Element): Promise<string> | undefined {
-  const isOther = /^lab\b/.test(run.scenario ?? run.protocol ?? "") || run.link || run.file || run.seed || run.settings || start || drawing === "network";
+  const isOther = /^lab\b/.test(run.scenario ?? run.protocol ?? "") || run.engine || run.link || run.file || run.seed || run.settings || start || drawing === "network";
   if (isOther) return undefined;
   const { lang, protocol = "raft", scenario = protocol } = run;
   const room = { clientWidth: stage.clientWidth, clientHeight: Math.max(stage.clientHeight, PICTURE_HEIGHT) } as Element;

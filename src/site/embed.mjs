@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join, resolve } from "node:path";
 import { deflateSync } from "node:zlib";
+import { engineVersion } from "./engine-version.mjs";
 
 /** What is written anew for each place in which the element is. */
 const ENGINES_SCRIPT = /src\/embed\/engines\.js$/;
@@ -18,10 +19,13 @@ function firstScenarios() {
 /** Where the editor's packages are. */
 const nodePaths = () => [join(process.env.NODE_TOOLS_DIR, "node_modules")];
 
-/** An esbuild plugin for a bundle that has no dynamic imports to retry. */
+/** A banner, because minifying would drop the comments that tell bundlers to ignore the import. */
+const IMPORT_URL = "const LAMPLIGHT_IMPORT = (url) => import(/* webpackIgnore: true */ /* @vite-ignore */ url);";
+
+/** An esbuild plugin for a bundle that has no dynamic imports to retry. The bundle must start with `IMPORT_URL`. */
 const NO_RETRY = {
   name: "no-retry",
-  setup: (build) => build.onLoad({ filter: /src\/embed\/retry-import\.js$/ }, () => ({ contents: "export const retryImport = (module) => module;" })),
+  setup: (build) => build.onLoad({ filter: /src\/embed\/retry-import\.js$/ }, () => ({ contents: "export const retryImport = (module) => module, importUrl = LAMPLIGHT_IMPORT;" })),
 };
 
 const quote = (value) => JSON.stringify(value);
@@ -68,6 +72,7 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
     outdir,
     bundle: true,
     splitting: true,
+    define: { ENGINE_VERSION: quote(engineVersion()) },
     format: "esm",
     target: "es2022",
     minify,
@@ -109,6 +114,7 @@ export async function bundleWorker({ outdir, engines: places }) {
   };
   await build({
     entryPoints: ["src/embed/engine-worker.js"],
+    banner: { js: IMPORT_URL },
     outdir,
     bundle: true,
     format: "esm",
@@ -163,8 +169,8 @@ export async function bundleSingle({ outfile, protocol, script, wasm }) {
     legalComments: "none",
     logLevel: "warning",
     // A classic script knows its address only while it begins.
-    define: { "import.meta.url": "LAMPLIGHT_ADDRESS" },
-    banner: { js: '(() => { const LAMPLIGHT_ADDRESS = globalThis.document?.currentScript?.src || globalThis.location?.href || "file:///";' },
+    define: { "import.meta.url": "LAMPLIGHT_ADDRESS", ENGINE_VERSION: quote(engineVersion()) },
+    banner: { js: `(() => { ${IMPORT_URL} const LAMPLIGHT_ADDRESS = globalThis.document?.currentScript?.src || globalThis.location?.href || "file:///";` },
     footer: { js: "})();" },
     plugins: [
       NO_RETRY,

@@ -8,6 +8,7 @@
 import { readFile, realpath, stat } from "node:fs/promises";
 import { createServer } from "node:http";
 import { basename, extname, join, resolve, sep } from "node:path";
+import { unescape } from "node:querystring";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { brotliCompressSync, constants } from "node:zlib";
@@ -28,6 +29,9 @@ const types = {
   ".woff2": "font/woff2",
 };
 
+/** @type {(path: string) => Buffer | undefined} */
+const NO_OVERLAY = () => undefined;
+
 /** The file that a request's path means, or null: nothing outside of the folder can be reached. */
 async function fileFor(root, path) {
   try {
@@ -42,9 +46,10 @@ async function fileFor(root, path) {
 /**
  * Serves `folder` and resolves to `{ url, origin, close }` once it listens: to pages of any origin, unless `shared` is
  * false. Port 0 takes any free one; another port that is taken makes way for the next free one after it.
- * `aliases` maps further paths, without a leading slash, to the files that answer them.
+ * `aliases` maps further paths, without a leading slash, to the files that answer them. `overlay` returns the content of a
+ * path that it adds or replaces.
  */
-export async function serve({ folder = "dist", host = "127.0.0.1", port = 0, base = "/", brotli = false, shared = true, aliases = new Map() } = {}) {
+export async function serve({ folder = "dist", host = "127.0.0.1", port = 0, base = "/", brotli = false, shared = true, aliases = new Map(), overlay = NO_OVERLAY } = {}) {
   const root = await realpath(resolve(folder));
   const prefix = `/${base}/`.replace(/\/+/g, "/");
   const compressed = new Map();
@@ -68,6 +73,9 @@ export async function serve({ folder = "dist", host = "127.0.0.1", port = 0, bas
     const path = request.url.split("?")[0];
     if (path === prefix.slice(0, -1)) return answer(308, { Location: prefix });
     const name = path.slice(prefix.length);
+    const wanted = unescape(path.endsWith("/") ? `${name}index.html` : name);
+    const content = path.startsWith(prefix) && overlay(wanted);
+    if (content) return answer(200, { "Content-Type": types[extname(wanted)] ?? types[".txt"], "Content-Length": content.length }, content);
     const file = path.startsWith(prefix) ? (aliases.get(name) ?? (await fileFor(root, name))) : null;
     if (!file) return answer(404, plain, "not found\n");
     // The relative links of a folder's index page need the trailing slash.

@@ -4,6 +4,7 @@ use js_sys::{Array, JSON, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::AttrValue;
 
+use super::engines;
 use crate::lang::Language;
 use crate::scene::Lang;
 
@@ -29,7 +30,7 @@ pub struct Card {
     pub point: u32,
 }
 
-/// All built-in scenarios, in the order in which they are offered.
+/// The scenarios of the users' engines and the built-in ones, in the order in which they are offered.
 pub(crate) fn cards(lang: Lang) -> Vec<Card> {
     // The browser reads JSON anyway, so the page need not bring along what does.
     let manifest = JSON::parse(MANIFEST).unwrap_or_default();
@@ -43,7 +44,7 @@ pub(crate) fn cards(lang: Lang) -> Vec<Card> {
         Language::Zh => "zh",
     };
     let mut cards = Vec::new();
-    for protocol in list(&manifest, "protocols") {
+    for protocol in engines::added_protocols().unwrap_or_default().concat(&list(&manifest, "protocols")) {
         let (name, protocol_title) = (text(&protocol, "name"), text(&get(&protocol, "title"), tongue));
         cards.extend(list(&protocol, "scenarios").iter().map(|card| Card {
             id: text(&card, "id"),

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use js_sys::{Promise, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -15,6 +15,10 @@ extern "C" {
     type Engine;
 
     async fn load(protocol: &str, afresh: bool) -> JsValue;
+
+    /// The users' protocols that this site has, in the form of the catalogue's.
+    #[wasm_bindgen(js_name = addedProtocols, catch)]
+    pub(crate) fn added_protocols() -> Result<Array, JsValue>;
 
     /// Gives the bytes of the answer, or a promise of them.
     #[wasm_bindgen(method, catch)]

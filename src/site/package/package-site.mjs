@@ -3,6 +3,7 @@
 
 import { chmodSync, cpSync, existsSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join, posix, sep } from "node:path";
+import { engineVersion } from "../engine-version.mjs";
 import { bundle } from "../labs/bundle.mjs";
 import { labIds, readLab } from "../labs/content.mjs";
 
@@ -27,10 +28,13 @@ export function packSite(dist, out) {
   }
   writeFileSync(join(bin, "site.json"), JSON.stringify(files));
   for (const name of readdirSync("src/site/package/npx")) {
-    writeFileSync(join(bin, name), readFileSync(join("src/site/package/npx", name), "utf8").replace('"../../serve.mjs"', '"./serve.mjs"').replace('"../../../lab/grade.ts"', '"./grade.mjs"'));
+    const source = readFileSync(join("src/site/package/npx", name), "utf8").replaceAll('"../../../embed/', '"./');
+    writeFileSync(join(bin, name), source.replace('"../../serve.mjs"', '"./serve.mjs"').replace('"../../../lab/grade.ts"', '"./grade.mjs"'));
   }
   const labs = labIds().filter((id) => id !== "playground").map((id) => ({ id, checks: readLab(id).checks }));
   writeFileSync(join(bin, "grade.mjs"), bundle("src/lab/grade.ts", { platform: "node", define: { LABS: JSON.stringify(labs) } }));
   cpSync("src/site/serve.mjs", join(bin, "serve.mjs"));
+  cpSync("src/embed/engine-manifest.js", join(bin, "engine-manifest.js"));
+  writeFileSync(join(bin, "engine-version.json"), JSON.stringify(engineVersion()));
   chmodSync(join(bin, "lamplight.mjs"), 0o755);
 }

@@ -87,6 +87,11 @@ function inWorker(worker, heard = []) {
   });
 }
 
+/** The protocols that `lamplight serve --engine` has written into the document, in the form of the catalogue's. */
+export function addedProtocols() {
+  return [...document.querySelectorAll("link[rel=engine][data-protocol]")].map((link) => JSON.parse(link.dataset.protocol));
+}
+
 /** The engine of the first run, which began before anything else (`early.js`). */
 let first = globalThis.firstEngine;
 

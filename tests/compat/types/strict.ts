@@ -56,3 +56,4 @@ export const texts: (string | undefined)[] = [element.seed, element.scenario, el
 element.addEventListener("ready", ({ detail }) => detail.stage.headline + detail.step);
 element.addEventListener("mark", ({ detail }) => detail.kind === "crash");
 element.removeEventListener("violation", ({ detail }) => detail.time_us);
+await Cluster.open({ engine: new URL("https://example.com/engine/"), scenario: "register/missed-write", settings: { "options.batch": 2 } });

@@ -8,8 +8,10 @@ import { dirname, join } from "node:path";
 /** Maps each path that the last copy wrote to its SHA-256. */
 const RECORD = ".lamplight-site.json";
 
-/** @param {string} file */
-const hashOf = (file) => createHash("sha256").update(readFileSync(file)).digest("hex");
+/** @param {string | Buffer} file */
+const contentOf = (file) => (typeof file === "string" ? readFileSync(file) : file);
+/** @param {string | Buffer} file */
+const hashOf = (file) => createHash("sha256").update(contentOf(file)).digest("hex");
 
 /**
  * Returns the hash of the file at `path` if there is one. `obstacle` is the part of the path that is a symbolic link, a file in
@@ -32,14 +34,15 @@ function inspect(directory, path) {
 /**
  * The record of the last copy, which is empty if there was none. Undefined if something else has its name.
  * @param {string} directory
+ * @param {string} record
  * @returns {Map<string, unknown> | undefined}
  */
-function readRecord(directory) {
-  const { hash, obstacle } = inspect(directory, RECORD);
+function readRecord(directory, record) {
+  const { hash, obstacle } = inspect(directory, record);
   if (obstacle) return undefined;
   if (!hash) return new Map();
   try {
-    const entries = Object.entries(JSON.parse(readFileSync(join(directory, RECORD), "utf8")).files);
+    const entries = Object.entries(JSON.parse(readFileSync(join(directory, record), "utf8")).files);
     return new Map(entries.filter(([path]) => !path.split(/[/\\]/).includes("..")));
   } catch {
     return undefined;
@@ -48,13 +51,14 @@ function readRecord(directory) {
 
 /**
  * Copies the files, and removes the unedited files of an earlier copy that the site no longer has.
- * @param {Map<string, string>} files Each path of the site, and the file that has its content.
+ * @param {Map<string, string | Buffer>} files Each path of the site, and its content or the file that has it.
  * @param {string} directory
+ * @param {string} record The name of the record. Copies with different records can share a directory.
  * @returns {string[]} The paths that are in the way. If there are any, nothing was changed.
  */
-export function copySite(files, directory) {
-  const previous = readRecord(directory);
-  if (!previous) return [RECORD];
+export function copySite(files, directory, record = RECORD) {
+  const previous = readRecord(directory, record);
+  if (!previous) return [record];
   const hashes = new Map([...files].map(([path, source]) => [path, hashOf(source)]));
   const conflicts = [...hashes].flatMap(([path, wanted]) => {
     const { hash, obstacle } = inspect(directory, path);
@@ -65,11 +69,11 @@ export function copySite(files, directory) {
   for (const [path, source] of files) {
     mkdirSync(dirname(join(directory, path)), { recursive: true });
     // Not copyFile, which would keep the read-only mode of a package store.
-    writeFileSync(join(directory, path), readFileSync(source));
+    writeFileSync(join(directory, path), contentOf(source));
   }
   for (const [path, hash] of previous) {
     if (!files.has(path) && inspect(directory, path).hash === hash) rmSync(join(directory, path));
   }
-  writeFileSync(join(directory, RECORD), JSON.stringify({ files: Object.fromEntries(hashes) }));
+  writeFileSync(join(directory, record), JSON.stringify({ files: Object.fromEntries(hashes) }));
   return [];
 }

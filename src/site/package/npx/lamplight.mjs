@@ -1,18 +1,24 @@
 #!/usr/bin/env node
 // @ts-check
-// `npx lamplight`: serves or copies the site that the npm package includes, or grades a lab. It runs from the package's `bin/`, on Node 20.9 or later.
+// `npx lamplight`: serves or copies the site that the npm package includes, builds an engine, or grades a lab.
+// It runs from the package's `bin/`, on Node 20.9 or later.
 
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { serve } from "../../serve.mjs";
+import { addEngines, checkNames, followEngines } from "./add-engines.mjs";
+import { compileEngine } from "./compile-engine.mjs";
 import { copySite } from "./copy-site.mjs";
 import { lang, message } from "./messages.mjs";
+import { packEngine } from "./pack-engine.mjs";
 
 const CONFLICTS_SHOWN = 10;
 const FAILED = 1;
 const BAD_USAGE = 2;
+/** The commands, each with its options. */
+const COMMANDS = new Map(Object.entries({ serve: ["port", "engine"], site: ["engine"], build: ["out", "dev", "no-source"], grade: ["seeds"] }));
 
 const bin = fileURLToPath(new URL(".", import.meta.url));
 const args = process.argv.slice(2);
@@ -35,40 +41,69 @@ const readJson = (name) => JSON.parse(readFileSync(join(bin, name), "utf8"));
 
 /** Each path of the site, and the file that has its content. */
 const siteFiles = () => new Map(Object.entries(readJson("site.json")).map(([path, file]) => [path, join(bin, file)]));
+const engineVersion = () => readJson("engine-version.json");
+/** @param {unknown} error */
+const refuse = (error) => fail(FAILED, reason(error));
 
 function parse() {
   try {
     return parseArgs({
       args,
       allowPositionals: true,
-      options: { port: { type: "string" }, seeds: { type: "string" }, help: { type: "boolean", short: "h" }, version: { type: "boolean", short: "V" } },
+      options: {
+        port: { type: "string" },
+        seeds: { type: "string" },
+        engine: { type: "string", multiple: true },
+        out: { type: "string" },
+        dev: { type: "boolean" },
+        "no-source": { type: "boolean" },
+        help: { type: "boolean", short: "h" },
+        version: { type: "boolean", short: "V" },
+      },
     });
   } catch {
     return fail(BAD_USAGE, message("arguments", args.join(" ")));
   }
 }
 
-/** @param {string} port */
-async function runServe(port) {
+/** @type {(port: string, engines: string[]) => Promise<void>} */
+async function runServe(port, engines) {
   if (!/^\d+$/.test(port) || Number(port) > 65535) fail(BAD_USAGE, message("port", port));
-  const { url } = await serve({ folder: join(bin, "site"), aliases: siteFiles(), port: Number(port) }).catch((error) =>
+  const overlay = followEngines(siteFiles(), engines, engineVersion());
+  const { url } = await serve({ folder: join(bin, "site"), aliases: siteFiles(), overlay, port: Number(port) }).catch((error) =>
     fail(FAILED, message("cannotServe", reason(error))),
   );
   console.log(message("serving", url));
 }
 
-/** @param {string} directory */
-function runSite(directory) {
+/** @type {(files: Map<string, string | Buffer>, directory: string, record?: string) => void} */
+function write(files, directory, record) {
+  if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === false) fail(FAILED, message("notDirectory", directory));
+  const conflicts = copySite(files, directory, record);
+  const lines = conflicts.slice(0, CONFLICTS_SHOWN).map((path) => `  ${join(directory, path)}`);
+  if (conflicts.length > lines.length) lines.push(`  … (+${conflicts.length - lines.length})`);
+  if (lines.length) fail(FAILED, message("conflicts", lines.join("\n")));
+}
+
+/** @type {(directory: string, engines: string[]) => Promise<void>} */
+async function runSite(directory, engines) {
+  /** @type {[string, string | Buffer][]} */
+  const files = [...siteFiles(), ...addEngines(siteFiles(), engines, engineVersion())];
   try {
-    if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === false) fail(FAILED, message("notDirectory", directory));
-    const conflicts = copySite(siteFiles(), directory);
-    const lines = conflicts.slice(0, CONFLICTS_SHOWN).map((path) => `  ${join(directory, path)}`);
-    if (conflicts.length > lines.length) lines.push(`  … (+${conflicts.length - lines.length})`);
-    if (lines.length) fail(FAILED, message("conflicts", lines.join("\n")));
+    write(new Map(files), directory);
   } catch (error) {
     fail(FAILED, message("cannotCopy", reason(error)));
   }
   console.log(message("copied", directory));
+}
+
+/** @type {(crate: string, options: { out?: string, dev?: boolean, "no-source"?: boolean }) => Promise<void>} */
+async function runBuild(crate, { out = join(crate, "target", "engine"), dev = false, "no-source": omitsSource }) {
+  const compiled = compileEngine(crate, dev);
+  const { manifest, files } = await packEngine(omitsSource ? { ...compiled, sourceFolder: undefined } : compiled, engineVersion());
+  checkNames(siteFiles(), [manifest]);
+  write(files, out, ".lamplight-engine.json");
+  console.log(message("built", manifest.protocol.name, out));
 }
 
 /** @type {(operands: string[], seeds: string | undefined) => Promise<void>} */
@@ -82,9 +117,10 @@ const { values, positionals } = parse();
 const [command, ...operands] = positionals;
 if (values.version) console.log(`lamplight ${readJson("../package.json").version}`);
 else if (values.help || command === undefined || command === "help") console.log(message("usage"));
-else if (!["serve", "site", "grade"].includes(command)) fail(BAD_USAGE, message("unknown", command));
-else if (command === "grade" && values.port === undefined) await runGrade(operands, values.seeds);
-else if (values.seeds !== undefined) fail(BAD_USAGE, message("arguments", args.join(" ")));
-else if (command === "serve" && operands.length === 0) await runServe(values.port ?? "8080");
-else if (command === "site" && operands.length === 1 && operands[0] && values.port === undefined) runSite(operands[0]);
+else if (!COMMANDS.has(command)) fail(BAD_USAGE, message("unknown", command));
+else if (Object.keys(values).some((option) => !COMMANDS.get(command)?.includes(option))) fail(BAD_USAGE, message("arguments", args.join(" ")));
+else if (command === "grade") await runGrade(operands, values.seeds);
+else if (command === "serve" && operands.length === 0) await runServe(values.port ?? "8080", values.engine ?? []).catch(refuse);
+else if (command === "site" && operands.length === 1 && operands[0]) await runSite(operands[0], values.engine ?? []).catch(refuse);
+else if (command === "build" && operands.length <= 1 && values.out !== "") await runBuild(operands[0] || ".", values).catch(refuse);
 else fail(BAD_USAGE, message("arguments", args.join(" ")));

@@ -1,0 +1,129 @@
+// @ts-check
+// Adds users' engines to the built site. The workbench loads only the engines that its document lists, so no link can add one.
+
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { MANIFEST_FILE, readManifest } from "../../../embed/engine-manifest.js";
+import { lang, message } from "./messages.mjs";
+
+/** @typedef {Map<string, string>} Site Each path of the built site, and the file that has its content. */
+/** @typedef {import("../../../embed/engine-manifest.js").EngineManifest} EngineManifest */
+
+const TOPIC = { title: { en: "Your protocols", zh: "你的协议" } };
+/** As `src/site/offline.mjs` writes it. */
+const OFFLINE_MANIFEST = /(?<=^const LAMPLIGHT_MANIFEST = ).*(?=;$)/m;
+
+/** @param {string | Buffer} content */
+const digestOf = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
+/** @param {string} path */
+const encodePath = (path) => path.split("/").map(encodeURIComponent).join("/");
+/** @param {string} place */
+const manifestPath = (place) => (place.endsWith(".json") ? place : join(place, MANIFEST_FILE));
+/** @type {(site: Site, path: string) => string} */
+const textOf = (site, path) => readFileSync(site.get(path) ?? "", "utf8");
+/** @param {EngineManifest} manifest */
+const filesOf = ({ module, protocol, sources }) => ({ engine: [`${module}.js`, `${module}_bg.wasm`], source: sources.map((path) => `source/${protocol.name}/${path}`) });
+
+/**
+ * Throws if two protocols have the same name. Scripts and files ignore hyphens in names.
+ * @param {Site} site
+ * @param {EngineManifest[]} manifests
+ */
+export function checkNames(site, manifests) {
+  const taken = [...site.keys()].flatMap((path) => /^engine-(.+)-[0-9a-f]{16}\.js$/.exec(path)?.[1] ?? []);
+  for (const { name } of manifests.map(({ protocol }) => protocol)) {
+    if (taken.some((other) => other.replaceAll("-", "") === name.replaceAll("-", ""))) throw new Error(message("nameTaken", name));
+    taken.push(name);
+  }
+}
+
+/**
+ * Lists the engines in the workbench, which then opens on the first of them.
+ * @param {string} html
+ * @param {EngineManifest[]} manifests
+ */
+function listEngines(html, manifests) {
+  const links = manifests.map(({ module, protocol }) => {
+    const card = JSON.stringify({ ...protocol, topic: TOPIC }).replace(/[&"<>]/g, (mark) => `&#${mark.charCodeAt(0)};`);
+    // `data-scenarios` names those that have a poster.
+    return `<link id="engine-${protocol.name}" rel="engine" href="./${module}.js" data-wasm="./${module}_bg.wasm" data-scenarios="" data-protocol="${card}">\n`;
+  });
+  return html
+    .replace(/ data-(welcome|home)="[^"]*"/, ` data-home="${manifests[0].protocol.scenarios[0].id}"`)
+    .replace(/<script src="\.\/early\.js"/, (script) => links.join("") + script);
+}
+
+/**
+ * Makes the changed site a build of its own. Otherwise the service worker would keep the page of an earlier engine, and
+ * refuse to store the new files.
+ * @param {Site} site
+ * @param {Map<string, Buffer>} changed
+ * @param {EngineManifest[]} manifests
+ */
+function restamp(site, changed, manifests) {
+  const worker = textOf(site, "offline.js");
+  /** @type {import("../../../offline/protocol.ts").Manifest} */
+  const build = JSON.parse(OFFLINE_MANIFEST.exec(worker)?.[0] ?? "");
+  for (const [path, content] of changed) build.files[encodePath(path)] = [digestOf(content), content.length];
+  for (const manifest of manifests) {
+    const { engine, source } = filesOf(manifest);
+    build.protocols[manifest.protocol.name] = { engine, source: source.map(encodePath) };
+  }
+  const id = digestOf(JSON.stringify(build));
+  for (const path of [...site.keys()].filter((name) => name.endsWith(".html"))) {
+    changed.set(path, Buffer.from(String(changed.get(path) ?? textOf(site, path)).replace(`lamplight:${build.id}:`, `lamplight:${id}:`)));
+  }
+  changed.set("offline.js", Buffer.from(worker.replace(OFFLINE_MANIFEST, () => JSON.stringify({ ...build, id }))));
+}
+
+/**
+ * The files that the engines add to the site or change in it.
+ * @param {Site} site
+ * @param {string[]} places Each engine's folder or manifest.
+ * @param {string} version
+ */
+export function addEngines(site, places, version) {
+  /** @type {Map<string, Buffer>} */
+  const changed = new Map();
+  if (!places.length) return changed;
+  /** @param {string} file */
+  const read = (file) => {
+    if (!existsSync(file)) throw new Error(message("noEngine", file));
+    return readFileSync(file);
+  };
+  const manifests = places.map(manifestPath).map((place) => {
+    const content = read(place);
+    const manifest = readManifest(String(content), { place, version, isChinese: lang === "zh" });
+    for (const path of Object.values(filesOf(manifest)).flat()) changed.set(path, read(join(dirname(place), path)));
+    // For `embed.html` and the element.
+    changed.set(`engine-${manifest.protocol.name}.json`, content);
+    return manifest;
+  });
+  checkNames(site, manifests);
+  changed.set("index.html", Buffer.from(listEngines(textOf(site, "index.html"), manifests)));
+  restamp(site, changed, manifests);
+  return changed;
+}
+
+/**
+ * Like `addEngines`, as an overlay for the server that follows rebuilds. While an engine is unusable, the last good one stays.
+ * @param {Site} site
+ * @param {string[]} places
+ * @param {string} version
+ */
+export function followEngines(site, places, version) {
+  const writeTimes = () => places.map(manifestPath).map((file) => existsSync(file) && statSync(file).mtimeMs).join();
+  let seen = writeTimes();
+  let changed = addEngines(site, places, version);
+  return (/** @type {string} */ path) => {
+    try {
+      const before = seen;
+      seen = writeTimes();
+      if (seen !== before) changed = addEngines(site, places, version);
+    } catch (error) {
+      console.error(error instanceof Error ? error.message : error);
+    }
+    return changed.get(path);
+  };
+}
