@@ -2,11 +2,11 @@
 // The installs from Git compile the last commit from scratch, so commit first. CARGO_INSTALL_FLAGS=--debug shortens the last one.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { PACKAGE, filesIn, host, npmInstall, run, startServer, stepSite, tarball, temporary } from "./hosts/support.mjs";
+import { PACKAGE, expect, filesIn, host, npmInstall, run, startServer, stepFigure, stepSite, tarball, temporary, visit } from "./hosts/support.mjs";
 
 const STEP = `
   import { Cluster } from "lamplight";
@@ -49,4 +49,45 @@ test("cargo install --git", () => {
   const flags = process.env.CARGO_INSTALL_FLAGS?.split(" ") ?? [];
   run("cargo", ["install", "--git", repositoryUrl(), "lamplight", "--root", root, ...flags], root);
   assert.match(run(join(root, "bin/lamplight"), ["render", "raft/calm", "--until", "any node leads"], root), /<svg[^]*is the leader/);
+});
+
+test("your own protocol, by its guide", async (t) => {
+  const guide = readFileSync("docs/guides/YOUR_PROTOCOL.md", "utf8");
+  /** The guide's code block that starts with this text. */
+  const block = (start) => [...guide.matchAll(/^```\w+\n([^]*?)^```/gm)].find(([, code]) => code.startsWith(start))[1];
+  const shell = (commands, cwd) => run("bash", ["-ec", commands], cwd);
+  const parent = temporary();
+  shell(block("cargo new").replace("URL", repositoryUrl()), parent);
+  const crate = join(parent, "register");
+  const write = (source) => writeFileSync(join(crate, "src/lib.rs"), source);
+  const example = readFileSync("docs/examples/register/src/lib.rs", "utf8");
+
+  write(example.replace(/const PROPERTIES[^]*?\];/, block("const PROPERTIES")).replace(/const SCENARIOS[^]*?\];/, block("const SCENARIOS")));
+  assert.match(shell(block("cargo test"), crate), /2 passed; 0 failed/);
+  write(example.replace("cx.sync();", ""));
+  const [, link] = /Linearizability[^]*8080\/(#run=\S+)/.exec(shell("! cargo test it_is_linearizable", crate));
+
+  // scripts/setup has installed the tools.
+  assert.ok(block("rustup").includes(`--version ${run("wasm-bindgen", ["--version"]).split(" ")[1]}`));
+  npmInstall(crate, tarball());
+  const [build, serve] = block("npx lamplight build").split("\n");
+  shell(build, crate);
+  const url = await startServer(t, "bash", ["-c", `${serve} --port 0`], crate);
+  await visit(url + link, (page) => expect(page.getByText(/“Linearizability” is violated/).first()).toBeVisible());
+
+  const modules = () => filesIn(join(crate, "target/engine")).filter((name) => name.endsWith(".wasm"));
+  const broken = modules();
+  write(example);
+  shell(build, crate);
+  assert.ok(modules().length === 1 && modules()[0] !== broken[0]);
+  assert.equal(await (await fetch(`${url}source/register/src/lib.rs`)).text(), example);
+  assert.equal(run(process.execPath, ["--input-type=module", "--eval", block("import")], crate), "Value(7)\n");
+
+  shell(`${block("npx lamplight site")}cp -R target/engine node_modules/lamplight public/`, crate);
+  const site = await host(t, join(crate, "public"), "/team/");
+  await visit(site, (page) => expect(page.locator(".protocol-picker option:checked")).toHaveText("Quorum register"));
+  for (const loader of ['type="module" src="lamplight/lamplight.js"', 'src="lamplight/single/lamplight-raft.js"']) {
+    writeFileSync(join(crate, "public/own.html"), `<!doctype html><script ${loader}></script>${block("<lamplight-cluster")}`);
+    await visit(`${site}own.html`, async (page) => assert.equal((await stepFigure(page.locator("lamplight-cluster"))).place.protocol, "register"));
+  }
 });
