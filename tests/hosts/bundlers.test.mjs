@@ -24,7 +24,8 @@ function checkOutput(folder) {
   const dist = join(folder, "dist");
   const files = filesIn(dist);
   const engines = JSON.parse(readFileSync(join(PACKAGE, "provenance.json"), "utf8")).protocols;
-  assert.equal(files.filter((name) => name.endsWith(".wasm")).length, engines.length);
+  // The lab engine has no protocol of its own.
+  assert.equal(files.filter((name) => name.endsWith(".wasm")).length, engines.length + 1);
   const leaks = (name) => ["file:///", folder].some((text) => readFileSync(join(dist, name)).includes(text));
   assert.deepEqual(files.filter(leaks), []);
 }
