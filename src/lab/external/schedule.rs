@@ -99,8 +99,9 @@ fn fault(nemesis: Nemesis, settings: &Settings, stream: &mut Stream) -> (Vec<Act
         .iter()
         .take(PEERS_MAX)
         .map(|peer| if is_outgoing { [node, *peer] } else { [*peer, node] }.map(Address::Node));
-    let third_us = stream.between(1, settings.delay_us_max() / 3 / MS) * MS;
-    let late = LinkOptions { jitter_us_mean: third_us, jitter: Default::default(), ..usual };
+    // Some messages stay fast, so that requests still succeed while stale messages are in flight.
+    let jitter_us_mean = stream.between(1, settings.delay_us_max() / 2 / MS) * MS;
+    let late = LinkOptions { jitter_us_mean, jitter: Default::default(), ..usual };
     let options = match nemesis {
         Nemesis::Partition => {
             let size = stream.between(1, u64::from(settings.nodes / 2)) as usize;
@@ -127,11 +128,12 @@ fn fault(nemesis: Nemesis, settings: &Settings, stream: &mut Stream) -> (Vec<Act
                 vec![Intervention::Restart { node }],
             );
         }
-        Nemesis::Delay => LinkOptions { latency_us_min: usual.latency_us_min + third_us, ..late },
+        Nemesis::Delay => late,
         Nemesis::Loss => LinkOptions { loss_ppm: 500_000, ..usual },
         Nemesis::Duplicate => LinkOptions { duplication_ppm: 1_000_000, ..late },
     };
     links
+        .flat_map(|[from, to]| [[from, to], [to, from]])
         .map(|[from, to]| {
             (
                 Intervention::Link { from, to, options: Some(options) },
