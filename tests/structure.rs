@@ -36,9 +36,10 @@ fn words_after<'a>(code: &'a str, lead: &'a str) -> impl Iterator<Item = &'a str
 }
 
 /// The shared crates, each with the crates that it may depend on.
-const LAYERS: [(&str, &[&str]); 13] = [
+const LAYERS: [(&str, &[&str]); 16] = [
     ("protocol", &[]),
     ("lang", &[]),
+    ("guest", &[]),
     ("ui/support", &[]),
     ("sim", &["protocol"]),
     ("check", &["protocol", "sim", "lang"]),
@@ -47,8 +48,10 @@ const LAYERS: [(&str, &[&str]); 13] = [
     ("scene", &["protocol", "lang", "sim", "check", "scenario", "draw", "ui-support"]),
     ("search", &["protocol", "sim", "check", "scenario", "scene"]),
     ("wire", &["protocol", "sim", "scenario", "scene"]),
-    ("ui", &["protocol", "sim", "scene", "wire", "ui-support"]),
-    ("lab", &["protocol", "sim", "check", "scenario", "scene", "wire"]),
+    ("history", &["protocol", "lang", "check"]),
+    ("ui", &["protocol", "history", "sim", "scene", "wire", "ui-support"]),
+    ("lab", &["protocol", "sim", "check", "history", "scenario", "scene", "wire"]),
+    ("sdk", &["protocol", "sim", "check", "scenario", "scene", "search", "wire", "sdk-macros"]),
     ("testkit", &["protocol", "sim", "check", "scene", "wire"]),
 ];
 
