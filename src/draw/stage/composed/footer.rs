@@ -169,11 +169,7 @@ impl Composed {
         let drawn: usize = self.wires.iter().map(|wire| wire.branches.len()).sum();
         let count = self.visible(messages, view).len().checked_sub(drawn).filter(|count| *count > 0)?;
         let (lang, s) = (view.lang, if count == 1 { "" } else { "s" });
-        let long = say!(
-            lang,
-            "not drawn: {count} other message{s}",
-            "未画出：另有 {count} 条消息"
-        );
+        let long = say!(lang, "not drawn: {count} other message{s}", "未画出：另有 {count} 条消息");
         let short = say!(lang, "{count} message{s} not drawn", "{count} 条消息未画出");
         let (text, place) = strips.first_of(&[&long, &short], |text| TEXT.width(text), 0.0)?;
         Some(
