@@ -29,4 +29,8 @@ mod tape;
 mod text;
 
 #[doc(hidden)]
-pub use node::Foreign;
+pub use {
+    maelstrom::Workload,
+    node::Foreign,
+    tape::report::{Report, Status},
+};

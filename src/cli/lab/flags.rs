@@ -6,7 +6,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
-use lamplight_lab::external::{Nemesis, Settings, Topology, Workload};
+use lamplight_lab::Workload;
+use lamplight_lab::external::{Nemesis, Settings, Topology};
 use serde::de::DeserializeOwned;
 
 use crate::cli::check::Seeds;

@@ -6,7 +6,8 @@ use std::cell::Cell;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use lamplight_lab::external::{PYTHON_LIBRARY, Report, Run, SHRINK_RUNS_MAX, Settings, Status};
+use lamplight_lab::external::{PYTHON_LIBRARY, Run, SHRINK_RUNS_MAX, Settings};
+use lamplight_lab::{Report, Status};
 
 pub(super) use self::flags::LabArgs;
 use super::notices::warn;

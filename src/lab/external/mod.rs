@@ -24,10 +24,8 @@ use self::schedule::Event;
 pub use self::settings::{Nemesis, Settings, Topology};
 use crate::grader::minimize;
 use crate::guest::output::ErrorKind;
-pub use crate::maelstrom::Workload;
 use crate::node::Foreign;
-use crate::tape::report::judge;
-pub use crate::tape::report::{Report, Status};
+use crate::tape::report::{Report, judge};
 
 /// The library for lock-step programs in Python.
 pub const PYTHON_LIBRARY: &str = include_str!("../python/lamplight.py");

@@ -104,11 +104,12 @@ impl<'a, P: Portray> Narrator<'a, P> {
             }
             match detail.happening {
                 Happening::Intervention { act: Intervention::Partition { .. }, .. } if is_partitioned => {
-                    sentence += word!(
-                        self.names.lang(),
-                        " It replaces the earlier partition.",
-                        "它取代了先前的分区。"
-                    );
+                    // The story may have left out the repair.
+                    let lang = self.names.lang();
+                    sentence += match self.recording.at(*index).network().is_whole() {
+                        true => word!(lang, " The earlier partition had healed.", "先前的分区已经恢复。"),
+                        false => word!(lang, " It replaces the earlier partition.", "它取代了先前的分区。"),
+                    };
                 }
                 Happening::Intervention { act: Intervention::Partition { .. }, .. } => is_partitioned = true,
                 Happening::Intervention { act: Intervention::Heal, .. } => is_partitioned = false,

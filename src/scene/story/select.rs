@@ -203,7 +203,12 @@ fn anchors_under_load(log: &Log, goals: &Goals) -> Vec<Anchor> {
     let start = goals.related.iter().copied().min().unwrap_or(goals.end);
     let faults = log.records.iter().rev().filter(|it| matches!(it.trigger, Trigger::Fault(_)));
     let earlier = faults.clone().skip_while(|it| it.index > start).take(FAULTS_MAX / 2);
-    let later = faults.take_while(|it| it.index > start).take(FAULTS_MAX);
+    let mut later = Vec::from_iter(faults.take_while(|it| it.index > start));
+    // Changes of single links are many, and say the least.
+    if later.len() > FAULTS_MAX {
+        later.retain(|it| it.trigger != Trigger::Fault(Fault::Other));
+    }
+    later.truncate(FAULTS_MAX);
     anchors.extend(earlier.chain(later).map(|it| anchor(it.index, Need::Always, 0, 0)));
     let mut kinds: SortedMap<u8, (usize, u32)> = SortedMap::new();
     for record in log.records.iter().filter(|it| matches!(it.trigger, Trigger::Message { .. })) {
