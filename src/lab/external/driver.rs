@@ -12,7 +12,7 @@ use lamplight_sim::{
     Address, Cluster, ClusterSetup, Happening, Intervention, Problem, Scratch, Step, Watcher,
 };
 
-use super::recorder::{Recorder, Track};
+use super::recorder::{Recorder, Running, Track};
 use super::{Heartbeat, Settings};
 use crate::guest::output::OUTPUT_BYTES_MAX;
 use crate::maelstrom;
@@ -23,6 +23,8 @@ use crate::tape::{FRAMES_BYTES_MAX, Frames, RECORDER, Service, Tape, WAKE};
 const PATIENCE: Duration = Duration::from_millis(5);
 /// With more lag behind the wall clock, a step waits for no reaction.
 const LAG_US_MAX: u64 = 20_000;
+/// Further lag is never made up, or a client could time out before the program has had the time to respond.
+const CATCH_UP_US_MAX: u64 = 100_000;
 /// How soon an exit or Ctrl-C is noticed in an idle cluster.
 const IDLE_US: u64 = 20_000;
 
@@ -147,13 +149,19 @@ impl Pacer {
         }
         let Some(due_us) = next_step_us(cluster) else { return true };
         let (now_us, wall_us) = (cluster.now_us(), self.origin.elapsed().as_micros() as u64);
+        self.origin += Duration::from_micros(wall_us.saturating_sub(due_us + CATCH_UP_US_MAX));
         recorder.patience = if wall_us > due_us + LAG_US_MAX { Duration::ZERO } else { PATIENCE };
         // A wake shares its microsecond with no other step. A replay sets its timer earlier, and would break a tie differently.
         if due_us > now_us + 1
             && let Some(node) = recorder.awake(self.last)
         {
             self.last = node;
-            let at_us = if wall_us < due_us { wall_us.max(now_us + 1) } else { now_us.midpoint(due_us) };
+            let at_us = match recorder.running.get(&node) {
+                // It prints faster than we read, so our own slowness must not hide a flood.
+                Some(Running::Paced(paced)) if paced.has_backlog() => now_us + 1,
+                _ if wall_us < due_us => wall_us.max(now_us + 1),
+                _ => now_us.midpoint(due_us),
+            };
             // If the queue is full, the next step says so.
             drop(cluster.set_timer(node, WAKE, at_us - now_us, 0));
             return true;

@@ -16,6 +16,7 @@ use crate::maelstrom::Workload;
 const SETUP_CLIENT: &str = "c0";
 /// Lines that follow each other within this time belong to one step.
 const BURST: Duration = Duration::from_micros(500);
+const BACKLOG_MESSAGES: usize = 200;
 const LOG_LINES_MAX: usize = 3;
 
 pub(super) struct Paced {
@@ -133,6 +134,10 @@ impl Paced {
     fn awaited(&self) -> Option<(&str, u64)> {
         let body = self.setup.front()?;
         body.get("type")?.as_str().zip(body.get("msg_id")?.as_u64())
+    }
+
+    pub(super) fn has_backlog(&self) -> bool {
+        self.pending.actions.len() >= BACKLOG_MESSAGES
     }
 
     pub(super) fn take(&mut self) -> Output {

@@ -49,8 +49,10 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     let peers = Block::column([peers].into_iter().chain(clients(moment)).collect()).gaps(12, 32);
     let root =
         if side.is_empty() { peers } else { Block::wrap(320, vec![peers, Block::column(side)]).gaps(24, 12) };
-    let picture =
-        Picture::new(root).explain(Symbol::Timer, word!(lang, "time left on a timer", "定时器的剩余时间"));
+    let mut picture = Picture::new(root);
+    if moment.options().tape.as_ref().is_none_or(|tape| tape.lock_step) {
+        picture = picture.explain(Symbol::Timer, word!(lang, "time left on a timer", "定时器的剩余时间"));
+    }
     match views.iter().flatten().any(|view| view.number("commit").and(view.last_index()).is_some()) {
         true => picture
             .explain(
