@@ -34,7 +34,9 @@ function project(t) {
       for (const kind of ["engine", "checker"]) write(`target/wasm32-unknown-unknown/${profile}/${kind}-${protocol}.wasm`);
     }
   }
-  for (const profile of ["debug", "web"]) write(`target/wasm32-unknown-unknown/${profile}/engine-lab.wasm`);
+  for (const profile of ["debug", "web"]) {
+    for (const name of ["engine-lab", "history-checker"]) write(`target/wasm32-unknown-unknown/${profile}/${name}.wasm`);
+  }
   write("target/lib/rustlib/wasm32-unknown-unknown/lib");
   write("target/old-bash", "enable -n mapfile readarray 2> /dev/null || true\n");
   for (const name of ["cargo", "cc", "npm", "protoc", "wasm-opt"]) fake(name);
@@ -60,9 +62,9 @@ function project(t) {
 test("build compiles the engines and checkers of the catalogue, and FAMILY narrows a development build", (t) => {
   const { run } = project(t);
   const { calls } = run("build");
-  assert.match(calls, /--profile web .* --bin engine-paxos --bin checker-paxos --bin engine-chain --bin checker-chain --bin engine-lab$/m);
+  assert.match(calls, /--profile web .* --bin engine-paxos --bin checker-paxos --bin engine-chain --bin checker-chain --bin history-checker --bin engine-lab$/m);
   assert.equal(calls.match(/--remove-name-section .* --out-name (engine|checker)-/g).length, 5);
-  assert.match(run("build --dev", { FAMILY: "two" }).calls, / engine,checker --bin lamplight-page --bin engine-chain --bin checker-chain$/m);
+  assert.match(run("build --dev", { FAMILY: "two" }).calls, / engine,checker --bin lamplight-page --bin engine-chain --bin checker-chain --bin history-checker$/m);
   assert.match(run("build --dev", { FAMILY: "three" }, 1).stderr, /Unknown family "three". The families: example one two/);
   assert.match(run("build --dev", { FAMILY: "example" }, 1).stderr, /not in the catalogue/);
 });
