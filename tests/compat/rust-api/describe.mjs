@@ -118,6 +118,7 @@ function definitionFacts(outer, key, item) {
   const [kind, inner] = variantOf(item.inner);
   if (kind === "module" || kind === "variant") return {};
   if (kind === "macro") return macroFacts(inner);
+  if (kind === "proc_macro") return { form: { is: inner.kind } };
   if (["function", "constant", "static"].includes(kind)) return memberFacts(outer, "signature", item);
 
   const scope = outer.enter(inner.generics);
