@@ -81,6 +81,9 @@ pub(crate) fn judge(scenario: &Scenario<Foreign>, lang: Lang) -> Option<(Report,
             false if needs_end && !is_complete(&recording) || is_history && is_history_open => {
                 Status::Undecided
             }
+            false if property.name == Property::ValidResponses.name(lang) && counts.ok == 0 => {
+                Status::Undecided
+            }
             false => Status::Passed,
         };
         Row { name: property.name, statement: property.statement, status }
