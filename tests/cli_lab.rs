@@ -117,7 +117,11 @@ fn a_program_that_misbehaves_gets_an_error_with_its_stderr() {
         "errors",
         1,
         &[
-            (one, "lin-kv exit", &["the program ended (exit status: 3)", "about to exit"]),
+            (
+                one,
+                "lin-kv exit",
+                &["the program ended (exit status: 3)", "about to exit", "undecided  Valid responses"],
+            ),
             (one, "lin-kv print", &["which is not JSON", "about to print"]),
             (one, "lin-kv stray", &["\"n99\" is not a node", "about to stray"]),
             (one, "lin-kv ramble", &["more than 256 KB", "about to ramble"]),
