@@ -25,6 +25,7 @@ pub mod model;
 mod motion;
 pub mod palette;
 mod path;
+mod scale;
 mod selection;
 mod stage;
 #[doc(hidden)]
@@ -42,6 +43,8 @@ pub use list::{Anchor, DisplayList, Font, Item, Layer, Shape, Style, Target};
 pub use motion::{Effect, Motion};
 pub use palette::Paint;
 pub use path::{Path, Point, Segment};
+#[doc(hidden)]
+pub use scale::Scale;
 pub use selection::Selection;
 #[doc(hidden)]
 pub use stage::hash_ring::{KEYS as KEYS_CLASS, circle_alone};

@@ -25,6 +25,10 @@ pub struct DisplayList {
     pub now_us: u64,
     /// The layers, back to front.
     pub layers: Vec<Layer>,
+    /// The scales that its charts need for their own values.
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub scales: Vec<crate::Scale>,
 }
 
 impl DisplayList {

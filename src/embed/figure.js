@@ -57,6 +57,11 @@ export class Figure {
   shownUs = 0;
   /** @internal `{ step, message }`: a message that is drawn at that step, however many others there are. */
   featured;
+  /** @internal The vertical scales that the stage's charts need for their own values. */
+  scales = [];
+  /** @internal Called when `scales` changes. */
+  onScales;
+  #sharedScales = [];
   #allowed;
   #host;
   #parts;
@@ -552,8 +557,26 @@ export class Figure {
     this.#chooseDrawing();
     const [{ filter }, composed] = [this.#filters, this.#isPicture];
     const show = (picture, drawing) =>
-      drawing?.show(say(this.#lang, picture), async (view) => JSON.parse(await this.cluster.draw({ picture, filter, composed, ...view, ...marks })));
+      drawing?.show(say(this.#lang, picture), async (view) => {
+        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, scales: this.#sharedScales, ...view, ...marks }));
+        if (picture === "stage") this.#noteScales(list.scales ?? []);
+        return list;
+      });
     await Promise.all([show("stage", this.#stage), show("diagram", this.#diagram)]);
+  }
+
+  #noteScales(scales) {
+    if (JSON.stringify(scales) === JSON.stringify(this.scales)) return;
+    this.scales = scales;
+    this.onScales?.();
+  }
+
+  /** @internal Extends the charts' axes to the `scales` of a figure that this one is compared with. */
+  shareScales(scales) {
+    if (!scales.length && !this.#sharedScales.length) return Promise.resolve();
+    this.#sharedScales = scales;
+    this.#redraw();
+    return this.#wishes;
   }
 
   /** Draws again once pending commands have finished, because they may move the cursor temporarily. */

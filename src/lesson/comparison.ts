@@ -2,6 +2,7 @@
 
 import { html } from "../embed/dom.ts";
 import type { LamplightCluster } from "../embed/element.ts";
+import type { Figure } from "../embed/figure.js";
 import type { Cluster } from "../embed/lamplight.d.ts";
 import { type RunData, loadRun } from "./runs.ts";
 import { seekTime } from "./same-time.js";
@@ -25,6 +26,9 @@ export class Comparison {
   #leader?: LamplightCluster;
   #followed = Promise.resolve();
   #isQueued = false;
+  /** The figures whose charts share their scales. */
+  #linked: Figure[] = [];
+  #rescaled = Promise.resolve();
 
   constructor(main: LamplightCluster, aside: HTMLElement) {
     [this.#main, this.#aside] = [main, aside];
@@ -37,6 +41,7 @@ export class Comparison {
   async open(beside: Beside | undefined): Promise<void> {
     [this.#beside, this.#leader] = [beside, undefined];
     await this.#followed;
+    await this.#unlinkScales();
     this.#aside.classList.toggle("comparing", Boolean(beside));
     if (!beside) return [this.#second, this.#labels].forEach((element) => element.remove());
     const label = (text: string, at: number) => html("label", {}, html("input", { type: "radio", name: "run", checked: at === Number(beside.leads) }), text);
@@ -45,6 +50,22 @@ export class Comparison {
     for (const name of ["point", "views"]) this.#second.setAttribute(name, this.#main.getAttribute(name) ?? "");
     loadRun(this.#second, beside);
     await this.#second.ready();
+  }
+
+  /** Gives corresponding charts one vertical scale, so that a smaller value looks smaller. */
+  async #linkScales(): Promise<void> {
+    this.#linked = await Promise.all([this.#main.ready(), this.#second.ready()]);
+    const [first, second] = this.#linked;
+    for (const [figure, other] of [[first, second], [second, first]]) {
+      figure.onScales = () => (this.#rescaled = Promise.all([this.#rescaled, other.shareScales(figure.scales)]).then(() => {}));
+      figure.onScales();
+    }
+  }
+
+  async #unlinkScales(): Promise<void> {
+    const linked = this.#linked.splice(0);
+    for (const figure of linked) figure.onScales = undefined;
+    await Promise.all(linked.map((figure) => figure.shareScales([])));
   }
 
   /** Cuts a replay short. */
@@ -56,6 +77,7 @@ export class Comparison {
   async moveTo(step: number, go: (figure: LamplightCluster, step: number) => Promise<unknown>): Promise<void> {
     const beside = this.#beside;
     if (!beside) return void (await go(this.#main, step));
+    await this.#linkScales();
     this.#leader = this.#main;
     await this.#follow();
     this.#leader = beside.leads ? this.#second : this.#main;
@@ -64,6 +86,7 @@ export class Comparison {
     await this.#followed;
     await Promise.all([this.#main.seek(step), this.#second.seek(beside.step)]);
     if (beside.leads) (await this.#main.ready()).showTime((await this.#second.ready()).shownUs);
+    await this.#rescaled;
     // The reader's controls are those of the first run.
     this.#leader = this.#main;
   }

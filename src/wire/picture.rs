@@ -8,7 +8,7 @@ use super::reply::Wrong;
 use crate::protocol::NodeId;
 use crate::scene::draw::diagram::{Diagram, Extent, Filter, FlowQuery, Window, initial_rows};
 use crate::scene::draw::svg::{Theme, document};
-use crate::scene::draw::{DisplayList, Layer, StageLayout, View};
+use crate::scene::draw::{DisplayList, Layer, Scale, StageLayout, View};
 use crate::scene::ink::escape;
 use crate::scene::names::{name_lanes, named_tables};
 use crate::scene::story::StoryRequest;
@@ -59,6 +59,9 @@ struct Request {
     /// The revisions of the layers that the caller already has.
     #[serde(default)]
     revisions: Vec<u32>,
+    /// The `scales` of the display list that a stage is compared with.
+    #[serde(default)]
+    scales: Vec<Scale>,
     /// The messages that a diagram shows.
     #[serde(default)]
     filter: Filter,
@@ -144,6 +147,7 @@ fn stage(
     // Both rings have the accent colour, and the author's choice must be unambiguous.
     view.acting = acting.filter(|_| view.highlighted.is_empty());
     view.known_revisions = request.revisions;
+    view.scales = request.scales;
     let circle = bench.circle();
     let mut list = layout.redraw(&frame, circle.as_deref(), &view);
     list.label.clone_from(&frame.stage.headline);

@@ -56,6 +56,7 @@ impl StageLayout {
             scale: self.scale,
             now_us: frame.stage.now_us,
             layers,
+            scales: self.composed.as_ref().map_or_else(Vec::new, |composed| composed.scales.clone()),
             ..DisplayList::new(self.size.0, self.size.1, label)
         }
     }

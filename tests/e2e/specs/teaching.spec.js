@@ -39,6 +39,19 @@ test("a change of run is announced and played, and two runs share one cursor", a
   await expect(button(page, "Partition…")).toBeVisible();
 });
 
+test("the charts of two runs side by side have one vertical scale", async ({ page }) => {
+  await openPage(page, "./learn/cache/6-a-hot-key.html");
+  await button(page, "Show the whole lesson").first().dispatchEvent("click");
+  await page.locator(".place[data-beside]").last().evaluate((place) => (location.hash = place.id));
+  await expect(page.locator("aside.comparing:not([data-moving])")).toBeVisible();
+  const figures = [".main", ".beside"].map((selector) => page.locator(selector));
+  const [first, second] = await Promise.all(figures.map((figure) => figure.evaluate(async (one) => (await one.ready()).scales[0])));
+  expect(first.highest).not.toBe(second.highest);
+  const ticks = (figure) => figure.locator("text.tick").allTextContents();
+  await expect.poll(async () => (await ticks(figures[0])).join()).toBe((await ticks(figures[1])).join());
+  expect(await ticks(figures[0])).toContain("0");
+});
+
 test("the controls are one Tab away, and a prediction hides the narration but not that more follows", async ({ page }) => {
   await openPage(page, "./learn/raft/2-a-write.html");
   for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);

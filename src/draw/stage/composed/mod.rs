@@ -46,6 +46,7 @@ use crate::kit::picture::{Importance, Picture};
 use crate::list::{Item, Layer};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
+use crate::scale::Scale;
 use crate::sim::Address;
 use crate::view::View;
 
@@ -85,6 +86,7 @@ pub(super) struct Composed {
     timers: Vec<Item>,
     parts: Vec<Item>,
     key: Vec<Item>,
+    pub scales: Vec<Scale>,
 }
 
 /// The arrangement that shows the most of a picture.
@@ -170,6 +172,7 @@ impl Composed {
             timers: take(&mut sheet.timers),
             parts: take(&mut sheet.items),
             key: Vec::new(),
+            scales: take(&mut sheet.scales),
         };
         composed.cuts = composed.cut_links(&frame.stage, &sheet.sides, view.lang);
         composed.wires = composed.plan_wires(messages, view);

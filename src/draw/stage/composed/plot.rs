@@ -7,6 +7,7 @@ use crate::lang::{self, Units};
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
 use crate::path::{Path, Segment};
+use crate::scale::Scale;
 use crate::stage::numbers::{ceiling, number};
 use crate::word;
 
@@ -103,10 +104,15 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
     let is_visible = |point: &&(u64, Option<i64>)| (chart.from_us..=chart.to_us).contains(&point.0);
     let values =
         chart.series.iter().flat_map(|series| &series.points).filter(is_visible).filter_map(|point| point.1);
-    let lowest = values.clone().fold(0, i64::min);
+    let scale = Scale {
+        title: chart.title.clone(),
+        lowest: values.clone().fold(0, i64::min),
+        highest: values.chain(plot.thresholds.iter().map(|threshold| threshold.value)).fold(1, i64::max),
+    };
+    let (lowest, highest) = scale.range_with(&sheet.view.scales);
+    sheet.scales.push(scale);
     let bottom = if lowest < 0 { -ceiling(lowest.saturating_neg()) } else { 0 };
-    let top =
-        ceiling(values.chain(plot.thresholds.iter().map(|threshold| threshold.value)).fold(1, i64::max));
+    let top = ceiling(highest);
     let y = |value: i64| {
         area.bottom()
             - area.height * (value.max(bottom) as f64 - bottom as f64) / (top as f64 - bottom as f64)

@@ -11,6 +11,7 @@ use crate::list::{Anchor, Font, Item};
 use crate::model::{Party, Tone};
 use crate::palette::Paint;
 use crate::path::Point;
+use crate::scale::Scale;
 use crate::sim::Address;
 use crate::stage::hash_ring::HashRing;
 use crate::view::View;
@@ -56,6 +57,7 @@ pub(super) struct Sheet<'a> {
     pub keys: Option<HashRing>,
     /// The box of the last chart and its plot area, so that a timeline below it can share its time axis.
     pub last_plot: Option<(Rect, Rect)>,
+    pub scales: Vec<Scale>,
 }
 
 impl<'a> Sheet<'a> {
@@ -80,6 +82,7 @@ impl<'a> Sheet<'a> {
             stacks: Vec::new(),
             keys: None,
             last_plot: None,
+            scales: Vec::new(),
         }
     }
 
