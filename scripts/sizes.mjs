@@ -38,7 +38,6 @@ const checkerOf = (name) => /^checker-(.*)-[0-9a-f]{16}(_bg\.wasm|\.js)$/.exec(n
 const isAnalysis = (name) => name.startsWith("analysis-");
 const isLabPanel = (name) => name.startsWith("lab-");
 const isHistory = (name) => name.startsWith("history-");
-const isEditor = (name) => name === "embed/editor.js";
 // The service worker comes after the page is there.
 const isPage = (name) => isCode(name) && !engineOf(name) && !checkerOf(name) && !isAnalysis(name) && !isHistory(name) && !isLabPanel(name) && name !== "offline.js" && !/^(embed|learn)\//.test(name);
 
@@ -66,6 +65,10 @@ function withImports(name, found = new Set()) {
   return found;
 }
 const loader = withImports("embed/lamplight.js");
+const EDITOR = "embed/editor.js";
+const editorText = existsSync(join(dist, EDITOR)) ? readFileSync(join(dist, EDITOR), "utf8") : "";
+/** The editor, or a chunk that it loads on demand. */
+const isEditor = (name) => name === EDITOR || editorText.includes(`import("${name.replace("embed/", "./")}")`);
 const isEmbed = (name) => name.startsWith("embed/") && name.endsWith(".js");
 /** Those that a figure never fetches. */
 const others = new Set([...withImports("embed/frame.js"), ...withImports("embed/gallery.js")].filter((name) => !loader.has(name)));

@@ -8,7 +8,7 @@ import { linter } from "@codemirror/lint";
 import { EditorState, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
-import { parseProgram } from "../runtime/parse.ts";
+import { retryImport } from "../../embed/retry-import.js";
 import { API } from "./api-entries.ts";
 
 const setMarks = StateEffect.define<DecorationSet>();
@@ -39,7 +39,9 @@ const theme = EditorView.theme({
   ".failed": { background: "var(--bad-soft)", boxShadow: "inset 3px 0 var(--bad)" },
 });
 
-const syntaxErrors = linter(({ state: { doc } }) => {
+const syntaxErrors = linter(async ({ state: { doc } }) => {
+  // With the parser in it, the editor's chunk would exceed the 500 kB at which Vite warns in users' builds.
+  const { parseProgram }: typeof import("../runtime/parse.ts") = await retryImport(import("../runtime/parse.ts"));
   const parsed = parseProgram(doc.toString());
   return "tree" in parsed ? [] : [{ from: parsed.position, to: Math.min(parsed.position + 1, doc.length), severity: "error", message: parsed.text }];
 });
