@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use super::{Change, Fault};
-use crate::lang::plural;
+use crate::lang::{Units, plural, time};
 use crate::names::{Names, around};
 use crate::picture::Label;
 use crate::protocol::NodeId;
@@ -26,13 +26,21 @@ struct Group<'a> {
 
 /// One label for each kind of fault that happened at this time. Its short form leaves the time out.
 pub(super) fn labels(time_us: u64, faults: &[&Fault], names: &dyn Names) -> Vec<Label> {
-    let time = short_time(time_us, names.lang());
+    let time = fault_time(time_us, names.lang());
     let label = |group: &Group<'_>| {
         let (text, short) = (group.text(names), group.short(names.lang()));
         let short = short.filter(|short| short.len() < text.len()).unwrap_or_else(|| text.clone());
         Label::or(say!(names.lang(), "{text} at {time}", "{text}（{time}）"), short)
     };
     groups(faults).iter().map(label).collect()
+}
+
+/// Keeps the clock's milliseconds. Tenths of a second would date a fault before or after steps that show otherwise.
+fn fault_time(us: u64, lang: Lang) -> String {
+    match us / 1_000 {
+        ms @ 1_000.. if lang.units == Units::Auto && ms % 100 != 0 => time(us, lang),
+        _ => short_time(us, lang),
+    }
 }
 
 /// Merges faults of one kind, but keeps the order of what happened to each node, and to the network.
@@ -218,6 +226,13 @@ mod tests {
         assert_eq!(texts(&each(Change::Crash, &[0]), Lang::Zh), ["数据库崩溃（2.0 s）"]);
         assert_eq!(texts(&each(Change::Pause, &[1, 2, 3, 4, 5, 6]), Lang::Zh), ["6 个节点暂停（2.0 s）"]);
         assert_eq!(texts(&[Fault::Drop, Fault::Drop], Lang::En), ["2 messages dropped at 2.0 s"]);
+    }
+
+    #[test]
+    fn a_time_keeps_its_milliseconds() {
+        assert_eq!(fault_time(1_295_400, Lang::En), "1.295 s");
+        assert_eq!(fault_time(1_200_000, Lang::En), "1.2 s");
+        assert_eq!(fault_time(48_000, Lang::En), "48 ms");
     }
 
     #[test]
