@@ -36,3 +36,10 @@ fn an_isolated_node_is_shown_as_cut_off_from_all() {
         picture_when(lamplight_swim::PROTOCOLS, include_str!("../lessons/outage.lamp"), "cluster.split");
     assert!(picture.contains("isolates n3 from all"), "{picture}");
 }
+
+#[test]
+fn a_cut_in_both_directions_is_not_described_as_one_way() {
+    let picture =
+        picture_when(lamplight_swim::PROTOCOLS, include_str!("../lessons/probes.lamp"), "time >= 151ms");
+    assert!(picture.contains("n1 – n2 link is cut both ways"), "{picture}");
+}

@@ -109,7 +109,8 @@ fn fact(id: NodeId, truth: Truth, lang: Lang) -> String {
         Truth::Left => say!(lang, "{id} has left", "{id} 已退出"),
         Truth::Paused => say!(lang, "{id} is paused", "{id} 只是暂停"),
         Truth::Starting => say!(lang, "{id} is starting", "{id} 正在启动"),
-        Truth::Up | Truth::Slow => say!(lang, "{id} is up", "{id} 在运行"),
+        Truth::Slow => say!(lang, "{id} is only slow", "{id} 只是缓慢"),
+        Truth::Up => say!(lang, "{id} is up", "{id} 在运行"),
     }
 }
 
@@ -184,7 +185,11 @@ fn cut(group: &Group) -> Option<Text> {
         };
         return Some(Text::new(text).tone(Tone::Bad));
     }
-    let lost = say!(lang, "Messages from {from} to {to} are lost.", "从 {from} 到 {to} 的消息会丢失。");
+    let (lost, link) = if is_open(to, from) {
+        (say!(lang, "Messages from {from} to {to} are lost.", "从 {from} 到 {to} 的消息会丢失。"), "→")
+    } else {
+        (say!(lang, "The {from} – {to} link is cut both ways.", "{from} 与 {to} 之间的链路双向断开。"), "–")
+    };
     Some(match group.cluster.monitor().quality.indirect_acks {
         0 => Text::new(lost).tone(Tone::Bad),
         count => note(
@@ -195,8 +200,8 @@ fn cut(group: &Group) -> Option<Text> {
             ),
             say!(
                 lang,
-                "{from} → {to} is cut. Probes via helpers: {count}.",
-                "{from} → {to} 断开。间接探测成功：{count} 次。"
+                "{from} {link} {to} is cut. Probes via helpers: {count}.",
+                "{from} {link} {to} 断开。间接探测成功：{count} 次。"
             ),
             Tone::Contender,
         ),

@@ -17,14 +17,14 @@ pub(super) fn all(group: &Group) -> Vec<Peer> {
     group.subjects.iter().map(|subject| peer(group, subject)).collect()
 }
 
-/// The nodes that a peer lists as dead, if one of them is healthy.
+/// The healthy nodes that a peer lists as dead.
 fn mistake(group: &Group, id: NodeId) -> Option<Label> {
     let (lang, listed) = (group.lang, group.subjects.iter().filter(|it| it.dead_for.contains(id)));
-    listed.clone().find(|it| it.truth == Truth::Up)?;
-    let dead: NodeSet = listed.map(|it| it.id).collect();
+    let dead: NodeSet = listed.filter(|it| it.truth == Truth::Up).map(|it| it.id).collect();
     let (names, count) = (words::names(dead, lang), dead.len());
-    let counted = say!(lang, "thinks {count} are dead", "认为 {count} 个已死亡");
+    let counted = say!(lang, "{count} false alarms", "误判 {count} 个节点");
     Some(match count {
+        0 => return None,
         1 => say!(lang, "thinks {names} is dead", "认为 {names} 已死亡").into(),
         ..=NAMES_MAX => Label::or(say!(lang, "thinks {names} are dead", "认为 {names} 已死亡"), counted),
         _ => counted.into(),
