@@ -165,7 +165,7 @@ impl Portray for Server {
             7 => ('S', Tone::Member, false),
             8 => ('S', Tone::Good, true),
             9 => ('T', Tone::Leader, false),
-            10 => ('R', Tone::Bad, false),
+            10 => ('R', Tone::Contender, false),
             11 => ('I', Tone::Member, false),
             _ => ('I', Tone::Good, true),
         };

@@ -86,3 +86,10 @@ fn the_compaction_point_is_not_called_the_end_of_the_snapshot() {
     let picture = picture_when(PROTOCOLS, "scenario raft/snapshot", "n1.snapshot_index >= 20");
     assert!(picture.contains("S: compacted") && !picture.contains("S: in a snapshot"), "{picture}");
 }
+
+#[test]
+fn a_quarantined_node_has_nothing_on_disk() {
+    let condition = "n4 is kept out and n4.commit_index >= 5";
+    let picture = picture_when(PROTOCOLS, "scenario raft/lost-disk", condition);
+    assert!(picture.contains("lost disk data") && picture.contains("on_disk: 0"), "{picture}");
+}

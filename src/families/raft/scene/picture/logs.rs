@@ -96,7 +96,13 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
             0 => say!(lang, "{id} has committed nothing yet", "{id} 尚未提交任何条目"),
             _ => say!(lang, "{id} has committed up to entry {commit}", "{id} 已提交至条目 {commit}"),
         };
-        draw(commit, Tone::Good, text, say!(lang, "{id}'s commit", "{id} 的提交线"));
+        // The label may stand over a pending entry, so it names the line unless it must tell two leaders apart.
+        let short = if now.rival.is_some_and(Server::is_leader) {
+            say!(lang, "{id}'s commit", "{id} 的提交线")
+        } else {
+            say!(lang, "commit line", "提交线")
+        };
+        draw(commit, Tone::Good, text, short);
     } else {
         let text = say!(lang, "{id}'s log ends here", "{id} 的日志到此为止");
         draw(log.last_index(), Tone::Contender, text, say!(lang, "{id} ends", "{id} 的末尾"));

@@ -247,8 +247,8 @@ fn rival(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
         (
             say!(
                 lang,
-                "Split brain: {id} and {other} both lead term {term}.",
-                "脑裂：{id} 和 {other} 都是任期 {term} 的领导者。"
+                "{id} and {other} both lead term {term}.",
+                "{id} 和 {other} 都是任期 {term} 的领导者。"
             ),
             Tone::Bad,
         )
@@ -326,11 +326,19 @@ fn membership(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
             few(now, configuration.learners)
         )
     } else if index > 0 && (index > leader.commit_index() || index == leader.log().last_index()) {
-        say!(
-            lang,
-            "Entry {index} is a new configuration. Voters: {new}.",
-            "条目 {index} 是新配置。投票成员：{new}。"
-        )
+        match configuration.learners {
+            learners if learners.is_empty() => say!(
+                lang,
+                "Entry {index} is a new configuration. Voters: {new}.",
+                "条目 {index} 是新配置。投票成员：{new}。"
+            ),
+            learners => say!(
+                lang,
+                "Entry {index} sets the voters ({new}) and learners ({}).",
+                "条目 {index} 设定投票成员（{new}）和学习者（{}）。",
+                few(now, learners)
+            ),
+        }
     } else {
         return None;
     };
@@ -417,8 +425,8 @@ fn replication(now: &Situation<'_>, leader: &Server) -> Verdict {
     let text = if is_inherited && !now.moment.options().break_rules.commit_earlier_term {
         say!(
             lang,
-            "{id} leads term {term}. Entry {next} is older, so it commits only with an entry of term {term}.",
-            "{id} 领导任期 {term}。较早任期的条目 {next} 只能随任期 {term} 的条目一起提交。"
+            "{id} leads term {term}. Older entries commit only with an entry of term {term}.",
+            "{id} 领导任期 {term}。较早任期的条目只能随任期 {term} 的条目一起提交。"
         )
     } else if leader.is_ready() {
         say!(
