@@ -67,7 +67,14 @@ fn an_acceptor_that_missed_the_prepare_reports_nothing() {
         "n2 learned coffee",
     );
     assert!(
-        picture.split("Vote {").skip(1).find(|vote| vote.contains("\"n3\"")).unwrap().contains("accepted"),
+        picture.split("Vote {").skip(1).find(|vote| vote.contains("\"n3\"")).unwrap().contains("had none"),
         "{picture}"
     );
+}
+
+#[test]
+fn a_node_that_hears_the_leader_is_not_called_cut_off() {
+    let picture =
+        picture_when(lamplight_paxos::PROTOCOLS, include_str!("../lessons/ragged-logs.lamp"), "step >= 63");
+    assert!(picture.contains("cannot reach n1") && !picture.contains("cut off from n1"), "{picture}");
 }

@@ -146,7 +146,13 @@ fn follower_note(log: &Log, id: NodeId, node: &MultiPaxos) -> Option<Note> {
     let lang = log.lang;
     let leader = log.leader.map(|leader| leader.ballot.node);
     if let Some(leader) = leader.filter(|it| reachable(log.moment.cluster, id, NodeSet::of(*it)).is_empty()) {
-        return Some(Note::new(say!(lang, "cut off from {leader}", "与 {leader} 不连通"), Tone::Plain));
+        let is_open = |from, to| log.moment.cluster.network().is_open(Address::Node(from), Address::Node(to));
+        let text = match (is_open(leader, id), is_open(id, leader)) {
+            (true, false) => say!(lang, "cannot reach {leader}", "消息到不了 {leader}"),
+            (false, true) => say!(lang, "cannot hear {leader}", "收不到 {leader} 的消息"),
+            _ => say!(lang, "cut off from {leader}", "与 {leader} 不连通"),
+        };
+        return Some(Note::new(text, Tone::Plain));
     }
     let lag = log.applied.saturating_sub(node.applied());
     if lag >= LAG_MIN {

@@ -142,7 +142,7 @@ fn unknown(log: &Log, slot: Slot) -> Option<Note> {
     (log.leader.is_none() && log.chosen(slot).is_some() && !is_known()).then(|| {
         Note::or(
             say!(lang, "There is no leader. A quorum has accepted slot {slot}, so it is chosen, but no running node knows.", "没有领导者。槽位 {slot} 已被法定人数接受而选定，但运行中的节点都不知道。"),
-            say!(lang, "No leader. Slot {slot} is chosen, but no node knows.", "没有领导者。槽位 {slot} 已选定，但无节点知道。"),
+            say!(lang, "Slot {slot} is chosen, but no running node knows.", "槽位 {slot} 已选定，但运行中的节点都不知道。"),
             Tone::Contender,
         )
     })

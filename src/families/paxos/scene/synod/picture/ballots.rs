@@ -52,7 +52,7 @@ pub(super) fn phase_1(decree: &Decree) -> Tally {
             Some(value) => say!(lang, "had: {value}", "曾接受 {value}"),
             // Accepting also raises the promise, so this acceptor may never have sent a Promise.
             None if decree.proposal(ballot).is_some_and(|(_, by)| by.contains(id)) => {
-                say!(lang, "accepted", "已接受")
+                say!(lang, "had none", "此前没有值")
             }
             None => say!(lang, "no value", "没有值"),
         };
