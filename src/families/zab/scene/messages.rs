@@ -29,11 +29,11 @@ pub fn face(kind: u8) -> Face {
         "PONG" => ('H', Tone::Plain, true),
         "Connect" => ('S', Tone::Plain, false),
         "Connected" => ('S', Tone::Plain, true),
-        "Expired" => ('S', Tone::Bad, true),
+        "Expired" => ('S', Tone::Contender, true),
         "ClientRequest" => ('R', Tone::Plain, false),
         "ClientResponse" => ('R', Tone::Plain, true),
         "WatchEvent" => ('W', Tone::Contender, false),
-        _ => ('X', Tone::Bad, false),
+        _ => ('X', Tone::Contender, false),
     };
     Face { letter, tone, answer }
 }

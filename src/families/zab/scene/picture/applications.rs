@@ -67,7 +67,7 @@ fn has_recreated(ensemble: &Ensemble<'_>, application: &Application) -> bool {
 fn read_and_watch(application: &Application, lang: Lang) -> Option<Text> {
     let (watch, _) = application.session().watches().next()?;
     let Ok(Reply::Data { data, .. }) = &application.completions().1?.result else { return None };
-    let text = say!(lang, "read “{data}”; watches {}", "读到“{data}”；监视 {}", watch.path);
+    let text = say!(lang, "last read “{data}”; watches {}", "上次读到“{data}”；监视 {}", watch.path);
     let short = say!(lang, "read “{data}”; watches", "读到“{data}”；监视中");
     (1..=SHORT_DATA_BYTES).contains(&data.len()).then(|| Text::new(Label::or(text, short)).tone(Tone::Member))
 }

@@ -146,7 +146,13 @@ fn broadcast(ensemble: &Ensemble<'_>, id: NodeId, leader: &Server) -> Verdict {
     let change = leader.log().and_then(|log| log.get(last)).map(|txn| &txn.change);
     let (quorum, size, what) =
         (ensemble.moment.options().quorum(), ensemble.size(), described(ensemble, last));
-    let (text, tone) = if leader.tree().is_some_and(|tree| tree.last_zxid() < last) {
+    let applied = leader.tree().map(|tree| tree.last_zxid());
+    let (text, tone) = if let Some(applied) = applied.filter(|applied| *applied < last) {
+        // Proposals commit in order, so the oldest one is next.
+        let is_pending =
+            |zxid: &Zxid| *zxid > applied && leader.log().is_some_and(|log| log.get(*zxid).is_some());
+        let what =
+            ensemble.zxids.iter().copied().find(is_pending).map_or(what, |next| described(ensemble, next));
         let text = say!(
             lang,
             "{leads} {what} commits once {quorum} of {size} servers have ACKed it.",
