@@ -317,8 +317,8 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         ),
         R::ReadSpread { position, to, load, bound, under_way, .. } => say!(
             lang,
-            "{to} gets the read of the key at {}. It now has {load} of {under_way} in-flight reads, and its bound is {bound}.",
-            "{to} 负责读取 {} 处的键。{under_way} 个在途读请求中它占 {load} 个，上限为 {bound}。",
+            "{node} assigns the read of the key at {} to {to}, which will have {load} of {under_way} in-flight reads. Its bound is {bound}.",
+            "{node} 把对 {} 处的键的读取分配给 {to}。{under_way} 个在途读请求中它将占 {load} 个，上限为 {bound}。",
             at(position)
         ),
         R::WaitsForCoordinator { to } => say!(

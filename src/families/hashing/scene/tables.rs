@@ -131,7 +131,7 @@ pub(super) fn loads(nodes: &[Option<Dynamo>], circle: &Circle, with_rows: bool, 
                 None => say!(lang, "mean {mean} keys", "平均 {mean} 个键"),
             },
             before_text: if has_dashes {
-                word!(lang, "dashed: before the change", "虚线：变更之前").to_owned()
+                word!(lang, "dashed: initial placement", "虚线：初始分布").to_owned()
             } else {
                 String::new()
             },

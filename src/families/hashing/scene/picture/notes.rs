@@ -104,16 +104,16 @@ impl Walk<'_> {
             Text::new(Label::or(
                 word!(
                     lang,
-                    "Sloppy quorum: a fallback node keeps an unreachable replica's copy (a hint)",
+                    "Sloppy quorum: a fallback node keeps a copy, and a hint names its replica",
                     "宽松法定人数：后备节点替不可达的副本暂存写入"
                 ),
-                word!(lang, "Hint: a copy kept for an unreachable replica", "后备节点替不可达的副本暂存写入"),
+                word!(lang, "A hint names the replica that a copy is for", "后备节点替不可达的副本暂存写入"),
             ))
         } else if options.quorums_intersect() {
             Text::new(word!(lang, "R + W > N: reads and writes overlap", "R + W > N：读写必相交"))
                 .tone(Tone::Good)
         } else {
-            Text::new(word!(lang, "R + W ≤ N: a read can miss a write", "R + W ≤ N：读取可能错过写入"))
+            Text::new(word!(lang, "R + W ≤ N: overlap is not certain", "R + W ≤ N：读写不一定相交"))
                 .tone(Tone::Bad)
         }
     }

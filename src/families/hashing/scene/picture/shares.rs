@@ -273,7 +273,13 @@ fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
         true => say!(lang, "Hash ring: {counted}", "哈希环：{counted}"),
         false => counted,
     };
+    // The counts start from the initial members, however many changes have followed.
+    let (initial, then) = (&placed.members.before, &placed.members.then);
+    let changes = initial.iter().chain(then).filter(|id| initial.contains(id) != then.contains(id)).count();
     let scale = match placed.has_change() {
+        true if changes > 1 => {
+            say!(lang, ", initial → new (≈{unit} per tile)", "，初始 → 最新（每格约 {unit} 个）")
+        }
         true => say!(lang, ", before → after (≈{unit} per tile)", "，变更前 → 后（每格约 {unit} 个）"),
         false => say!(lang, " (≈{unit} per tile)", "（每格约 {unit} 个）"),
     };
