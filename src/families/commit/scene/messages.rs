@@ -15,16 +15,16 @@ pub(super) fn face(kind: u8) -> Face {
     let (letter, tone, answer) = match kind {
         0 => ('W', Tone::Member, false),
         1 => ('W', Tone::Member, true),
-        2 => ('L', Tone::Bad, true),
-        3 => ('G', Tone::Bad, true),
+        2 => ('L', Tone::Contender, true),
+        3 => ('G', Tone::Contender, true),
         4 => ('K', Tone::Good, true),
         5 => ('P', Tone::Contender, false),
         6 => ('1', Tone::Contender, false),
         7 => ('V', Tone::Contender, true),
         8 => ('D', Tone::Good, false),
         9 => ('A', Tone::Good, true),
-        10 => ('Q', Tone::Bad, false),
-        11 => ('Q', Tone::Bad, true),
+        10 => ('Q', Tone::Contender, false),
+        11 => ('Q', Tone::Contender, true),
         12 => ('C', Tone::Leader, false),
         13 => ('C', Tone::Leader, true),
         14 => ('E', Tone::Leader, false),
@@ -111,7 +111,9 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Inquire { transaction } => say!(lang, "outcome of {transaction}?", "{transaction} 的结果？"),
         Message::PreCommit { .. } => say!(lang, "all voted yes", "全票赞成"),
         Message::Elect { .. } => say!(lang, "as backup", "为备份协调者"),
-        Message::Decision { outcome, .. } => causes::outcome_text(*outcome, lang).to_owned(),
+        Message::Decision { outcome, .. } => {
+            format!("{} {}", causes::outcome_text(*outcome, lang), message.transaction())
+        }
         Message::State { state, .. } => causes::state_text(*state, lang).to_owned(),
         _ => message.transaction().to_string(),
     }

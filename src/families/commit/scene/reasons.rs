@@ -215,8 +215,8 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         }
         R::Updates { before, after, .. } => say!(
             lang,
-            "{node} updates the value from {before} to {after} for {t} and logs the old value for rollback.",
-            "{node} 为 {t} 把值从 {before} 改为 {after}，并在日志中记下旧值以便回滚。"
+            "{node} updates the value from {before} to {after} for {t} and keeps the old value for rollback.",
+            "{node} 为 {t} 把值从 {before} 改为 {after}，并保留旧值以便回滚。"
         ),
         R::WaitsForLock { holder, holders: 1, .. } => say!(
             lang,

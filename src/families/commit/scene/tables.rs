@@ -249,8 +249,8 @@ pub(super) fn logs(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
         title: word!(lang, "Logs", "日志").to_owned(),
         note: word!(
             lang,
-            "▪ forced, ▫ non-forced, filled = durable",
-            "▪ 强制写，▫ 非强制写，实心 = 已持久化"
+            "▪ forced, ▫ non-forced; filled cell = durable",
+            "▪ 强制写，▫ 非强制写；实心格 = 已持久化"
         )
         .to_owned(),
         columns: (0..width).map(|_| String::new()).collect(),

@@ -78,3 +78,13 @@ fn a_recovering_coordinator_does_not_seem_to_have_finished() {
     let sentences = format!("{:?}", bench.sentences(1, 81, Lang::En));
     assert!(sentences.contains("resumes any unfinished") && !sentences.contains("no transactions in doubt"));
 }
+
+#[test]
+fn a_received_vote_stays_after_the_timeout() {
+    let mut bench = open::<TwoPhaseCommit>("two-phase-commit/vote-timeout");
+    let condition = bench.condition("n2 aborted").unwrap();
+    let step = bench.until(&condition, 1, 2_000).unwrap();
+    bench.seek(step);
+    let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
+    assert!(picture.contains("not voted") && !picture.contains("no longer needed"), "{picture}");
+}

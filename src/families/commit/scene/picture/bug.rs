@@ -34,8 +34,8 @@ fn first_broken<P: Portray>(break_rules: &impl Serialize, lang: Lang) -> Option<
     Some(match rule.name {
         "tell_own_abort_before_durable" => word!(
             lang,
-            "a bank tells others of its abort before saving it, so a crash erases it.",
-            "银行在中止记录落盘前就告知其他银行，崩溃会抹掉该记录。"
+            "a bank tells others of its abort before saving it.",
+            "银行在中止记录落盘前就告知其他银行。"
         ),
         "abort_without_ballot" => word!(
             lang,

@@ -81,7 +81,10 @@ fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> 
 fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId) -> Tile {
     let lang = moment.lang;
     let received = focus.book.and_then(|book| book.votes.get(&site));
+    // The coordinator forgets the votes with the transaction, but a timeout says how many it lacked.
+    let not_voted = focus.account.participants.iter().filter(|site| focus.agreed(**site).is_none()).count();
     let is_counted = received.is_some()
+        || matches!(focus.abort_cause(moment.cluster), Some(AbortCause::VoteTimeout { missing }) if usize::from(missing) == not_voted)
         || (focus.committed.contains(COORDINATOR) && moment.cluster.node(COORDINATOR).is_some())
         || matches!(focus.abort_cause(moment.cluster), Some(AbortCause::VotedNo { site: voter, .. }) if voter == site);
     let ended = moment.cluster.node(site).and_then(|node| node.site()?.ended(focus.t));

@@ -75,10 +75,12 @@ fn doubt<V: Staged>(
     } else {
         let now_us = moment.cluster.host(id)?.process_us(moment.cluster.now_us());
         let time = time(now_us.saturating_sub(since_us), lang);
-        Label::or(
-            say!(lang, "voted yes; waiting {time}", "已投赞成票，已等 {time}"),
-            word!(lang, "voted yes", "已投赞成票"),
-        )
+        // A restart resets the time.
+        let text = match branch.recovered {
+            true => say!(lang, "waiting {time} since restart", "重启后已等 {time}"),
+            false => say!(lang, "voted yes; waiting {time}", "已投赞成票，已等 {time}"),
+        };
+        Label::or(text, word!(lang, "voted yes", "已投赞成票"))
     };
     Some(Text::new(label).tone(Tone::Contender))
 }

@@ -157,6 +157,12 @@ fn decided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang
         (Some(AbortCause::GaveUp { site, .. }), _) => {
             say!(lang, "Cause: {} gave up before voting.", "原因：{} 在投票前放弃。", roles::bank(site, lang))
         }
+        // In 3PC the banks can commit without the coordinator, so its crash alone is not a reason to abort.
+        (Some(AbortCause::CoordinatorCrashed), _) if is_by_backup => say!(
+            lang,
+            "The restarted coordinator found that no node had committed.",
+            "协调者重启后确认没有节点提交过。"
+        ),
         (Some(cause), _) => say!(lang, "Cause: {}.", "原因：{}。", causes::abort_text(cause, &ByRole(lang))),
         (None, Some(site)) => {
             say!(lang, "Cause: {} voted no.", "原因：{} 投了反对票。", roles::bank(*site, lang))

@@ -50,7 +50,11 @@ pub(super) fn lanes(moment: &Moment<'_, PaxosCommit>, form: Form) -> Lanes {
             Form::Table => table_status(moment, watch, id),
             Form::NarrowTable => ("", Tone::Plain),
         };
-        let (note, note_tone) = note(moment, watch, id);
+        // A narrow row has no status, and would look alive without this note.
+        let (note, note_tone) = match note(moment, watch, id) {
+            _ if is_narrow && has_crashed(moment, id) => (say!(lang, "crashed", "已崩溃"), Tone::Bad),
+            note => note,
+        };
         let lane = Lane::new(Some(Address::Node(id)), name(moment, id), tiles);
         rows.push(lane.status(status, tone).note(Label::or(note, ""), note_tone));
     }
@@ -137,11 +141,18 @@ fn vote(
     Some(if has_ballot { tile.corner(ballot.round) } else { tile })
 }
 
+fn has_crashed(moment: &Moment<'_, PaxosCommit>, id: NodeId) -> bool {
+    moment.cluster.node(id).is_none() && moment.cluster.host(id).is_some_and(|host| host.life > 0)
+}
+
 fn status(moment: &Moment<'_, PaxosCommit>, watch: Option<&Watch>, id: NodeId) -> (&'static str, Tone) {
     let lang = moment.lang;
     let Some(node) = moment.cluster.node(id) else {
-        let has_run = moment.cluster.host(id).is_some_and(|host| host.life > 0);
-        return if has_run { (word!(lang, "crashed", "已崩溃"), Tone::Bad) } else { ("", Tone::Plain) };
+        return if has_crashed(moment, id) {
+            (word!(lang, "crashed", "已崩溃"), Tone::Bad)
+        } else {
+            ("", Tone::Plain)
+        };
     };
     let led = watch.filter(|watch| {
         node.leader.open.contains_key(&watch.txn.id)

@@ -59,8 +59,8 @@ fn title(lang: Lang) -> Label {
     Label::or(
         word!(
             lang,
-            "Paxos Commit: a vote is chosen once a majority has saved it",
-            "Paxos Commit：多数接受者接受后，一张票才被选定"
+            "Paxos Commit: a vote is chosen by a majority in one ballot",
+            "Paxos Commit：多数派接受同一提案，票才被选定"
         ),
         word!(lang, "Paxos Commit: one Paxos per vote", "Paxos Commit：每张票一次 Paxos"),
     )
