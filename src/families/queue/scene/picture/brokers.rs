@@ -223,11 +223,14 @@ fn leader_note(shown: &Shown<'_>, replica: &Replica) -> Note {
     }
     let uncommitted = replica.log.iter_from(replica.high_watermark).map(|entry| entry.item);
     if let Some(items) = listed(uncommitted, lang) {
-        return note(
-            say!(lang, "waits for in-sync replicas to fetch {items}", "等待同步副本拉取 {items}"),
-            say!(lang, "awaits copies", "等待复制"),
-            Tone::Plain,
-        );
+        // Without `acks=all`, only the commit waits, and the producer does not.
+        let text = match options.acks {
+            Acks::All => {
+                say!(lang, "waits for in-sync replicas to fetch {items}", "等待同步副本拉取 {items}")
+            }
+            _ => say!(lang, "commit of {items} awaits in-sync copies", "同步副本拉取后才提交 {items}"),
+        };
+        return note(text, say!(lang, "awaits copies", "等待复制"), Tone::Plain);
     }
     let retries = shown.cluster.monitor().deduplications;
     if retries > 0 && options.partitions == 1 {

@@ -46,9 +46,7 @@ pub(super) fn lane(shown: &Shown<'_>) -> Lane {
         let tile = match count {
             0 => Tile::new(item.to_string(), Fill::Outlined, Tone::Bad),
             1 => Tile::new(item.to_string(), Fill::Filled, Tone::Era(epoch.into())),
-            _ => {
-                Tile::new(Label::or(format!("{item} ×{count}"), item.to_string()), Fill::Outlined, Tone::Bad)
-            }
+            _ => Tile::new(Label::or(format!("{item} ×{count}"), item.to_string()), Fill::Filled, Tone::Bad),
         };
         Some(tile.hint(hint))
     };

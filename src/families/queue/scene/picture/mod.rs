@@ -165,7 +165,7 @@ fn broken_rule(moment: &Moment<'_, Queue>) -> Option<Block> {
 fn bug_in_short(rule: &str, lang: Lang) -> &'static str {
     match rule {
         "truncate_to_high_watermark" => word!(lang, "followers truncate too much", "跟随者截断过多"),
-        "ignore_epoch_gaps" => word!(lang, "equally long logs pass as equal", "等长的日志被当作一致"),
+        "ignore_epoch_gaps" => word!(lang, "followers truncate too little", "跟随者截断不足"),
         "expand_isr_early" => word!(lang, "laggards count as in sync", "落后者被算作同步"),
         "ignore_pending_isr" => word!(lang, "commits skip a new follower", "提交不等新的跟随者"),
         "commit_below_min_isr" => word!(lang, "too few copies can commit", "副本不足也能提交"),
