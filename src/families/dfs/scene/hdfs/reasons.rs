@@ -250,8 +250,8 @@ fn predicate(why: &R, names: &dyn Names) -> String {
         }
         R::LeadsRecovery(block) => tell!(
             names,
-            "starts to recover {block}, and asks its DataNodes for their replicas.",
-            "开始恢复 {block}，向其各 DataNode 询问副本情况。"
+            "starts to recover {block}, and asks its DataNodes how long their replicas are.",
+            "开始恢复 {block}，向其各 DataNode 询问副本的长度。"
         ),
         R::ReportsReplica(block) => {
             tell!(names, "tells the primary what it has of {block}.", "把自己所存 {block} 的情况告知主持者。")

@@ -137,6 +137,9 @@ impl Set {
                 label!(lang, "A write is unfinished", "有写入未完成", "unfinished", "写入未完成"),
                 Tone::Plain,
             ),
+            Health::Equal if file.copies.iter().all(|(_, copy)| copy.content.text.bytes().is_empty()) => {
+                (label!(lang, "No copy yet", "还没有副本", "no copy yet", "尚无副本"), Tone::Plain)
+            }
             Health::Equal if heals > 0 => (
                 label!(
                     lang,

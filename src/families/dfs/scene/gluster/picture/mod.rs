@@ -72,8 +72,8 @@ fn quorum(moment: &Moment) -> Label {
             word!(lang, "a write needs its set's first brick", "写入需要副本集的第一个 brick"),
         ),
         _ if options.arbiter => (
-            word!(lang, "The arbiter only records missed writes", "仲裁 brick 只记录谁错过了写入"),
-            word!(lang, "the arbiter only records missed writes", "仲裁 brick 只记录谁错过了写入"),
+            word!(lang, "The arbiter stores no file data", "仲裁 brick 不存储文件数据"),
+            word!(lang, "the arbiter stores no file data", "仲裁 brick 不存储文件数据"),
         ),
         _ => (
             word!(lang, "A write needs 2 of its set's 3 bricks", "写入需要副本集 3 个 brick 中的 2 个"),

@@ -100,6 +100,9 @@ fn result(moment: &Moment, node: NodeId) -> Note {
     let (label, tone) = match (answer, goal) {
         (Answer::Failed(error), _) => {
             let cause = match error {
+                Error::NoQuorum if moment.options().quorum && moment.options().replica == 2 => {
+                    word!(lang, "no first brick", "缺首个 brick")
+                }
                 Error::NoQuorum => word!(lang, "too few bricks", "brick 不足"),
                 Error::NoSource => word!(lang, "no trusted copy", "没有可信副本"),
                 Error::SplitBrain => word!(lang, "split brain", "脑裂"),
