@@ -66,7 +66,7 @@ fn a_failure_is_reported_before_its_second_ends() {
     for condition in ["sends Failure", "cluster.failed = 1"] {
         let picture = picture("balancing/outlier-ejection", condition);
         assert!(
-            picture.contains("some fail") && !picture.contains("No finished request failed"),
+            picture.contains("some fail") && !picture.contains("No failure in the last 2 s"),
             "{condition}"
         );
     }

@@ -106,7 +106,7 @@ fn rates(view: &View) -> Plot {
         }
         None => say!(lang, "Traffic", "流量"),
         Some(0) if recent.goodput == 0 => say!(lang, "No request succeeds", "没有请求成功"),
-        Some(100) => say!(lang, "No finished request failed", "已结束的请求没有失败"),
+        Some(100) => say!(lang, "No failure in the last 2 s", "最近 2 秒没有失败"),
         Some(percent) => {
             say!(lang, "{}% of finished requests failed", "已结束的请求中 {}% 失败", 100 - percent)
         }
@@ -206,7 +206,7 @@ fn queues(view: &View) -> Plot {
     };
     let every = duration(view.options.check_us);
     let subtitle = Label::or(
-        say!(lang, "actual queues; polled every {every}", "实际队列长度；每 {every} 查询一次"),
+        say!(lang, "live queues; balancers poll every {every}", "实时队列长度；均衡器每 {every} 查询一次"),
         word!(lang, "queue lengths", "队列长度"),
     );
     let full = Threshold {
