@@ -43,7 +43,7 @@ fn fault(view: &View, node: NodeId) -> Option<Label> {
         ),
         (true, true) => return None,
         (true, false) if view.subject == Subject::Logs => {
-            Label::or(word!(lang, "replies are lost", "收不到确认"), word!(lang, "no replies", "无确认"))
+            Label::or(word!(lang, "replies are lost", "收不到确认"), word!(lang, "acks lost", "无确认"))
         }
         _ => {
             Label::or(word!(lang, "up, but cut off", "运行中，链路中断"), word!(lang, "cut off", "链路中断"))

@@ -110,7 +110,7 @@ fn rule(view: &View, rule: &AlertRule, state: Option<State>) -> Text {
         (0, for_us) if state == Some(State::Firing) => {
             say!(lang, " (after {} pending)", "（已待定 {}）", duration(for_us))
         }
-        (0, for_us) => say!(lang, " (fires after {})", "（持续 {} 后触发）", duration(for_us)),
+        (0, for_us) => say!(lang, " (must last {})", "（须持续 {}）", duration(for_us)),
         (keep_us, _) => say!(lang, " (keeps firing {})", "（多保持 {}）", duration(keep_us)),
     };
     let long = say!(lang, "{name}: {text}{setting}", "{name}：{text}{setting}");
@@ -211,7 +211,7 @@ fn index(view: &View, is_wide: bool) -> Card {
     let policy = if view.options.log_ids {
         word!(lang, "skips resent lines by ID", "按 ID 跳过重发的行")
     } else {
-        word!(lang, "stores resent lines again", "重发的行会再存一次")
+        word!(lang, "gives each line a new ID", "每行都分配新 ID")
     };
     let figure = match stored {
         Some(stored) => Figure::new(stored, word!(lang, "lines stored", "行已存储"), Tone::Good),
