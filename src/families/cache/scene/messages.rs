@@ -93,7 +93,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             if row.exists() {
                 format!("{key} = {}", row_text(row, lang))
             } else {
-                say!(lang, "no row {key}", "{key} 不存在")
+                say!(lang, "{key}: no row", "{key} 不存在")
             }
         }
         Message::Write(_, key, value) => format!("{key} = {value}"),

@@ -79,7 +79,16 @@ pub(super) fn verdict(moment: &Moment, is_loaded: bool) -> Text {
     } else if stale > 0 {
         (word!(lang, "The cache is older than the database", "缓存比数据库旧").into(), Tone::Bad)
     } else if is_loaded && rejected > 0 {
-        (say!(lang, "No query rejected in the last second", "最近一秒没有查询被拒绝").into(), Tone::Plain)
+        (
+            label!(
+                lang,
+                "Queries rejected: {rejected}, none in the last second",
+                "已拒绝 {rejected} 次查询，最近一秒没有",
+                "Queries rejected earlier: {rejected}",
+                "此前已拒绝 {rejected} 次查询"
+            ),
+            Tone::Plain,
+        )
     } else if is_loaded && moment.options().service != Distribution::Constant {
         (
             label!(
