@@ -21,12 +21,25 @@ impl<T> Default for AfterSync<T> {
 
 impl<T> AfterSync<T> {
     /// Lets something wait for a sync, behind all that waits for the same one or an earlier one.
+    #[inline]
     pub fn hold(&mut self, until: SyncId, item: T) {
+        // Nearly every item waits for the latest sync. With room for it, it is built in place, as in `Effects::push`.
+        if self.last_sync() <= Some(until) && self.0.len() < self.0.capacity() {
+            self.0.push_back((until, item));
+        } else {
+            self.insert((until, item));
+        }
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn insert(&mut self, (until, item): (SyncId, T)) {
         let at = self.0.partition_point(|(other, _)| *other <= until);
         self.0.insert(at, (until, item));
     }
 
     /// The next thing that need not wait any longer, now that this sync has finished.
+    #[inline]
     pub fn release(&mut self, finished: SyncId) -> Option<T> {
         self.0.pop_front_if(|(until, _)| *until <= finished).map(|(_, item)| item)
     }

@@ -218,54 +218,76 @@ impl<P: Participant> Effects<P> {
         Self::default()
     }
 
+    /// Growing is a separate path so that the effect is usually built in place. A plain `Vec::push` builds it on the stack
+    /// and copies it, and that copy stalls on the stores just before it.
+    #[inline]
     #[track_caller]
     fn push(&mut self, body: EffectBody<P>, why: P::Reason) {
-        self.list.push(Effect { body, why, at: Location::caller() });
+        let at = Location::caller();
+        if self.list.len() < self.list.capacity() {
+            self.list.push(Effect { body, why, at });
+        } else {
+            self.grow_and_push(Effect { body, why, at });
+        }
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn grow_and_push(&mut self, effect: Effect<P>) {
+        self.list.push(effect);
     }
 
     /// Emits [`EffectBody::Send`].
+    #[inline]
     #[track_caller]
     pub fn send(&mut self, to: NodeId, message: P::Message, why: P::Reason) {
         self.push(EffectBody::Send { to, message }, why);
     }
 
     /// Emits [`EffectBody::SetTimer`].
+    #[inline]
     #[track_caller]
     pub fn set_timer(&mut self, timer: P::Timer, after_us: u64, why: P::Reason) {
         self.push(EffectBody::SetTimer { timer, after_us }, why);
     }
 
     /// Emits [`EffectBody::CancelTimer`].
+    #[inline]
     #[track_caller]
     pub fn cancel_timer(&mut self, timer: P::Timer, why: P::Reason) {
         self.push(EffectBody::CancelTimer { timer }, why);
     }
 
     /// Emits [`EffectBody::Append`].
+    #[inline]
     #[track_caller]
     pub fn append(&mut self, record: P::Record, why: P::Reason) {
         self.push(EffectBody::Append { record }, why);
     }
 
     /// Emits [`EffectBody::Rewrite`].
+    #[inline]
     #[track_caller]
     pub fn rewrite(&mut self, records: Vec<P::Record>, why: P::Reason) {
         self.push(EffectBody::Rewrite { records }, why);
     }
 
     /// Emits [`EffectBody::Sync`].
+    #[inline]
     #[track_caller]
     pub fn sync(&mut self, sync: SyncId, why: P::Reason) {
         self.push(EffectBody::Sync { sync }, why);
     }
 
     /// Emits [`EffectBody::Reply`].
+    #[inline]
     #[track_caller]
     pub fn reply(&mut self, client: ClientId, request: RequestId, answer: P::Answer, why: P::Reason) {
         self.push(EffectBody::Reply { client, request, answer }, why);
     }
 
     /// Emits [`EffectBody::Note`].
+    #[inline]
     #[track_caller]
     pub fn note(&mut self, why: P::Reason) {
         self.push(EffectBody::Note, why);

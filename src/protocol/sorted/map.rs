@@ -120,7 +120,10 @@ impl<K: Ord, V> SortedMap<K, V> {
 
     /// Puts a value in. Returns the one that it replaces.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.find(&key) {
+        // Keys often arrive in order, as slots and request numbers do.
+        let is_last = self.0.last().is_none_or(|(last, _)| *last < key);
+        let position = if is_last { Err(self.0.len()) } else { self.find(&key) };
+        match position {
             Ok(at) => self.0.get_mut(at).map(|(_, former)| std::mem::replace(former, value)),
             Err(at) => {
                 self.0.insert(at, (key, value));
