@@ -1,12 +1,10 @@
 //! Log replication, the follower's side (Raft §5.3, Figure 2 "AppendEntries RPC: Receiver implementation").
 
-use std::sync::Arc;
-
 use lamplight_protocol::NodeId;
 
-use super::log::{EntryOf, Index, Term};
-use super::message::{AppendEntriesOf, AppendResult, Response};
-use super::{BaseReason, Context, Group, LogPayload, Reason, Rule, StateMachine};
+use super::log::{Index, Term};
+use super::message::{AppendEntriesOf, AppendResult, EntriesOf, Response};
+use super::{BaseReason, Context, Group, LogPayload, PayloadRef, Reason, Rule, StateMachine};
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn on_append_entries(
@@ -41,9 +39,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             self.respond(from, message, why, cx);
             return;
         }
-        let match_index = previous_log_index + append.entries.len();
-        let Ok(has_appended) = self.take_entries(from, previous_log_index, append.entries.as_slice(), cx)
-        else {
+        let (match_index, had_entries) =
+            (previous_log_index + append.entries.len(), !append.entries.is_empty());
+        let Ok(has_appended) = self.take_entries(from, previous_log_index, append.entries, cx) else {
             return;
         };
         let mut committed = append.leader_commit.min(match_index);
@@ -59,7 +57,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             cx.effects.note(BaseReason::CommitLearned { leader: from, commit: committed });
             self.commit_to(committed, cx);
         }
-        self.acknowledge(from, round, match_index, has_appended || !append.entries.is_empty(), cx);
+        self.acknowledge(from, round, match_index, had_entries, cx);
     }
 
     /// Takes a leader for what it says it is, unless its term has passed (Raft §5.1, §5.2).
@@ -99,11 +97,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         &mut self,
         leader: NodeId,
         previous_log_index: Index,
-        entries: &[Arc<EntryOf<P>>],
+        entries: EntriesOf<P>,
         cx: &mut Context<M, P>,
     ) -> Result<bool, Conflict> {
         let mut has_appended = false;
-        for (index, entry) in (previous_log_index + 1..).zip(entries) {
+        let behind = previous_log_index + entries.len() + 1;
+        for (index, entry) in (previous_log_index + 1..).zip(entries.into_entries()) {
             if index <= self.log.base_index() {
                 continue;
             }
@@ -131,13 +130,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 }
                 None => {}
             }
-            self.log.push(entry.clone());
-            self.persist_entry(index, BaseReason::Appended { leader, index, term: entry.term }, cx);
-            self.adopt_configuration(index, cx);
+            let why = BaseReason::Appended { leader, index, term: entry.term };
+            let configuration = match entry.payload.view() {
+                PayloadRef::Configuration(configuration) => Some(*configuration),
+                _ => None,
+            };
+            self.append_entry(entry, why, cx);
+            if let Some(configuration) = configuration {
+                self.adopt_configuration((index, configuration), cx);
+            }
             has_appended = true;
         }
         // What follows the entries of a message that all match was acknowledged, perhaps, and stays.
-        let behind = previous_log_index + entries.len() as u64 + 1;
         if behind.max(self.commit + 1) <= self.log.last_index() && cx.breaks(Rule::TruncateOnStale) {
             self.truncate_log(behind.max(self.commit + 1), cx);
         }

@@ -1,5 +1,7 @@
 //! Clients (Raft §8, thesis §6).
 
+use std::collections::VecDeque;
+
 use lamplight_protocol::{ClientId, NodeId, RequestId};
 
 use super::log::Index;
@@ -19,7 +21,7 @@ pub(super) enum Request<M: StateMachine> {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Proposals {
     /// Sorted by client.
-    latest: Vec<(ClientId, Proposal)>,
+    latest: VecDeque<(ClientId, Proposal)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -31,8 +33,17 @@ struct Proposal {
 }
 
 impl Proposals {
+    fn position(&self, client: ClientId) -> Result<usize, usize> {
+        // Clients that take turns are added at the back and answered at the front.
+        match (self.latest.front(), self.latest.back()) {
+            (Some((first, _)), _) if *first == client => Ok(0),
+            (_, Some((last, _))) if *last < client => Err(self.latest.len()),
+            _ => self.latest.binary_search_by_key(&client, |(client, _)| *client),
+        }
+    }
+
     fn put(&mut self, client: ClientId, proposal: Proposal) {
-        match self.latest.binary_search_by_key(&client, |(client, _)| *client) {
+        match self.position(client) {
             Ok(position) => {
                 if let Some((_, known)) = self.latest.get_mut(position) {
                     *known = proposal;
@@ -43,7 +54,7 @@ impl Proposals {
     }
 
     fn get_mut(&mut self, client: ClientId) -> Option<&mut Proposal> {
-        let position = self.latest.binary_search_by_key(&client, |(client, _)| *client).ok()?;
+        let position = self.position(client).ok()?;
         self.latest.get_mut(position).map(|(_, proposal)| proposal)
     }
 
@@ -60,9 +71,7 @@ impl Proposals {
 
     /// A command was applied. Returns whether its client waits for the answer.
     pub(super) fn applied(&mut self, client: ClientId, request: RequestId, index: Index) -> bool {
-        let Ok(position) = self.latest.binary_search_by_key(&client, |(client, _)| *client) else {
-            return false;
-        };
+        let Ok(position) = self.position(client) else { return false };
         let Some((_, proposal)) = self.latest.get(position).copied() else { return false };
         // The same request may stand in the log twice, from two leaders; the first is as good as the second.
         if proposal.request == request || proposal.index == index {

@@ -5,10 +5,12 @@
 //! has finished. A leader sends its entries in parallel with its own write (thesis §10.2.1) and counts itself
 //! only for what its disk has confirmed.
 
+use std::sync::Arc;
+
 use lamplight_protocol::disk_clock::DiskClock;
 use lamplight_protocol::{AfterSync, NodeId, SyncId};
 
-use super::log::{Index, Term};
+use super::log::{EntryOf, Index, Term};
 use super::message::{AppendResult, Response};
 use super::state::RoleState;
 use super::{BaseReason, Context, Group, LogPayload, Reason, RecordOf, Rule, StateMachine};
@@ -181,17 +183,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
+    /// Appends an entry to the log, and writes it.
+    #[inline]
     #[track_caller]
-    pub(super) fn persist_entry(
+    pub(super) fn append_entry(
         &mut self,
-        index: Index,
+        entry: Arc<EntryOf<P>>,
         why: impl Into<Reason> + Copy,
         cx: &mut Context<M, P>,
     ) {
-        if self.persists()
-            && let Some(entry) = self.log.get(index)
-        {
-            cx.effects.append(RecordOf::Entry { index, entry: entry.clone() }, why);
+        let index = self.log.push(entry.clone());
+        if self.persists() {
+            cx.effects.append(RecordOf::Entry { index, entry }, why);
             self.disk.sync_of_this_step();
         }
     }
@@ -226,11 +229,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     ) {
         match self.disk.hard_state_sync {
             None => cx.effects.send(to, response.into_message(), why),
-            Some(until) => self.hold(until, Action::send(to, response, why.into()), cx),
+            Some(until) => self.hold_response(until, to, response, why.into(), cx),
         }
     }
 
     /// Says something once everything written so far is on disk.
+    #[inline(always)]
     #[track_caller]
     pub(super) fn respond_when_durable(
         &mut self,
@@ -241,7 +245,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     ) {
         match self.disk.latest_sync() {
             None => cx.effects.send(to, response.into_message(), why),
-            Some(until) => self.hold(until, Action::send(to, response, why.into()), cx),
+            Some(until) => self.hold_response(until, to, response, why.into(), cx),
         }
     }
 
@@ -249,29 +253,50 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub(super) fn campaign_when_durable(&mut self, leadership_transfer: bool, cx: &mut Context<M, P>) {
         let until = self.disk.sync_of_this_step();
         let began_us = cx.surroundings.now_us;
-        self.hold(until, Action::Campaign { term: self.term, began_us, leadership_transfer }, cx);
+        self.make_room_to_hold(cx);
+        self.disk.held.hold(until, Action::Campaign { term: self.term, began_us, leadership_transfer });
     }
 
-    fn hold(&mut self, until: SyncId, action: Action, cx: &mut Context<M, P>) {
+    // Inlined, so that the response is built in the queue instead of being copied there.
+    #[inline(always)]
+    fn hold_response(
+        &mut self,
+        until: SyncId,
+        to: NodeId,
+        response: Response,
+        why: Reason,
+        cx: &mut Context<M, P>,
+    ) {
         // A repeated message asks for the same answer; one of them is enough.
         if self.disk.held.last_sync() == Some(until)
             && let Some(last) = self.disk.held.iter_mut().next_back()
-            && last.is_superseded_by(&action)
+            && last.is_superseded_by(to, response)
         {
-            *last = action;
+            *last = Action::send(to, response, why);
             return;
         }
+        self.make_room_to_hold(cx);
+        self.disk.held.hold(until, Action::send(to, response, why));
+    }
+
+    fn make_room_to_hold(&mut self, cx: &mut Context<M, P>) {
         let is_answer = |action: &Action| matches!(action, Action::Send { .. });
         if self.disk.held.len() >= HELD_MAX
             && let Some(Action::Send { to, .. }) = self.disk.held.give_up_first(is_answer)
         {
             cx.effects.note(BaseReason::GaveUpHeldAnswer { to, held: HELD_MAX as u32 });
         }
-        self.disk.held.hold(until, action);
     }
 
     /// Ends a step: what it wrote is to be made durable.
+    #[inline]
     pub(super) fn finish(&mut self, cx: &mut Context<M, P>) {
+        if self.disk.dirty {
+            self.request_sync(cx);
+        }
+    }
+
+    fn request_sync(&mut self, cx: &mut Context<M, P>) {
         while self.disk.dirty && self.disk.outstanding.len() < SYNCS_MAX {
             self.disk.dirty = false;
             let sync = SyncId(self.disk.next_sync);
@@ -300,10 +325,16 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         cx.effects.note(BaseReason::Durable { last_index: self.disk.durable_index });
         self.return_if_durable(cx);
-        while let Some(action) = self.disk.held.release(sync) {
-            match action {
-                Action::Send { to, held, why } => cx.effects.send(to, held.response.into_message(), why),
+        while self.disk.held.first_sync().is_some_and(|until| until <= sync) {
+            // An action is large, so it is read where it lies instead of being moved out.
+            let Some(action) = self.disk.held.iter().next() else { break };
+            match *action {
+                Action::Send { to, ref held, why } => {
+                    cx.effects.send(to, held.response.into_message(), why);
+                    self.disk.held.release(sync);
+                }
                 Action::Campaign { term, began_us, leadership_transfer } => {
+                    self.disk.held.release(sync);
                     self.can_ask_for_votes((term, began_us), leadership_transfer, cx);
                 }
             }
@@ -315,23 +346,23 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 }
 
 impl Action {
+    #[inline]
     fn send(to: NodeId, response: Response, why: Reason) -> Action {
         Action::Send { to, held: HeldResponse::new(response), why }
     }
 
-    fn is_superseded_by(&self, later: &Action) -> bool {
-        let (Action::Send { to, held, .. }, Action::Send { to: later_to, held: later, .. }) = (self, later)
-        else {
-            return false;
-        };
-        match (held.response, later.response) {
-            (
-                Response::AppendEntries { result: AppendResult::Matched { match_index }, .. },
-                Response::AppendEntries {
-                    result: AppendResult::Matched { match_index: later_index }, ..
-                },
-            ) => to == later_to && match_index <= later_index,
-            _ => to == later_to && held.response == later.response,
-        }
+    fn is_superseded_by(&self, later_to: NodeId, later: Response) -> bool {
+        let Action::Send { to, held, .. } = self else { return false };
+        *to == later_to
+            && match (held.response, later) {
+                (
+                    Response::AppendEntries { result: AppendResult::Matched { match_index }, .. },
+                    Response::AppendEntries {
+                        result: AppendResult::Matched { match_index: later_index },
+                        ..
+                    },
+                ) => match_index <= later_index,
+                _ => held.response == later,
+            }
     }
 }

@@ -94,11 +94,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
-    /// Runs at the end of every step: serves the reads whose index is applied, and redirects those whose leader is gone.
+    /// Runs at the end of a step while reads wait: serves the reads whose index is applied, and redirects those whose leader is gone.
+    #[inline(never)]
     pub(super) fn serve_follower_reads(&mut self, cx: &mut Context<M, P>) {
-        if self.follower_reads.is_empty() {
-            return;
-        }
         let (source, applied) = (self.read_index_source(cx), self.applied);
         let mut reads = std::mem::take(&mut self.follower_reads);
         reads.retain(|read| {

@@ -44,10 +44,14 @@ impl Lease {
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Extends the lease by the rounds that a quorum has acknowledged.
+    #[inline]
     pub(super) fn renew_lease(&mut self, cx: &mut Context<M, P>) {
-        if cx.options.reads != ReadPolicy::Lease {
-            return;
+        if cx.options.reads == ReadPolicy::Lease {
+            self.count_acknowledged_rounds(cx);
         }
+    }
+
+    fn count_acknowledged_rounds(&mut self, cx: &mut Context<M, P>) {
         let quorums = self.quorums(cx);
         let RoleState::Leader(leadership) = &mut self.role else { return };
         while let Some((round, began_us)) = leadership.lease.rounds.front().copied()

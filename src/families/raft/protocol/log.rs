@@ -30,6 +30,9 @@ pub struct LogOf<P> {
     base_index: Index,
     base_term: Term,
     entries: Chunked<Arc<EntryOf<P>>>,
+    /// Every entry from this index on has `tail_term`. Most lookups of a term are for these entries.
+    tail_index: Index,
+    tail_term: Term,
 }
 
 /// Two logs are the same if they hold the same entries, however these lie in memory.
@@ -50,7 +53,13 @@ impl<P> Default for LogOf<P> {
 impl<P> LogOf<P> {
     /// An empty log behind an entry that is no longer held.
     pub fn starting_after(index: Index, term: Term) -> Self {
-        LogOf { base_index: index, base_term: term, entries: Chunked::starting_at(index + 1) }
+        LogOf {
+            base_index: index,
+            base_term: term,
+            entries: Chunked::starting_at(index + 1),
+            tail_index: index + 1,
+            tail_term: term,
+        }
     }
 
     /// The index before the first entry held: what compaction removed last, or 0.
@@ -82,12 +91,15 @@ impl<P> LogOf<P> {
         if index == self.base_index {
             return Some(self.base_term);
         }
+        if index > self.base_index && (self.tail_index..=self.last_index()).contains(&index) {
+            return Some(self.tail_term);
+        }
         self.get(index).map(|entry| entry.term)
     }
 
     /// The entry at an index, if it is held.
     pub fn get(&self, index: Index) -> Option<&Arc<EntryOf<P>>> {
-        if index <= self.base_index { None } else { self.entries.get(index) }
+        if index <= self.base_index || index > self.last_index() { None } else { self.entries.get(index) }
     }
 
     /// All entries held, with their indexes.
@@ -120,6 +132,9 @@ impl<P> LogOf<P> {
 
     /// Adds an entry and returns its index.
     pub fn push(&mut self, entry: Arc<EntryOf<P>>) -> Index {
+        if entry.term != self.tail_term {
+            (self.tail_index, self.tail_term) = (self.entries.end(), entry.term);
+        }
         self.entries.push(entry);
         self.last_index()
     }
@@ -127,6 +142,7 @@ impl<P> LogOf<P> {
     /// Removes the entry at an index and all that follow it.
     pub fn truncate(&mut self, index: Index) {
         self.entries.truncate(index.max(self.base_index + 1));
+        self.tail_index = self.tail_index.min(self.entries.end());
     }
 
     /// Removes the entries up to an index, which a snapshot covers (Raft §7).
@@ -176,6 +192,22 @@ mod tests {
             [(7, 6, 7), (7, 5, 6), (5, 4, 5), (7, 3, 3), (7, 1, 2), (7, 0, 0), (99, 9, 7)]
         {
             assert_eq!(log.last_index_of_term_at_most(index, term), expected, "({index}, {term})");
+        }
+    }
+
+    #[test]
+    fn terms_are_those_of_the_entries_after_a_truncation_and_an_append() {
+        for (cut, term) in (1..=6).flat_map(|cut| (2..=4).map(move |term| (cut, term))) {
+            let mut log = log_of(&[1, 1, 2, 3, 3]);
+            log.truncate(cut);
+            log.push(Arc::new(Entry { term, payload: Payload::NoOp }));
+            for index in 1..=7 {
+                assert_eq!(
+                    log.term(index),
+                    log.get(index).map(|entry| entry.term),
+                    "({cut}, {term}, {index})"
+                );
+            }
         }
     }
 

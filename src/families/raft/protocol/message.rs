@@ -1,8 +1,9 @@
 //! What nodes say to each other (Raft Figures 2 and 13), and their timers.
 
+use std::fmt::{self, Debug};
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use super::Payload;
 use super::log::{EntryOf, Index, Term};
@@ -14,6 +15,8 @@ pub type Message<M> = MessageOf<Payload<M>>;
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
+// With a one-byte tag, a move copies the rest from an odd offset, and reading the copy then stalls.
+#[repr(u64)]
 pub enum MessageOf<P> {
     /// Would you vote for me? Asked before the term is raised (thesis §9.6).
     PreVote {
@@ -171,9 +174,27 @@ pub struct InstallSnapshot {
 
 /// The entries of a message. Copies of a message share them, and a leader sends the same ones to all
 /// followers that stand at the same place.
-#[derive(Clone, PartialEq, Debug, Serialize)]
-#[serde(transparent)]
-pub struct EntriesOf<P>(Option<Arc<[Arc<EntryOf<P>>]>>);
+#[derive(Clone, PartialEq)]
+pub struct EntriesOf<P>(Entries<P>);
+
+/// Most messages carry one entry or none, and need no list.
+#[derive(Clone, PartialEq)]
+enum Entries<P> {
+    AtMostOne(Option<Arc<EntryOf<P>>>),
+    Several(Arc<[Arc<EntryOf<P>>]>),
+}
+
+impl<P: Serialize> Serialize for EntriesOf<P> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.non_empty().serialize(serializer)
+    }
+}
+
+impl<P: Debug> Debug for EntriesOf<P> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("EntriesOf").field(&self.non_empty()).finish()
+    }
+}
 
 impl<P> Default for EntriesOf<P> {
     fn default() -> Self {
@@ -183,16 +204,40 @@ impl<P> Default for EntriesOf<P> {
 
 impl<P> EntriesOf<P> {
     /// No entries, which costs nothing.
-    pub const NONE: Self = Self(None);
+    pub const NONE: Self = Self(Entries::AtMostOne(None));
 
     /// These entries.
-    pub fn of(entries: Vec<Arc<EntryOf<P>>>) -> Self {
-        if entries.is_empty() { Self::NONE } else { Self(Some(entries.into())) }
+    pub fn of(mut entries: Vec<Arc<EntryOf<P>>>) -> Self {
+        if entries.len() <= 1 {
+            Self::at_most_one(entries.pop())
+        } else {
+            Self(Entries::Several(entries.into()))
+        }
+    }
+
+    pub(super) fn at_most_one(entry: Option<Arc<EntryOf<P>>>) -> Self {
+        Self(Entries::AtMostOne(entry))
     }
 
     /// The entries, in order.
     pub fn as_slice(&self) -> &[Arc<EntryOf<P>>] {
-        self.0.as_deref().unwrap_or_default()
+        match &self.0 {
+            Entries::AtMostOne(entry) => entry.as_slice(),
+            Entries::Several(entries) => entries,
+        }
+    }
+
+    /// The entries in order. A single one is moved out, which spares its reference count two updates.
+    pub(super) fn into_entries(mut self) -> impl Iterator<Item = Arc<EntryOf<P>>> {
+        (0..).map_while(move |position| match &mut self.0 {
+            Entries::AtMostOne(entry) => entry.take(),
+            Entries::Several(entries) => entries.get(position).cloned(),
+        })
+    }
+
+    /// The form in which the entries are serialized.
+    fn non_empty(&self) -> Option<&[Arc<EntryOf<P>>]> {
+        (!self.is_empty()).then(|| self.as_slice())
     }
 
     /// How many there are.
@@ -202,7 +247,7 @@ impl<P> EntriesOf<P> {
 
     /// Whether there are none.
     pub fn is_empty(&self) -> bool {
-        self.0.is_none()
+        matches!(self.0, Entries::AtMostOne(None))
     }
 }
 
@@ -264,6 +309,7 @@ impl<P> MessageOf<P> {
 
 /// The responses that may have to wait for the disk (Raft Figure 2). The fields are those of the [`MessageOf`] variants.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[repr(u64)]
 pub(crate) enum Response {
     PreVote {
         term: Term,
@@ -290,7 +336,8 @@ pub(crate) enum Response {
 }
 
 impl Response {
-    #[inline]
+    // As a call, it writes the message directly where the caller needs it.
+    #[inline(never)]
     pub(crate) fn into_message<P>(self) -> MessageOf<P> {
         match self {
             Response::PreVote { term, vote_granted } => MessageOf::PreVoteResponse { term, vote_granted },
@@ -371,5 +418,16 @@ mod tests {
     #[test]
     fn a_message_stays_small_because_thousands_are_under_way() {
         assert!(size_of::<Message<Store>>() <= 64, "{} bytes", size_of::<Message<Store>>());
+    }
+
+    #[test]
+    fn entries_serialize_as_an_optional_list_whatever_their_number() {
+        for count in 0..3 {
+            let list: Vec<_> =
+                (0..count).map(|term| Arc::new(EntryOf { term, payload: Payload::<Store>::NoOp })).collect();
+            let entries = EntriesOf::of(list.clone());
+            assert_eq!((entries.as_slice(), entries.is_empty()), (&list[..], count == 0));
+            assert_eq!(postcard::to_allocvec(&entries), postcard::to_allocvec(&(count > 0).then_some(list)));
+        }
     }
 }

@@ -223,7 +223,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     fn end_step(&mut self, could_campaign: bool, cx: &mut Context<M, P>) {
         self.follow_configuration(could_campaign, cx);
-        self.serve_follower_reads(cx);
+        if !self.follower_reads.is_empty() {
+            self.serve_follower_reads(cx);
+        }
         self.finish(cx);
     }
 
@@ -238,7 +240,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let covered = found.snapshot.last_included_index;
         Group {
             id,
-            configurations: Configurations::read(configuration, &found.log, covered),
+            configurations: Configurations::read(id, configuration, &found.log, covered),
             term: found.term,
             voted_for: found.voted_for,
             disk: match membership {

@@ -14,6 +14,9 @@ use super::reconfiguration::Change;
 use super::snapshot::Outgoing;
 use super::{Configuration, LogPayload, PayloadRef, StateMachine};
 
+/// The most nodes of a cluster whose match indexes are sorted in a small buffer.
+const SMALL_CLUSTER: u16 = 8;
+
 /// What a leader knows of one follower (Raft Figure 2: `nextIndex[]`, `matchIndex[]`).
 #[derive(Clone, PartialEq, Debug)]
 pub struct Progress {
@@ -267,16 +270,25 @@ impl<Q> Leadership<Q> {
 
     /// The last index that a majority of `voters` holds, and the last that one voter fewer holds.
     fn copies_among(&self, voters: NodeSet, own: (NodeId, Index), count_kept_out: bool) -> (Index, Index) {
-        let mut indexes = [0; NODES_MAX as usize];
-        for (slot, node) in indexes.iter_mut().zip(voters.iter()) {
-            *slot = self.copied(node, own, count_kept_out);
-        }
-        let count = usize::from(voters.len());
-        let Some(indexes) = indexes.get_mut(..count).filter(|indexes| !indexes.is_empty()) else {
-            return (0, 0);
+        let select = |buffer: &mut [Index]| {
+            let mut count = 0;
+            for (node, slot) in voters.iter().zip(buffer.iter_mut()) {
+                *slot = self.copied(node, own, count_kept_out);
+                count += 1;
+            }
+            let indexes = buffer.get_mut(..usize::from(count))?;
+            indexes.sort_unstable_by(|a, b| b.cmp(a));
+            let needed = majority(count);
+            Some((*indexes.get(needed - 1)?, *indexes.get(needed.saturating_sub(2))?))
         };
-        let (_, index, larger) = indexes.select_nth_unstable(count - majority(voters.len()));
-        (*index, larger.iter().copied().min().unwrap_or(*index))
+        // This runs for most responses, and clearing the large buffer takes longer than counting a usual cluster.
+        let is_small = voters.without(NodeSet::all(SMALL_CLUSTER)).is_empty();
+        let found = match is_small {
+            true => select(&mut [0; SMALL_CLUSTER as usize]),
+            false if voters.len() <= NODES_MAX => select(&mut [0; NODES_MAX as usize]),
+            false => None,
+        };
+        found.unwrap_or((0, 0))
     }
 
     /// The nodes that have answered a heartbeat round, the leader included.

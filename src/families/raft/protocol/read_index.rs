@@ -170,10 +170,14 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Answers the reads whose round a majority has answered and whose index is applied.
+    #[inline]
     pub(super) fn confirm_reads(&mut self, cx: &mut Context<M, P>) {
-        if self.waiting_reads() == 0 {
-            return;
+        if self.waiting_reads() > 0 {
+            self.confirm_waiting_reads(cx);
         }
+    }
+
+    fn confirm_waiting_reads(&mut self, cx: &mut Context<M, P>) {
         let quorums = self.quorums(cx);
         let mut confirmed_round = 0;
         let count_kept_out = cx.options.break_rules.count_kept_out;

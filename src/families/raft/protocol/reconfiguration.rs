@@ -31,14 +31,19 @@ pub(super) struct Configurations {
     /// As of the snapshot.
     pub(super) in_snapshot: Indexed,
     /// As of the last applied entry.
-    pub(super) committed: Indexed,
+    committed: Indexed,
     /// Those in the log after the last applied entry, oldest first.
     pending: Vec<Indexed>,
+    /// The server that knows them.
+    id: NodeId,
+    /// Whether it votes in one of the latest two. Every step asks, so [`Configurations::update`] keeps the answer.
+    is_recent_voter: bool,
 }
 
 impl Configurations {
     /// Reads the configurations that follow a snapshot which covers the log up to `applied`.
     pub(super) fn read<M: StateMachine, P: LogPayload<M>>(
+        id: NodeId,
         in_snapshot: Indexed,
         log: &LogOf<P>,
         applied: Index,
@@ -47,7 +52,26 @@ impl Configurations {
             PayloadRef::Configuration(configuration) => Some((index, *configuration)),
             _ => None,
         });
-        Configurations { in_snapshot, committed: in_snapshot, pending: pending.collect() }
+        let mut configurations = Configurations {
+            in_snapshot,
+            committed: in_snapshot,
+            pending: Vec::new(),
+            id,
+            is_recent_voter: false,
+        };
+        configurations.update(|known| known.pending.extend(pending));
+        configurations
+    }
+
+    /// Every change of `committed` or `pending` goes through this.
+    fn update(&mut self, change: impl FnOnce(&mut Self)) {
+        change(self);
+        let mut latest_two = std::iter::once(&self.committed).chain(&self.pending).rev().take(2);
+        self.is_recent_voter = latest_two.any(|(_, configuration)| configuration.is_voter(self.id));
+    }
+
+    pub(super) fn committed(&self) -> &Indexed {
+        &self.committed
     }
 
     pub(super) fn latest(&self) -> &Indexed {
@@ -101,12 +125,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Whether this server starts elections. One that is being removed does until it knows that the removal is committed,
     /// because the remaining voters may be unable to win without its log (thesis §4.2.2).
     pub fn may_campaign(&self) -> bool {
-        let Configurations { committed, pending, .. } = &self.configurations;
-        std::iter::once(committed)
-            .chain(pending)
-            .rev()
-            .take(2)
-            .any(|(_, configuration)| configuration.is_voter(self.id))
+        self.configurations.is_recent_voter
     }
 
     /// The servers to which a leader replicates. Removed servers stay among them for a while, to learn of their removal.
@@ -116,30 +135,28 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         members.union(leadership.leaving).without(NodeSet::of(self.id))
     }
 
-    /// A follower has appended the entry at `index`.
-    pub(super) fn adopt_configuration(&mut self, index: Index, cx: &mut Context<M, P>) {
-        if let Some(PayloadRef::Configuration(configuration)) =
-            self.log.get(index).map(|entry| entry.payload.view())
-        {
-            cx.effects.note(Reason::ConfigurationAdopted { index, joint: configuration.is_joint() });
-            self.configurations.pending.push((index, *configuration));
-        }
+    /// A follower has appended a configuration entry.
+    pub(super) fn adopt_configuration(&mut self, (index, configuration): Indexed, cx: &mut Context<M, P>) {
+        cx.effects.note(Reason::ConfigurationAdopted { index, joint: configuration.is_joint() });
+        self.configurations.update(|known| known.pending.push((index, configuration)));
     }
 
     /// The entries from `index` on were deleted.
     pub(super) fn revert_configurations(&mut self, index: Index, cx: &mut Context<M, P>) {
-        let pending = &mut self.configurations.pending;
-        if pending.last().is_some_and(|(last, _)| *last >= index)
+        if self.configurations.pending.last().is_some_and(|(last, _)| *last >= index)
             && !cx.breaks(Rule::KeepDeletedConfiguration)
         {
-            pending.retain(|(kept, _)| *kept < index);
+            self.configurations.update(|known| known.pending.retain(|(kept, _)| *kept < index));
             cx.effects.note(Reason::ConfigurationReverted { index: self.configurations.latest().0 });
         }
     }
 
     pub(super) fn commit_configuration(&mut self, (index, configuration): Indexed, cx: &mut Context<M, P>) {
-        let (_, before) = std::mem::replace(&mut self.configurations.committed, (index, configuration));
-        self.configurations.pending.retain(|(later, _)| *later > index);
+        let (_, before) = self.configurations.committed;
+        self.configurations.update(|known| {
+            known.committed = (index, configuration);
+            known.pending.retain(|(later, _)| *later > index);
+        });
         if let RoleState::Leader(leadership) = &mut self.role {
             let step = match (before.is_joint(), configuration.is_joint()) {
                 (_, true) => ChangeStep::Joint,
@@ -246,8 +263,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Runs at the end of every step: a leader takes the next step of a change, and any server starts or stops its election
     /// timer if it became or ceased to be a voter. `could_campaign` is from before the step.
     pub(super) fn follow_configuration(&mut self, could_campaign: bool, cx: &mut Context<M, P>) {
-        if self.is_leader() {
-            self.continue_change(cx);
+        if let RoleState::Leader(leadership) = &self.role {
+            let current = self.configuration();
+            if leadership.change.is_some() || current.is_joint() || !current.voters.contains(self.id) {
+                self.continue_change(cx);
+            }
         }
         if self.is_leader() || self.may_campaign() == could_campaign {
             return;
@@ -260,14 +280,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
+    #[cold]
     fn continue_change(&mut self, cx: &mut Context<M, P>) {
         let RoleState::Leader(leadership) = &self.role else { return };
         let current = *self.configuration();
-        let is_stable =
-            leadership.change.is_none() && !current.is_joint() && current.voters.contains(self.id);
         // A leader changes nothing before it has committed an entry of its own term. Until then, an uncommitted
         // configuration of an earlier leader, which it may never have seen, could still win an election.
-        if is_stable || !self.configurations.pending.is_empty() || !self.is_ready() {
+        if !self.configurations.pending.is_empty() || !self.is_ready() {
             return;
         }
         if current.is_joint() {
@@ -359,7 +378,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         let why = Reason::ConfigurationAppended { index, step };
         if self.append_as_leader(Payload::Configuration(Box::new(configuration)), why, cx) {
-            self.configurations.pending.push((index, configuration));
+            self.configurations.update(|known| known.pending.push((index, configuration)));
             self.replicate_to_all(cx);
             // A round of heartbeats may already have a quorum of the new configuration.
             self.confirm_reads(cx);

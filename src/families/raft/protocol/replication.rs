@@ -21,6 +21,7 @@ struct Batch<P> {
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Appends an entry of its own to a leader's log. It counts as the leader's copy once it is on disk. Returns
     /// false, and reports it, if the log cannot represent the payload.
+    #[inline(always)]
     #[track_caller]
     pub(super) fn append_as_leader(
         &mut self,
@@ -32,8 +33,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             cx.effects.note(Reason::UnsupportedEntry);
             return false;
         };
-        let index = self.log.push(Arc::new(EntryOf { term: self.term, payload }));
-        self.persist_entry(index, why, cx);
+        self.append_entry(Arc::new(EntryOf { term: self.term, payload }), why, cx);
         true
     }
 
@@ -45,45 +45,41 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
+    #[inline]
     pub(super) fn replicate_to(&mut self, to: NodeId, cx: &mut Context<M, P>) {
-        if self.recipients().contains(to) {
+        if self.may_send_entries(to, cx) && self.recipients().contains(to) {
             self.replicate(to, &mut None, cx);
         }
     }
 
+    /// Whether an AppendEntries is due for this follower, and its window has room.
+    #[inline]
+    fn may_send_entries(&self, to: NodeId, cx: &Context<M, P>) -> bool {
+        let RoleState::Leader(leadership) = &self.role else { return false };
+        leadership.progress.get(to.index()).is_some_and(|progress| match &progress.state {
+            ProgressState::Probe { waiting } => !waiting,
+            ProgressState::Pipeline { in_flight } => {
+                progress.next_index <= self.log.last_index()
+                    && in_flight.len() < cx.options.messages_in_flight_max as usize
+            }
+            ProgressState::Snapshot(_) => false,
+        })
+    }
+
     fn replicate(&mut self, to: NodeId, batch: &mut Option<Batch<P>>, cx: &mut Context<M, P>) {
         let last_index = self.log.last_index();
-        loop {
+        while self.may_send_entries(to, cx) {
             let RoleState::Leader(leadership) = &mut self.role else { return };
             let (round, leader_commit) = (leadership.round, self.commit);
             let Some(progress) = leadership.progress.get_mut(to.index()) else { return };
             let next_index = progress.next_index;
-            let may_send = match &progress.state {
-                ProgressState::Probe { waiting } => !waiting,
-                ProgressState::Pipeline { in_flight } => {
-                    next_index <= last_index && in_flight.len() < cx.options.messages_in_flight_max as usize
-                }
-                ProgressState::Snapshot(_) => false,
-            };
-            if !may_send {
-                return;
-            }
             let previous_log_index = next_index - 1;
             let Some(previous_log_term) = self.log.term(previous_log_index) else {
                 self.begin_snapshot(to, cx);
                 return;
             };
-            let entries = match batch {
-                Some(made) if made.next_index == next_index => made.entries.clone(),
-                _ => {
-                    let limit = cx.options.entries_per_message_max as usize;
-                    let wanted = self.log.iter_from(next_index).take(limit).map(|(_, entry)| entry.clone());
-                    let entries = EntriesOf::of(wanted.collect());
-                    *batch = Some(Batch { next_index, entries: entries.clone() });
-                    entries
-                }
-            };
-            let count = entries.len();
+            let count =
+                (last_index + 1).saturating_sub(next_index).min(cx.options.entries_per_message_max.into());
             let why = match &mut progress.state {
                 ProgressState::Pipeline { in_flight } => {
                     progress.next_index += count;
@@ -96,6 +92,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 }
                 ProgressState::Snapshot(_) => return,
             };
+            let entries = match count {
+                0 => EntriesOf::NONE,
+                1 => EntriesOf::at_most_one(self.log.get(next_index).cloned()),
+                _ => self.batch_from(next_index, count, batch),
+            };
             let message = AppendEntriesOf {
                 term: self.term,
                 previous_log_index,
@@ -106,6 +107,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             };
             cx.effects.send(to, MessageOf::AppendEntries(message), why);
         }
+    }
+
+    /// The `count` entries from `next_index` on. Consecutive followers at the same index share them through `batch`.
+    fn batch_from(&self, next_index: Index, count: u64, batch: &mut Option<Batch<P>>) -> EntriesOf<P> {
+        let made = batch.take().filter(|made| made.next_index == next_index).unwrap_or_else(|| {
+            let wanted = self.log.iter_from(next_index).take(count as usize).map(|(_, entry)| entry.clone());
+            Batch { next_index, entries: EntriesOf::of(wanted.collect()) }
+        });
+        batch.insert(made).entries.clone()
     }
 
     pub(super) fn on_heartbeat_due(&mut self, cx: &mut Context<M, P>) {

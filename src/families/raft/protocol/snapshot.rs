@@ -99,9 +99,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// entries stays for followers that are a little behind.
     pub(super) fn snapshot_if_due(&mut self, cx: &mut Context<M, P>) {
         let every = u64::from(cx.options.snapshot_every_entries);
-        if every == 0 || self.applied - self.snapshot.last_included_index.min(self.applied) < every {
-            return;
+        if every > 0 && self.applied.saturating_sub(self.snapshot.last_included_index) >= every {
+            self.take_snapshot(cx);
         }
+    }
+
+    #[cold]
+    fn take_snapshot(&mut self, cx: &mut Context<M, P>) {
         let Some(term) = self.log.term(self.applied) else { return };
         let mut machine = self.machine.clone();
         if let Some(stripped) = machine.store.strip_sessions()
@@ -109,8 +113,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         {
             machine.store = stripped;
         }
-        if self.configurations.committed.0 > 0 && !cx.breaks(Rule::SnapshotWithoutConfiguration) {
-            self.configurations.in_snapshot = self.configurations.committed;
+        if self.configurations.committed().0 > 0 && !cx.breaks(Rule::SnapshotWithoutConfiguration) {
+            self.configurations.in_snapshot = *self.configurations.committed();
         }
         self.snapshot = SnapshotOf { last_included_index: self.applied, last_included_term: term, machine };
         let behind_tail = self.applied.saturating_sub(u64::from(cx.options.log_tail_entries));
@@ -347,7 +351,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.snapshot = snapshot;
         self.commit = index;
         self.applied = index;
-        self.configurations = Configurations::read(configuration, &self.log, index);
+        self.configurations = Configurations::read(self.id, configuration, &self.log, index);
         cx.effects.0.restored(index);
         let why = BaseReason::InstalledSnapshot {
             leader: from,

@@ -178,7 +178,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// The latest configuration that it knows to be committed, with its index.
     pub fn committed_configuration(&self) -> (Index, &Configuration) {
-        (self.configurations.committed.0, &self.configurations.committed.1)
+        (self.configurations.committed().0, &self.configurations.committed().1)
     }
 
     /// The configuration that a leader has accepted but not yet appended, as while new voters catch up.
