@@ -55,6 +55,7 @@ impl<T> Syncs<T> {
 
     /// Holds something back until the sync that was issued last has finished. What is held when nothing is
     /// under way is ready at once.
+    #[inline]
     pub fn hold(&mut self, item: T) {
         self.held.hold(SyncId(self.issued), item);
     }
@@ -70,6 +71,7 @@ impl<T> Syncs<T> {
     }
 
     /// The next thing that may be done.
+    #[inline]
     pub fn pop_ready(&mut self) -> Option<T> {
         self.held.release(SyncId(self.finished))
     }

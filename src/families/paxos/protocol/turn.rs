@@ -9,8 +9,10 @@ pub(super) struct Turn<'a, 'b, P: Participant> {
     pub setup: Setup<'a, P::Options>,
     pub surroundings: &'a mut Surroundings<'b>,
     pub effects: &'a mut Effects<P>,
-    /// Messages from one role to another of the same node; they do not travel.
-    local: VecDeque<P::Message>,
+    /// Messages from one role to another of the same node; they do not travel. There is rarely more than one, so the
+    /// newest is kept apart, where it needs no allocation.
+    newest_local: Option<P::Message>,
+    earlier_local: VecDeque<P::Message>,
 }
 
 impl<'a, 'b, P: Participant> Turn<'a, 'b, P> {
@@ -19,7 +21,7 @@ impl<'a, 'b, P: Participant> Turn<'a, 'b, P> {
         surroundings: &'a mut Surroundings<'b>,
         effects: &'a mut Effects<P>,
     ) -> Self {
-        Turn { setup, surroundings, effects, local: VecDeque::new() }
+        Turn { setup, surroundings, effects, newest_local: None, earlier_local: VecDeque::new() }
     }
 
     pub(crate) fn me(&self) -> NodeId {
@@ -27,12 +29,16 @@ impl<'a, 'b, P: Participant> Turn<'a, 'b, P> {
     }
 
     /// Says something to another node, or to another role of this one.
+    // Inlined, so that the message is built in the list of effects instead of being copied there.
+    #[inline(always)]
     #[track_caller]
     pub(crate) fn say(&mut self, to: NodeId, message: P::Message, why: P::Reason) {
         if to == self.me() {
+            if let Some(earlier) = self.newest_local.replace(message) {
+                self.earlier_local.push_back(earlier);
+            }
             // The fact is worth telling although nothing travels.
             self.effects.note(why);
-            self.local.push_back(message);
         } else {
             self.effects.send(to, message, why);
         }
@@ -40,6 +46,6 @@ impl<'a, 'b, P: Participant> Turn<'a, 'b, P> {
 
     /// The next message from one role of this node to another.
     pub(crate) fn next_local(&mut self) -> Option<P::Message> {
-        self.local.pop_front()
+        self.earlier_local.pop_front().or_else(|| self.newest_local.take())
     }
 }

@@ -43,7 +43,7 @@ impl MultiPaxos {
         self.outbid_by(ballot, turn);
     }
 
-    /// Phase 2b, for one slot.
+    /// Phase 2b, for one slot. Only a node that trusts its disk gets here.
     pub(super) fn on_accept(
         &mut self,
         from: NodeId,
@@ -76,14 +76,17 @@ impl MultiPaxos {
             return;
         }
         let why = Reason::Accepted { slot, ballot };
-        let Some(state) = self.slots.get_mut(slot) else { return };
-        if state.accepted.as_ref().map(|accepted| accepted.ballot) != Some(ballot) {
-            state.accepted = Some(Accepted { ballot, value: value.clone() });
+        if self.slots.accepted(slot).map(|accepted| accepted.ballot) != Some(ballot) {
+            if !self.slots.accept(slot, Accepted { ballot, value: value.clone() }) {
+                return;
+            }
             if self.promised == Some(ballot) || !turn.breaks(Rule::AcceptWithoutPromise) {
                 self.promised = Some(ballot);
             }
-            self.promised = self.promised.max(below);
-            self.write_durably(Record::Accepted { slot, ballot, value }, why, turn);
+            if below > self.promised {
+                self.promised = below;
+            }
+            self.append_and_sync(Record::Accepted { slot, ballot, value }, why, turn);
         }
         self.answer(Rule::AcceptBeforeDurable, from, Message::Accepted { ballot, slot }, why, turn);
         self.outbid_by(ballot, turn);
@@ -93,6 +96,7 @@ impl MultiPaxos {
     }
 
     /// Lets an answer leave once the disk holds what it rests on.
+    #[inline(always)]
     fn answer(&mut self, rule: Rule, to: NodeId, message: Message, why: Reason, turn: &mut Turn<'_, '_>) {
         if !self.waiting.is_settled() && turn.breaks(rule) {
             turn.say(to, message, why);

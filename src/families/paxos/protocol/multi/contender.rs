@@ -219,9 +219,12 @@ impl MultiPaxos {
     }
 
     /// A higher ballot has begun: it is of no use to go on with an own lower one ("Paxos Made Simple" §2.2).
+    #[inline]
     pub(super) fn outbid_by(&mut self, higher: Ballot, turn: &mut Turn<'_, '_>) {
         let is_new = Some(higher) > self.highest;
-        self.highest = self.highest.max(Some(higher));
+        if is_new {
+            self.highest = Some(higher);
+        }
         if self.leader.is_some_and(|leader| leader != higher.node) {
             self.leader = None;
         }

@@ -1,5 +1,6 @@
 //! The leader: phase 2 for each slot, several at a time.
 
+use std::cmp::Ordering;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -7,6 +8,7 @@ use lamplight_protocol::key_value::{Command, Outcome};
 use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId};
 
+use super::awaited::Awaited;
 use super::reads::Reads;
 use super::slots::{ClientCommand, Slot, Value};
 use super::{Answer, Message, MultiPaxos, Reason, Role, Rule, Timer, Turn};
@@ -39,7 +41,7 @@ pub struct Leading {
     /// The reads that wait to be confirmed.
     pub reads: Reads,
     /// The requests to be answered once they are applied: the latest of each client.
-    pub(super) clients: SortedMap<ClientId, RequestId>,
+    pub(super) clients: Awaited,
     /// The acceptors that have answered it since the time below.
     pub heard: NodeSet,
     /// When it last began to count who answers, in µs.
@@ -55,9 +57,27 @@ impl Leading {
             in_flight: SortedMap::new(),
             queue: VecDeque::new(),
             reads: Reads::default(),
-            clients: SortedMap::new(),
+            clients: Awaited::default(),
             heard: NodeSet::EMPTY,
             counting_since_us: now_us,
+        }
+    }
+
+    /// The state of a slot in phase 2. Most responses are for the oldest such slot or an earlier one, and need no search.
+    fn in_flight_mut(&mut self, slot: Slot) -> Option<&mut InFlight> {
+        match slot.cmp(self.in_flight.keys().next()?) {
+            Ordering::Less => None,
+            Ordering::Equal => self.in_flight.values_mut().next(),
+            Ordering::Greater => self.in_flight.get_mut(&slot),
+        }
+    }
+
+    /// Ends phase 2 of a slot.
+    pub(super) fn take_in_flight(&mut self, slot: Slot) -> Option<InFlight> {
+        match slot.cmp(self.in_flight.keys().next()?) {
+            Ordering::Less => None,
+            Ordering::Equal => self.in_flight.pop_first().map(|(_, in_flight)| in_flight),
+            Ordering::Greater => self.in_flight.remove(&slot),
         }
     }
 }
@@ -86,7 +106,7 @@ impl MultiPaxos {
             return;
         }
         // The same request again, or a late copy of an earlier one, which must not take the place of the latest.
-        if leading.clients.get(&client).is_some_and(|latest| *latest >= request) {
+        if leading.clients.get(client).is_some_and(|latest| latest >= request) {
             turn.effects.note(Reason::AlreadyUnderWay);
             return;
         }
@@ -122,11 +142,10 @@ impl MultiPaxos {
     pub(super) fn propose(&mut self, slot: Slot, value: Value, why: Reason, turn: &mut Turn<'_, '_>) {
         let Role::Leading(leading) = &mut self.role else { return };
         let ballot = leading.ballot;
-        let in_flight = InFlight { value: value.clone(), accepted_by: NodeSet::EMPTY, is_due: false };
-        leading.in_flight.insert(slot, in_flight);
         for acceptor in turn.acceptors().iter() {
             turn.say(acceptor, Message::Accept { ballot, slot, value: value.clone() }, why);
         }
+        leading.in_flight.insert(slot, InFlight { value, accepted_by: NodeSet::EMPTY, is_due: false });
     }
 
     /// An acceptor has accepted; with a quorum of them the value is chosen.
@@ -138,7 +157,7 @@ impl MultiPaxos {
             return;
         }
         leading.heard.insert(from);
-        let Some(in_flight) = leading.in_flight.get_mut(&slot) else { return };
+        let Some(in_flight) = leading.in_flight_mut(slot) else { return };
         if !in_flight.accepted_by.insert(from) {
             let silent = turn.acceptors().without(in_flight.accepted_by).first();
             let Some(other) = silent.filter(|_| turn.breaks(Rule::CountDuplicates)) else { return };
@@ -149,7 +168,7 @@ impl MultiPaxos {
         if count < needed && !(count + 1 == needed && turn.breaks(Rule::ChooseBeforeQuorum)) {
             return;
         }
-        let Some(InFlight { value, .. }) = leading.in_flight.remove(&slot) else { return };
+        let Some(InFlight { value, .. }) = leading.take_in_flight(slot) else { return };
         let why = Reason::Chosen { slot, ballot, count };
         for node in turn.others() {
             turn.say(node, Message::Decision { slot, value: value.clone() }, why);
@@ -212,15 +231,15 @@ impl MultiPaxos {
     pub(super) fn answer_applied(
         &mut self,
         slot: Slot,
-        command: &ClientCommand,
+        client: ClientId,
+        request: RequestId,
         outcome: Outcome,
         turn: &mut Turn<'_, '_>,
     ) {
         let Role::Leading(leading) = &mut self.role else { return };
-        if leading.clients.get(&command.client) == Some(&command.request) {
-            leading.clients.remove(&command.client);
-            let why = Reason::ClientAnswered { slot };
-            turn.effects.reply(command.client, command.request, Answer::Done(outcome), why);
+        if leading.clients.get(client) == Some(request) {
+            leading.clients.remove(client);
+            turn.effects.reply(client, request, Answer::Done(outcome), Reason::ClientAnswered { slot });
         }
     }
 
@@ -228,10 +247,10 @@ impl MultiPaxos {
     pub(super) fn answer_from_sessions(&mut self, turn: &mut Turn<'_, '_>) {
         let Role::Leading(leading) = &mut self.role else { return };
         let store = &self.store;
-        leading.clients.retain(|client, request| match store.remembered(*client, *request) {
+        leading.clients.retain(|client, request| match store.remembered(client, request) {
             Some(outcome) => {
                 let answer = Answer::Done(outcome.clone());
-                turn.effects.reply(*client, *request, answer, Reason::AnsweredFromSession);
+                turn.effects.reply(client, request, answer, Reason::AnsweredFromSession);
                 false
             }
             None => true,
@@ -242,7 +261,7 @@ impl MultiPaxos {
     pub(super) fn send_clients_away(&self, leading: Leading, to: Option<NodeId>, turn: &mut Turn<'_, '_>) {
         let hint = to.filter(|to| *to != turn.me());
         let reads = leading.reads.waiting().map(|read| (read.client, read.request));
-        for (client, request) in leading.clients.into_iter().chain(reads) {
+        for (client, request) in leading.clients.iter().chain(reads) {
             turn.effects.reply(client, request, Answer::NotLeader { hint }, Reason::NotLeader { hint });
         }
     }

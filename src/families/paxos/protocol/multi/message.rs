@@ -23,6 +23,8 @@ pub struct Report {
 
 /// What nodes say to each other.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+// A word-sized tag aligns the fields with the words in which a message is moved.
+#[repr(u64)]
 pub enum Message {
     /// Phase 1a for all slots at once ("Paxos Made Simple" §3).
     Prepare {

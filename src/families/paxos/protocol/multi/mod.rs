@@ -14,6 +14,7 @@
 //! Every node learns and keeps a copy of the [`Store`]; which nodes propose and accept is configured.
 
 mod acceptor;
+mod awaited;
 mod commands;
 mod contender;
 mod follower;

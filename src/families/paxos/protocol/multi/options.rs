@@ -187,7 +187,7 @@ impl Options {
 
     /// How many acceptors are enough.
     pub fn quorums(&self, nodes: u16) -> Quorums {
-        let acceptors = self.acceptors(nodes).len();
+        let acceptors = self.acceptors.map_or(nodes.min(NodeSet::CAPACITY), NodeSet::len);
         if self.break_rules.allow_disjoint_quorums
             && (self.phase_1_quorum, self.phase_2_quorum) == (None, None)
         {

@@ -147,7 +147,7 @@ impl MultiPaxos {
     /// Answers the reads that are confirmed and whose slots are applied.
     pub(super) fn serve_reads(&mut self, turn: &mut Turn<'_, '_>) {
         let Role::Leading(leading) = &mut self.role else { return };
-        let (applied, count) = (self.applied, leading.reads.confirmed_by.len());
+        let applied = self.applied;
         while let Some(read) = leading
             .reads
             .waiting
@@ -157,7 +157,7 @@ impl MultiPaxos {
                 leading.reads.latest.remove(&read.client);
             }
             let answer = Answer::Done(Outcome::Value(self.store.get(&read.key)));
-            let why = Reason::ReadConfirmed { slot: applied, count };
+            let why = Reason::ReadConfirmed { slot: applied, count: leading.reads.confirmed_by.len() };
             turn.effects.reply(read.client, read.request, answer, why);
         }
     }

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
 
-use super::slots::{Slot, Value};
-use super::storage::Record;
+use super::slots::{Slot, Slots, Value};
+use super::storage::write_chosen;
 use super::{Message, MultiPaxos, Reason, Role, Rule, Turn};
 
 impl MultiPaxos {
@@ -16,12 +16,13 @@ impl MultiPaxos {
         }
         let Some(state) = self.slots.get_mut(slot).filter(|state| state.chosen.is_none()) else { return };
         let accepted = state.accepted.as_ref().is_some_and(|accepted| accepted.value == value);
-        state.chosen = Some(value.clone());
+        let value = state.chosen.insert(value);
         turn.effects.note(why);
-        let record = if accepted { Record::Chosen { slot } } else { Record::Learned { slot, value } };
-        self.write(record, why, turn);
+        if self.trusted {
+            write_chosen(slot, (!accepted).then_some(value), why, turn);
+        }
         if let Role::Leading(leading) = &mut self.role
-            && let Some(in_flight) = leading.in_flight.remove(&slot)
+            && let Some(in_flight) = leading.take_in_flight(slot)
             && let Value::Command(command) = in_flight.value
             && self.slots.chosen(slot) != Some(&Value::Command(command.clone()))
         {
@@ -34,7 +35,7 @@ impl MultiPaxos {
     /// Applies what can be applied, in order, and does what waited for it.
     pub(super) fn apply(&mut self, turn: &mut Turn<'_, '_>) {
         let from = self.applied + 1;
-        while let Some(value) = self.next_to_apply(turn) {
+        while let Some(value) = Self::next_to_apply(&self.slots, self.applied, turn) {
             self.applied += 1;
             if let Value::Command(command) = value {
                 if self.store.remembered(command.client, command.request).is_some()
@@ -43,7 +44,7 @@ impl MultiPaxos {
                     self.store.forget_session(command.client);
                 }
                 let outcome = self.store.apply(command.client, command.request, &command.command);
-                self.answer_applied(self.applied, &command, outcome, turn);
+                self.answer_applied(self.applied, command.client, command.request, outcome, turn);
             }
         }
         if self.applied >= from {
@@ -55,12 +56,11 @@ impl MultiPaxos {
     }
 
     /// The value of the slot after the last that is applied, if it is known to be chosen.
-    fn next_to_apply(&self, turn: &mut Turn<'_, '_>) -> Option<Value> {
-        if let Some(value) = self.slots.chosen(self.applied + 1) {
-            return Some(value.clone());
-        }
-        let waits = self.slots.chosen(self.applied + 2).is_some();
-        (waits && turn.breaks(Rule::ApplyOverGaps)).then_some(Value::NoOp)
+    fn next_to_apply<'a>(slots: &'a Slots, applied: Slot, turn: &mut Turn<'_, '_>) -> Option<&'a Value> {
+        slots.chosen(applied + 1).or_else(|| {
+            let waits = slots.chosen(applied + 2).is_some();
+            (waits && turn.breaks(Rule::ApplyOverGaps)).then_some(&Value::NoOp)
+        })
     }
 
     /// A value was chosen for a slot.

@@ -79,7 +79,7 @@ impl Slots {
 
     /// What is known of a slot; `None` if it was trimmed or lies beyond the last one.
     pub fn get(&self, slot: Slot) -> Option<&SlotState> {
-        if slot <= self.trimmed { None } else { self.states.get(slot) }
+        if slot <= self.trimmed || slot > self.last() { None } else { self.states.get(slot) }
     }
 
     /// What was accepted for a slot.
@@ -107,6 +107,17 @@ impl Slots {
             self.states.push(SlotState::default());
         }
         self.states.get_mut(slot)
+    }
+
+    /// Records an accepted value. Returns false if [`Slots::get_mut`] has no such slot.
+    pub(super) fn accept(&mut self, slot: Slot, accepted: Accepted) -> bool {
+        if slot == self.states.end() {
+            self.states.push(SlotState { accepted: Some(accepted), chosen: None });
+            return true;
+        }
+        let Some(state) = self.get_mut(slot) else { return false };
+        state.accepted = Some(accepted);
+        true
     }
 
     /// Forgets the slots up to `through`.

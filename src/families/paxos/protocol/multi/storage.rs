@@ -72,6 +72,17 @@ pub enum Waiting {
     },
 }
 
+/// Writes that a slot is chosen, with the value if the node has not accepted it. The record only saves work after a restart,
+/// so it needs no sync. Both kinds have the caller's location, which the checker counts to find rare steps.
+#[inline]
+#[track_caller]
+pub(super) fn write_chosen(slot: Slot, learned: Option<&Value>, why: Reason, turn: &mut Turn<'_, '_>) {
+    match learned {
+        None => turn.effects.append(Record::Chosen { slot }, why),
+        Some(value) => turn.effects.append(Record::Learned { slot, value: value.clone() }, why),
+    }
+}
+
 impl MultiPaxos {
     /// Takes up what the disk holds, or stays out if it cannot be trusted.
     pub(super) fn recover(&mut self, disk: Recovered<Record>, turn: &mut Turn<'_, '_>) {
@@ -165,21 +176,20 @@ impl MultiPaxos {
         }
     }
 
-    /// Writes a record whose loss nobody would notice. A node that stays out writes nothing.
-    #[track_caller]
-    pub(super) fn write(&mut self, record: Record, why: Reason, turn: &mut Turn<'_, '_>) {
-        if self.trusted {
-            turn.effects.append(record, why);
-        }
-    }
-
     /// Writes a record and sees to it that it becomes durable.
     #[track_caller]
     pub(super) fn write_durably(&mut self, record: Record, why: Reason, turn: &mut Turn<'_, '_>) {
         if self.trusted {
-            turn.effects.append(record, why);
-            turn.effects.sync(self.waiting.issue(), why);
+            self.append_and_sync(record, why, turn);
         }
+    }
+
+    /// The same, where the disk is known to be trusted.
+    #[inline(always)]
+    #[track_caller]
+    pub(super) fn append_and_sync(&mut self, record: Record, why: Reason, turn: &mut Turn<'_, '_>) {
+        turn.effects.append(record, why);
+        turn.effects.sync(self.waiting.issue(), why);
     }
 
     /// Whether the disk hangs. An acceptor that cannot accept must not count for a leader.
@@ -188,6 +198,7 @@ impl MultiPaxos {
     }
 
     /// Does what the disk no longer holds up.
+    #[inline]
     pub(super) fn release(&mut self, turn: &mut Turn<'_, '_>) {
         while let Some(waiting) = self.waiting.pop_ready() {
             match waiting {
@@ -218,6 +229,7 @@ impl MultiPaxos {
     }
 
     /// Replaces the log on disk by what still matters.
+    #[cold]
     pub(super) fn save(&mut self, why: Reason, turn: &mut Turn<'_, '_>) {
         self.saved = self.applied;
         if !self.trusted {
