@@ -8,23 +8,16 @@
 //!
 //! Machines are noisy: read the ratio of the medians, which come from the same run.
 
-// The clock is what a benchmark is about.
-#![allow(
-    clippy::disallowed_types,
-    clippy::unwrap_used,
-    clippy::expect_used,
-    clippy::indexing_slicing,
-    missing_docs
-)]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, missing_docs)]
 
 use std::collections::VecDeque;
-use std::time::Instant;
 
+use cpu_time::ThreadTime;
 use lamplight_paxos::protocol::multi::{self, MultiPaxos, Operation, Options, Role};
 use lamplight_protocol::key_value::{Command, Store};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
-    ClientId, EffectBody, Effects, Input, NodeId, Participant, RequestId, Setup, Surroundings,
+    ClientId, EffectBody, Effects, Input, NodeId, Participant, RequestId, Setup, Surroundings, SyncId,
 };
 use omnipaxos::macros::Entry;
 use omnipaxos::messages::Message;
@@ -56,7 +49,7 @@ trait Cluster {
 /// Commits a second.
 fn rate<C: Cluster>(nodes: u16) -> f64 {
     let mut cluster = C::new(nodes);
-    let started = Instant::now();
+    let started = ThreadTime::now();
     let mut submitted = 0;
     while cluster.committed() < COMMITS {
         while submitted < COMMITS && submitted - cluster.committed() < UNDER_WAY {
@@ -80,23 +73,29 @@ struct Ours {
     random: Pcg32,
     queue: VecDeque<(NodeId, NodeId, multi::Message)>,
     effects: Effects<MultiPaxos>,
+    /// The syncs that the current node has requested.
+    syncs: VecDeque<SyncId>,
 }
 
 impl Ours {
     fn handle(&mut self, id: NodeId, input: Input<MultiPaxos>) {
-        let mut inputs = VecDeque::from([input]);
-        while let Some(input) = inputs.pop_front() {
-            let setup = Setup { id, nodes: self.nodes.len() as u16, options: &self.options };
-            let mut surroundings = Surroundings { now_us: 0, random: &mut self.random };
-            self.nodes[id.index()].handle(setup, input, &mut surroundings, &mut self.effects);
-            for effect in self.effects.drain() {
-                match effect.body {
-                    EffectBody::Send { to, message } => self.queue.push_back((id, to, message)),
-                    EffectBody::Append { record } => self.disks[id.index()].push(record),
-                    EffectBody::Rewrite { records } => self.disks[id.index()] = records,
-                    EffectBody::Sync { sync } => inputs.push_back(Input::Synced(sync)),
-                    _ => {}
-                }
+        self.step(id, input);
+        while let Some(sync) = self.syncs.pop_front() {
+            self.step(id, Input::Synced(sync));
+        }
+    }
+
+    fn step(&mut self, id: NodeId, input: Input<MultiPaxos>) {
+        let setup = Setup { id, nodes: self.nodes.len() as u16, options: &self.options };
+        let mut surroundings = Surroundings { now_us: 0, random: &mut self.random };
+        self.nodes[id.index()].handle(setup, input, &mut surroundings, &mut self.effects);
+        for effect in self.effects.drain() {
+            match effect.body {
+                EffectBody::Send { to, message } => self.queue.push_back((id, to, message)),
+                EffectBody::Append { record } => self.disks[id.index()].push(record),
+                EffectBody::Rewrite { records } => self.disks[id.index()] = records,
+                EffectBody::Sync { sync } => self.syncs.push_back(sync),
+                _ => {}
             }
         }
     }
@@ -113,6 +112,7 @@ impl Cluster for Ours {
             random: Pcg32::new(7, 1),
             queue: VecDeque::new(),
             effects: Effects::new(),
+            syncs: VecDeque::new(),
         };
         for id in (0..nodes).map(NodeId) {
             let setup = Setup { id, nodes, options: &cluster.options };
@@ -237,7 +237,7 @@ fn median(mut values: Vec<f64>) -> f64 {
 
 fn main() {
     println!(
-        "\nMulti-Paxos, native: commits per second, {UNDER_WAY} commands under way (medians of {RUNS} runs)"
+        "\nMulti-Paxos, native: commits per CPU second, {UNDER_WAY} commands under way (medians of {RUNS} runs)"
     );
     println!("{:<12} {:>14} {:>14} {:>8}", "", "lamplight", "omnipaxos", "ratio");
     for nodes in [3, 5] {

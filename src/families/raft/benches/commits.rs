@@ -6,11 +6,9 @@
 //! The last columns show Lamplight with one step, sync request and message for each proposal instead. The runs are interleaved,
 //! because machines are noisy: compare within one run.
 
-// The clock is what a benchmark is about.
-#![allow(clippy::disallowed_types, clippy::unwrap_used, clippy::indexing_slicing, missing_docs)]
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, missing_docs)]
 
-use std::time::Instant;
-
+use cpu_time::ThreadTime;
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{ClientId, NodeId, RequestId, Setup, Surroundings, SyncId};
 use lamplight_raft::group::{
@@ -248,7 +246,7 @@ fn commits_per_second<N: Node>(nodes: u16, clients: u16) -> f64 {
     let (mut cluster, mut wave): (Vec<N>, _) = ((0..nodes).map(|id| N::new(id, nodes)).collect(), Vec::new());
     cluster[0].campaign();
     settle(&mut cluster, &mut wave);
-    let started = Instant::now();
+    let started = ThreadTime::now();
     for request in 0..COMMITS / u64::from(clients) {
         (0..clients).for_each(|client| cluster[0].propose(client, request));
         settle(&mut cluster, &mut wave);
@@ -264,7 +262,7 @@ fn median(mut values: Vec<f64>) -> f64 {
 }
 
 fn main() {
-    println!("\nRaft, commits per second on one thread (medians of {RUNS} runs; target 1.0x)");
+    println!("\nRaft, commits per CPU second on one thread (medians of {RUNS} runs; target 1.0x)");
     println!("nodes  clients     raft 0.7    Lamplight   ratio    unbatched   ratio");
     for (nodes, clients) in [(3, 1), (3, 8), (3, 64), (5, 1), (5, 8), (5, 64)] {
         let sides = [
