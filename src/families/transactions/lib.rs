@@ -3,6 +3,20 @@
 //! Without features, this crate is a protocol library with no I/O. `check` adds the checker, `scene` the scenarios and
 //! narration, `schema` the JSON Schema of the options, and `engine` the WebAssembly entry points.
 
+#[cfg(feature = "check")]
+mod check;
 pub mod protocol;
+#[cfg(feature = "scene")]
+mod scenario;
+#[cfg(feature = "scene")]
+mod scene;
 
 pub use protocol::Transactions;
+#[cfg(feature = "scene")]
+pub use scene::{Headline, LockHolder};
+
+/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
+// A static is compiled even if nothing uses it, and this one instantiates the whole simulator.
+#[cfg(all(feature = "scene", not(test)))]
+pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] =
+    &[lamplight_scene::registry::line::<Transactions>()];

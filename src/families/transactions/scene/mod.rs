@@ -1,0 +1,274 @@
+//! How the transactional store is drawn and narrated.
+
+mod commands;
+mod executions;
+mod facts;
+mod headline;
+mod inspector;
+mod messages;
+mod names;
+mod properties;
+mod reasons;
+
+pub use headline::{Headline, LockHolder};
+use lamplight_check::replay::{RunChecker, findings};
+use lamplight_protocol::{NodeId, Participant, RuleSet, Standing, Watched};
+use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
+use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
+use lamplight_scene::names::Names;
+use lamplight_scene::portray::{Face, Portrait, Portray};
+use lamplight_scene::property::Property;
+use lamplight_scene::{Lang, Topic, say, word};
+use lamplight_sim::{Address, Cluster, ClusterSetup};
+use serde_json::{Map, Value, json};
+
+use crate::protocol::{Answer, Command, GroupId, Message, Operation, Options, Reason, Record, Timer};
+use crate::protocol::{Transactions, Violation};
+
+impl Portray for Transactions {
+    type Headline = Headline;
+
+    const FACTS: &'static [FactOf<Self>] = facts::FACTS;
+    const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
+    const VERBS: &'static [Verb] = facts::VERBS;
+    const CHECKER: Option<RunChecker<Self>> = Some(findings);
+
+    fn title(lang: Lang) -> &'static str {
+        word!(lang, "Distributed transactions", "分布式事务")
+    }
+
+    fn topic() -> Topic {
+        Topic::Consensus
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Percolator transactions across Raft-replicated shards, as in TiKV.",
+            "跨 Raft 分片的 Percolator 事务，与 TiKV 的做法相同。"
+        )
+    }
+
+    fn primer(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "A transaction, such as T5, is named by its start timestamp from the placement driver (PD), and reads the snapshot at that timestamp. To commit, its gateway locks the keys that it writes (prewrite), gets a commit timestamp, and commits one of them, the primary key. That record decides the transaction, so any other that meets its locks can finish it.",
+            "事务以放置驱动器（PD）分配的开始时间戳命名，例如 T5，并读取该时间戳处的快照。提交时，网关先锁住要写的键（预写），再获取提交时间戳，然后提交其中的一个键，即主键。这条记录决定事务的结果，因此任何遇到它的锁的事务都能替它收尾。"
+        )
+    }
+
+    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
+        Some(match field {
+            "isolation" => word!(lang, "Isolation level", "隔离级别"),
+            "gateways" => word!(lang, "Gateways", "网关数"),
+            "shards" => word!(lang, "Shards", "分片数"),
+            "spare_shards" => word!(lang, "Spare shards among them", "其中的备用分片数"),
+            "accounts" => word!(lang, "Accounts", "账户数"),
+            "balance" => word!(lang, "Initial balance", "初始余额"),
+            "lock_ttl_us" => word!(lang, "Lock TTL, µs", "锁的 TTL（µs）"),
+            "gc_lifetime_us" => word!(lang, "Lifetime of old versions, µs", "旧版本保留时长（µs）"),
+            "rpc_timeout_us" => word!(lang, "RPC timeout, µs", "RPC 超时（µs）"),
+            "snapshot_every_entries" => {
+                word!(lang, "Entries between Raft snapshots", "Raft 快照间隔（条目数）")
+            }
+            _ => return None,
+        })
+    }
+
+    fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
+        properties::list(&setup.options, lang)
+    }
+
+    fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
+        properties::rule_text(name, lang)
+    }
+
+    fn broken_rules(options: &Options) -> RuleSet {
+        reasons::broken_rules(options)
+    }
+
+    fn example_conditions(lang: Lang) -> Vec<Prompt> {
+        properties::examples(lang)
+    }
+
+    /// Clients and gateways are at the top. Below them, each Raft group is a column.
+    fn position(party: Address, nodes: u16, options: &Options) -> Option<(f32, f32)> {
+        let spread = |place: u16, places: u16| (f32::from(place) + 0.5) / f32::from(places.max(1));
+        let rows = options.replicas(nodes) + 1;
+        let node = match party {
+            Address::Node(node) => node,
+            Address::Client(client) => {
+                return Some((f32::from(client.0 % 2), spread(0, rows) + 0.12 * f32::from(client.0 / 2)));
+            }
+        };
+        let Some(group) = options.group_of(node, nodes) else {
+            return Some((0.2 + 0.6 * spread(node.0, options.gateways), spread(0, rows)));
+        };
+        let column = match group {
+            GroupId::Pd => 0,
+            GroupId::Shard(shard) => names::shard_number(shard),
+        };
+        let row = node.0.saturating_sub(options.members(group, nodes).start) + 1;
+        Some((spread(column, u16::from(options.shards) + 1), spread(row, rows)))
+    }
+
+    fn outline() -> Outline {
+        Outline::Card
+    }
+
+    fn role_name_among(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Option<String> {
+        Some(names::node(node, nodes, options, lang))
+    }
+
+    fn face(kind: u8) -> Face {
+        messages::face(kind)
+    }
+
+    fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {
+        let (role, figure, tone) = if self.gateway().is_some() {
+            let latest = facts::latest(self);
+            let phase = latest.map(|it| it.phase);
+            let name = latest.and_then(|it| it.start_ts()).map(names::transaction);
+            (facts::phase(phase, lang).1, name, phase.map_or(Tone::Plain, inspector::phase_tone))
+        } else {
+            let (role, lane) = (facts::role(self, lang).1, self.lane());
+            let (role, tone) = match lane.standing {
+                Standing::Out => (word!(lang, "quarantined", "已隔离"), Tone::Bad),
+                Standing::Leader => (role, Tone::Leader),
+                Standing::Contender => (role, Tone::Contender),
+                Standing::Member | Standing::Blocked => (role, Tone::Plain),
+            };
+            (role, Some(say!(lang, "term {}", "任期 {}", lane.era)), tone)
+        };
+        Portrait { role: role.to_owned(), figure: figure.unwrap_or_default(), tone, tail: Vec::new() }
+    }
+
+    fn is_locked(&self) -> bool {
+        facts::shard(self).is_some_and(|shard| shard.rows().any(|(_, row)| row.lock.is_some()))
+    }
+
+    fn headline(cluster: &Cluster<Self>) -> Headline {
+        headline::of(cluster)
+    }
+
+    fn headline_text(headline: &Headline, lang: Lang) -> String {
+        headline::text(headline, lang)
+    }
+
+    /// Raft's timers always run, so only the wait for a response is drawn.
+    fn timer_rank(timer: Timer) -> Option<u8> {
+        matches!(timer, Timer::Retry(_)).then_some(0)
+    }
+
+    fn timer_name(timer: Timer, lang: Lang) -> String {
+        messages::timer_name(timer, lang).to_owned()
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
+    }
+
+    fn message_text(message: &Message, lang: Lang) -> String {
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(Self::message_kind(message), message, names)
+    }
+
+    fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
+        messages::fields(message, &lang)
+    }
+
+    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names)
+    }
+
+    fn reason_source(why: &Reason) -> &'static str {
+        reasons::source(why)
+    }
+
+    fn reason_weight(why: &Reason) -> u8 {
+        reasons::weight(why)
+    }
+
+    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
+        inspector::fields(self, lang)
+    }
+
+    fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
+        inspector::tables(nodes, options, lang)
+    }
+
+    fn record_text(record: &Record, lang: Lang) -> String {
+        messages::record_text(record, lang)
+    }
+
+    fn command_text(command: &Command) -> String {
+        commands::text(command)
+    }
+
+    fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {
+        commands::parse(text, lang)
+    }
+
+    fn commands(lang: Lang) -> Vec<Prompt> {
+        commands::prompts(lang)
+    }
+
+    fn answer_text(answer: &Answer, lang: Lang) -> String {
+        commands::answer_text(answer, lang)
+    }
+
+    fn result_text(answer: &Answer) -> String {
+        commands::result_text(answer)
+    }
+
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::RefusesOperation)
+    }
+
+    fn operation_text(operation: &Operation) -> String {
+        commands::operation_text(operation)
+    }
+
+    fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {
+        commands::parse_operation(text, lang)
+    }
+
+    fn operations(&self, _: NodeId, _: u16, lang: Lang) -> Vec<Prompt> {
+        match self.raft() {
+            None => vec![
+                commands::prompt(
+                    word!(lang, "Move a key's slot to a shard", "把键所在的槽位迁到某个分片"),
+                    "move alice 2",
+                ),
+                commands::prompt(
+                    word!(lang, "Rebalance over this many shards", "在指定数量的分片上重新均衡"),
+                    "rebalance 2",
+                ),
+            ],
+            Some(raft) if raft.is_out() => {
+                vec![commands::prompt(word!(lang, "Readmit", "重新加入"), "readmit")]
+            }
+            Some(_) => Vec::new(),
+        }
+    }
+
+    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+        properties::violation_text(violation, names)
+    }
+
+    fn trace_state(&self, _: Option<&Self>) -> Value {
+        let facts = self.facts(&Options::default()).into_iter();
+        Value::Object(Map::from_iter(facts.map(|fact| (fact.key.to_owned(), json!(fact.value)))))
+    }
+}
