@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 
 pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Tile};
 pub use parts::{
-    Card, CardStyle, Figure, Glyph, Peer, Queue, Ring, RingArc, RingStop, Steps, StepsRow, Tally, Text, Vote,
-    VoteState,
+    Card, CardStyle, Figure, Glyph, Group, Peer, Queue, Ring, RingArc, RingStop, Steps, StepsRow, Tally,
+    Text, Vote, VoteState,
 };
 pub use plot::{Plot, Threshold};
 

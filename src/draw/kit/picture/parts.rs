@@ -31,12 +31,33 @@ pub struct Card {
     pub style: CardStyle,
     /// Stacked inside it, with 10 px of padding.
     pub body: Vec<Block>,
+    /// Lets a card of several machines open.
+    #[serde(default)]
+    pub group: Option<Box<Group>>,
+}
+
+/// What a card shows while one of its machines is selected. Until then, the messages between them are not drawn.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Group {
+    /// The machine that a click on the folded card selects.
+    pub selects: Address,
+    /// A card for each machine, with room for their messages. It goes below the body.
+    pub members: Block,
 }
 
 impl Card {
     pub fn new(addresses: impl IntoIterator<Item = Address>, title: impl Into<Label>) -> Card {
         let (addresses, title) = (addresses.into_iter().collect(), title.into());
-        Card { addresses, title, status: None, tone: Tone::Plain, style: CardStyle::Main, body: Vec::new() }
+        Card {
+            addresses,
+            title,
+            status: None,
+            tone: Tone::Plain,
+            style: CardStyle::Main,
+            body: Vec::new(),
+            group: None,
+        }
     }
 
     pub fn status(self, status: impl Into<Label>, tone: Tone) -> Card {
@@ -45,6 +66,10 @@ impl Card {
 
     pub fn style(self, style: CardStyle) -> Card {
         Card { style, ..self }
+    }
+
+    pub fn opens(self, selects: Address, members: Block) -> Card {
+        Card { group: Some(Box::new(Group { selects, members })), ..self }
     }
 
     pub fn with(mut self, block: impl Into<Block>) -> Card {

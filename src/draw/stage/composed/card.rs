@@ -1,10 +1,10 @@
 //! Cards, and the frame that every machine has: its faults, its selection and the mark of the current step.
 
-use super::containers;
 use super::partition::{TAG_HEIGHT, side_box, side_ink, tag_places};
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font};
 use super::surroundings::collect_texts;
+use super::{containers, group};
 use crate::area::Area;
 use crate::kit::picture::{Card, CardStyle, Label, Lane};
 use crate::list::{Anchor, Item, Shape};
@@ -18,7 +18,7 @@ use crate::{Selection, word};
 
 pub(super) const CORNER: f64 = 9.0;
 const PADDING: f64 = 10.0;
-const BODY_GAP: f64 = 4.0;
+pub(super) const BODY_GAP: f64 = 4.0;
 /// A narrower card has its status on a line of its own.
 const ONE_LINE_MIN: f64 = 230.0;
 /// The room for the cross beside the word for a crash.
@@ -34,7 +34,8 @@ fn header_height(card: &Card, width: f64) -> f64 {
 }
 
 pub(super) fn extent(sheet: &Sheet<'_>, card: &Card, width: f64) -> Extent {
-    let body = containers::column_extent(sheet, &card.body, BODY_GAP, width - 2.0 * PADDING);
+    let body = containers::column_extent(sheet, &card.body, BODY_GAP, width - 2.0 * PADDING)
+        + group::extent(sheet, card, width - 2.0 * PADDING);
     let gap = if body.max > 0.0 { BODY_GAP } else { 0.0 };
     frame(sheet) + Extent::fixed(header_height(card, width) + gap) + body
 }
@@ -44,12 +45,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
         rect.inset(PADDING, frame(sheet).at(extent(sheet, card, rect.width).share(rect.height)) / 2.0);
     let head = inner.take_top(header_height(card, rect.width));
     inner.take_top(BODY_GAP);
-    let heading = Heading {
-        addresses: &card.addresses,
-        title: &card.title,
-        status: card.status.as_ref(),
-        tone: card.tone,
-    };
+    if let Some(members) = group::open_members(sheet, card) {
+        return group::draw_open(sheet, card, members, rect.area(CORNER), [head, inner]);
+    }
+    let heading = Heading::of(card);
     if card.style == CardStyle::Zone {
         sheet.zones.push(rect.item(CORNER + 2.0).class("zone").stroke(Paint::Edge, 1.0));
         let used = heading.draw(sheet, head);
@@ -57,10 +56,14 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
         return containers::column(sheet, &card.body, BODY_GAP, inner);
     }
     let look = Look::card(card.tone, card.style == CardStyle::Supporting);
-    machine(sheet, &card.addresses, rect.area(CORNER), look, |sheet| {
+    let contents = |sheet: &mut Sheet<'_>| {
         heading.draw(sheet, head);
         containers::column(sheet, &card.body, BODY_GAP, inner);
-    });
+    };
+    match &card.group {
+        Some(group) => group::draw_folded(sheet, card, group, rect, look, contents),
+        None => machine(sheet, &card.addresses, rect.area(CORNER), look, contents),
+    }
 }
 
 /// A machine's name and status.
@@ -72,6 +75,15 @@ pub(super) struct Heading<'a> {
 }
 
 impl Heading<'_> {
+    pub(super) fn of(card: &Card) -> Heading<'_> {
+        Heading {
+            addresses: &card.addresses,
+            title: &card.title,
+            status: card.status.as_ref(),
+            tone: card.tone,
+        }
+    }
+
     /// Draws it on two lines if the box has room for them. Returns the width that it used.
     pub(super) fn draw(&self, sheet: &mut Sheet<'_>, mut rect: Rect) -> f64 {
         let party = sole_party(sheet, self.addresses);
@@ -236,7 +248,7 @@ pub(super) fn row(sheet: &mut Sheet<'_>, lane: &Lane, area: Area, contents: impl
 }
 
 /// Groups what is drawn of a machine into one selectable item.
-fn target(view: &View, party: &Party, description: String, items: Vec<Item>) -> Item {
+pub(super) fn target(view: &View, party: &Party, description: String, items: Vec<Item>) -> Item {
     let selection = Selection::Party(party.address);
     let is_selected = view.selection == Some(selection);
     let flags = [
@@ -267,7 +279,7 @@ pub(super) fn spoken(description: &str, items: &[Item]) -> String {
 }
 
 /// The machine's side of a partition. It leaves its usual place only where it would cover text.
-fn side_tag(text: &str, side: usize, area: Area, contents: &[Item], around: &[Item]) -> Item {
+pub(super) fn side_tag(text: &str, side: usize, area: Area, contents: &[Item], around: &[Item]) -> Item {
     let mut texts = Vec::new();
     contents.iter().chain(around).for_each(|item| collect_texts(item, &mut texts));
     let places = tag_places(area, BOLD.width(text) + 8.0);

@@ -89,7 +89,7 @@ impl Composed {
         for cut in
             stage.cuts.iter().filter(|cut| !sides.exist() || cut.from.node().and(cut.to.node()).is_none())
         {
-            let Some((from, to)) = self.place(cut.from).zip(self.place(cut.to)) else { continue };
+            let Some((from, to)) = self.ends(cut.from, cut.to) else { continue };
             if from != to && !drawn.contains(&(from, to)) && drawn.len() < CUT_LINKS_MAX {
                 drawn.push((from, to));
                 // Messages use the outer track last.

@@ -9,6 +9,7 @@ mod cuts;
 mod drawn;
 mod fans;
 mod footer;
+mod group;
 mod halves;
 mod key;
 mod lanes;
@@ -74,6 +75,7 @@ pub(super) struct Composed {
     pub size: Point,
     pub keys: Option<HashRing>,
     machines: Vec<Machine>,
+    open_group: Option<Machine>,
     rows: Vec<(Address, Area)>,
     routes: Routes,
     zones: Vec<Item>,
@@ -156,6 +158,7 @@ impl Composed {
             size: (width, key_top + key_height),
             keys: sheet.keys.map(|keys| HashRing { room: (width, key_top), ..keys }),
             machines: take(&mut sheet.machines),
+            open_group: sheet.open_group.take(),
             rows: take(&mut sheet.rows),
             routes: Routes::new(
                 (width, key_top),
@@ -190,10 +193,20 @@ impl Composed {
         self.machines.iter().find(|machine| machine.addresses.contains(&address)).map(|machine| machine.area)
     }
 
+    /// Where a link starts and ends. One that leaves an open group ends at its box, as it does while that is folded.
+    fn ends(&self, from: Address, to: Address) -> Option<(Area, Area)> {
+        let group =
+            self.open_group.as_ref().filter(|it| it.addresses.contains(&from) != it.addresses.contains(&to));
+        let end = |address| match group {
+            Some(group) if group.addresses.contains(&address) => Some(group.area),
+            _ => self.place(address),
+        };
+        end(from).zip(end(to))
+    }
+
     fn usual_links(&self) -> Item {
         let (mut path, mut drawn) = (Path::default(), Vec::new());
-        for ends in self.picture.links.iter().filter_map(|(from, to)| self.place(*from).zip(self.place(*to)))
-        {
+        for ends in self.picture.links.iter().filter_map(|(from, to)| self.ends(*from, *to)) {
             if ends.0 != ends.1 && !drawn.contains(&ends) && drawn.len() < LINKS_MAX {
                 drawn.push(ends);
                 path.polyline(self.routes.between(ends.0, ends.1, Track::Inner).points);

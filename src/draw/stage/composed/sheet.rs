@@ -49,6 +49,8 @@ pub(super) struct Sheet<'a> {
     pub items: Vec<Item>,
     pub timers: Vec<Item>,
     pub machines: Vec<Machine>,
+    /// The box around the members of the group that is open.
+    pub open_group: Option<Machine>,
     /// The table rows that stand for a machine. Messages do not go to them.
     pub rows: Vec<(Address, Area)>,
     /// What messages go around.
@@ -77,6 +79,7 @@ impl<'a> Sheet<'a> {
             items: Vec::new(),
             timers: Vec::new(),
             machines: Vec::new(),
+            open_group: None,
             rows: Vec::new(),
             obstacles: Vec::new(),
             stacks: Vec::new(),

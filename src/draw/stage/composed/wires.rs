@@ -94,7 +94,7 @@ impl Composed {
     pub(super) fn visible<'a>(&'a self, messages: &'a [Message], view: &View) -> Vec<Placed<'a>> {
         let dropped = self.picture.dropped.as_ref();
         let placed = messages.iter().chain(dropped).filter_map(|message| {
-            Some(Placed { message, from: self.place(message.from)?, to: self.place(message.to)? })
+            self.ends(message.from, message.to).map(|(from, to)| Placed { message, from, to })
         });
         let mut visible: Vec<_> = placed.filter(|placed| placed.from != placed.to).collect();
         visible.sort_by_key(|Placed { message, .. }| {
