@@ -1,0 +1,168 @@
+//! What `lamplight check transactions` draws and verifies.
+
+mod convergence;
+mod draws;
+mod history;
+mod meaning;
+mod steps;
+
+use lamplight_check::audit::Audit;
+use lamplight_check::expectations::round_trip_us;
+use lamplight_check::history::OperationOf;
+use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
+use lamplight_protocol::{ClientId, NodeId};
+use lamplight_sim::random::Stream;
+use lamplight_sim::{Cluster, ClusterSetup};
+
+use crate::protocol::{AbortCause, Answer, Command, Isolation, Operation, Transactions};
+
+const MONITOR_COVERAGE: &str = "invariants of every read and record";
+/// A transfer takes five round trips to Raft groups, each with a round of replication.
+const ROUND_TRIPS_PER_TRANSACTION: u64 = 10;
+
+/// How many replicas of one group may fail.
+fn minority(setup: &ClusterSetup<Transactions>) -> u16 {
+    setup.options.replicas(setup.nodes).saturating_sub(1) / 2
+}
+
+impl Checkable for Transactions {
+    type Judge = ();
+
+    const STEPS: u32 = 6_000;
+    const OPERATION_KINDS: &'static [&'static str] = &["move", "rebalance", "readmit"];
+
+    fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
+        steps::checkers(setup)
+    }
+
+    /// `replicas` counts the members of each Raft group, up to five.
+    fn draw_setup(replicas: u16, stream: &mut Stream) -> ClusterSetup<Self> {
+        draws::setup(replicas, stream)
+    }
+
+    fn fault_model(setup: &ClusterSetup<Self>) -> FaultModel {
+        let mut model = FaultModel::asynchronous(setup.nodes);
+        model.chaos.disks_lost_max = minority(setup);
+        model
+    }
+
+    fn harden(setup: &mut ClusterSetup<Self>, faults: &mut FaultModel, stream: &mut Stream) {
+        draws::harden(setup, faults, stream);
+    }
+
+    fn draw_command(
+        cluster: &Cluster<Self>,
+        client: ClientId,
+        history: &[OperationOf<Self>],
+        stream: &mut Stream,
+    ) -> Option<Command> {
+        draws::command(&cluster.setup().options, client, history, stream)
+    }
+
+    fn draw_operation(&self, setup: &ClusterSetup<Self>, stream: &mut Stream) -> Option<Operation> {
+        self.gateway().and_then(|_| draws::operation(&setup.options, stream))
+    }
+
+    fn operation_kind(operation: &Operation) -> &'static str {
+        match operation {
+            Operation::Move { .. } => "move",
+            Operation::Rebalance { .. } => "rebalance",
+            Operation::Readmit => "readmit",
+        }
+    }
+
+    fn is_out(&self) -> bool {
+        self.raft().is_some_and(|raft| raft.is_out())
+    }
+
+    fn remedy(&self) -> Option<Operation> {
+        self.is_out().then_some(Operation::Readmit)
+    }
+
+    fn tolerance(setup: &ClusterSetup<Self>) -> Tolerance {
+        // A slow leader keeps its role, and delays every transaction beyond the clients' timeout.
+        Tolerance { slow: 0, ..Tolerance::of_any(minority(setup)) }
+    }
+
+    /// A client stays with its gateway.
+    fn may_impair(node: NodeId, setup: &ClusterSetup<Self>) -> bool {
+        node.0 >= setup.options.gateways
+    }
+
+    /// A transaction must be able to finish before its client gives up and before its snapshot is collected. A client that
+    /// gives up cancels its RPCs, so it must also wait long enough for the gateway to pass over a silent replica.
+    fn promises_progress(setup: &ClusterSetup<Self>) -> bool {
+        let needed_us = round_trip_us(setup).saturating_mul(ROUND_TRIPS_PER_TRANSACTION);
+        let (options, timeout_us) = (&setup.options, setup.client.timeout_us);
+        needed_us.saturating_add(options.rpc_timeout_us) <= timeout_us
+            && needed_us / 2 <= options.gc_lifetime_us
+    }
+
+    /// An optimistic transaction can lose every conflict.
+    fn may_pass_over(_: &ClusterSetup<Self>) -> bool {
+        true
+    }
+
+    /// An abandoned lock blocks its key until it expires or is collected, which takes up to two lifetimes.
+    fn patience_us(setup: &ClusterSetup<Self>) -> u64 {
+        let (ttl_us, lifetime_us) = (setup.options.lock_ttl_us, setup.options.gc_lifetime_us);
+        let cleanup_us = if lifetime_us <= convergence::GC_LIFETIME_US_MAX {
+            lifetime_us
+        } else {
+            ttl_us.min(lifetime_us)
+        };
+        (40 * setup.client.timeout_us).max(30_000_000).max(6 * cleanup_us)
+    }
+
+    fn serves(answer: &Answer) -> bool {
+        !matches!(answer, Answer::Aborted(_) | Answer::Unknown)
+    }
+
+    fn is_crippled(cluster: &Cluster<Self>) -> bool {
+        let setup = cluster.setup();
+        convergence::groups(&setup.options).any(|group| {
+            let members =
+                setup.options.members(group, setup.nodes).filter_map(|node| cluster.node(NodeId(node)));
+            members.filter(|member| member.is_out()).count() > usize::from(minority(setup))
+        })
+    }
+
+    fn judge(setup: &ClusterSetup<Self>, history: &[OperationOf<Self>]) -> Judgement {
+        history::judge(&setup.options, history).map_or_else(Judgement::Broken, |()| Judgement::Kept)
+    }
+
+    fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
+        convergence::check(cluster).err().filter(|_| !Self::is_crippled(cluster))
+    }
+
+    fn audit(cluster: &Cluster<Self>, _: &(), history: &[OperationOf<Self>], audit: &mut Audit) {
+        if cluster.monitor().undecided() == 0 {
+            audit.checked(MONITOR_COVERAGE);
+        } else {
+            audit.skipped(MONITOR_COVERAGE, "the monitor had forgotten an old transaction or version");
+        }
+        audit.hazard("write skew under snapshot isolation", cluster.monitor().write_skews());
+        let is_serializable = cluster.setup().options.isolation == Isolation::Serializable;
+        audit.count("runs at the serializable level", is_serializable.into());
+        let mut count = |name, is_it: fn(&Command, &Answer) -> bool| {
+            let answered =
+                history.iter().filter_map(|each| Some((&each.command, &each.answered.as_ref()?.1)));
+            audit.count(name, answered.filter(|(command, answer)| is_it(command, answer)).count() as u64);
+        };
+        count("transactions that wrote", |_, answer| {
+            matches!(answer, Answer::Committed { commit_ts: Some(_), .. })
+        });
+        count("interactive transactions committed", |command, answer| {
+            matches!((command, answer), (Command::Commit, Answer::Committed { .. }))
+        });
+        count("payments declined", |_, answer| matches!(answer, Answer::Declined { .. }));
+        count("write conflicts", |_, answer| {
+            matches!(answer, Answer::Aborted(AbortCause::WriteConflict { .. }))
+        });
+        count("transactions that were too large", |_, answer| {
+            *answer == Answer::Aborted(AbortCause::TooLarge)
+        });
+        count("unknown outcomes", |_, answer| *answer == Answer::Unknown);
+    }
+}

@@ -1,0 +1,147 @@
+//! A gateway's sessions, routes and operator requests.
+
+use std::collections::BTreeMap;
+
+use lamplight_check::node_step::Verdict;
+use lamplight_check::{evidence, require};
+use lamplight_protocol::{ClientId, EffectBody, Input, RequestId};
+
+use super::caller::{Caller, Job};
+use super::placement::{Owners, slot_of, slots_where};
+use super::transaction::{Outputs, Reply, Transaction};
+use super::{Shared, Step, words};
+use crate::check::meaning::continues;
+use crate::protocol::{AbortCause, Answer, Command, GroupId, Operation, Request, Response, ShardId};
+
+const TRANSACTIONS_MAX: usize = 32;
+const PLACEMENTS_MAX: usize = 8;
+
+pub(super) struct Gateway {
+    out: Outputs,
+    /// By the order in which they began.
+    transactions: BTreeMap<u64, Transaction>,
+    last_requests: BTreeMap<ClientId, RequestId>,
+    /// Each client's latest transaction.
+    latest: BTreeMap<ClientId, u64>,
+    begun: u64,
+}
+
+impl Gateway {
+    pub(super) fn new(step: &Step<'_>) -> Gateway {
+        let out = Outputs { caller: Caller::new(Owners::initial(step.options)), replies: Vec::new() };
+        let (transactions, last_requests, latest) = Default::default();
+        Gateway { out, transactions, last_requests, latest, begun: 0 }
+    }
+
+    pub(super) fn step(&mut self, step: &Step<'_>, shared: &mut Shared) -> Verdict {
+        match step.input {
+            Some(Input::Request { client, request, command }) => {
+                self.on_command(*client, *request, command, step)
+            }
+            Some(Input::Operation(operation)) => self.on_operation(*operation, step),
+            _ => self.on_response(step),
+        }
+        self.transactions
+            .retain(|number, own| !own.is_done() || self.latest.get(&own.client) == Some(number));
+        self.check_replies(step)?;
+        self.out.caller.check(step, shared)?;
+        let kept = step.node.gateway().map_or(0, |gateway| gateway.transactions.len());
+        require!(
+            kept <= self.transactions.len(),
+            "keeps {kept} transactions in memory, but needs only {}",
+            "在内存中保留了 {kept} 个事务，但只需要 {} 个",
+            self.transactions.len()
+        );
+        Ok(())
+    }
+
+    fn check_replies(&mut self, step: &Step<'_>) -> Verdict {
+        let mut sent = step.effects.iter().filter_map(|effect| match &effect.body {
+            EffectBody::Reply { client, request, answer } => Some((*client, *request, answer.clone())),
+            _ => None,
+        });
+        let text = |(client, request, answer): &Reply| {
+            evidence!(
+                "{answer:?} to request {} of {client}",
+                "{answer:?}（{client} 的第 {} 个请求）",
+                request.0
+            )
+        };
+        for due in self.out.replies.drain(..).map(Some).chain([None]) {
+            let sent = sent.next();
+            require!(
+                sent == due,
+                "must respond with {}, but responds with {}",
+                "应响应：{}；实际响应：{}",
+                words::or_nothing(due.as_ref(), text),
+                words::or_nothing(sent.as_ref(), text)
+            );
+        }
+        Ok(())
+    }
+
+    fn on_command(&mut self, client: ClientId, request: RequestId, command: &Command, step: &Step<'_>) {
+        let last = self.last_requests.get(&client).copied();
+        if last >= Some(request) {
+            return;
+        }
+        self.last_requests.insert(client, request);
+        let mut refusal = AbortCause::NoTransaction;
+        if let Some(latest) = self.latest.get(&client).and_then(|number| self.transactions.get_mut(number)) {
+            if latest.is_open() && continues(command) {
+                // After a gap in the request numbers, a write may be missing.
+                if last.is_some_and(|last| last.0 + 1 == request.0) {
+                    return latest.on_command(request, command, &mut self.out, step);
+                }
+                refusal = AbortCause::Abandoned;
+            }
+            latest.abandon(&mut self.out, step);
+        }
+        if continues(command) {
+            return self.out.replies.push((client, request, Answer::Aborted(refusal)));
+        }
+        let oldest =
+            self.transactions.iter().find(|(number, own)| self.latest.get(&own.client) != Some(number));
+        if let Some(number) =
+            oldest.map(|(number, _)| *number).filter(|_| self.transactions.len() >= TRANSACTIONS_MAX)
+        {
+            self.transactions.remove(&number);
+            self.out.caller.cancel(Job::Transaction(number));
+        }
+        self.begun += 1;
+        let mut transaction = Transaction::new(Job::Transaction(self.begun), client);
+        transaction.on_command(request, command, &mut self.out, step);
+        self.transactions.insert(self.begun, transaction);
+        self.latest.insert(client, self.begun);
+    }
+
+    fn on_response(&mut self, step: &Step<'_>) {
+        let Some((call, response)) = self.out.caller.receive(step) else { return };
+        if let Job::Transaction(number) = call.job
+            && let Some(transaction) = self.transactions.get_mut(&number)
+        {
+            transaction.on_response(&call, response, &mut self.out, step);
+        } else if let Response::Routes(routes) = response
+            && routes.epoch > self.out.caller.routes.epoch
+        {
+            self.out.caller.routes = Owners::copy(routes);
+        }
+    }
+
+    fn on_operation(&mut self, operation: Operation, step: &Step<'_>) {
+        let all = step.options.shards;
+        let owners = match operation {
+            Operation::Move { key, shard } if shard.0 < all => {
+                vec![(shard, slots_where(|slot| slot == slot_of(key)))]
+            }
+            Operation::Rebalance { shards: shards @ 1.. } if shards <= all => {
+                let ring = Owners::on_ring(shards);
+                (0..all).map(ShardId).map(|shard| (shard, ring.slots(shard))).collect()
+            }
+            _ => return,
+        };
+        if self.out.caller.count(Job::Placement) < PLACEMENTS_MAX {
+            self.out.caller.call(Job::Placement, GroupId::Pd, Request::Place { owners }, step);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! A reference model of every role. It derives each response, state change, RPC and timer from the inputs, and reports
+//! the first step that differs. It shares only data types with the protocol.
+
+mod caller;
+mod driver;
+mod durability;
+mod gateway;
+mod groups;
+mod placement;
+mod replica;
+mod shard;
+mod transaction;
+mod words;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lamplight_check::audit::Audit;
+use lamplight_check::node_step::{EachNode, NodeRules, NodeStep, Verdict};
+use lamplight_check::step_checker::StepChecker;
+use lamplight_protocol::NodeId;
+use lamplight_sim::ClusterSetup;
+
+use crate::protocol::{CallId, GroupId, Transactions};
+
+type Step<'a> = NodeStep<'a, Transactions>;
+
+pub(super) fn checkers(setup: &ClusterSetup<Transactions>) -> Vec<Box<dyn StepChecker<Transactions>>> {
+    vec![EachNode::<Transactions, Role>::boxed(setup), Box::new(durability::Durability::new(setup))]
+}
+
+enum Role {
+    Gateway(Box<gateway::Gateway>),
+    Replica(Box<replica::Replica>),
+}
+
+#[derive(Default)]
+struct Shared {
+    groups: BTreeMap<GroupId, groups::Group>,
+    /// The first RPC of each node's latest incarnation or term as leader.
+    first_calls: BTreeMap<NodeId, CallId>,
+    cases: BTreeSet<Case>,
+    /// After a finding, the models no longer describe the cluster.
+    has_diverged: bool,
+}
+
+/// A rare path that the runs must reach.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Case {
+    RollsForward,
+    RollsBackExpired,
+    RefusesLatePrewrite,
+    RefusesOldSnapshot,
+    RefusesMovedKey,
+    MovesLock,
+    Collects,
+}
+
+const CASES: [(Case, &str); 7] = [
+    (Case::RollsForward, "runs in which another node commits a transaction's lock"),
+    (Case::RollsBackExpired, "runs in which an expired lock is rolled back"),
+    (Case::RefusesLatePrewrite, "runs in which a record refuses a late prewrite"),
+    (Case::RefusesOldSnapshot, "runs in which the safe point refuses a prewrite"),
+    (Case::RefusesMovedKey, "runs in which a shard refuses a key that has moved"),
+    (Case::MovesLock, "runs in which a lock moves with its slot"),
+    (Case::Collects, "runs in which garbage collection deletes a record"),
+];
+
+impl NodeRules<Transactions> for Role {
+    type Shared = Shared;
+
+    fn start(step: &Step<'_>) -> Role {
+        match placement::group_of(step.id, step) {
+            None => Role::Gateway(Box::new(gateway::Gateway::new(step))),
+            Some(group) => Role::Replica(Box::new(replica::Replica::new(group))),
+        }
+    }
+
+    fn step(&mut self, step: &Step<'_>, shared: &mut Shared) -> Verdict {
+        if shared.has_diverged {
+            return Ok(());
+        }
+        let verdict = match self {
+            Role::Gateway(gateway) => gateway.step(step, shared),
+            Role::Replica(replica) => replica.step(step, shared),
+        };
+        shared.has_diverged = verdict.is_err();
+        verdict
+    }
+
+    fn audit(shared: &Shared, audit: &mut Audit) {
+        for (case, name) in CASES {
+            audit.count(name, shared.cases.contains(&case).into());
+        }
+    }
+}

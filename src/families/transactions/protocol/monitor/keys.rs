@@ -1,0 +1,131 @@
+//! What the monitor knows about one key. Unlike the key's row, this survives garbage collection.
+
+use std::collections::VecDeque;
+
+use super::{Checked, Violation};
+use crate::protocol::{Key, Mutation, Row, Slot, Timestamp, Write};
+
+const VERSIONS_MAX: usize = 32;
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct Version {
+    pub commit_ts: Timestamp,
+    pub value: Option<i64>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct KeyHistory {
+    key: Key,
+    pub slot: Slot,
+    /// The row at the shard that served the key last.
+    pub row: Row,
+    /// The latest versions, oldest first.
+    versions: VecDeque<Version>,
+    /// The latest commit, even if it only locked the key.
+    last_commit_ts: Timestamp,
+    /// The read with the highest timestamp, and what it returned.
+    last_read: (Timestamp, Option<i64>),
+}
+
+/// The timestamp that a record is stored under, and the start timestamp of its transaction.
+pub(super) fn timestamps(write: Write) -> (Timestamp, Timestamp) {
+    match write {
+        Write::Commit { start_ts, commit_ts, .. } => (commit_ts, start_ts),
+        Write::Rollback { start_ts } => (start_ts, start_ts),
+    }
+}
+
+/// The records of `row` that `other` lacks.
+pub(super) fn only_in(row: &Row, other: &Row) -> Vec<Write> {
+    let is_missing = |write: &Write| {
+        let ts = timestamps(*write).0;
+        let from = other.writes.partition_point(|known| timestamps(*known).0 < ts);
+        !other
+            .writes
+            .iter()
+            .skip(from)
+            .take_while(|known| timestamps(**known).0 == ts)
+            .any(|known| known == write)
+    };
+    row.writes.iter().copied().filter(is_missing).collect()
+}
+
+impl KeyHistory {
+    pub(super) fn new(key: Key, value: Option<i64>) -> KeyHistory {
+        let initial = |value| Write::Commit { start_ts: 0, commit_ts: 0, mutation: Mutation::Put(value) };
+        KeyHistory {
+            key,
+            slot: Slot::of(key),
+            row: Row { lock: None, writes: value.map(initial).into_iter().collect() },
+            versions: VecDeque::from([Version { commit_ts: 0, value }]),
+            last_commit_ts: 0,
+            last_read: (0, value),
+        }
+    }
+
+    pub(super) fn is_locked_by(&self, start_ts: Timestamp) -> bool {
+        self.row.lock.is_some_and(|lock| lock.start_ts == start_ts)
+    }
+
+    /// The version in the snapshot at `ts`, unless it is forgotten.
+    pub(super) fn version_at(&self, ts: Timestamp) -> Option<Version> {
+        self.versions.iter().rfind(|version| version.commit_ts <= ts).copied()
+    }
+
+    /// Whether the row still yields the snapshot at `ts`.
+    pub(super) fn stores_snapshot(&self, ts: Timestamp) -> bool {
+        let stored = self.row.writes.iter().rev().find_map(|write| match *write {
+            Write::Commit { commit_ts, mutation: Mutation::Put(value), .. } if commit_ts <= ts => {
+                Some(Some(value))
+            }
+            Write::Commit { commit_ts, mutation: Mutation::Delete, .. } if commit_ts <= ts => Some(None),
+            _ => None,
+        });
+        self.version_at(ts).is_none_or(|version| version.value == stored.flatten())
+    }
+
+    pub(super) fn read(&mut self, ts: Timestamp, value: Option<i64>) -> Checked {
+        self.last_read = self.last_read.max((ts, value));
+        self.check_read(ts, value)
+    }
+
+    pub(super) fn commit(
+        &mut self,
+        start_ts: Timestamp,
+        commit_ts: Timestamp,
+        mutation: Mutation,
+    ) -> Checked {
+        let other_commit_ts = self.last_commit_ts;
+        self.last_commit_ts = other_commit_ts.max(commit_ts);
+        let value = match mutation {
+            Mutation::Put(value) => Some(Some(value)),
+            Mutation::Delete => Some(None),
+            Mutation::Lock => None,
+        };
+        if let Some(value) = value {
+            let position = self.versions.partition_point(|version| version.commit_ts <= commit_ts);
+            self.versions.insert(position, Version { commit_ts, value });
+            if self.versions.len() > VERSIONS_MAX {
+                self.versions.pop_front();
+            }
+        }
+        if other_commit_ts >= start_ts {
+            return Err(Violation::WriteConsistency { key: self.key, start_ts, other_commit_ts });
+        }
+        if commit_ts <= start_ts {
+            return Err(Violation::TimestampOrder { ts: commit_ts, earlier: start_ts });
+        }
+        // A snapshot that was read must not change afterwards.
+        let (read_ts, returned) = self.last_read;
+        if read_ts >= commit_ts { self.check_read(read_ts, returned) } else { Ok(()) }
+    }
+
+    fn check_read(&self, read_ts: Timestamp, returned: Option<i64>) -> Checked {
+        match self.version_at(read_ts) {
+            Some(Version { commit_ts, value: expected }) if expected != returned => {
+                Err(Violation::SnapshotIsolation { key: self.key, read_ts, returned, expected, commit_ts })
+            }
+            _ => Ok(()),
+        }
+    }
+}
