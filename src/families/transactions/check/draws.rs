@@ -166,6 +166,17 @@ pub(super) fn command(
             _ => as_command(statement(options, base, stream)?),
         });
     }
+    // Two withdrawals that back each other end in write skew, unless the level forbids it.
+    let mut in_flight = history.iter().rev().take(CROWD).filter(|operation| operation.answered.is_none());
+    let mirrored = in_flight.find_map(|operation| match operation.command {
+        Command::Withdraw { from, backed_by, .. } => {
+            Some(Command::Withdraw { from: backed_by, backed_by: from, amount: 1 })
+        }
+        _ => None,
+    });
+    if mirrored.is_some() && stream.chance(600_000) {
+        return mirrored;
+    }
     let (from, other) = (key(options, stream)?, key(options, stream)?);
     let amount =
         one_of(1, &[0, 7, 20, 100, options.balance, options.balance.saturating_mul(2), u32::MAX], stream);

@@ -96,7 +96,7 @@ impl Checkable for Transactions {
         let needed_us = round_trip_us(setup).saturating_mul(ROUND_TRIPS_PER_TRANSACTION);
         let (options, timeout_us) = (&setup.options, setup.client.timeout_us);
         needed_us.saturating_add(options.rpc_timeout_us) <= timeout_us
-            && needed_us / 2 <= options.gc_lifetime_us
+            && needed_us / 3 <= options.gc_lifetime_us
     }
 
     /// An optimistic transaction can lose every conflict.

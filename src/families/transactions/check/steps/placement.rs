@@ -9,7 +9,7 @@ use super::Step;
 use crate::protocol::{GroupId, Key, Options, Routes, ShardId, Slot, Slots};
 
 const SLOTS: u8 = 64;
-const VIRTUAL_NODES: u32 = 64;
+const VIRTUAL_NODES: u32 = 32;
 
 fn group_size(step: &Step<'_>) -> u16 {
     (step.nodes.saturating_sub(step.options.gateways) / (u16::from(step.options.shards) + 1)).max(1)
@@ -49,7 +49,7 @@ impl Owners {
     }
 
     pub(super) fn on_ring(shards: u8) -> Owners {
-        let nodes = (1..=u16::from(shards)).map(|number| Node::new(number - 1, format!("shard {number}")));
+        let nodes = (1..=u16::from(shards)).map(|number| Node::new(number - 1, format!("shard-{number}")));
         let ring = HashRing::new(VIRTUAL_NODES).ok().zip(Roster::new(nodes).ok());
         let ring = ring.and_then(|(mut ring, roster)| ring.set_roster(roster).is_ok().then_some(ring));
         let owner =
