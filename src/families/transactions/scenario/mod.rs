@@ -15,21 +15,18 @@ impl Presets for Transactions {
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[("isolation", FieldKind::Choice)];
 
     const POINTS: &'static [(&'static str, &'static str)] = &[
-        ("transactions/transfer", "any node.alice = 70"),
+        ("transactions/transfer", "cluster.alice = 70"),
         ("transactions/crash-before-commit", "any node.rollback_records >= 1"),
-        ("transactions/crash-after-commit", "any node.bob = 130"),
-        ("transactions/leader-crash", "any node.alice = 70"),
-        ("transactions/late-prewrite", "gateway 1 aborted"),
+        ("transactions/crash-after-commit", "cluster.bob = 130"),
+        ("transactions/leader-crash", "gateway 1 committed"),
+        ("transactions/late-prewrite", "any node.rollback_records >= 1 and sends KeyResponse to gateway 1"),
         ("transactions/write-conflict", "gateway 2 aborted"),
         ("transactions/write-skew", "cluster.write_skews >= 1"),
         ("transactions/serializable", "gateway 2 aborted"),
-        ("transactions/move", "any node.locked >= 2"),
-        ("transactions/rebalance", "any node.epoch = 2"),
-        (
-            "transactions/garbage-collection",
-            "any node.alice = 70 and any node.safe_point >= 1 and any node.alice_versions = 1",
-        ),
-        ("transactions/bank", "answers >= 2"),
+        ("transactions/move", "cluster.alice_shard = 2"),
+        ("transactions/rebalance", "cluster.epoch = 2"),
+        ("transactions/garbage-collection", "cluster.safe_point >= 1 and any node.alice_versions = 1"),
+        ("transactions/bank", "any node.commit_records >= 2"),
     ];
 
     fn presets() -> Vec<Preset<Transactions>> {
@@ -201,7 +198,7 @@ impl Presets for Transactions {
                 look_for: |lang| {
                     word!(
                         lang,
-                        "Two clients transfer money and audit the balances without pause. Some transfers abort, but every snapshot adds up to 400.",
+                        "Two clients transfer money and audit the balances continuously. Some transfers abort, but every snapshot adds up to 400.",
                         "两个客户端不停地转账、核对余额。有些转账会中止，但每个快照的总额都是 400。"
                     )
                 },

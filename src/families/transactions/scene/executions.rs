@@ -100,7 +100,11 @@ fn locking(name: &str, key: Key, primary: Key, mutation: Mutation, lang: Lang) -
             say!(lang, "locks {key} for {name}, which will delete it.", "为 {name} 锁住 {key}，准备删除它。")
         }
         Mutation::Lock => {
-            say!(lang, "locks {key} for {name}, which only read it.", "为 {name} 锁住它只读未写的 {key}。")
+            say!(
+                lang,
+                "locks {key} for {name}, which only read it.",
+                "为 {name} 锁住 {key}，尽管该事务只是读过它。"
+            )
         }
     };
     if key == primary {

@@ -1,5 +1,6 @@
 //! Facts for conditions.
 
+use lamplight_protocol::sorted::SortedSet;
 use lamplight_raft::group::Role;
 use lamplight_scene::facts::{ClusterFactOf, FactKind, FactName, FactOf, FactValue, Verb, VerbTest};
 use lamplight_scene::lang::Caption;
@@ -109,6 +110,11 @@ fn number<N: TryInto<i64>>(number: Option<N>) -> FactValue {
     number.map_or(FactValue::None, FactValue::number)
 }
 
+fn commit_records(shard: &Shard) -> usize {
+    let records = served(shard).flat_map(|(_, row)| &row.writes);
+    records.filter(|write| matches!(write, Write::Commit { commit_ts: 1.., .. })).count()
+}
+
 fn rollback_records(shard: &Shard) -> usize {
     served(shard)
         .flat_map(|(_, row)| &row.writes)
@@ -135,9 +141,9 @@ macro_rules! with_accounts {
                 "该账户最新提交的值，取自负责它的副本",
                 |node| number(served_row(node, $account).and_then(committed_value))),
             fact!(concat!($account, "_lock"), FactKind::Number,
-                "the start timestamp of the transaction that has locked this account",
-                "锁住该账户的事务的开始时间戳",
-                |node| number(served_row(node, $account).and_then(|row| Some(row.lock?.start_ts)))),
+                "the start timestamp of the transaction that has locked this account, or 0",
+                "锁住该账户的事务的开始时间戳，没有锁时为 0",
+                |node| number(served_row(node, $account).map(|row| row.lock.map_or(0, |lock| lock.start_ts)))),
             fact!(concat!($account, "_versions"), FactKind::Number,
                 "how many committed versions of this account it stores",
                 "它保存了该账户多少个已提交的版本",
@@ -200,6 +206,9 @@ pub(super) const FACTS: &[FactOf<Transactions>] = with_accounts!([
     fact!("locked", FactKind::Names,
         "those of its keys that are locked", "其中被锁住的键",
         |node| served_keys(node, |row| row.lock.is_some())),
+    fact!("commit_records", FactKind::Number,
+        "how many commit records its keys have, without the initial versions", "它的键上有多少条提交记录（不含初始版本）",
+        |node| number(shard(node).map(commit_records))),
     fact!("rollback_records", FactKind::Number,
         "how many rollback records its keys have", "它的键上有多少条回滚记录",
         |node| number(shard(node).map(rollback_records))),
@@ -217,12 +226,96 @@ const fn cluster_fact(
     ClusterFactOf { name: FactName { key, kind, says: Caption::new(says) }, read }
 }
 
-pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Transactions>] = &[cluster_fact(
-    "write_skews",
-    FactKind::Number,
-    |lang| word!(lang, "how many transactions have committed with write skew", "提交时造成写偏斜的事务数"),
-    |monitor, _| FactValue::number(monitor.write_skews()),
-)];
+fn shards<'a>(
+    monitor: &'a TransactionMonitor,
+    options: &Options,
+) -> impl Iterator<Item = (ShardId, &'a Shard)> + use<'a> {
+    options.shard_ids().filter_map(|id| Some((id, monitor.machine(GroupId::Shard(id))?.shard()?)))
+}
+
+fn published(monitor: &TransactionMonitor) -> Option<&Directory> {
+    monitor.machine(GroupId::Pd)?.directory()
+}
+
+/// The row at the shard that serves the key, or else the frozen one.
+pub(super) fn current_row<'a>(shards: &[&'a Shard], key: Key) -> Option<&'a Row> {
+    let serving = shards.iter().find(|shard| shard.serving.holds(key));
+    serving.or_else(|| shards.iter().find(|shard| shard.frozen.holds(key)))?.row(key)
+}
+
+/// Each key once, also while it moves.
+fn current_rows<'a>(monitor: &'a TransactionMonitor, options: &Options) -> Vec<(Key, &'a Row)> {
+    let shards: Vec<_> = shards(monitor, options).map(|(_, shard)| shard).collect();
+    let keys: SortedSet<Key> = shards.iter().flat_map(|shard| shard.rows()).map(|(key, _)| key).collect();
+    keys.iter().filter_map(|key| Some((*key, current_row(&shards, *key)?))).collect()
+}
+
+fn balance(monitor: &TransactionMonitor, options: &Options, account: &str) -> Option<i64> {
+    committed_value(current_rows(monitor, options).iter().find(|(key, _)| key.as_str() == account)?.1)
+}
+
+fn server(monitor: &TransactionMonitor, options: &Options, account: &str) -> Option<u16> {
+    let key = account.parse().ok()?;
+    shards(monitor, options).find(|(_, shard)| shard.serving.holds(key)).map(|(id, _)| shard_number(id))
+}
+
+fn locked_keys(monitor: &TransactionMonitor, options: &Options) -> Vec<String> {
+    let rows = current_rows(monitor, options).into_iter();
+    rows.filter(|(_, row)| row.lock.is_some()).map(|(key, _)| key.to_string()).collect()
+}
+
+/// Appends two facts for each account.
+macro_rules! with_balances {
+    ([$($fact:expr,)*] $($account:literal)*) => {
+        &[$($fact,)* $(
+            cluster_fact(
+                $account,
+                FactKind::Number,
+                |lang| word!(lang, "the value in this account's latest commit record", "该账户最新提交记录中的值"),
+                |monitor, options| number(balance(monitor, options, $account)),
+            ),
+            cluster_fact(
+                concat!($account, "_shard"),
+                FactKind::Number,
+                |lang| word!(lang, "the shard that serves this account, or 0 if none does", "负责该账户的分片，没有时为 0"),
+                |monitor, options| FactValue::number(server(monitor, options, $account).unwrap_or(0)),
+            ),
+        )*]
+    };
+}
+
+pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Transactions>] = with_balances!([
+    cluster_fact(
+        "locked",
+        FactKind::Names,
+        |lang| word!(lang, "the keys that are locked", "被锁住的键"),
+        |monitor, options| FactValue::Names(locked_keys(monitor, options)),
+    ),
+    cluster_fact(
+        "timestamp",
+        FactKind::Number,
+        |lang| word!(lang, "the latest timestamp that PD has logged", "PD 记入日志的最新时间戳"),
+        |monitor, _| number(published(monitor).map(|pd| pd.last_ts)),
+    ),
+    cluster_fact(
+        "epoch",
+        FactKind::Number,
+        |lang| word!(lang, "the epoch of the published routes", "已发布的路由的纪元"),
+        |monitor, _| number(published(monitor).map(|pd| pd.routes.epoch)),
+    ),
+    cluster_fact(
+        "safe_point",
+        FactKind::Number,
+        |lang| word!(lang, "the highest safe point of any shard", "各分片中最大的安全点"),
+        |monitor, options| number(shards(monitor, options).map(|(_, shard)| shard.horizon.safe_point).max()),
+    ),
+    cluster_fact(
+        "write_skews",
+        FactKind::Number,
+        |lang| word!(lang, "how many transactions have committed with write skew", "提交时造成写偏斜的事务数"),
+        |monitor, _| FactValue::number(monitor.write_skews()),
+    ),
+] "alice" "bob" "carol" "dave");
 
 pub(super) const VERBS: &[Verb] = &[
     Verb { one: "leads", many: "lead", fact: "role", test: VerbTest::Is("leader") },

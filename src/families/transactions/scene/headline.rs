@@ -5,9 +5,9 @@ use lamplight_raft::Group;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
-use super::facts::{ACCOUNTS_SHOWN, committed_value};
+use super::facts::{ACCOUNTS_SHOWN, committed_value, current_row};
 use super::names;
-use crate::protocol::{GroupId, Key, Machine, Move, Row, Shard, Timestamp, Transactions, Write, WriteSkew};
+use crate::protocol::{GroupId, Key, Machine, Move, Shard, Timestamp, Transactions, Write, WriteSkew};
 
 /// How things stand. While a group has no leader, its state is not known, so the other fields are empty.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -54,22 +54,16 @@ fn leader(cluster: &Cluster<Transactions>, group: GroupId) -> Option<&Group<Mach
     })
 }
 
-/// The row at the shard that serves the key, or else the frozen one.
-fn row<'a>(shards: &[&'a Shard], key: Key) -> Option<&'a Row> {
-    let serving = shards.iter().find(|shard| shard.serving.holds(key));
-    serving.or_else(|| shards.iter().find(|shard| shard.frozen.holds(key)))?.row(key)
-}
-
 fn holder(cluster: &Cluster<Transactions>, shards: &[&Shard]) -> Option<LockHolder> {
     let keys = shards.iter().flat_map(|shard| shard.rows()).filter(|(_, row)| row.lock.is_some());
-    let locks: Vec<_> = keys.filter_map(|(key, _)| Some((key, row(shards, key)?.lock?))).collect();
+    let locks: Vec<_> = keys.filter_map(|(key, _)| Some((key, current_row(shards, key)?.lock?))).collect();
     let (_, oldest) = *locks.iter().min_by_key(|(_, lock)| lock.start_ts)?;
     let (start_ts, primary) = (oldest.start_ts, oldest.primary);
     let mut keys: Vec<_> =
         locks.iter().filter(|(_, lock)| lock.start_ts == start_ts).map(|(key, _)| *key).collect();
     keys.sort_unstable();
     keys.dedup();
-    let decision = row(shards, primary)
+    let decision = current_row(shards, primary)
         .and_then(|row| row.writes.iter().copied().rfind(|write| write.start_ts() == start_ts));
     let gateways = cluster.nodes().iter().flatten().filter_map(Transactions::gateway);
     let mut known = gateways.flat_map(|gateway| gateway.transactions.values());
@@ -86,7 +80,7 @@ pub(super) fn of(cluster: &Cluster<Transactions>) -> Headline {
     }
     let states = || names::groups(options).filter_map(|group| Some(leader(cluster, group)?.state()));
     let shards: Vec<_> = states().filter_map(Machine::shard).collect();
-    let balance = |key| (key, row(&shards, key).and_then(committed_value));
+    let balance = |key| (key, current_row(&shards, key).and_then(committed_value));
     Headline {
         leaderless,
         moving: states().find_map(|state| state.directory()?.moving()),
@@ -98,33 +92,33 @@ pub(super) fn of(cluster: &Cluster<Transactions>) -> Headline {
 
 fn holder_text(holder: &LockHolder, lang: Lang) -> String {
     let LockHolder { start_ts, primary, .. } = *holder;
-    let keys = match holder.keys.as_slice() {
-        [key] => key.to_string(),
-        [first, second] => say!(lang, "{first} and {second}", "{first} 和 {second}"),
-        keys => say!(lang, "{} keys", "{} 个键", keys.len()),
+    let locks = match holder.keys.as_slice() {
+        [key] => say!(lang, "a lock on {key}", "{key} 上的锁"),
+        [first, second] => say!(lang, "locks on {first} and {second}", "{first} 和 {second} 上的锁"),
+        keys => say!(lang, "{} locks", "{} 把锁", keys.len()),
     };
     let standing = match holder.decision {
         Some(Write::Commit { .. }) => say!(
             lang,
-            "T{start_ts} is committed at its primary key, {primary}, and still locks {keys}.",
-            "T{start_ts} 已在主键 {primary} 处提交，但仍锁着 {keys}。"
+            "T{start_ts} is committed at its primary key, {primary}, and still holds {locks}.",
+            "T{start_ts} 已在主键 {primary} 处提交，但仍持有 {locks}。"
         ),
         Some(Write::Rollback { .. }) => say!(
             lang,
-            "T{start_ts} is rolled back at its primary key, {primary}, and still locks {keys}.",
-            "T{start_ts} 已在主键 {primary} 处回滚，但仍锁着 {keys}。"
+            "T{start_ts} is rolled back at its primary key, {primary}, and still holds {locks}.",
+            "T{start_ts} 已在主键 {primary} 处回滚，但仍持有 {locks}。"
         ),
         None if holder.keys.contains(&primary) => {
             say!(
                 lang,
-                "T{start_ts} locks {keys}, and is undecided.",
-                "T{start_ts} 锁着 {keys}，结果尚未决定。"
+                "T{start_ts} holds {locks}, and is undecided.",
+                "T{start_ts} 持有 {locks}，结果尚未决定。"
             )
         }
         None => say!(
             lang,
-            "T{start_ts} locks {keys}, but not its primary key, {primary}.",
-            "T{start_ts} 锁着 {keys}，但没有锁住主键 {primary}。"
+            "T{start_ts} holds {locks}, but none on its primary key, {primary}.",
+            "T{start_ts} 持有 {locks}，但没有锁住主键 {primary}。"
         ),
     };
     let orphaned = word!(lang, " No gateway coordinates it.", "没有网关在协调它。");
@@ -132,9 +126,16 @@ fn holder_text(holder: &LockHolder, lang: Lang) -> String {
 }
 
 pub(super) fn text(headline: &Headline, lang: Lang) -> String {
-    if !headline.leaderless.is_empty() {
-        let groups = names::list(headline.leaderless.iter().map(|group| names::group(*group, lang)), lang);
-        return say!(lang, "No leader is ready in {groups}.", "{groups} 没有就绪的领导者。");
+    if let Some((last, others)) = headline.leaderless.split_last() {
+        let last = names::group(*last, lang);
+        return match names::list(others.iter().map(|group| names::group(*group, lang)), lang).as_str() {
+            "" => say!(lang, "No leader is ready in {last}.", "{last} 没有就绪的领导者。"),
+            others => say!(
+                lang,
+                "No leader is ready in {others} or {last}.",
+                "{others} 和{last} 都没有就绪的领导者。"
+            ),
+        };
     }
     let moving = headline.moving.map(|Move { slots, from, to, .. }| {
         let (slots, from, to) = (names::slots(slots, lang), names::shard(from, lang), names::shard(to, lang));
@@ -149,9 +150,9 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
     match headline.write_skew {
         Some(WriteSkew { first, second, .. }) => say!(
             lang,
-            "T{first} and T{second} committed with write skew. Now {balances}.",
-            "T{first} 和 T{second} 都已提交，发生了写偏斜。现在 {balances}。"
+            "T{first} and T{second} committed with write skew. Balances: {balances}.",
+            "T{first} 和 T{second} 都已提交，发生了写偏斜。余额：{balances}。"
         ),
-        None => say!(lang, "No key is locked, and {balances}.", "没有键被锁住，{balances}。"),
+        None => say!(lang, "No key is locked. Balances: {balances}.", "没有键被锁住。余额：{balances}。"),
     }
 }

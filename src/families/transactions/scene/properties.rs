@@ -139,8 +139,8 @@ pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
         word!(lang, "Transaction isolation", "事务隔离"),
         word!(
             lang,
-            "The responses to clients fit one order of atomic transactions, at the chosen isolation level.",
-            "客户端收到的响应符合原子事务在所选隔离级别下的某一种执行顺序。"
+            "Clients see each transaction read one current snapshot and commit atomically, with no lost update. At the serializable level, the committed transactions also have a serial order.",
+            "在客户端看来，每个事务都读取同一个最新的快照并原子地提交，不会丢失更新。在可串行化级别下，已提交的事务还存在一个串行顺序。"
         ),
     );
     invariants.chain([history]).collect()
@@ -265,7 +265,7 @@ pub(super) fn examples(lang: Lang) -> Vec<Prompt> {
                 "The primary key is committed, and a secondary key is still locked",
                 "主键已提交，从键仍被锁住"
             ),
-            "any node.alice_versions >= 2 and any node.locked has bob",
+            "cluster.alice = 70 and cluster.locked has bob",
         ),
         prompt(word!(lang, "A gateway aborts a transaction", "网关中止了一个事务"), "any node aborted"),
         prompt(

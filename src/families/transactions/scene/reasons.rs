@@ -133,7 +133,7 @@ fn predicate(why: &R, names: &dyn Names) -> String {
         ),
         R::RequestsCommitTs { start_ts, holds_locks: true } => it!(
             "asks PD for T{start_ts}'s commit timestamp, now that every prewrite has succeeded.",
-            "的所有预写都已成功，于是向 PD 申请 T{start_ts} 的提交时间戳。"
+            "得知所有预写都已成功，于是向 PD 申请 T{start_ts} 的提交时间戳。"
         ),
         R::RequestsCommitTs { start_ts, holds_locks: false } => it!(
             "asks PD for T{start_ts}'s commit timestamp before it has locked any key.",
@@ -152,9 +152,9 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             "得知 {client} 的 T{start_ts} 已在时间戳 {commit_ts} 提交。"
         ),
         R::ReportsCommit { client, start_ts, commit_ts, secondaries } => it!(
-            "learns that {client}'s T{start_ts} has committed at timestamp {commit_ts}, and commits the other {} in the background.",
-            "得知 {client} 的 T{start_ts} 已在时间戳 {commit_ts} 提交，并在后台提交其余 {}。",
-            key_count(secondaries.into(), lang)
+            "learns that {client}'s T{start_ts} has committed at timestamp {commit_ts}, and commits its secondary {} in the background.",
+            "得知 {client} 的 T{start_ts} 已在时间戳 {commit_ts} 提交，并在后台提交它的{}。",
+            if secondaries == 1 { word!(lang, "key", "从键") } else { word!(lang, "keys", "各个从键") }
         ),
         R::ReportsUnknown { start_ts } => it!(
             "cannot tell whether T{start_ts} has committed, because garbage collection may have deleted its record.",
@@ -252,8 +252,8 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             spaced(names::group(group, lang), lang)
         ),
         R::MissesRoute { key } => it!(
-            "asked a shard that does not serve {key} now. It backs off, and will retry with the latest routes it has.",
-            "访问的分片现在不负责 {key}。它先退避，再按届时最新的路由重试。"
+            "has reached a shard that does not serve {key}. It backs off, and will look up the owner again.",
+            "访问到的分片不负责 {key}。它先退避，再重新查找该键所属的分片。"
         ),
         R::LearnsRoutes { epoch } => {
             it!("now has the routes of epoch {epoch}.", "现在使用纪元 {epoch} 的路由。")
@@ -380,8 +380,8 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             "以 {safe_point} 为安全点开始垃圾回收，先向每个分片查询旧锁。"
         ),
         R::ScansLocks { safe_point, locks } => it!(
-            "accepts no more prewrites at or below the safe point, {safe_point}, and reports {} that old.",
-            "不再接受不晚于安全点 {safe_point} 的预写，并报告这样的旧锁：共 {}。",
+            "finds {} at or below safe point {safe_point}, and accepts no more prewrites that old.",
+            "在安全点 {safe_point} 及之前找到 {}，并且不再接受这么旧的预写。",
             lock_count(locks.into(), lang)
         ),
         R::ContinuesCollection { remaining, .. } => it!(
@@ -407,7 +407,7 @@ fn predicate(why: &R, names: &dyn Names) -> String {
         ),
         R::Collects { safe_point, deleted } => it!(
             "deletes {} that no snapshot above safe point {safe_point} can see.",
-            "删除 {}，它们对安全点 {safe_point} 之后的任何快照都不可见。",
+            "删除安全点 {safe_point} 之后的任何快照都看不到的 {}。",
             record_count(deleted as usize, lang)
         ),
         R::EndsCollection { safe_point } => it!(
@@ -452,14 +452,16 @@ fn abort_cause(cause: AbortCause, lang: Lang) -> String {
 pub(super) fn weight(why: &R) -> u8 {
     match why {
         R::CommitsSecondariesFirst { .. } | R::RequestsCollect { unresolved: 1.., .. } => 9,
+        // Heavier than a refusal, so that a change after many refusals is not taken for one more of them.
+        R::Executes { has_changed: true, .. } => 9,
         _ if Transactions::is_milestone(why) => 8,
         R::Raft(group::Reason::Base(raft::Reason::BecameLeader { .. }))
         | R::Executes { .. }
+        | R::CommitsPrimary { .. }
         | R::ResolvesLock { .. }
         | R::ReportsUnknown { .. } => 7,
         R::ReturnsValue { .. }
         | R::RequestsCommitTs { .. }
-        | R::CommitsPrimary { .. }
         | R::IssuesTimestamp { .. }
         | R::RequestsFreeze(_) => 6,
         R::Proposes { request: None, .. }
