@@ -11,6 +11,7 @@ pub(crate) mod command;
 mod directory;
 pub(crate) mod driver;
 pub(crate) mod gateway;
+pub(crate) mod history;
 mod key;
 mod machine;
 pub(crate) mod message;
@@ -38,7 +39,7 @@ use lamplight_protocol::{
 use lamplight_raft::group::{self, Group};
 pub use machine::{Entry, Machine, Output};
 pub use message::{Message, Timer};
-pub use monitor::TransactionMonitor;
+pub use monitor::{TransactionMonitor, Violation, WriteSkew};
 pub use mvcc::{Horizon, Lock, Mutation, Row, Timestamp, Write};
 pub use options::{BreakRules, GroupId, Isolation, Options, Rule};
 pub use placement::{Routes, ShardId, Slot, Slots};

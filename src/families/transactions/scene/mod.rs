@@ -7,6 +7,7 @@ mod headline;
 mod inspector;
 mod messages;
 mod names;
+mod picture;
 mod properties;
 mod reasons;
 
@@ -15,7 +16,9 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, Participant, RuleSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
+use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
+use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, say, word};
@@ -162,6 +165,10 @@ impl Portray for Transactions {
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
         messages::timer_name(timer, lang).to_owned()
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

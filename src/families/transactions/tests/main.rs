@@ -6,6 +6,7 @@ mod checker;
 mod headlines;
 mod limits;
 mod oracle;
+mod pictures;
 mod scenarios;
 mod store;
 

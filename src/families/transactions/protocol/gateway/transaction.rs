@@ -55,7 +55,7 @@ pub(crate) struct Transaction {
     /// What a whole transaction returns.
     pub reads: Vec<Read>,
     /// How often it has backed off from a lock.
-    lock_waits: u32,
+    pub lock_waits: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]

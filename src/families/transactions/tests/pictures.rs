@@ -1,0 +1,162 @@
+//! The picture states what a scenario is about, and a shard's box opens to show its Raft group.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::draw::{self, DisplayList, Item, Shape, View};
+use lamplight_scene::{Action, Lang, Selection, Workbench};
+use lamplight_sim::{Address, Unsynced};
+use lamplight_testkit::open;
+use lamplight_testkit::pictures::defects;
+use lamplight_transactions::Transactions;
+
+const STEPS_MAX: u32 = 2_000;
+const SHARD_1B: Selection = Selection::Party(Address::Node(NodeId(6)));
+
+fn scenario(name: &str) -> Box<dyn Workbench> {
+    open::<Transactions>(&format!("transactions/{name}"))
+}
+
+fn drawn(bench: &dyn Workbench, selection: Option<Selection>) -> DisplayList {
+    let mut view = View::new(1_340.0, 430.0, Lang::En);
+    (view.composed, view.selection) = (true, selection);
+    draw::stage(&bench.frame(Lang::En), None, &view)
+}
+
+fn text(list: &DisplayList) -> String {
+    fn of(item: &Item) -> String {
+        match &item.shape {
+            Shape::Text { text, .. } => format!("{text}\n"),
+            _ => item.children().iter().map(of).collect(),
+        }
+    }
+    list.items().map(of).collect()
+}
+
+/// Advances to the next step whose picture has all these texts.
+#[track_caller]
+fn advance_to(bench: &mut dyn Workbench, facts: &[&str]) {
+    for step in bench.cursor()..STEPS_MAX {
+        bench.seek(step);
+        let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
+        if facts.iter().all(|fact| picture.contains(fact)) {
+            return;
+        }
+    }
+    panic!("no picture states {facts:?}");
+}
+
+#[track_caller]
+fn assert_tells(name: &str, moments: &[&[&str]]) {
+    let mut bench = scenario(name);
+    moments.iter().for_each(|facts| advance_to(&mut *bench, facts));
+}
+
+#[test]
+fn a_transfer_locks_both_keys_and_commits_its_primary_first() {
+    assert_tells(
+        "transfer",
+        &[
+            &["T1: transfer 30 from alice to bob", "T1: 70, primary", "T1: 130 → alice", "T1 is undecided"],
+            &["70 @2", "T1: 130 → alice", "T1 is committed at its primary"],
+            &["70 @2", "130 @2", "No key is locked"],
+        ],
+    );
+}
+
+#[test]
+fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
+    assert_tells(
+        "crash-after-commit",
+        &[
+            &["crashed while it ran T1", "still locked: bob"],
+            &["130 @2", "gateway 2 committed T1's lock on bob"],
+        ],
+    );
+    assert_tells(
+        "crash-before-commit",
+        &[&["No gateway runs T1", "blocked by T1"], &["T1 ×", "holds no lock now"]],
+    );
+}
+
+#[test]
+fn refusals_and_write_skew_are_named() {
+    assert_tells("late-prewrite", &[&["T1 ×", "T1's late prewrite of alice was refused"]]);
+    assert_tells("write-skew", &[&["Write skew: T1 wrote alice and T2 wrote bob", "alice + bob = -100"]]);
+}
+
+#[test]
+fn a_key_moves_with_its_lock() {
+    assert_tells(
+        "move",
+        &[
+            &["T1 lock, frozen", "arriving from shard 1"],
+            &["T1 lock, frozen", "T1: 70, primary"],
+            &["moved to shard 2", "70 @2", "No key is locked"],
+        ],
+    );
+}
+
+#[test]
+fn a_folded_shard_shows_an_election_and_keeps_its_rows() {
+    let mut bench = scenario("transfer");
+    advance_to(&mut *bench, &["70 @2"]);
+    // Only the leader has applied the commit so far.
+    let crash = Action::Crash { node: NodeId(5), unsynced: Unsynced::Lost, unsent: 0 };
+    bench.act(crash, Lang::En).unwrap();
+    advance_to(&mut *bench, &["no leader · shard 1a down"]);
+    let first = bench.cursor();
+    advance_to(&mut *bench, &["shard 1a down · leader: shard 1"]);
+    for step in first..=bench.cursor() {
+        bench.seek(step);
+        assert!(text(&drawn(&*bench, None)).contains("70 @2"), "step {step}");
+    }
+}
+
+#[test]
+fn selecting_a_replica_opens_its_shard() {
+    let mut bench = scenario("transfer");
+    advance_to(&mut *bench, &["prewriting"]);
+    let first = bench.cursor();
+    let append = (first..STEPS_MAX).find_map(|step| {
+        bench.seek(step);
+        let stage = bench.stage(Lang::En);
+        let mut messages = stage.messages.iter();
+        messages.find(|it| Selection::Party(it.to) == SHARD_1B && it.kind == "AppendEntries").map(|it| it.id)
+    });
+    let targets = |list: &DisplayList| -> Vec<Selection> {
+        list.items().filter_map(|item| Some(item.target.as_ref()?.selection)).collect()
+    };
+    let folded = drawn(&*bench, None);
+    assert!(!text(&folded).contains("AppendEntries") && !text(&folded).contains("follower"));
+    let leader = Selection::Party(Address::Node(NodeId(5)));
+    assert!(targets(&folded).contains(&leader) && !targets(&folded).contains(&SHARD_1B));
+    for selection in [leader, SHARD_1B, Selection::Message(append.unwrap())] {
+        let open = drawn(&*bench, Some(selection));
+        assert!(targets(&open).contains(&leader) && targets(&open).contains(&SHARD_1B));
+        let words = text(&open);
+        assert!(
+            ["shard 1c", "follower", "AppendEntries", "alice"].iter().all(|word| words.contains(word)),
+            "{words}"
+        );
+        assert!(!words.contains("shard 2a"), "{words}");
+    }
+}
+
+/// The conformance suite selects nothing.
+#[test]
+fn open_groups_are_legible() {
+    let mut bench = scenario("leader-crash");
+    for fact in ["no leader · shard 1a down", "shard 1a down · leader"] {
+        advance_to(&mut *bench, &[fact]);
+        for (lang, width, node) in [Lang::En, Lang::Zh]
+            .into_iter()
+            .flat_map(|lang| [335.0, 680.0, 900.0, 1_340.0].map(|width| (lang, width)))
+            .flat_map(|(lang, width)| [2, 5].map(|node| (lang, width, NodeId(node))))
+        {
+            let mut view = View::new(width, 440.0, lang);
+            (view.composed, view.selection) = (true, Some(Selection::Party(Address::Node(node))));
+            let list = draw::stage(&bench.frame(lang), None, &view);
+            assert_eq!(defects(&list), Vec::<String>::new(), "{node} at {width} px");
+            assert!(width < 1_000.0 || list.height <= 441.0, "{node} needs {} px", list.height);
+        }
+    }
+}
