@@ -58,7 +58,7 @@ pub(super) fn phase(phase: Option<Phase>, lang: Lang) -> (&'static str, &'static
 
 /// The transaction that a gateway began last.
 pub(super) fn latest(node: &Transactions) -> Option<&Transaction> {
-    node.gateway()?.transactions.values().last()
+    node.gateway()?.transactions.values().next_back()
 }
 
 pub(super) fn shard(node: &Transactions) -> Option<&Shard> {

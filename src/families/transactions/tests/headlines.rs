@@ -10,10 +10,16 @@ use lamplight_transactions::protocol::{
 };
 use lamplight_transactions::{Headline, LockHolder, Transactions};
 
+struct Prewrite {
+    gateway: NodeId,
+    primary: Key,
+    mutation: Mutation,
+}
+
 #[derive(Default)]
 pub(crate) struct Heard {
-    /// The sender, the primary key and the mutation of each transaction's prewrites of each key.
-    prewrites: BTreeMap<(Timestamp, Key), Vec<(NodeId, Key, Mutation)>>,
+    /// By start timestamp and key.
+    prewrites: BTreeMap<(Timestamp, Key), Vec<Prewrite>>,
     /// The start and commit timestamps of the commits that were requested.
     commits: BTreeSet<(Timestamp, Timestamp)>,
     /// The transactions that a request could have rolled back.
@@ -30,7 +36,7 @@ impl Heard {
     fn has_committed(&self, key: Key, value: Option<i64>) -> bool {
         let mutation = value.map_or(Mutation::Delete, Mutation::Put);
         self.prewrites.iter().any(|((start_ts, written), sent)| {
-            *written == key && sent.iter().any(|it| it.2 == mutation) && self.has_commit(*start_ts)
+            *written == key && sent.iter().any(|it| it.mutation == mutation) && self.has_commit(*start_ts)
         })
     }
 
@@ -42,13 +48,10 @@ impl Heard {
             None => true,
         };
         let mut all = holder.keys.iter().flat_map(sent);
-        let may_be_coordinated = all.clone().any(|(gateway, ..)| cluster.node(*gateway).is_some());
+        let may_be_coordinated = all.clone().any(|it| cluster.node(it.gateway).is_some());
         let has_one_owner = !cluster.setup().options.break_rules.reuse_timestamps;
         unless(holder.keys.iter().all(|key| sent(key).count() > 0), "a locked key was not prewritten")
-            .or(unless(
-                all.any(|(_, primary, _)| *primary == holder.primary),
-                "no prewrite names this primary",
-            ))
+            .or(unless(all.any(|it| it.primary == holder.primary), "no prewrite names this primary"))
             .or(unless(is_decided_as_requested, "no node asked for this decision"))
             .or(unless(holder.is_orphaned || may_be_coordinated || !has_one_owner, "its gateway is down"))
     }
@@ -62,7 +65,8 @@ impl Reading<Transactions> for Heard {
             Message::Request { request: Request::Key(KeyRequest { key, start_ts, action, .. }), .. } => {
                 match action {
                     Action::Prewrite { primary, mutation, .. } => {
-                        heard.prewrites.entry((start_ts, key)).or_default().push((from, primary, mutation));
+                        let prewrite = Prewrite { gateway: from, primary, mutation };
+                        heard.prewrites.entry((start_ts, key)).or_default().push(prewrite);
                     }
                     Action::Commit { commit_ts } => {
                         heard.commits.insert((start_ts, commit_ts));
