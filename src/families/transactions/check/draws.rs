@@ -4,17 +4,24 @@ use lamplight_check::FaultModel;
 use lamplight_check::history::OperationOf;
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
-use lamplight_sim::{ClusterSetup, Intervention, InterventionOf, Scripted, Unsynced, Workload};
+use lamplight_sim::{
+    Address, Chaos, ClusterSetup, Intervention, InterventionOf, LinkOptions, Scripted, Unsynced, Workload,
+};
 
 use super::meaning::SIZE_MAX;
 use crate::protocol::{
-    Answer, Command, Isolation, Key, Operation, Options, ShardId, Slot, Statement, Transactions,
+    Answer, Command, GroupId, Isolation, Key, Operation, Options, ShardId, Slot, Statement, Transactions,
 };
 
 /// Scripted events happen in this period, in µs: after the first elections, and before most runs leave the fault phase.
 const SCRIPT_US: (u64, u64) = (300_000, 2_000_000);
 /// Two more than a slot has room for.
 const CROWD: usize = 10;
+/// A gateway keeps 32 transactions, and a client abandons one every 400 ms by default.
+const OVERLOAD_WRITES: i64 = 48;
+const OVERLOAD_US: u64 = 20_000_000;
+const MOVES: u16 = 60;
+const MOVE_EVERY_US: u64 = 60_000;
 /// Unique values lie this far apart, so that transfers do not turn one into another.
 const VALUE_SPACING: i64 = 100_000;
 
@@ -51,7 +58,7 @@ pub(super) fn harden(setup: &mut ClusterSetup<Transactions>, faults: &mut FaultM
         setup.script.extend(acts.into_iter().map(|act| Scripted { at_us, from_leader: false, act }));
     };
     let gateway = |stream: &mut Stream| NodeId(stream.between(0, u64::from(options.gateways) - 1) as u16);
-    for _ in 0..one_of(0, &[3, 8, 16], stream) {
+    for _ in 0..one_of(0, &[3, 8, 16, 32], stream) {
         let node = gateway(stream);
         // A burst exceeds the number of placements that a gateway keeps waiting.
         let burst =
@@ -64,7 +71,9 @@ pub(super) fn harden(setup: &mut ClusterSetup<Transactions>, faults: &mut FaultM
         let crash = Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 };
         at_random_time(vec![crash, Intervention::Restart { node }], stream);
     }
-    for session in 1..=one_of(0, &[1, 3], stream) {
+    // A client can queue only 64 commands, so the scripts that have commands exclude each other.
+    let overloads = stream.chance(30_000);
+    for session in 1..=if overloads { 0 } else { one_of(0, &[1, 2], stream) } {
         let commands = interactive(&options, -session * VALUE_SPACING * 100, stream);
         let client = ClientId(0);
         at_random_time(
@@ -72,10 +81,55 @@ pub(super) fn harden(setup: &mut ClusterSetup<Transactions>, faults: &mut FaultM
             stream,
         );
     }
+    if overloads {
+        overload_gateway(setup);
+    } else if options.shards > 1 && stream.chance(200_000) {
+        keep_moving(setup, faults, stream);
+    }
     setup.script.sort_by_key(|scripted| scripted.at_us);
     if stream.chance(200_000) {
         faults.lose_disks_again_and_again(super::minority(setup));
     }
+}
+
+/// Keeps slots moving in a mostly healthy cluster, so that a late request of one move arrives during a later one.
+fn keep_moving(setup: &mut ClusterSetup<Transactions>, faults: &mut FaultModel, stream: &mut Stream) {
+    faults.chaos = Chaos { crash: 1, partition: 0, cut: 0, pause: 0, slow_disk: 0, ..faults.chaos };
+    faults.aimed_ppm = 0;
+    for turn in 1..=MOVES {
+        let node = NodeId(turn % setup.options.gateways);
+        let shard = ShardId(stream.between(1, setup.options.shards.into()) as u8 - 1);
+        let moved = key(&setup.options, stream).map(|key| Operation::Move { key, shard });
+        let act = moved.map(|operation| Intervention::Operation { node, operation });
+        let at_us = SCRIPT_US.0 + u64::from(turn) * MOVE_EVERY_US;
+        setup.script.extend(act.map(|act| Scripted { at_us, from_leader: false, act }));
+    }
+}
+
+/// A gateway that reaches PD but no shard cannot finish its rollbacks, so it has to evict abandoned transactions.
+fn overload_gateway(setup: &mut ClusterSetup<Transactions>) {
+    let (from, first_shard) = (Address::Node(NodeId(0)), setup.options.members(GroupId::Pd, setup.nodes).end);
+    let lossy = LinkOptions { loss_ppm: 1_000_000, ..LinkOptions::default() };
+    for (at_us, options) in [(0, Some(lossy)), (OVERLOAD_US, None)] {
+        let links = (first_shard..setup.nodes).map(|to| Intervention::Link {
+            from,
+            to: Address::Node(NodeId(to)),
+            options,
+        });
+        setup.script.extend(links.map(|act| Scripted { at_us, from_leader: false, act }));
+    }
+    for (key, number) in numbered_keys().zip(1..=OVERLOAD_WRITES) {
+        let command =
+            Command::Run { statements: vec![Statement::Put { key, value: -number * VALUE_SPACING }] };
+        let act = Intervention::Command { client: ClientId(0), command };
+        setup.script.push(Scripted {
+            at_us: number.unsigned_abs() * OVERLOAD_US / 64,
+            from_leader: false,
+            act,
+        });
+    }
+    // Retries would use up the steps of the run.
+    setup.options.rpc_timeout_us = Options::default().rpc_timeout_us;
 }
 
 /// Some are invalid.

@@ -8,6 +8,7 @@ mod steps;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::expectations::round_trip_us;
+use lamplight_check::faults::LateMessages;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
@@ -15,7 +16,9 @@ use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup};
 
-use crate::protocol::{AbortCause, Answer, Command, Isolation, Operation, Transactions};
+use crate::protocol::{
+    AbortCause, Answer, Command, Isolation, Message, Operation, Request, Response, Transactions,
+};
 
 const MONITOR_COVERAGE: &str = "invariants of every read and record";
 /// A transfer takes five round trips to Raft groups, each with a round of replication.
@@ -44,7 +47,23 @@ impl Checkable for Transactions {
     fn fault_model(setup: &ClusterSetup<Self>) -> FaultModel {
         let mut model = FaultModel::asynchronous(setup.nodes);
         model.chaos.disks_lost_max = minority(setup);
+        model.late = LateMessages { last_words_ppm: 250_000, delivery_ppm: 2_000, ..LateMessages::default() };
         model
+    }
+
+    /// These are the most dangerous when they arrive long after their sender has crashed. Only some of the frequent ones
+    /// are selected, so that their senders also get work done.
+    fn holds_for_this_life(message: &Message) -> bool {
+        match message {
+            Message::Request { request, .. } => match *request {
+                Request::Freeze { .. } | Request::Install(_) | Request::Release { .. } => true,
+                Request::ScanLocks { safe_point } | Request::Collect { safe_point } => safe_point % 8 == 1,
+                Request::Key(step) => step.start_ts % 32 == 1,
+                _ => false,
+            },
+            Message::Response { response, .. } => matches!(response, Response::Routes(_)),
+            Message::Raft(_) => false,
+        }
     }
 
     fn harden(setup: &mut ClusterSetup<Self>, faults: &mut FaultModel, stream: &mut Stream) {
