@@ -56,10 +56,6 @@ impl Replica {
         Replica { id, raft, raft_options, leadership: None }
     }
 
-    pub(crate) fn driver(&self) -> Option<&Driver> {
-        self.leadership.as_ref()?.driver.as_deref()
-    }
-
     pub(super) fn handle(&mut self, input: Input<Transactions>, cx: &mut Context) {
         let driver = self.leadership.as_mut().and_then(|leadership| leadership.driver.as_deref_mut());
         match (input, driver.zip(self.raft.state().directory())) {

@@ -34,12 +34,12 @@ impl Watched for Transactions {
     }
 
     fn is_same_milestone(first: &Reason, second: &Reason) -> bool {
-        match (first, second) {
-            (
-                Reason::Executes { request: a, response: x, .. },
-                Reason::Executes { request: b, response: y, .. },
-            ) => discriminant(&a.action) == discriminant(&b.action) && discriminant(x) == discriminant(y),
-            _ => discriminant(first) == discriminant(second),
-        }
+        let execution = |why: &Reason| match why {
+            Reason::Executes { request, response, has_changed } => {
+                Some((discriminant(&request.action), discriminant(response), *has_changed))
+            }
+            _ => None,
+        };
+        discriminant(first) == discriminant(second) && execution(first) == execution(second)
     }
 }
