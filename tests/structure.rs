@@ -85,6 +85,7 @@ fn crates_depend_only_on_the_layers_below_them() {
         let embedded: &[&str] = match family.as_str() {
             "locks" => &["raft", "zab"],
             "queue" => &["raft"],
+            "transactions" => &["raft", "hashing"],
             "balancing" | "cache" => &["hashing"],
             _ => &[],
         };

@@ -20,6 +20,7 @@ macro_rules! each_protocol {
             $f::<lamplight_balancing::Balancing>(),
             $f::<lamplight_cache::Cache>(),
             $f::<lamplight_monitoring::Monitoring>(),
+            $f::<lamplight_transactions::Transactions>(),
         ]
     };
 }

@@ -19,7 +19,7 @@ export const THUMBNAIL = { suffix: ".narrow", width: 540, height: 480 };
 /** A card shows its protocol's first scenario, except where that has little to see. */
 const SHOWN = new Set([
   "raft/leader-crash", "paxos/survivor", "multi-paxos/gap", "two-phase-commit/everyone-in-doubt", "locks/gc-pause-fenced", "queue/acks-all",
-  "hdfs/rack-lost", "gluster/split-brain", "balancing/retry-storm", "monitoring/late-alert",
+  "hdfs/rack-lost", "gluster/split-brain", "balancing/retry-storm", "monitoring/late-alert", "transactions/crash-after-commit",
 ]);
 
 const say = speaker({
