@@ -109,13 +109,10 @@ impl Checkable for Transactions {
         node.0 >= setup.options.gateways
     }
 
-    /// A transaction must be able to finish before its client gives up and before its snapshot is collected. A client that
-    /// gives up cancels its RPCs, so it must also wait long enough for the gateway to pass over a silent replica.
+    /// A transaction must be able to finish before its client gives up and before its snapshot is collected.
     fn promises_progress(setup: &ClusterSetup<Self>) -> bool {
         let needed_us = round_trip_us(setup).saturating_mul(ROUND_TRIPS_PER_TRANSACTION);
-        let (options, timeout_us) = (&setup.options, setup.client.timeout_us);
-        needed_us.saturating_add(options.rpc_timeout_us) <= timeout_us
-            && needed_us / 3 <= options.gc_lifetime_us
+        needed_us <= setup.client.timeout_us && needed_us / 3 <= setup.options.gc_lifetime_us
     }
 
     /// An optimistic transaction can lose every conflict.

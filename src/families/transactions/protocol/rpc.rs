@@ -13,6 +13,9 @@ const BACKOFF_US_MIN: u64 = 10_000;
 const BACKOFF_DOUBLINGS_MAX: u32 = 5;
 /// The timeout doubles at most this often, so that a slow group is eventually given enough time.
 const TIMEOUT_DOUBLINGS_MAX: u32 = 3;
+/// A replica is passed over after this many cancellations without any response from it. Otherwise clients that give up
+/// before an RPC times out would keep a gateway at a dead replica forever.
+const CANCELLATIONS_MAX: u8 = 3;
 
 /// What a response is needed for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -59,6 +62,8 @@ pub(crate) struct Client {
     leaders: SortedMap<GroupId, NodeId>,
     /// Bounded by the callers: a few for each key of a transaction, and one for each lock that is collected.
     pub calls: SortedMap<CallId, Call>,
+    /// How often calls to each replica were canceled since its last response.
+    cancellations: SortedMap<NodeId, u8>,
     last_id: u64,
 }
 
@@ -66,7 +71,13 @@ impl Client {
     pub(super) fn new(routes: Routes, cx: &mut Context) -> Client {
         // A random start keeps responses to an earlier incarnation from matching.
         let last_id = cx.surroundings.random.next_u64() >> 12;
-        Client { routes, leaders: SortedMap::new(), calls: SortedMap::new(), last_id }
+        Client {
+            routes,
+            leaders: SortedMap::new(),
+            calls: SortedMap::new(),
+            cancellations: SortedMap::new(),
+            last_id,
+        }
     }
 
     #[track_caller]
@@ -104,12 +115,22 @@ impl Client {
     }
 
     pub(super) fn cancel(&mut self, is_canceled: impl Fn(Task) -> bool, cx: &mut Context) {
+        let mut silent = SortedMap::new();
         self.calls.retain(|id, call| {
             if is_canceled(call.purpose.task) {
+                silent.extend(call.asked.map(|replica| (replica, call.group)));
                 cx.effects.cancel_timer(Timer::Retry(*id), Reason::EndsCall);
             }
             !is_canceled(call.purpose.task)
         });
+        for (replica, group) in silent {
+            let count = self.cancellations.entry(replica).or_default();
+            *count += 1;
+            if *count == CANCELLATIONS_MAX {
+                self.cancellations.remove(&replica);
+                self.pass_over(group, replica, cx);
+            }
+        }
     }
 
     pub(super) fn on_timer(&mut self, id: CallId, cx: &mut Context) {
@@ -131,6 +152,7 @@ impl Client {
         response: &Response,
         cx: &mut Context,
     ) -> Option<Call> {
+        self.cancellations.remove(&from);
         let is_refusal =
             matches!(response, Response::NotLeader { .. } | Response::Key(KeyResponse::WrongShard));
         // The result of any attempt counts, but only the refusal of the latest one.

@@ -1,6 +1,7 @@
 //! Limits, invalid input, and the placement of slots.
 
-use lamplight_protocol::Participant;
+use lamplight_protocol::{NodeId, Participant};
+use lamplight_sim::Intervention;
 use lamplight_transactions::Transactions;
 use lamplight_transactions::protocol::{
     AbortCause, Answer, Command, Key, Operation, Options, Routes, ShardId, Slot, Statement,
@@ -99,4 +100,17 @@ fn a_drained_shard_keeps_nothing_and_no_value_is_lost() {
     store.operate(Operation::Rebalance { shards: 1 });
     store.until(|store| store.shard(1).is_some_and(|shard| shard.rows().next().is_none()));
     assert_eq!(store.read(&keys), [70, 130, 100, 100].map(Some));
+}
+
+#[test]
+fn impatient_clients_do_not_keep_a_gateway_at_a_dead_replica() {
+    let mut options = Options::default();
+    options.rpc_timeout_us = 60_000_000;
+    let first_of_pd = NodeId(options.gateways);
+    let mut store = Store::with_client_timeout(options, 1, 300_000);
+    store.until(|store| store.cluster.node(first_of_pd).is_some());
+    store.intervene(&Intervention::Pause { node: first_of_pd });
+    let answers: Vec<_> = (0..6).map(|_| store.execute(0, put(key("alice"), 1))).collect();
+    assert_eq!(answers[0], Answer::Unknown);
+    assert!(matches!(answers[5], Answer::Committed { .. }), "{answers:?}");
 }

@@ -15,9 +15,13 @@ pub(crate) struct Store {
 impl Store {
     /// Three clients, and three replicas in each group.
     pub(crate) fn new(options: Options, seed: u64) -> Store {
+        Store::with_client_timeout(options, seed, 30_000_000)
+    }
+
+    pub(crate) fn with_client_timeout(options: Options, seed: u64, timeout_us: u64) -> Store {
         let mut setup =
             ClusterSetup { nodes: options.nodes(3), clients: 3, options, ..ClusterSetup::default() };
-        setup.client.timeout_us = 30_000_000;
+        setup.client.timeout_us = timeout_us;
         Store { cluster: Cluster::new(Arc::new(setup), seed), scratch: Scratch::default() }
     }
 

@@ -50,6 +50,8 @@ pub(super) struct Caller {
     pub routes: Owners,
     leaders: BTreeMap<GroupId, NodeId>,
     calls: BTreeMap<u64, Call>,
+    /// One entry for each cancellation that awaited a replica which has not responded since.
+    unanswered: Vec<NodeId>,
     issued: u64,
     first_id: Option<u64>,
     /// What the current step must send.
@@ -77,8 +79,8 @@ pub(super) fn check_silence(step: &Step<'_>) -> Verdict {
 
 impl Caller {
     pub(super) fn new(routes: Owners) -> Caller {
-        let (leaders, calls, timers) = Default::default();
-        Caller { routes, leaders, calls, issued: 0, first_id: None, sends: Vec::new(), timers }
+        let (leaders, calls, unanswered, timers) = Default::default();
+        Caller { routes, leaders, calls, unanswered, issued: 0, first_id: None, sends: Vec::new(), timers }
     }
 
     pub(super) fn call(&mut self, job: Job, group: GroupId, request: Request, step: &Step<'_>) {
@@ -125,10 +127,20 @@ impl Caller {
         self.calls.values().filter(|call| call.job == job).count()
     }
 
-    pub(super) fn cancel(&mut self, job: Job) {
-        let canceled = self.calls.iter().filter(|(_, call)| call.job == job);
-        self.timers.extend(canceled.map(|(number, _)| (*number, None)));
+    /// The third cancellation in a row counts against a silent replica like a timeout.
+    pub(super) fn cancel(&mut self, job: Job, step: &Step<'_>) {
+        let canceled = || self.calls.iter().filter(|(_, call)| call.job == job);
+        let awaited: BTreeMap<_, _> =
+            canceled().filter_map(|(_, call)| Some((call.awaited?, call.group))).collect();
+        self.timers.extend(canceled().map(|(number, _)| (*number, None)));
         self.calls.retain(|_, call| call.job != job);
+        for (replica, group) in awaited {
+            self.unanswered.push(replica);
+            if self.unanswered.iter().filter(|other| **other == replica).count() == 3 {
+                self.unanswered.retain(|other| *other != replica);
+                self.suspect(group, replica, step);
+            }
+        }
     }
 
     /// Follows the step's timeout or response. Returns the call that it completes, and the response.
@@ -136,6 +148,7 @@ impl Caller {
         let (id, received) = match step.input? {
             Input::Timer(Timer::Retry(id)) => (id, None),
             Input::Message { from, message: Message::Response { id, response } } => {
+                self.unanswered.retain(|replica| replica != from);
                 (id, Some((*from, response)))
             }
             _ => return None,

@@ -66,8 +66,8 @@ impl Driver {
     }
 
     pub(super) fn stop(mut self, step: &Step<'_>, shared: &mut Shared) -> Verdict {
-        self.caller.cancel(Job::Move);
-        self.caller.cancel(Job::Collection);
+        self.caller.cancel(Job::Move, step);
+        self.caller.cancel(Job::Collection, step);
         self.caller.check(step, shared)?;
         check_timer(step, Some(None))
     }
@@ -175,7 +175,7 @@ impl Driver {
             found.extend(locks);
         }
         if let Resolution::Blocked = self.caller.continue_resolving(call, response, step) {
-            return self.caller.cancel(Job::Collection);
+            return self.caller.cancel(Job::Collection, step);
         }
         let next = match round {
             _ if self.caller.count(Job::Collection) > 0 => round,

@@ -106,7 +106,7 @@ impl Gateway {
             oldest.map(|(number, _)| *number).filter(|_| self.transactions.len() >= TRANSACTIONS_MAX)
         {
             self.transactions.remove(&number);
-            self.out.caller.cancel(Job::Transaction(number));
+            self.out.caller.cancel(Job::Transaction(number), step);
         }
         self.begun += 1;
         let mut transaction = Transaction::new(Job::Transaction(self.begun), client);

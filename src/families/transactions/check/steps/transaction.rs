@@ -273,7 +273,7 @@ impl Transaction {
 
     fn abort(&mut self, cause: AbortCause, out: &mut Outputs, step: &Step<'_>) {
         self.end(Answer::Aborted(cause), out);
-        out.caller.cancel(self.job);
+        out.caller.cancel(self.job, step);
         self.finish(self.mutations.keys().copied().collect(), Action::Rollback, out, step);
     }
 }
