@@ -86,7 +86,9 @@ impl Routes {
             let nodes = (0..u16::from(shards)).map(|shard| Node::new(shard, format!("shard-{}", shard + 1)));
             let mut ring = HashRing::new(VIRTUAL_NODES).ok()?;
             ring.set_roster(Roster::new(nodes).ok()?).ok()?;
-            Slot::all().map(|slot| Some(ShardId(ring.node_for_key(&[slot.0])?.0 as u8))).collect::<Option<Vec<_>>>()
+            Slot::all()
+                .map(|slot| Some(ShardId(ring.node_for_key(&[slot.0])?.0 as u8)))
+                .collect::<Option<Vec<_>>>()
         };
         Routes { epoch: 0, owners: ring().unwrap_or_else(|| vec![ShardId(0); SLOTS.into()]) }
     }
