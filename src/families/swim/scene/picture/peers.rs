@@ -26,7 +26,7 @@ fn mistake(group: &Group, id: NodeId) -> Option<Label> {
     Some(match count {
         0 => return None,
         1 => say!(lang, "thinks {names} is dead", "认为 {names} 已死亡").into(),
-        ..=NAMES_MAX => Label::or(say!(lang, "thinks {names} are dead", "认为 {names} 已死亡"), counted),
+        2..=NAMES_MAX => Label::or(say!(lang, "thinks {names} are dead", "认为 {names} 已死亡"), counted),
         _ => counted.into(),
     })
 }
