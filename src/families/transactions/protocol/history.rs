@@ -16,6 +16,8 @@ pub(crate) struct History {
     /// The latest incident since a transaction last began to commit.
     pub incident: Option<Incident>,
     pub first_violation: Option<Violation>,
+    /// The latest transaction that CheckTxnStatus rolled back, and the node that sent it.
+    expired: Option<(Timestamp, NodeId)>,
 }
 
 /// A step in which a shard refused a request, resolved a lock or deleted records.
@@ -27,6 +29,12 @@ pub(crate) struct Incident {
 }
 
 impl History {
+    /// The node that rolled this transaction back after its time was up, if it is the latest such transaction.
+    #[cfg(feature = "scene")]
+    pub(crate) fn rolled_back_by(&self, start_ts: Timestamp) -> Option<NodeId> {
+        self.expired.filter(|(expired, _)| *expired == start_ts).map(|(_, resolver)| resolver)
+    }
+
     pub(super) fn observe(&mut self, step: &Observation<'_, Transactions>, violation: Option<Violation>) {
         self.first_violation = self.first_violation.or(violation);
         let Some(node) = step.subject() else { return };
@@ -60,6 +68,11 @@ impl History {
                 (EffectBody::Send { .. }, Reason::IssuesTimestamp { ts }) => self.sent_ts = ts,
                 (EffectBody::Send { to, .. }, why) if is_incident(why) => {
                     self.incident = Some(Incident { why, group, caller: *to });
+                    if let Reason::Executes { request, has_changed: true, .. } = why
+                        && matches!(request.action, Action::CheckTxnStatus { .. })
+                    {
+                        self.expired = Some((request.start_ts, *to));
+                    }
                 }
                 _ => {}
             }

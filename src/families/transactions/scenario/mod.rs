@@ -25,7 +25,7 @@ impl Presets for Transactions {
         ("transactions/serializable", "gateway 2 aborted"),
         ("transactions/move", "cluster.alice_shard = 2"),
         ("transactions/rebalance", "cluster.epoch = 2"),
-        ("transactions/garbage-collection", "cluster.safe_point >= 1 and any node.alice_versions = 1"),
+        ("transactions/garbage-collection", "gateway 2 aborted"),
         ("transactions/bank", "any node.commit_records >= 2"),
     ];
 

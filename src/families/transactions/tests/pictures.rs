@@ -79,7 +79,7 @@ fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
 
 #[test]
 fn refusals_and_write_skew_are_named() {
-    assert_tells("late-prewrite", &[&["T1 ×", "T1's late prewrite of alice was refused"]]);
+    assert_tells("late-prewrite", &[&["T1 ×", "so gateway 2 rolled it back"]]);
     assert_tells("write-skew", &[&["Write skew: T1 wrote alice and T2 wrote bob", "alice + bob = -100"]]);
 }
 

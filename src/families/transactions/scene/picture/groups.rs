@@ -86,7 +86,7 @@ impl<'a> Replicas<'a> {
         match size {
             1 => say!(lang, "1 replica", "1 个副本").into(),
             _ => Label::or(
-                say!(lang, "{size} Raft replicas, shown while selected", "{size} 个 Raft 副本，选中时显示"),
+                say!(lang, "{size} Raft replicas: click to open", "{size} 个 Raft 副本，点击展开"),
                 say!(lang, "{size} Raft replicas", "{size} 个 Raft 副本"),
             ),
         }

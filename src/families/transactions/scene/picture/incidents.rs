@@ -64,6 +64,12 @@ fn of_request(
             "T{ts} 的预写被拒绝：较晚开始的 T{} 已锁住 {key}。",
             lock.start_ts
         ),
+        (Action::Prewrite { .. }, _) if let Some(resolver) = store.history.rolled_back_by(ts) => say!(
+            lang,
+            "T{ts} took too long, so {} rolled it back. Its late prewrite of {key} was refused.",
+            "T{ts} 超时，已被{} 回滚。它对 {key} 迟到的预写因此被拒绝。",
+            store.box_name(resolver)
+        ),
         (Action::Prewrite { .. }, _) => say!(
             lang,
             "T{ts}'s late prewrite of {key} was refused by its rollback record.",
