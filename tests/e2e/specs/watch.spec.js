@@ -68,6 +68,18 @@ for (const [run, label] of [["balancing/retry-storm?step=1500", "raised load"], 
   });
 }
 
+test("a shard is one box that opens by keyboard to show its Raft group", async ({ page }) => {
+  await openPage(page, "./#transactions/leader-crash?step=359");
+  const option = (name) => page.locator(".stage").getByRole("option", { name });
+  await expect(option(/^shard 1: .*shard 1a down.*70 @2/)).toBeVisible();
+  await expect(option(/^shard 1[abc]:/)).toHaveCount(0);
+  await option(/^shard 1: /).press("Enter");
+  await expect(option(/^shard 1[abc]:/)).toHaveCount(3);
+  await expect(option(/^shard 1b:.*leader, term 2/)).toBeFocused();
+  await expect(option(/^shard 2[abc]:/)).toHaveCount(0);
+  await expectNoAxeViolations(page);
+});
+
 test.describe("on a phone, in Chinese and dark", () => {
   test.use({ viewport: { width: 375, height: 700 }, locale: "zh-CN", colorScheme: "dark" });
 
