@@ -13,14 +13,14 @@ pub(crate) struct History {
     pub unfinished: SortedMap<NodeId, Vec<Timestamp>>,
     /// The latest timestamp that PD sent. It differs from PD's state if a rule is broken.
     pub sent_ts: Timestamp,
-    /// The latest incident since a transaction last began to commit.
+    /// The latest incident since a transaction last began, or began to commit.
     pub incident: Option<Incident>,
     pub first_violation: Option<Violation>,
     /// The latest transaction that CheckTxnStatus rolled back, and the node that sent it.
     expired: Option<(Timestamp, NodeId)>,
 }
 
-/// A step in which a shard refused a request, resolved a lock or deleted records.
+/// A step in which a shard refused a request, resolved a lock, deleted records or undid a rollback.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Incident {
     pub why: Reason,
@@ -55,7 +55,7 @@ impl History {
             let is_misrouted =
                 matches!(incident.why, Reason::Executes { response: KeyResponse::WrongShard, .. });
             effects.iter().any(|effect| match effect.why {
-                Reason::Prewrites { .. } => true,
+                Reason::Begins { .. } | Reason::Prewrites { .. } => true,
                 Reason::ReportsCommit { .. } => is_misrouted,
                 _ => false,
             })
@@ -74,9 +74,29 @@ impl History {
                         self.expired = Some((request.start_ts, *to));
                     }
                 }
+                (EffectBody::Send { to, .. }, why @ Reason::Executes { request, has_changed: true, .. }) => {
+                    // A secondary key may still be locked after a rollback. The primary key only if a rule is broken.
+                    if let Action::Prewrite { primary, .. } = request.action
+                        && self.incident.is_some_and(|incident| incident.rolls_back(request.start_ts))
+                    {
+                        self.incident =
+                            (request.key == primary).then_some(Incident { why, group, caller: *to });
+                    }
+                }
                 _ => {}
             }
         }
+    }
+}
+
+impl Incident {
+    fn rolls_back(&self, start_ts: Timestamp) -> bool {
+        let Reason::Executes { request, has_changed: true, .. } = self.why else { return false };
+        request.start_ts == start_ts
+            && matches!(
+                request.action,
+                Action::CheckTxnStatus { .. } | Action::ResolveLock { commit_ts: None }
+            )
     }
 }
 

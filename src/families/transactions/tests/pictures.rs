@@ -2,10 +2,11 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::draw::{self, DisplayList, Item, Shape, View};
+use lamplight_scene::registry::line;
 use lamplight_scene::{Action, Lang, Selection, Workbench};
 use lamplight_sim::{Address, Unsynced};
-use lamplight_testkit::open;
 use lamplight_testkit::pictures::defects;
+use lamplight_testkit::{open, picture_when};
 use lamplight_transactions::Transactions;
 
 const STEPS_MAX: u32 = 2_000;
@@ -55,8 +56,13 @@ fn a_transfer_locks_both_keys_and_commits_its_primary_first() {
     assert_tells(
         "transfer",
         &[
-            &["T1: transfer 30 from alice to bob", "T1: 70, primary", "T1: 130 → alice", "T1 is undecided"],
-            &["70 @2", "T1: 130 → alice", "T1 is committed at its primary"],
+            &[
+                "T1: transfer 30 from alice to bob",
+                "T1: 70, primary",
+                "T1: 130, see alice",
+                "T1 is undecided",
+            ],
+            &["70 @2", "T1: 130, see alice", "T1 is committed at its primary"],
             &["70 @2", "130 @2", "No key is locked"],
         ],
     );
@@ -81,6 +87,66 @@ fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
 fn refusals_and_write_skew_are_named() {
     assert_tells("late-prewrite", &[&["T1 ×", "so gateway 2 rolled it back"]]);
     assert_tells("write-skew", &[&["Write skew: T1 wrote alice and T2 wrote bob", "alice + bob = -100"]]);
+}
+
+fn picture_of(script: &str, condition: &str) -> String {
+    picture_when(&[line::<Transactions>()], script, condition)
+}
+
+#[test]
+fn a_read_that_misses_a_committed_lock_is_a_violation_at_once() {
+    let script = include_str!("../lessons/audit-ignores-locks.lamp");
+    for condition in ["violated", "c2.result = \"40 130\""] {
+        let picture = picture_of(script, condition);
+        assert!(
+            picture.contains("T6 read bob = 130, but its snapshot has 160, committed at 5."),
+            "{picture}"
+        );
+        assert!(picture.contains("T4: 160, see alice"), "{picture}");
+    }
+}
+
+#[test]
+fn a_commit_that_a_read_has_missed_is_a_violation_at_the_primary() {
+    let script = "scenario transactions/transfer
+        break ignore_locks
+        set script = []
+        at 400ms: c1 transfer alice bob 30
+        wait until gateway 1.phase = prewritten
+        delay next Commit to shard 1a by 80ms
+        at 480ms: c2 read bob
+        expect c1.result = committed";
+    let read = picture_of(script, "c2.result = 100");
+    assert!(read.contains("T1 is undecided"), "{read}");
+    let committed = picture_of(script, "cluster.alice = 70");
+    assert!(committed.contains("T3 read bob = 100, but its snapshot has 130"), "{committed}");
+    assert!(committed.contains("T1: 130, see alice"), "{committed}");
+}
+
+#[test]
+fn a_verdict_gives_way_to_what_happens_next() {
+    let cases = [
+        (
+            include_str!("../lessons/conflict.lamp"),
+            "gateway 2 aborted",
+            "c2.result = declined",
+            "was refused",
+        ),
+        (
+            include_str!("../lessons/collect.lamp"),
+            "gateway 2 aborted",
+            "c2.result = \"70 130\"",
+            "was refused",
+        ),
+    ];
+    for (script, during, after, verdict) in cases {
+        assert!(picture_of(script, during).contains(verdict), "{script}");
+        assert!(!picture_of(script, after).contains(verdict), "{script}");
+    }
+    let late = picture_of(include_str!("../lessons/late-no-record.lamp"), "cluster.locked has alice");
+    assert!(late.contains("T1 was rolled back, yet its late prewrite locked its primary, alice."), "{late}");
+    let grown = picture_of(include_str!("../lessons/grow.lamp"), "cluster.carol = 130");
+    assert!(grown.contains("PD moved dave to shard 3."), "{grown}");
 }
 
 #[test]

@@ -62,8 +62,9 @@ impl Gateway {
         });
         let text = |(client, request, answer): &Reply| {
             evidence!(
-                "{answer:?} to request {} of {client}",
-                "{answer:?}（{client} 的第 {} 个请求）",
+                "{} to request {} of {client}",
+                "{}（{client} 的第 {} 个请求）",
+                words::answer(answer),
                 request.0
             )
         };

@@ -9,6 +9,7 @@ use lamplight_protocol::NodeId;
 use super::Case;
 use super::placement::Owners;
 use super::shard::Shard;
+use super::words;
 use crate::protocol::{
     CallId, Directory, Entry, GroupId, Machine, Move, Options, Request, Response, Timestamp,
 };
@@ -67,7 +68,9 @@ impl Pd {
         agree(evidence_word!("the latest timestamp", "最新的时间戳"), actual.last_ts, self.last_ts)?;
         agree(evidence_word!("the oracle's clock", "授时服务的时钟"), actual.clock_us, self.clock_us)?;
         let what = evidence_word!("the latest move", "最近一次迁移");
-        agree_in_words(what, actual.last_move, self.last_move, |last| format!("{last:?}"))?;
+        agree_in_words(what, actual.last_move, self.last_move, |last| {
+            words::or_nothing(last, words::slot_move)
+        })?;
         require!(
             Owners::copy(&actual.routes) == self.routes,
             "has routes that differ from the published moves",

@@ -13,6 +13,17 @@ pub(super) struct Version {
     pub value: Option<i64>,
 }
 
+impl Version {
+    /// The version that a committed mutation creates, if it changes the key.
+    pub(super) fn of(commit_ts: Timestamp, mutation: Mutation) -> Option<Version> {
+        match mutation {
+            Mutation::Put(value) => Some(Version { commit_ts, value: Some(value) }),
+            Mutation::Delete => Some(Version { commit_ts, value: None }),
+            Mutation::Lock => None,
+        }
+    }
+}
+
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct KeyHistory {
     key: Key,
@@ -84,9 +95,10 @@ impl KeyHistory {
         self.version_at(ts).is_none_or(|version| version.value == stored.flatten())
     }
 
-    pub(super) fn read(&mut self, ts: Timestamp, value: Option<i64>) -> Checked {
+    /// `locked` is the version in the key's lock, if its transaction has committed.
+    pub(super) fn read(&mut self, ts: Timestamp, value: Option<i64>, locked: Option<Version>) -> Checked {
         self.last_read = self.last_read.max((ts, value));
-        self.check_read(ts, value)
+        self.check_read(ts, value, locked)
     }
 
     pub(super) fn commit(
@@ -97,14 +109,9 @@ impl KeyHistory {
     ) -> Checked {
         let other_commit_ts = self.last_commit_ts;
         self.last_commit_ts = other_commit_ts.max(commit_ts);
-        let value = match mutation {
-            Mutation::Put(value) => Some(Some(value)),
-            Mutation::Delete => Some(None),
-            Mutation::Lock => None,
-        };
-        if let Some(value) = value {
+        if let Some(version) = Version::of(commit_ts, mutation) {
             let position = self.versions.partition_point(|version| version.commit_ts <= commit_ts);
-            self.versions.insert(position, Version { commit_ts, value });
+            self.versions.insert(position, version);
             if self.versions.len() > VERSIONS_MAX {
                 self.versions.pop_front();
             }
@@ -115,13 +122,20 @@ impl KeyHistory {
         if commit_ts <= start_ts {
             return Err(Violation::TimestampOrder { ts: commit_ts, earlier: start_ts });
         }
-        // A snapshot that was read must not change afterwards.
-        let (read_ts, returned) = self.last_read;
-        if read_ts >= commit_ts { self.check_read(read_ts, returned) } else { Ok(()) }
+        self.check_last_read(commit_ts, None)
     }
 
-    fn check_read(&self, read_ts: Timestamp, returned: Option<i64>) -> Checked {
-        match self.version_at(read_ts) {
+    /// A commit must not change a snapshot that was read before it.
+    pub(super) fn check_last_read(&self, commit_ts: Timestamp, locked: Option<Version>) -> Checked {
+        let (read_ts, returned) = self.last_read;
+        if read_ts >= commit_ts { self.check_read(read_ts, returned, locked) } else { Ok(()) }
+    }
+
+    fn check_read(&self, read_ts: Timestamp, returned: Option<i64>, locked: Option<Version>) -> Checked {
+        let visible = self.version_at(read_ts).map(|stored| {
+            locked.filter(|it| stored.commit_ts < it.commit_ts && it.commit_ts <= read_ts).unwrap_or(stored)
+        });
+        match visible {
             Some(Version { commit_ts, value: expected }) if expected != returned => {
                 Err(Violation::SnapshotIsolation { key: self.key, read_ts, returned, expected, commit_ts })
             }

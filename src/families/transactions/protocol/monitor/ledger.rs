@@ -2,7 +2,7 @@
 
 use lamplight_protocol::sorted::{SharedMap, SortedMap, SortedSet};
 
-use super::keys::{KeyHistory, only_in, timestamps};
+use super::keys::{KeyHistory, Version, only_in, timestamps};
 use super::{Checked, Violation, WriteSkew};
 use crate::protocol::{
     Action, Command, Isolation, Key, KeyRequest, Mutation, Options, Row, Shard, ShardId, Slot, Statement,
@@ -113,9 +113,10 @@ impl Ledger {
     /// A gateway has received this value.
     pub(super) fn read(&mut self, key: Key, ts: Timestamp, value: Option<i64>) -> Checked {
         self.transaction(ts).reads.insert(key);
+        let locked = self.locked_version(key);
         let history = self.history(key);
         let is_known = history.as_ref().is_some_and(|history| history.version_at(ts).is_some());
-        let checked = history.map_or(Ok(()), |history| history.read(ts, value));
+        let checked = history.map_or(Ok(()), |history| history.read(ts, value, locked));
         self.undecided += u64::from(!is_known);
         checked
     }
@@ -160,6 +161,7 @@ impl Ledger {
             checked = checked.and(self.check_transaction(*start_ts));
         }
         for start_ts in decided {
+            checked = checked.and(self.check_secondaries(start_ts));
             checked = checked.and(self.check_total(start_ts)).and(self.check_write_skew(start_ts));
         }
         checked
@@ -172,6 +174,12 @@ impl Ledger {
 
     fn is_locked(&self, key: Key, start_ts: Timestamp) -> bool {
         self.keys.get(&key).is_some_and(|history| history.is_locked_by(start_ts))
+    }
+
+    /// The version in a key's lock. It belongs to snapshots as soon as the primary key is committed.
+    fn locked_version(&self, key: Key) -> Option<Version> {
+        let lock = self.keys.get(&key)?.row.lock?;
+        Version::of(self.transactions.get(&lock.start_ts)?.commit_ts()?, lock.mutation)
     }
 
     fn transaction(&mut self, start_ts: Timestamp) -> &mut Transaction {
@@ -264,6 +272,17 @@ impl Ledger {
             (Some(key), None) if may_commit => Err(Violation::LockConsistency { key, start_ts }),
             _ => Ok(()),
         }
+    }
+
+    /// No read may have missed what a transaction that has just committed still holds in locks.
+    fn check_secondaries(&self, start_ts: Timestamp) -> Checked {
+        let Some(transaction) = self.transactions.get(&start_ts) else { return Ok(()) };
+        transaction.mutations.keys().try_for_each(|key| {
+            match self.keys.get(key).zip(self.locked_version(*key)) {
+                Some((history, locked)) => history.check_last_read(locked.commit_ts, Some(locked)),
+                None => Ok(()),
+            }
+        })
     }
 
     /// A transaction that has just committed must leave the sum of the balances as it was.

@@ -7,8 +7,8 @@ use lamplight_scene::picture::{Block, Card, Label, Steps, StepsRow, Text};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
-use super::Room;
 use super::store::Store;
+use super::{Room, harm};
 use crate::protocol::gateway::{Gateway, Phase, Transaction};
 use crate::protocol::{AbortCause, Action, Command, Isolation, Key, Mutation, Request};
 
@@ -36,11 +36,19 @@ pub(super) fn card(store: &Store<'_>, id: NodeId, room: Room) -> Card {
         (None, _) => crashed(store, id),
     };
     let [purpose, reads, progress] = lines;
-    let lines = vec![
-        Text::new(purpose).bold().block(),
-        Text::new(reads).block().secondary(),
-        Text::new(progress).tone(tone).block(),
-    ];
+    let transaction = shown.map(|(_, transaction)| transaction);
+    let (reads, tone) = match transaction.and_then(Transaction::start_ts) {
+        Some(ts) if harm::has_misread(store, ts) => {
+            (Text::new(reads).tone(Tone::Bad), if tone == Tone::Good { Tone::Plain } else { tone })
+        }
+        _ => (Text::new(reads), tone),
+    };
+    let (reads, progress) = (reads.block(), Text::new(progress).tone(tone).block());
+    let (reads, progress) = match transaction.is_some_and(has_reads_as_result) {
+        true => (reads, progress.secondary()),
+        false => (reads.secondary(), progress),
+    };
+    let lines = vec![Text::new(purpose).bold().block(), reads, progress];
     let (name, lines) = (store.box_name(id), Block::column(lines).gaps(0, 0));
     if room == Room::Narrow {
         let title = if others > 0 { Label::or(format!("{name} (+{others})"), name) } else { name.into() };
@@ -53,7 +61,7 @@ pub(super) fn card(store: &Store<'_>, id: NodeId, room: Room) -> Card {
         (0, Isolation::Snapshot) => word!(lang, "snapshot isolation", "快照隔离").into(),
         (0, Isolation::Serializable) => word!(lang, "serializable", "可串行化").into(),
     };
-    let steps = steps(shown.map(|(_, transaction)| transaction.phase), lang);
+    let steps = steps(transaction.map(|transaction| transaction.phase), lang);
     Card::new([Address::Node(id)], name).status(status, Tone::Plain).with(lines).with(steps.block().aside())
 }
 
@@ -62,6 +70,17 @@ fn foremost(gateway: &Gateway) -> Option<&Transaction> {
     let unfinished = || gateway.transactions.values().filter(|transaction| !transaction.is_finished());
     let working = unfinished().find(|transaction| transaction.phase != Phase::Open);
     working.or_else(|| unfinished().next_back()).or_else(|| gateway.transactions.values().next_back())
+}
+
+/// Whether it is a finished query, whose values matter more than the word “done”.
+fn has_reads_as_result(transaction: &Transaction) -> bool {
+    transaction.phase == Phase::ReadOnly
+        && !is_payment(transaction)
+        && !transaction.buffer.snapshot.is_empty()
+}
+
+fn is_payment(transaction: &Transaction) -> bool {
+    matches!(transaction.command, Command::Transfer { .. } | Command::Withdraw { .. })
 }
 
 fn idle(lang: Lang) -> [Label; 3] {
@@ -109,11 +128,15 @@ fn purpose(store: &Store<'_>, transaction: &Transaction) -> Label {
                 "take {amount} from {from}, backed by {backed_by}",
                 "从 {from} 取 {amount}，由 {backed_by} 担保"
             ),
-            format!("{from} −{amount}"),
+            format!("{from} -{amount}"),
         ),
         Command::Read { keys } => {
             (say!(lang, "read {}", "读取 {}", store.list(keys.iter())), say!(lang, "read only", "只读"))
         }
+        Command::Begin if transaction.start_ts().is_some() => {
+            (say!(lang, "begun", "已开启"), say!(lang, "begun", "已开启"))
+        }
+        Command::Begin => (say!(lang, "begin", "开启事务"), say!(lang, "begin", "开启事务")),
         Command::Get { key } if writes().next().is_none() => {
             (say!(lang, "read {key}", "读取 {key}"), say!(lang, "no writes", "没有写入"))
         }
@@ -158,7 +181,7 @@ fn progress(store: &Store<'_>, gateway: &Gateway, transaction: &Transaction) -> 
     }
     let (lang, commit_ts) = (store.lang, transaction.commit_ts.unwrap_or_default());
     let (waiting, all) = (store.list(transaction.waiting.iter()), transaction.buffer.mutations.len());
-    let locked = all.saturating_sub(transaction.waiting.len());
+    let (locked, s) = (all.saturating_sub(transaction.waiting.len()), plural(all));
     let awaits_primary = transaction.primary.is_some_and(|primary| transaction.waiting.contains(&primary));
     let working = |text, short| (Label::or(text, short), Tone::Member);
     let needs_commit_ts = || {
@@ -185,7 +208,7 @@ fn progress(store: &Store<'_>, gateway: &Gateway, transaction: &Transaction) -> 
         Phase::Prewriting => working(
             say!(
                 lang,
-                "prewriting: {locked} of {all} locks confirmed",
+                "prewriting: {locked} of {all} lock{s} confirmed",
                 "正在预写：{all} 把锁中已确认 {locked} 把"
             ),
             say!(lang, "prewriting: {locked} of {all}", "正在预写：{locked}/{all}"),
@@ -214,17 +237,13 @@ fn progress(store: &Store<'_>, gateway: &Gateway, transaction: &Transaction) -> 
             };
             (Label::or(text, short), Tone::Good)
         }
-        Phase::ReadOnly
-            if matches!(transaction.command, Command::Transfer { .. } | Command::Withdraw { .. }) =>
-        {
-            (
-                Label::or(
-                    word!(lang, "declined: the balances do not allow it", "已拒绝：余额不允许"),
-                    word!(lang, "declined", "已拒绝"),
-                ),
-                Tone::Plain,
-            )
-        }
+        Phase::ReadOnly if is_payment(transaction) => (
+            Label::or(
+                word!(lang, "declined: the balances do not allow it", "已拒绝：余额不允许"),
+                word!(lang, "declined", "已拒绝"),
+            ),
+            Tone::Plain,
+        ),
         Phase::ReadOnly => (word!(lang, "done", "已完成").into(), Tone::Good),
         Phase::Aborted(cause) => (aborted(cause, lang), Tone::Contender),
         Phase::Unknown => (word!(lang, "outcome unknown", "结果未知").into(), Tone::Contender),

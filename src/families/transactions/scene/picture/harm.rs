@@ -6,7 +6,7 @@ use lamplight_scene::{Lang, say, word};
 
 use super::store::{Store, latest_version};
 use super::verdict::Verdict;
-use crate::protocol::{Key, Mutation, Options, Rule, Slot, Violation, Write, WriteSkew};
+use crate::protocol::{Key, Mutation, Options, Rule, Slot, Timestamp, Violation, Write, WriteSkew};
 
 pub(super) fn verdict(store: &Store<'_>) -> Option<Verdict> {
     let label = match store.history.first_violation {
@@ -41,6 +41,11 @@ pub(super) fn mark(store: &Store<'_>, key: Key) -> Option<&'static str> {
         Some(_) => false,
     };
     is_affected.then_some(word!(lang, "affected", "受影响"))
+}
+
+/// Whether the verdict is about a read of this transaction.
+pub(super) fn has_misread(store: &Store<'_>, start_ts: Timestamp) -> bool {
+    matches!(store.history.first_violation, Some(Violation::SnapshotIsolation { read_ts, .. }) if read_ts == start_ts)
 }
 
 fn of_write_skew(store: &Store<'_>, skew: WriteSkew, is_current: bool) -> Label {

@@ -25,9 +25,16 @@ pub(super) fn verdict(store: &Store<'_>) -> Option<Verdict> {
                 "垃圾回收在{shard} 删除了 {deleted}，安全点为 {safe_point}。"
             )
         }
-        Reason::Installs { keys, locks, .. } => {
-            let (keys, locks) = (names::key_count(keys.into(), lang), names::lock_count(locks.into(), lang));
-            say!(lang, "PD moved {keys} with {locks} to {shard}.", "PD 把 {keys}连同 {locks}迁到了{shard}。")
+        Reason::Installs { slots, locks: 0, .. } => {
+            say!(lang, "PD moved {} to {shard}.", "PD 已把 {} 迁到{shard}。", store.contents(slots))
+        }
+        Reason::Installs { slots, locks, .. } => {
+            let (keys, locks) = (store.contents(slots), names::lock_count(locks.into(), lang));
+            say!(
+                lang,
+                "PD moved {keys} to {shard}, with {locks}.",
+                "PD 已把 {keys} 连同 {locks}迁到{shard}。"
+            )
         }
         _ => return None,
     };
@@ -64,6 +71,14 @@ fn of_request(
             "T{ts} 的预写被拒绝：较晚开始的 T{} 已锁住 {key}。",
             lock.start_ts
         ),
+        (Action::Prewrite { .. }, KeyResponse::Prewritten) => {
+            let text = say!(
+                lang,
+                "T{ts} was rolled back, yet its late prewrite locked its primary, {key}.",
+                "T{ts} 已被回滚，迟到的预写却锁住了它的主键 {key}。"
+            );
+            return Some((text.into(), Tone::Bad));
+        }
         (Action::Prewrite { .. }, _) if let Some(resolver) = store.history.rolled_back_by(ts) => say!(
             lang,
             "T{ts} took too long, so {} rolled it back. Its late prewrite of {key} was refused.",

@@ -17,7 +17,7 @@ use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol, Text};
 use lamplight_scene::{Lang, word};
 
 use self::store::Store;
-use crate::protocol::Transactions;
+use crate::protocol::{Isolation, Transactions};
 
 /// The least widths at which a gateway and a shard are legible.
 const GATEWAY_WIDTH_MIN: u16 = 140;
@@ -47,7 +47,7 @@ pub(super) fn picture(moment: &Moment<'_, Transactions>) -> Picture {
     let narrow = notes(verdict.block().aside(), |text| text);
     let above = |machines, notes| Block::column(vec![machines, Block::column(notes).gaps(0, 0)]).gaps(0, 5);
     let (wide, narrow) = (above(wide_machines(&store), wide), above(narrow_machines(&store), narrow));
-    explain(Picture::new(Block::either(wide, narrow)), lang)
+    explain(Picture::new(Block::either(wide, narrow)), moment.options().isolation, lang)
 }
 
 fn wide_machines(store: &Store<'_>) -> Block {
@@ -76,7 +76,7 @@ fn narrow_top(store: &Store<'_>) -> Block {
     Block::column(vec![pd::strip(store).block(), gateways]).gaps(0, 20)
 }
 
-fn explain(picture: Picture, lang: Lang) -> Picture {
+fn explain(picture: Picture, isolation: Isolation, lang: Lang) -> Picture {
     let sample = |text: &str| Symbol::Sample(text.to_owned());
     let entries = [
         (
@@ -94,14 +94,22 @@ fn explain(picture: Picture, lang: Lang) -> Picture {
             word!(lang, "latest value", "最新值"),
             word!(lang, "latest", "最新值"),
         ),
+        // A narrow key has no room for it. The row and the verdict say what is wrong.
+        (Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "affected", "受影响"), ""),
         (
             Symbol::Tile(Fill::Outlined, Tone::Contender),
             word!(lang, "lock with a new value", "带有新值的锁"),
-            word!(lang, "lock → primary", "锁 → 主键"),
+            word!(lang, "lock, see primary", "锁，见主键"),
         ),
         (sample("×"), word!(lang, "rollback record", "回滚记录"), word!(lang, "rolled back", "已回滚")),
     ];
+    let read_lock = (
+        sample(word!(lang, "read", "已读")),
+        word!(lang, "committed read lock", "已提交的读锁"),
+        word!(lang, "read lock", "读锁"),
+    );
     entries
         .into_iter()
+        .chain((isolation == Isolation::Serializable).then_some(read_lock))
         .fold(picture, |picture, (symbol, text, short)| picture.explain(symbol, Label::or(text, short)))
 }

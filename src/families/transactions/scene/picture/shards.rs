@@ -116,7 +116,7 @@ fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> KeyRow {
     let tile =
         |write: &Write| record(*write, if Some(*write) == latest { latest_tone } else { Tone::Plain }, lang);
     let blanks = std::iter::repeat_n(None, room.records().saturating_sub(shown.len()));
-    let mut records = Lane::new(None, key.as_str(), blanks.chain(shown.iter().map(tile).map(Some)).collect());
+    let records = Lane::new(None, key.as_str(), blanks.chain(shown.iter().map(tile).map(Some)).collect());
     let place = (!is_served).then(|| whereabouts(store, id, key));
     let lock = match (row.and_then(|row| row.lock), place, mark) {
         (Some(lock), Some(_), _) => {
@@ -128,9 +128,6 @@ fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> KeyRow {
         (None, None, Some(mark)) => remark(mark, Tone::Bad),
         (None, None, None) => remark(word!(lang, "no lock", "未加锁"), Tone::Absent),
     };
-    if let Some(mark) = mark {
-        records = records.status(mark, Tone::Bad);
-    }
     KeyRow { records, lock: Some(lock) }
 }
 
@@ -213,8 +210,8 @@ fn lock_tile(key: Key, Lock { start_ts, primary, mutation, .. }: Lock, tone: Ton
             say!(lang, "T{start_ts}: {value}, primary", "T{start_ts}：{value}，主键"),
         ),
         false => Label::or(
-            say!(lang, "T{start_ts} {verb} → primary: {primary}", "T{start_ts} {verb} → 主键：{primary}"),
-            say!(lang, "T{start_ts}: {value} → {primary}", "T{start_ts}：{value} → {primary}"),
+            say!(lang, "T{start_ts} {verb} · primary: {primary}", "T{start_ts} {verb} · 主键：{primary}"),
+            say!(lang, "T{start_ts}: {value}, see {primary}", "T{start_ts}：{value}，见 {primary}"),
         ),
     };
     let hint = say!(

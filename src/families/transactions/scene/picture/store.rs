@@ -6,7 +6,7 @@ use lamplight_scene::{Lang, say};
 
 use crate::protocol::history::History;
 use crate::protocol::{
-    Directory, GroupId, Key, Lock, Machine, Mutation, Options, Routes, Row, Shard, ShardId, Timestamp,
+    Directory, GroupId, Key, Lock, Machine, Mutation, Options, Routes, Row, Shard, ShardId, Slots, Timestamp,
     Transactions, Write, WriteSkew,
 };
 use crate::scene::names;
@@ -114,6 +114,16 @@ impl<'a> Store<'a> {
     pub(super) fn box_name(&self, node: NodeId) -> String {
         let group = self.options().group_of(node, self.moment.cluster.setup().nodes);
         group.map_or_else(|| self.node_name(node), |group| self.group_name(group))
+    }
+
+    /// What a move of these slots is said to move: their keys, if they have any.
+    pub(super) fn contents(&self, slots: Slots) -> String {
+        let keys: Vec<Key> = self.rows().map(|(key, _)| key).filter(|key| slots.holds(*key)).collect();
+        match keys.len() {
+            0 => names::slots(slots, self.lang),
+            1 | 2 => self.list(keys.iter()),
+            count => names::key_count(count, self.lang),
+        }
     }
 
     pub(super) fn list(&self, items: impl Iterator<Item = impl ToString>) -> String {

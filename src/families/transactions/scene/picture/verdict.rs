@@ -7,7 +7,6 @@ use lamplight_scene::say;
 use super::store::{Fate, Store, latest_version};
 use super::{harm, incidents};
 use crate::protocol::{Key, Lock};
-use crate::scene::names;
 
 pub(super) type Verdict = (Label, Tone);
 
@@ -102,12 +101,7 @@ fn of_lock(store: &Store<'_>, key: Key, lock: Lock) -> Verdict {
 fn of_move(store: &Store<'_>) -> Option<Verdict> {
     let (lang, current) = (store.lang, store.directory()?.moving()?);
     let (from, to) = (store.shard_name(current.from), store.shard_name(current.to));
-    let keys: Vec<Key> = store.rows().map(|(key, _)| key).filter(|key| current.slots.holds(*key)).collect();
-    let subject = match keys.len() {
-        0 => names::slots(current.slots, lang),
-        1 | 2 => store.list(keys.iter()),
-        count => names::key_count(count, lang),
-    };
+    let subject = store.contents(current.slots);
     let has_reached = |id| store.shard(id).is_some_and(|shard| shard.epoch >= current.epoch);
     let stage = match (has_reached(current.from), has_reached(current.to)) {
         (_, true) => {
