@@ -4,7 +4,7 @@
 export interface KnownNodeFacts {
   up: boolean;
   paused: boolean;
-  role: "follower" | "pre-candidate" | "candidate" | "leader" | "learner" | "non-member" | "idle" | "recording" | "preparing" | "proposing" | "backing-off" | "coordinator" | "participant" | "looking" | "elected" | "quarantined" | "application" | "worker" | "storage" | "primary" | "replica" | "redlock" | "producer" | "consumer" | "controller" | "standby" | "namenode" | "writer" | "datanode" | "mount" | "healer" | "brick" | "source" | "balancer" | "server" | "app" | "cache" | "database" | "prometheus" | "index" | "pager" | null;
+  role: "follower" | "pre-candidate" | "candidate" | "leader" | "learner" | "non-member" | "idle" | "recording" | "preparing" | "proposing" | "backing-off" | "coordinator" | "participant" | "looking" | "elected" | "quarantined" | "application" | "worker" | "storage" | "primary" | "replica" | "redlock" | "producer" | "consumer" | "controller" | "standby" | "namenode" | "writer" | "datanode" | "mount" | "healer" | "brick" | "source" | "balancer" | "server" | "app" | "cache" | "database" | "prometheus" | "index" | "pager" | "gateway" | null;
   term: number;
   voted_for: string | null;
   leader: string | null;
@@ -38,7 +38,7 @@ export interface KnownNodeFacts {
   trimmed: number;
   in_flight: number;
   state: "working" | "worked" | "preparing" | "prepared" | "pre-committed" | "committing" | "joining" | "member" | "left" | "rbw" | "rwr" | "rur" | "finalized" | null;
-  phase: "working" | "initiating" | "one-phase" | "voting" | "pre-committing" | "deciding-commit" | "deciding-abort" | "completing-commit" | "completing-abort" | "asking" | "election" | "discovery" | "synchronization" | "broadcast" | "idle" | "acquiring" | "backoff" | "reading" | "writing" | "unconfirmed" | "lookup" | "read" | "lock" | "pre-op" | "write" | "post-op" | null;
+  phase: "working" | "initiating" | "one-phase" | "voting" | "pre-committing" | "deciding-commit" | "deciding-abort" | "completing-commit" | "completing-abort" | "asking" | "election" | "discovery" | "synchronization" | "broadcast" | "idle" | "acquiring" | "backoff" | "reading" | "writing" | "unconfirmed" | "lookup" | "read" | "lock" | "pre-op" | "write" | "post-op" | "starting" | "open" | "prewriting" | "prewritten" | "committing" | "committed" | "read-only" | "aborted" | "unknown" | null;
   open: string[];
   in_doubt: string[];
   outcome: "committed" | "aborted" | "dropped-out" | null;
@@ -52,7 +52,7 @@ export interface KnownNodeFacts {
   log_durable: number;
   status: "outside" | "joining" | "member" | "leaving" | null;
   refilling: boolean;
-  keys: number;
+  keys: number | string[];
   first_keys: number;
   hints: number;
   conflicts: number;
@@ -131,6 +131,33 @@ export interface KnownNodeFacts {
   pending: string[];
   firing: string[];
   documents: number | null;
+  start_ts: number | null;
+  commit_ts: number | null;
+  primary: string | null;
+  timestamp: number | null;
+  moving: boolean | null;
+  leads_shard: number | null;
+  slots: number | null;
+  frozen_slots: number | null;
+  commit_records: number | null;
+  rollback_records: number | null;
+  safe_point: number | null;
+  alice: number | null;
+  alice_lock: number | null;
+  alice_versions: number | null;
+  alice_shard: number | null;
+  bob: number | null;
+  bob_lock: number | null;
+  bob_versions: number | null;
+  bob_shard: number | null;
+  carol: number | null;
+  carol_lock: number | null;
+  carol_versions: number | null;
+  carol_shard: number | null;
+  dave: number | null;
+  dave_lock: number | null;
+  dave_versions: number | null;
+  dave_shard: number | null;
 }
 
 /** The facts of a client in any protocol. */
@@ -211,4 +238,17 @@ export interface KnownClusterFacts {
   logs_written: number;
   logs_lost: number;
   logs_duplicated: number;
+  locked: string[] | null;
+  timestamp: number | null;
+  epoch: number | null;
+  safe_point: number | null;
+  write_skews: number | null;
+  alice: number | null;
+  alice_shard: number | null;
+  bob: number | null;
+  bob_shard: number | null;
+  carol: number | null;
+  carol_shard: number | null;
+  dave: number | null;
+  dave_shard: number | null;
 }

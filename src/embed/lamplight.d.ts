@@ -1011,7 +1011,8 @@ export type Protocol =
   | "gluster"
   | "balancing"
   | "cache"
-  | "monitoring";
+  | "monitoring"
+  | "transactions";
 
 /**
  * The nodes that have agreed to a request so far.

@@ -281,7 +281,19 @@ export type ScenarioId =
   | "monitoring/logs-spooled"
   | "monitoring/logs-duplicated"
   | "monitoring/logs-deduplicated"
-  | "monitoring/error-ratio";
+  | "monitoring/error-ratio"
+  | "transactions/transfer"
+  | "transactions/crash-before-commit"
+  | "transactions/crash-after-commit"
+  | "transactions/leader-crash"
+  | "transactions/late-prewrite"
+  | "transactions/write-conflict"
+  | "transactions/write-skew"
+  | "transactions/serializable"
+  | "transactions/move"
+  | "transactions/rebalance"
+  | "transactions/garbage-collection"
+  | "transactions/bank";
 
 /** The settings of all protocols, by their paths in a scenario file's `setup`. */
 export interface Settings {
@@ -797,11 +809,31 @@ export interface Settings {
   "options.tail_percent"?: number;
   "options.traffic_query"?: string;
   "options.watchdog"?: boolean;
+  "options.accounts"?: number;
+  "options.balance"?: number;
+  "options.break_rules.collect_before_resolving"?: boolean;
+  "options.break_rules.commit_secondary_first"?: boolean;
+  "options.break_rules.early_commit_timestamp"?: boolean;
+  "options.break_rules.move_without_locks"?: boolean;
+  "options.break_rules.omit_rollback_record"?: boolean;
+  "options.break_rules.overwrite_lock"?: boolean;
+  "options.break_rules.read_below_safe_point"?: boolean;
+  "options.break_rules.reuse_timestamps"?: boolean;
+  "options.break_rules.roll_back_without_primary"?: boolean;
+  "options.break_rules.serve_moved_slot"?: boolean;
+  "options.break_rules.skip_conflict_check"?: boolean;
+  "options.gateways"?: number;
+  "options.gc_lifetime_us"?: number;
+  "options.isolation"?: "snapshot" | "serializable";
+  "options.lock_ttl_us"?: number;
+  "options.rpc_timeout_us"?: number;
+  "options.shards"?: number;
+  "options.spare_shards"?: number;
   [path: `script.${number}.${string}`]: number | boolean | string;
 }
 
 /** A scenario file as an object. */
-export type ScenarioFile = RaftFile | PaxosFile | MultiPaxosFile | TwoPhaseCommitFile | ThreePhaseCommitFile | ConsistentHashingFile | PaxosCommitFile | ZabFile | LocksFile | SwimFile | QueueFile | HdfsFile | GlusterFile | BalancingFile | CacheFile | MonitoringFile;
+export type ScenarioFile = RaftFile | PaxosFile | MultiPaxosFile | TwoPhaseCommitFile | ThreePhaseCommitFile | ConsistentHashingFile | PaxosCommitFile | ZabFile | LocksFile | SwimFile | QueueFile | HdfsFile | GlusterFile | BalancingFile | CacheFile | MonitoringFile | TransactionsFile;
 
 export interface RaftFile {
   $schema?: string;
@@ -2012,6 +2044,71 @@ export interface MonitoringFile {
      */
     script?: {
       act: InterventionWithMonitoringOperation;
+      at_us: number;
+      from_leader?: boolean;
+    }[];
+    workload?: Workload | null;
+  };
+}
+
+export interface TransactionsFile {
+  $schema?: string;
+  cursor?: number;
+  description?: string;
+  fingerprint?: {
+    hash: number;
+    steps: number;
+  };
+  format: number;
+  /**
+   * @maxItems 10000
+   */
+  interventions?: {
+    act: InterventionWithTransactionsOperation;
+    skipped?: boolean;
+    step: number;
+    target?: string;
+  }[];
+  preset?:
+    | "transfer"
+    | "crash-before-commit"
+    | "crash-after-commit"
+    | "leader-crash"
+    | "late-prewrite"
+    | "write-conflict"
+    | "write-skew"
+    | "serializable"
+    | "move"
+    | "rebalance"
+    | "garbage-collection"
+    | "bank"
+    | "transactions/transfer"
+    | "transactions/crash-before-commit"
+    | "transactions/crash-after-commit"
+    | "transactions/leader-crash"
+    | "transactions/late-prewrite"
+    | "transactions/write-conflict"
+    | "transactions/write-skew"
+    | "transactions/serializable"
+    | "transactions/move"
+    | "transactions/rebalance"
+    | "transactions/garbage-collection"
+    | "transactions/bank";
+  protocol: "transactions";
+  seed?: number | null;
+  setup?: {
+    chaos?: Chaos | null;
+    client?: ClientOptions;
+    clients?: number;
+    disk?: DiskOptions;
+    network?: LinkOptions;
+    nodes?: number;
+    options?: TransactionsOptions;
+    /**
+     * @maxItems 10000
+     */
+    script?: {
+      act: InterventionWithTransactionsOperation;
       at_us: number;
       from_leader?: boolean;
     }[];
@@ -4152,6 +4249,143 @@ export type InterventionWithSwimOperation =
       };
     };
 
+export type InterventionWithTransactionsOperation =
+  | {
+      crash: {
+        node: NodeId;
+        unsent?: number;
+        unsynced?: Unsynced;
+      };
+    }
+  | {
+      restart: {
+        node: NodeId;
+      };
+    }
+  | {
+      pause: {
+        node: NodeId;
+      };
+    }
+  | {
+      resume: {
+        node: NodeId;
+      };
+    }
+  | {
+      cut: {
+        both_ways: boolean;
+        from: Address;
+        to: Address;
+      };
+    }
+  | {
+      mend: {
+        from: Address;
+        to: Address;
+      };
+    }
+  | {
+      partition: {
+        groups: NodeId[][];
+      };
+    }
+  | "heal"
+  | {
+      drop: {
+        event: EventId;
+      };
+    }
+  | {
+      hold: {
+        event: EventId;
+      };
+    }
+  | {
+      release: {
+        event: EventId;
+      };
+    }
+  | {
+      delay: {
+        by_us: number;
+        event: EventId;
+      };
+    }
+  | {
+      duplicate: {
+        after_us: number;
+        event: EventId;
+      };
+    }
+  | {
+      deliver_now: {
+        event: EventId;
+      };
+    }
+  | {
+      choose: {
+        event: EventId;
+      };
+    }
+  | {
+      network: {
+        options: LinkOptions;
+      };
+    }
+  | {
+      link: {
+        from: Address;
+        options?: LinkOptions | null;
+        to: Address;
+      };
+    }
+  | {
+      clock: {
+        drift_ppm: number;
+        node: NodeId;
+        skew_us: number;
+      };
+    }
+  | {
+      disk: {
+        node?: NodeId | null;
+        options: DiskOptions;
+      };
+    }
+  | {
+      corrupt_tail: {
+        node: NodeId;
+      };
+    }
+  | {
+      lose_disk: {
+        node: NodeId;
+      };
+    }
+  | {
+      command: {
+        client: ClientId;
+        command: TransactionsCommand;
+      };
+    }
+  | {
+      operation: {
+        node: NodeId;
+        operation: TransactionsOperation;
+      };
+    }
+  | {
+      workload: {
+        workload?: Workload | null;
+      };
+    }
+  | {
+      chaos: {
+        chaos?: Chaos | null;
+      };
+    };
+
 export type InterventionWithZabRequest =
   | {
       crash: {
@@ -4288,6 +4522,8 @@ export type InterventionWithZabRequest =
         chaos?: Chaos | null;
       };
     };
+
+export type Isolation = "snapshot" | "serializable";
 
 export type Jitter = "uniform" | "long_tail";
 
@@ -4731,6 +4967,8 @@ export interface Seen {
   writer: Writer;
 }
 
+export type ShardId = number;
+
 export type StoreCommand =
   | {
       get: {
@@ -4942,6 +5180,112 @@ export type TransactionStep =
       add: {
         amount: number;
         at: Place;
+      };
+    };
+
+export type TransactionsCommand =
+  | {
+      transfer: {
+        amount: number;
+        from: TransactionsKey;
+        to: TransactionsKey;
+      };
+    }
+  | {
+      withdraw: {
+        amount: number;
+        backed_by: TransactionsKey;
+        from: TransactionsKey;
+      };
+    }
+  | {
+      read: {
+        keys: TransactionsKey[];
+      };
+    }
+  | {
+      run: {
+        statements: TransactionsStatement[];
+      };
+    }
+  | "begin"
+  | {
+      get: {
+        key: TransactionsKey;
+      };
+    }
+  | {
+      put: {
+        key: TransactionsKey;
+        value: number;
+      };
+    }
+  | {
+      delete: {
+        key: TransactionsKey;
+      };
+    }
+  | "commit"
+  | "rollback";
+
+export type TransactionsKey = string;
+
+export type TransactionsOperation =
+  | {
+      move: {
+        key: TransactionsKey;
+        shard: ShardId;
+      };
+    }
+  | {
+      rebalance: {
+        shards: number;
+      };
+    }
+  | "readmit";
+
+export interface TransactionsOptions {
+  accounts?: number;
+  balance?: number;
+  break_rules?: {
+    collect_before_resolving?: boolean;
+    commit_secondary_first?: boolean;
+    early_commit_timestamp?: boolean;
+    ignore_locks?: boolean;
+    move_without_locks?: boolean;
+    omit_rollback_record?: boolean;
+    overwrite_lock?: boolean;
+    read_below_safe_point?: boolean;
+    reuse_timestamps?: boolean;
+    roll_back_without_primary?: boolean;
+    serve_moved_slot?: boolean;
+    skip_conflict_check?: boolean;
+  };
+  gateways?: number;
+  gc_lifetime_us?: number;
+  isolation?: Isolation;
+  lock_ttl_us?: number;
+  rpc_timeout_us?: number;
+  shards?: number;
+  snapshot_every_entries?: number;
+  spare_shards?: number;
+}
+
+export type TransactionsStatement =
+  | {
+      get: {
+        key: TransactionsKey;
+      };
+    }
+  | {
+      put: {
+        key: TransactionsKey;
+        value: number;
+      };
+    }
+  | {
+      delete: {
+        key: TransactionsKey;
       };
     };
 
