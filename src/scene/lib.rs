@@ -86,14 +86,14 @@ pub use lamplight_ui_support::{highlight, pacing, sparkline};
 
 /// One renderer: layouts produce a [`DisplayList`](draw::DisplayList), and back ends draw its primitives.
 pub mod draw {
-    pub use lamplight_draw::{
-        Anchor, Annotations, DisplayList, Effect, Font, Frame, Item, Layer, Motion, Paint, Path, Point,
-        Segment, Shape, StageLayout, Style, Target, View, diagram, palette, stage, svg,
-    };
     #[allow(deprecated, reason = "a released path")]
     pub use lamplight_draw::Painters;
     #[doc(hidden)]
     pub use lamplight_draw::Scale;
+    pub use lamplight_draw::{
+        Anchor, Annotations, DisplayList, Effect, Font, Frame, Item, Layer, Motion, Paint, Path, Point,
+        Segment, Shape, StageLayout, Style, Target, View, diagram, palette, stage, svg,
+    };
 }
 
 /// What to run, as data: built-in scenarios, scenario files and links.
