@@ -60,6 +60,7 @@ fn rewrite(mut scanner: Scanner<'_>, text: &str, kinds: FieldKinds) -> Result<St
             Kind::Comma => output.push(','),
             Kind::Colon => output.push(':'),
             Kind::Key => output.push_str(&quoted(scanner.field(0))),
+            Kind::Value if is_text(&scanner, kinds) => output.push_str(&literal(token)),
             Kind::Value => {
                 let party = party(&scanner, unquote(token.text).trim(), kinds);
                 names_node |= party.is_some() && scanner.field(0) != "client" && is_in_action(&scanner);
@@ -84,6 +85,12 @@ fn rewrite(mut scanner: Scanner<'_>, text: &str, kinds: FieldKinds) -> Result<St
 /// Whether the field is part of an action itself. Nodes in a client's command are never counted from the leader.
 fn is_in_action(scanner: &Scanner<'_>) -> bool {
     !scanner.path().contains(".command.")
+}
+
+/// Whether the protocol declares this field of a command as text. An action's field of the same name keeps its meaning.
+fn is_text(scanner: &Scanner<'_>, kinds: FieldKinds) -> bool {
+    kinds.iter().any(|(name, kind)| *kind == FieldKind::Text && *name == scanner.field(0))
+        && !is_in_action(scanner)
 }
 
 /// The canonical form of a name such as `n1` or `c1`, if the field takes one.
@@ -118,7 +125,7 @@ fn value(scanner: &Scanner<'_>, token: Token<'_>, kinds: FieldKinds) -> Option<S
     match kind_of(field, kinds) {
         Some(FieldKind::Choice) => return Some(quoted(&join_words(text, '_'))),
         Some(FieldKind::HyphenatedChoice) => return Some(quoted(&join_words(text, '-'))),
-        Some(FieldKind::Nodes) | None => {}
+        Some(FieldKind::Nodes | FieldKind::Text) | None => {}
     }
     match (field, word.as_str()) {
         ("protocol" | "preset", _) => return Some(quoted(text)),

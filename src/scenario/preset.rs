@@ -29,6 +29,8 @@ pub enum FieldKind {
     HyphenatedChoice,
     /// A node or a list of nodes. `n1` is read as 0.
     Nodes,
+    /// The user's own text, which is never reinterpreted. This applies only within a client's command.
+    Text,
 }
 
 /// A protocol that comes with built-in scenarios.

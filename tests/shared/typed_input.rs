@@ -105,11 +105,27 @@ fn retyped(value: &Value, field: &str) -> Value {
         {
             value.clone()
         }
+        // The keys of a transaction are the user's text too.
+        Value::String(_) if ["keys", "from", "to", "backed_by"].contains(&field) => value.clone(),
         Value::String(word) => json!(word.to_uppercase()),
         Value::Number(us) if field.contains("_us") => json!(format!("{us} µs")),
         Value::Number(_) | Value::Bool(_) => json!(value.to_string()),
         Value::Null => Value::Null,
     }
+}
+
+#[test]
+fn a_key_that_looks_like_a_node_or_a_number_stays_text() {
+    let file = "{format: 1, protocol: transactions, setup: {nodes: '11', script: [
+        {at_us: 5ms, act: {command: {client: c1, command: {transfer: {from: 'yes', to: 'n2', amount: '5'}}}}},
+        {at_us: 6ms, act: {command: {client: c1, command: {read: {keys: ['007']}}}}},
+        {at_us: 7ms, act: {cut: {from: n1, to: n2, both_ways: yes}}},
+    ]}}";
+    let file: Value = serde_json::from_str(&opened(file).json()).unwrap();
+    let act = |at: usize| &file["setup"]["script"][at]["act"];
+    assert_eq!(act(0)["command"]["command"]["transfer"], json!({"from": "yes", "to": "n2", "amount": 5}));
+    assert_eq!(act(1)["command"]["command"]["read"]["keys"], json!(["007"]));
+    assert_eq!(act(2)["cut"]["to"], json!({"node": 1}));
 }
 
 #[test]

@@ -12,7 +12,13 @@ use crate::protocol::{Isolation, Transactions};
 const SEED: u64 = 3;
 
 impl Presets for Transactions {
-    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[("isolation", FieldKind::Choice)];
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[
+        ("isolation", FieldKind::Choice),
+        ("from", FieldKind::Text),
+        ("to", FieldKind::Text),
+        ("backed_by", FieldKind::Text),
+        ("keys", FieldKind::Text),
+    ];
 
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("transactions/transfer", "cluster.alice = 70"),
