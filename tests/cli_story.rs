@@ -145,6 +145,6 @@ fn an_arrow_says_so_if_it_was_overtaken_or_outlived_its_sender() {
         "{text}"
     );
     let (_, text, _) = lamplight(&["explain", EARLY_COMMIT]);
-    assert!(text.contains("decision commit (sent before the crash)"), "{text}");
+    assert!(text.contains("decision commit t1.1 (sent before the crash)"), "{text}");
     assert!(text.contains("unsynced writes. The last of them is “"), "{text}");
 }
