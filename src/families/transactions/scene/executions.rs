@@ -29,24 +29,24 @@ pub(super) fn predicate(
         ),
         (_, KeyResponse::TooOld { safe_point }) => say!(
             lang,
-            "refuses {name}'s {kind} for {key}: records up to the safe point, {safe_point}, may have been deleted.",
-            "拒绝 {name} 对 {key} 的 {kind}：安全点 {safe_point} 及之前的记录可能已被删除。"
+            "refuses {name}'s {kind} for {key}: records up to the safe point, {safe_point}, can be deleted at any time.",
+            "拒绝 {name} 对 {key} 的 {kind}：安全点 {safe_point} 及之前的记录随时可能被删除。"
         ),
         (_, KeyResponse::Value { value: Some(value), commit_ts: Some(commit_ts @ 1..) }) => say!(
             lang,
-            "reads {key} = {value} for {name}. The latest version in its snapshot has commit timestamp {commit_ts}.",
-            "为 {name} 读到 {key} = {value}。快照中最新版本的提交时间戳是 {commit_ts}。"
+            "reads {key} = {value} for {name}. That version has commit timestamp {commit_ts}.",
+            "为 {name} 读到 {key} = {value}。该版本的提交时间戳是 {commit_ts}。"
         ),
         (_, KeyResponse::Value { value: Some(value), .. }) => say!(
             lang,
-            "reads {key} = {value} for {name}. The latest version in its snapshot is the initial one.",
-            "为 {name} 读到 {key} = {value}。快照中最新的版本就是初始版本。"
+            "reads {key} = {value} for {name}. That is the initial version.",
+            "为 {name} 读到 {key} = {value}。这是它的初始版本。"
         ),
         (_, KeyResponse::Value { value: None, .. }) => {
             say!(
                 lang,
-                "finds no value for {key} in {name}'s snapshot.",
-                "在 {name} 的快照中没有找到 {key} 的值。"
+                "finds no stored value of {key} at {name}'s start timestamp.",
+                "没有找到 {key} 在 {name} 开始时间戳处的值。"
             )
         }
         (Action::Get, KeyResponse::Locked(lock)) => say!(

@@ -340,7 +340,7 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             slots_text(slots)
         ),
         R::RequestsInstall(Move { to, .. }) => {
-            it!("passes the frozen data on to {}.", "把冻结的数据转交给{}。", names::shard(to, lang))
+            it!("passes the slots' data on to {}.", "把槽位的数据转交给{}。", names::shard(to, lang))
         }
         R::Installs { slots, keys, locks, .. } => it!(
             "installs {}, with {} and {}, and starts to serve the data.",
