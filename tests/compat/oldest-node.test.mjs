@@ -68,7 +68,7 @@ const RESULTS = [
   /THROWS true RangeError stepsMax/,
   /THROWS true RangeError stepsMax/,
   /THROWS true EngineFault The cluster is closed/,
-  ...Array(16).fill(/=> \["([\w-]+)","\1"\]$/),
+  ...Array(17).fill(/=> \["([\w-]+)","\1"\]$/),
 ];
 
 test("node-api.mjs gets the right result of each call, and the data that it writes has the declared types", (context) => {

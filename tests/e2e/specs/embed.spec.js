@@ -427,7 +427,7 @@ test("a worker carries the engine where one is allowed, with the same bytes", as
     }
     return found;
   }, seeds);
-  expect(seen.length).toBe(16 * seeds);
+  expect(seen.length).toBe(17 * seeds);
   for (const [protocol, seed, worker, thread] of seen) {
     expect(worker.split(" ")[0]).toBe("worker");
     expect(thread.split(" ")[0]).toBe("thread");

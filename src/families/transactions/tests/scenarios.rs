@@ -157,7 +157,7 @@ fn a_lock_moves_with_its_slot() {
         .says("installs slot 1, with 1 key and 1 lock")
         .holds("shard 1a.frozen_slots = 1 and gateway 1.alice_shard = 1")
         .until("c1.result = committed")
-        .holds("gateway 1.alice_shard = 2 and shard 2a.alice = 70 and not shard 1a.keys has alice");
+        .holds("gateway 1.alice_shard = 2 and shard 2a.alice = 70 and not shard 1a.stored_keys has alice");
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn a_new_shard_takes_slots_only_for_itself() {
         .until("shard 1a.slots = 29 and shard 2a.slots = 35 and shard 3a.slots = 0")
         .until("PD 1.epoch = 2")
         .holds("shard 1a.slots = 18 and shard 2a.slots = 29 and shard 3a.slots = 17")
-        .holds("shard 3a.keys has carol and shard 3a.keys has dave and gateway 2.epoch = 0")
+        .holds("shard 3a.stored_keys has carol and shard 3a.stored_keys has dave and gateway 2.epoch = 0")
         .until("c2.result = '100 100'")
         .holds("gateway 2.epoch = 2 and PD 1.epoch = 2");
 }
