@@ -71,7 +71,7 @@ fn of_lock(store: &Store<'_>, key: Key, lock: Lock) -> Verdict {
             say!(lang, "Its writes are not visible yet.", "它的写入尚不可见。")
         }
         (Fate::Locked | Fate::Missing, false) => {
-            say!(lang, "A reader rolls back expired locks.", "锁过期后，读事务会将其回滚。")
+            say!(lang, "Readers can abort it after the TTL.", "TTL 过后，读事务可以中止它。")
         }
     };
     // A broken rule can commit a secondary key first.
