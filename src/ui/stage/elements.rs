@@ -118,18 +118,26 @@ impl Node {
             free.iter().position(|(_, (node, was))| fits(node, was)).map(|at| free.remove(at))
         };
         let mut matches: Vec<_> = new.iter().map(|item| take(&|_, was| is_same(was, item))).collect();
+        let focused = dom::document().active_element();
         if may_rekey {
             // The focused element must not silently become another item.
-            let focused = dom::document().active_element();
             for (found, item) in matches.iter_mut().zip(new).filter(|(found, _)| found.is_none()) {
                 *found =
                     take(&|node, was| is_compatible(was, item) && Some(&node.element) != focused.as_ref());
             }
         }
         // Elements that are already in order stay where they are, because moving one would drop its focus.
+        // The focused one always stays, so those that must come before it are the ones to move.
         let mut in_order_from = 0;
+        let mut focused_at = matches
+            .iter()
+            .flatten()
+            .find(|(_, (node, _))| Some(&node.element) == focused.as_ref())
+            .map(|(at, _)| *at);
         for (found, item) in matches.into_iter().zip(new) {
-            let stays = found.as_ref().map(|(at, _)| *at).filter(|at| *at >= in_order_from);
+            let in_order = in_order_from..=focused_at.unwrap_or(usize::MAX);
+            let stays = found.as_ref().map(|(at, _)| *at).filter(|at| in_order.contains(at));
+            focused_at.take_if(|at| stays == Some(*at));
             let node = match found {
                 Some((_, (node, was))) => Some(node.updated(was, item)),
                 None => {

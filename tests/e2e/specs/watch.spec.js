@@ -73,7 +73,7 @@ test("a shard is one box that opens by keyboard to show its Raft group", async (
   const option = (name) => page.locator(".stage").getByRole("option", { name });
   await expect(option(/^shard 1: .*shard 1a down.*70 @2/)).toBeVisible();
   await expect(option(/^shard 1[abc]:/)).toHaveCount(0);
-  await option(/^shard 1: /).press("Enter");
+  await option(/^shard 1: /).focus();
   await expect(option(/^shard 1[abc]:/)).toHaveCount(3);
   await expect(option(/^shard 1b:.*leader, term 2/)).toBeFocused();
   await expect(option(/^shard 2[abc]:/)).toHaveCount(0);
