@@ -40,9 +40,9 @@ test("a change of run is announced and played, and two runs share one cursor", a
 });
 
 test("the charts of two runs side by side have one vertical scale", async ({ page }) => {
-  await openPage(page, "./learn/cache/6-a-hot-key.html");
+  await openPage(page, "./learn/balancing/4-round-robin.html");
   await button(page, "Show the whole lesson").first().dispatchEvent("click");
-  await page.locator(".place[data-beside]").last().evaluate((place) => (location.hash = place.id));
+  await page.locator(".place[data-beside]").first().evaluate((place) => (location.hash = place.id));
   await expect(page.locator("aside.comparing:not([data-moving])")).toBeVisible();
   const figures = [".main", ".beside"].map((selector) => page.locator(selector));
   const [first, second] = await Promise.all(figures.map((figure) => figure.evaluate(async (one) => (await one.ready()).scales[0])));
