@@ -51,7 +51,8 @@ class Mounted {
     for (const { element } of stale.values()) element.remove();
     let next = this.#title ? this.#title.nextSibling : this.element.firstChild;
     for (const { element } of this.#children.values()) {
-      if (element === next) next = element.nextSibling;
+      // The focused element stays, and those that it passes are moved behind it.
+      if (element === next || element.matches(":focus")) next = element.nextSibling;
       else this.element.insertBefore(element, next);
     }
   }
