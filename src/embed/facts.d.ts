@@ -52,7 +52,7 @@ export interface KnownNodeFacts {
   log_durable: number;
   status: "outside" | "joining" | "member" | "leaving" | null;
   refilling: boolean;
-  keys: number | string[];
+  keys: number;
   first_keys: number;
   hints: number;
   conflicts: number;
@@ -139,6 +139,7 @@ export interface KnownNodeFacts {
   leads_shard: number | null;
   slots: number | null;
   frozen_slots: number | null;
+  stored_keys: string[] | null;
   commit_records: number | null;
   rollback_records: number | null;
   safe_point: number | null;
