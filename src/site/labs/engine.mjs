@@ -30,7 +30,8 @@ export function placeLabEngine(profile, site) {
   const script = bundle("src/lab/runtime/engine.ts", {
     alias: { "lamplight:lab-bindings": `${bound}.js` },
     // Both modules are handed over compiled, so they need no location. The "workerd" build has the smallest loader.
-    define: { GUEST_SOURCE: JSON.stringify(`(()=>{${guest};return guest})()`), "import.meta.url": '"file:///"' },
+    // The loader always passes the module, so this base is never fetched. A `file:` URL would look like a leaked path in users' bundles.
+    define: { GUEST_SOURCE: JSON.stringify(`(()=>{${guest};return guest})()`), "import.meta.url": '"lamplight://engine/"' },
     conditions: ["workerd"],
   });
   const quickJs = readFileSync(tools.resolve("@jitl/quickjs-wasmfile-release-sync/wasm"));
