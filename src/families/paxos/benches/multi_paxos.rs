@@ -237,7 +237,7 @@ fn median(mut values: Vec<f64>) -> f64 {
 
 fn main() {
     println!(
-        "\nMulti-Paxos, native: commits per CPU second, {UNDER_WAY} commands under way (medians of {RUNS} runs)"
+        "\nMulti-Paxos, native: commits per CPU second, {UNDER_WAY} commands in flight (medians of {RUNS} runs)"
     );
     println!("{:<12} {:>14} {:>14} {:>8}", "", "lamplight", "omnipaxos", "ratio");
     for nodes in [3, 5] {
