@@ -129,10 +129,18 @@ pub struct Session {
 
 /// The state machine. Clones share every entry that neither of them changes.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[serde(from = "Saved")]
+#[serde(transparent)]
 pub struct Store {
+    /// Behind one pointer, because every log record is as large as the variant that holds a snapshot.
+    #[serde(deserialize_with = "shared::value")]
+    contents: Arc<Contents>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename = "Store", from = "Saved")]
+struct Contents {
     entries: SharedMap<Arc<str>, Arc<str>>,
-    sessions: Arc<SortedMap<ClientId, Session>>,
+    sessions: SortedMap<ClientId, Session>,
     /// How many bytes its keys and values take.
     #[serde(skip)]
     bytes: usize,
@@ -143,21 +151,20 @@ pub struct Store {
 struct Saved {
     #[serde(deserialize_with = "shared::text_map")]
     entries: SharedMap<Arc<str>, Arc<str>>,
-    #[serde(deserialize_with = "shared::value")]
-    sessions: Arc<SortedMap<ClientId, Session>>,
+    sessions: SortedMap<ClientId, Session>,
 }
 
-impl From<Saved> for Store {
-    fn from(Saved { entries, sessions }: Saved) -> Store {
+impl From<Saved> for Contents {
+    fn from(Saved { entries, sessions }: Saved) -> Contents {
         let bytes = entries.iter().map(|(key, value)| key.len() + value.len()).sum();
-        Store { entries, sessions, bytes }
+        Contents { entries, sessions, bytes }
     }
 }
 
 impl Store {
     /// Applies a client's command once, however often it is applied: a repeated request gets its old answer.
     pub fn apply(&mut self, client: ClientId, request: RequestId, command: &Command) -> Outcome {
-        if let Some(session) = self.sessions.get(&client) {
+        if let Some(session) = self.session(client) {
             if session.request == request {
                 return session.outcome.clone();
             }
@@ -165,70 +172,75 @@ impl Store {
                 return Outcome::Stale;
             }
         }
-        let outcome = self.execute(command);
-        Arc::make_mut(&mut self.sessions).insert(client, Session { request, outcome: outcome.clone() });
-        outcome
+        self.apply_again(client, request, command)
     }
 
     /// Whether a client's session has gone as far as this request.
     pub fn knows(&self, client: ClientId, request: RequestId) -> bool {
-        self.sessions.get(&client).is_some_and(|session| session.request >= request)
+        self.session(client).is_some_and(|session| session.request >= request)
     }
 
     /// Applies a command whether its session knows it or not: what a store without sessions does. Only for rules that
     /// are broken on purpose.
     pub fn apply_again(&mut self, client: ClientId, request: RequestId, command: &Command) -> Outcome {
-        let outcome = self.execute(command);
-        Arc::make_mut(&mut self.sessions).insert(client, Session { request, outcome: outcome.clone() });
+        let contents = Arc::make_mut(&mut self.contents);
+        let outcome = contents.execute(command);
+        contents.sessions.insert_near(client.index(), client, Session { request, outcome: outcome.clone() });
         outcome
     }
 
     /// The same keys and values, and no sessions. Only for rules that are broken on purpose.
     pub fn without_sessions(&self) -> Store {
-        Store { sessions: Arc::default(), ..self.clone() }
+        let mut store = self.clone();
+        store.forget_sessions();
+        store
     }
 
     /// Reads a key without a session, as a linearizable read does that never entered the log.
     pub fn get(&self, key: &str) -> Option<Arc<str>> {
-        self.entries.get(key).cloned()
+        self.contents.entries.get(key).cloned()
     }
 
     /// All keys in order, with their values.
     pub fn entries(&self) -> impl ExactSizeIterator<Item = (&Arc<str>, &Arc<str>)> {
-        self.entries.iter()
+        self.contents.entries.iter()
     }
 
     /// All sessions, in the order of the clients.
     pub fn sessions(&self) -> impl ExactSizeIterator<Item = (ClientId, &Session)> {
-        self.sessions.iter().map(|(client, session)| (*client, session))
+        self.contents.sessions.iter().map(|(client, session)| (*client, session))
     }
 
     /// The answer that a client's session remembers for this request.
     pub fn remembered(&self, client: ClientId, request: RequestId) -> Option<&Outcome> {
-        self.sessions
-            .get(&client)
-            .filter(|session| session.request == request)
-            .map(|session| &session.outcome)
+        self.session(client).filter(|session| session.request == request).map(|session| &session.outcome)
     }
 
     /// Forgets the session of a client: where a rule is broken on purpose.
     #[doc(hidden)]
     pub fn forget_session(&mut self, client: ClientId) {
-        Arc::make_mut(&mut self.sessions).remove(&client);
+        Arc::make_mut(&mut self.contents).sessions.remove(&client);
     }
 
     /// Forgets all sessions: where a rule is broken on purpose.
     #[doc(hidden)]
     pub fn forget_sessions(&mut self) {
-        self.sessions = Arc::default();
+        Arc::make_mut(&mut self.contents).sessions.clear();
     }
 
     /// Whether there is room for a command behind so many that are pending. Who decides what enters the log has to ask; all that is
     /// in the log is applied.
     pub fn has_room_for(&self, command: &Command, pending: usize) -> bool {
-        self.bytes + pending * 2 * TEXT_BYTES_MAX < STORE_BYTES_MAX || !command.adds()
+        self.contents.bytes + pending * 2 * TEXT_BYTES_MAX < STORE_BYTES_MAX || !command.adds()
     }
 
+    /// Clients are usually numbered from 0 without gaps, so a client's number is the position of its session.
+    fn session(&self, client: ClientId) -> Option<&Session> {
+        self.contents.sessions.get_near(client.index(), &client)
+    }
+}
+
+impl Contents {
     fn set(&mut self, key: &Arc<str>, value: &Arc<str>) {
         self.bytes += key.len() + value.len();
         if let Some(former) = self.entries.insert(key.clone(), value.clone()) {
@@ -238,7 +250,7 @@ impl Store {
 
     fn execute(&mut self, command: &Command) -> Outcome {
         match command {
-            Command::Get { key } => Outcome::Value(self.get(key)),
+            Command::Get { key } => Outcome::Value(self.entries.get(&**key).cloned()),
             Command::Put { key, value } => {
                 self.set(key, value);
                 Outcome::Applied
@@ -278,6 +290,19 @@ mod tests {
         store.apply(ClientId(1), RequestId(1), &put("2"));
         assert_eq!(store.apply(CLIENT, RequestId(1), &compare), Outcome::Swapped(true), "the old answer");
         assert_eq!(store.get("a").as_deref(), Some("2"), "and no second effect");
+    }
+
+    #[test]
+    fn sessions_are_found_whatever_the_numbers_of_their_clients() {
+        let (mut store, clients) = (Store::default(), [7, 1, 0, u16::MAX, 2].map(ClientId));
+        for request in [1, 2].map(RequestId) {
+            for client in clients {
+                assert!(!store.knows(client, request));
+                store.apply(client, request, &put("1"));
+                assert_eq!(store.remembered(client, request), Some(&Outcome::Applied));
+            }
+        }
+        assert_eq!(Vec::from_iter(store.sessions().map(|(client, _)| client.0)), [0, 1, 2, 7, u16::MAX]);
     }
 
     #[test]

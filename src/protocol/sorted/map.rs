@@ -132,6 +132,22 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
+    /// [`SortedMap::get`], without a search if the key is at this position.
+    pub(crate) fn get_near(&self, position: usize, key: &K) -> Option<&V> {
+        match self.0.get(position) {
+            Some((found, value)) if found == key => Some(value),
+            _ => self.get(key),
+        }
+    }
+
+    /// [`SortedMap::insert`], without a search if the key is at this position.
+    pub(crate) fn insert_near(&mut self, position: usize, key: K, value: V) {
+        match self.0.get_mut(position) {
+            Some((found, former)) if *found == key => *former = value,
+            _ => drop(self.insert(key, value)),
+        }
+    }
+
     /// Takes a key out. Returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where

@@ -95,7 +95,8 @@ impl Ours {
                 EffectBody::Append { record } => self.disks[id.index()].push(record),
                 EffectBody::Rewrite { records } => self.disks[id.index()] = records,
                 EffectBody::Sync { sync } => self.syncs.push_back(sync),
-                _ => {}
+                EffectBody::Reply { answer, .. } => drop(answer),
+                EffectBody::SetTimer { .. } | EffectBody::CancelTimer { .. } | EffectBody::Note => {}
             }
         }
     }

@@ -12,7 +12,7 @@ pub(super) struct Turn<'a, 'b, P: Participant> {
     /// Messages from one role to another of the same node; they do not travel. There is rarely more than one, so the
     /// newest is kept apart, where it needs no allocation.
     newest_local: Option<P::Message>,
-    earlier_local: VecDeque<P::Message>,
+    earlier_local: Option<VecDeque<P::Message>>,
 }
 
 impl<'a, 'b, P: Participant> Turn<'a, 'b, P> {
@@ -21,7 +21,7 @@ impl<'a, 'b, P: Participant> Turn<'a, 'b, P> {
         surroundings: &'a mut Surroundings<'b>,
         effects: &'a mut Effects<P>,
     ) -> Self {
-        Turn { setup, surroundings, effects, newest_local: None, earlier_local: VecDeque::new() }
+        Turn { setup, surroundings, effects, newest_local: None, earlier_local: None }
     }
 
     pub(crate) fn me(&self) -> NodeId {
@@ -35,7 +35,7 @@ impl<'a, 'b, P: Participant> Turn<'a, 'b, P> {
     pub(crate) fn say(&mut self, to: NodeId, message: P::Message, why: P::Reason) {
         if to == self.me() {
             if let Some(earlier) = self.newest_local.replace(message) {
-                self.earlier_local.push_back(earlier);
+                self.earlier_local.get_or_insert_default().push_back(earlier);
             }
             // The fact is worth telling although nothing travels.
             self.effects.note(why);
@@ -46,6 +46,6 @@ impl<'a, 'b, P: Participant> Turn<'a, 'b, P> {
 
     /// The next message from one role of this node to another.
     pub(crate) fn next_local(&mut self) -> Option<P::Message> {
-        self.earlier_local.pop_front().or_else(|| self.newest_local.take())
+        self.earlier_local.as_mut().and_then(VecDeque::pop_front).or_else(|| self.newest_local.take())
     }
 }
