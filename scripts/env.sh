@@ -22,6 +22,11 @@ NODE_TOOLS_DIR="$TOOLS/node-tools-$(cksum < scripts/node-tools/package-lock.json
 export PATH="$NODE_TOOLS_DIR/node_modules/.bin:$TRUNK_DIR/bin:$WASM_BINDGEN_DIR/bin:$PATH"
 export NODE_TOOLS_DIR
 
+# Where the kernel gives huge pages only on request, rustc's allocator asks for them. That saves up to a fifth of its time.
+case "$(cat /sys/kernel/mm/transparent_hugepage/enabled 2> /dev/null || true)" in
+    *'[madvise]'*) export MALLOC_CONF="${MALLOC_CONF-thp:always,metadata_thp:always}" ;;
+esac
+
 say() { printf '%s\n' "$1"; }
 
 # fail MESSAGE...: one line per argument, then the end.
