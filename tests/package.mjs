@@ -28,6 +28,11 @@ try {
   // Site generators treat a copied README as a page, and VitePress and Jekyll evaluate double braces in it.
   expect(!readFileSync("target/package/README.md", "utf8").includes("{{"), "a README without template syntax");
 
+  // webpack warns about an import() of an expression, unless a comment tells it not to. Minifying drops that comment.
+  for (const name of readdirSync("target/package").filter((name) => name.endsWith(".js"))) {
+    expect(!/\bimport\([\w$]/.test(readFileSync(join("target/package", name), "utf8")), `${name} imports only literals`);
+  }
+
   const { Cluster, protocols } = await import(pathToFileURL(join(folder, "node_modules/lamplight/package.js")));
   expect(String(protocols()) === String(findEngines().map(({ protocol }) => protocol)), `the protocols of the catalogue: ${protocols()}`);
   for (const protocol of protocols()) {

@@ -65,7 +65,7 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
   await import("../embed/words.js");
   const engines = enginesModule(places, site);
   const names = firstScenarios().map(([name]) => name).filter((name) => places[name] && name !== "lab");
-  const scripts = new Set([...external, ...Object.values(places).map(({ script }) => script)]);
+  const scripts = new Set(Object.values(places).map(({ script }) => script));
   await build({
     entryPoints: [...entries, "editor"].map((name) => `./src/embed/${name}`),
     nodePaths: nodePaths(),
@@ -87,7 +87,11 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
         setup(build) {
           build.onLoad({ filter: ENGINES_SCRIPT }, () => ({ contents: engines, loader: "js" }));
           build.onLoad({ filter: /src\/embed\/protocol-names\.js$/ }, () => ({ contents: `export const protocols = () => ${quote(names)};`, loader: "js" }));
-          build.onResolve({ filter: /./ }, ({ path }) => (scripts.has(path) || path.startsWith("node:") ? { path, external: true } : undefined));
+          build.onResolve({ filter: /./ }, ({ path, resolveDir }) => {
+            // A module outside src/embed/ names the same file by another path.
+            const own = external.find((name) => resolve("src/embed", name) === resolve(resolveDir, path));
+            return own || scripts.has(path) || path.startsWith("node:") ? { path: own ?? path, external: true } : undefined;
+          });
         },
       },
     ],
