@@ -24,7 +24,7 @@ const HARM_DEADLINE_DIVISOR: u32 = 24;
 /// A story looks back only a little further than this, so it could not tell the cause of a later missed deadline.
 pub(crate) const DEADLINE_STEPS_MAX: u32 = 50_000;
 /// A longer run is too costly to continue many times.
-const CONTINUED_STEPS_MAX: u32 = 400;
+pub(crate) const CONTINUED_STEPS_MAX: u32 = 400;
 /// The number of the search's random stream. The cluster uses small numbers.
 const STREAM: u64 = 1 << 41;
 

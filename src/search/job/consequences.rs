@@ -2,7 +2,7 @@
 
 use super::{Ending, SHRINK_STEPS, Shared};
 use crate::examine::examine;
-use crate::finder::{DEADLINE_STEPS_MAX, Finder, Space};
+use crate::finder::{CONTINUED_STEPS_MAX, DEADLINE_STEPS_MAX, Finder, Space};
 use crate::protocol::RuleSet;
 use crate::shrink::Shrinker;
 use crate::subject::{Act, Finding, Kind, Liveness, Watching};
@@ -11,6 +11,7 @@ use crate::trial::{Found, Trace};
 /// The further steps of work for each kind of consequence.
 const HARM_STEPS: u64 = 2_000_000;
 const SECOND_HARM_STEPS: u64 = 700_000;
+const CONTINUED_HARM_STEPS: u64 = 300_000;
 const DEADLINE_STEPS: u64 = 300_000;
 const INVARIANT_STEPS: u64 = 2_000_000;
 
@@ -93,7 +94,11 @@ impl Shared {
             let Some(found) = self.seek(consequence, space, finder, &first, steps_max).await else {
                 continue;
             };
+            let was_continued = found.trace.steps <= CONTINUED_STEPS_MAX;
             let mut ending = self.shrink(space, found, SHRINK_STEPS).await;
+            if consequence == Consequence::Invariant && !was_continued {
+                ending = self.continue_to_harm(space, finder, &ending, steps_max).await.unwrap_or(ending);
+            }
             if consequence == Consequence::Harm && ending.length() > LENGTH_MAX {
                 ending = self.shorter_harm(space, finder, ending, steps_max).await;
             }
@@ -106,6 +111,21 @@ impl Shared {
             endings.push(self.shrink(space, first, SHRINK_STEPS).await);
         }
         endings.into_iter().min_by_key(Ending::burden).unwrap_or(Ending::NotFound)
+    }
+
+    /// The search for harm does not continue a long run. Once that run is shrunk, it can.
+    async fn continue_to_harm(
+        &self,
+        space: &Space,
+        finder: &mut Finder<'_>,
+        ending: &Ending,
+        steps_max: u64,
+    ) -> Option<Ending> {
+        let Ending::Found(verified) = ending else { return None };
+        finder.seek_beyond(verified.found.trace.run(), Watching::Harm);
+        let until = steps_max.min(self.meter.spent() + CONTINUED_HARM_STEPS);
+        let found = self.find(finder, until, steps_max).await?;
+        Some(self.shrink(space, found, SHRINK_STEPS).await).filter(|harm| harm.burden() <= FAULTS_MAX)
     }
 
     /// The shrinker can end in a local minimum, so this starts it again from the shortest of further runs.
