@@ -327,6 +327,12 @@ pub trait Portray: Presets {
     /// How a kind of message looks; the position is that of [`Participant::MESSAGE_KINDS`].
     fn face(kind: u8) -> Face;
 
+    /// The number of a node's group, if it is one of several replicas that act as one machine, as a shard's Raft group does.
+    /// A story follows causes through the messages inside a group, and does not draw them.
+    fn replica_group(_node: NodeId, _nodes: u16, _options: &Self::Options) -> Option<u16> {
+        None
+    }
+
     /// How a node looks.
     fn portrait(&self, node: NodeId, options: &Self::Options, lang: Lang) -> Portrait;
 

@@ -2,7 +2,7 @@
 
 use crate::Portray;
 use crate::flow::heartbeats::Heartbeats;
-use crate::protocol::{Disposition, EffectBody, Lane, RuleSet, Standing};
+use crate::protocol::{Disposition, EffectBody, Lane, NodeId, RuleSet, Standing};
 use crate::sim::recording::happening_code;
 use crate::sim::step::Loss;
 use crate::sim::{Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Watcher};
@@ -10,6 +10,8 @@ use crate::telling::leading_effect;
 
 /// A story looks at most this many steps back.
 const STEPS_MAX: u32 = 60_000;
+/// A step of this weight is not told, unless a broken rule acts in it.
+const BOOKKEEPING_WEIGHT: u8 = 2;
 
 /// What starts a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -56,6 +58,8 @@ pub(super) struct Record {
     pub trigger: Trigger,
     /// See [`crate::sim::cluster::kind_code`].
     pub kind: u8,
+    /// Whether a message from the same [replica group](Portray::replica_group) arrives in it.
+    pub is_internal: bool,
     /// Whether it writes to the node's disk.
     pub writes: bool,
     /// The broken rules that acted in it.
@@ -73,6 +77,11 @@ impl Record {
     pub(super) fn is_arrival(&self) -> bool {
         matches!(self.trigger, Trigger::Message { .. } | Trigger::Request | Trigger::Response { .. })
     }
+
+    /// Whether a message arrives that a story may draw.
+    pub(super) fn is_drawable(&self) -> bool {
+        self.is_arrival() && !self.is_internal
+    }
 }
 
 /// The effect that sent a message.
@@ -89,12 +98,14 @@ pub(super) struct Log {
     pub records: Vec<Record>,
     /// In the order of their events.
     pub sent: Vec<Sent>,
-    /// The lost messages, each with whether it is a heartbeat.
+    /// The lost messages, each with whether it is routine: a heartbeat, or one inside a replica group.
     pub losses: Vec<(Loss, bool)>,
     /// See [`Portray::RUNS_PROGRAM`].
     pub is_program: bool,
     /// Whether a program runs under a steady workload. Such a run was not shrunk, so most of its steps are unrelated.
     pub is_busy: bool,
+    /// Each node's [`Portray::replica_group`].
+    groups: Vec<Option<u16>>,
 }
 
 impl Log {
@@ -103,7 +114,9 @@ impl Log {
         let mut cluster = recording.at(end.saturating_sub(STEPS_MAX));
         let lanes = cluster.nodes().iter().map(|node| node.as_ref().map(P::lane)).collect();
         let is_busy = P::RUNS_PROGRAM && cluster.setup().workload.is_some();
-        let log = Log { is_program: P::RUNS_PROGRAM, is_busy, ..Log::default() };
+        let (nodes, options) = (cluster.setup().nodes, &cluster.setup().options);
+        let groups = (0..nodes).map(|node| P::replica_group(NodeId(node), nodes, options)).collect();
+        let log = Log { is_program: P::RUNS_PROGRAM, is_busy, groups, ..Log::default() };
         let mut logger = Logger { log, broken, lanes, heartbeats: Heartbeats::of(recording) };
         recording.run_on(&mut cluster, end, &mut logger);
         logger.log
@@ -125,6 +138,18 @@ impl Log {
 
     pub(super) fn sent(&self, event: EventId) -> Option<&Sent> {
         self.sent.get(self.sent.binary_search_by_key(&event, |sent| sent.event).ok()?)
+    }
+
+    pub(super) fn has_groups(&self) -> bool {
+        self.groups.iter().any(Option::is_some)
+    }
+
+    pub(super) fn group(&self, party: Option<Address>) -> Option<u16> {
+        *self.groups.get(party?.node()?.index())?
+    }
+
+    fn are_in_one_group(&self, a: Option<Address>, b: Option<Address>) -> bool {
+        self.group(a).is_some() && self.group(a) == self.group(b)
     }
 
     /// By how much a story's limits on messages and passages are multiplied.
@@ -152,6 +177,15 @@ impl<P: Portray> Watcher<P> for Logger {
             now.map(|lane| lane.standing).filter(|standing| *standing != before.standing)
         });
         let trigger = trigger(step.happening, &self.heartbeats);
+        let is_message = matches!(trigger, Trigger::Message { .. });
+        let sender = step.cause.and_then(|cause| self.log.get(cause)?.party);
+        let is_internal = is_message && self.log.are_in_one_group(sender, step.party);
+        let responds = step.effects.iter().any(|effect| {
+            matches!(effect.body, EffectBody::Send { to, .. } if !self.log.are_in_one_group(Some(Address::Node(to)), step.party))
+        });
+        // A group first replicates a request. The step that responds tells what became of it.
+        let is_preliminary = is_message && !is_internal && !responds && self.log.group(step.party).is_some();
+        let weight = leading_effect(step.effects).map_or(0, |effect| P::reason_weight(&effect.why));
         self.log.records.push(Record {
             index: step.index,
             time_us: step.time_us,
@@ -159,12 +193,13 @@ impl<P: Portray> Watcher<P> for Logger {
             cause: step.cause,
             trigger,
             kind: happening_code(step.happening),
+            is_internal,
             writes: step
                 .effects
                 .iter()
                 .any(|it| matches!(it.body, EffectBody::Append { .. } | EffectBody::Rewrite { .. })),
             broken: RuleSet(step.rules.0 & self.broken.0),
-            weight: leading_effect(step.effects).map_or(0, |effect| P::reason_weight(&effect.why)),
+            weight: if is_preliminary { weight.min(BOOKKEEPING_WEIGHT) } else { weight },
             is_milestone: step.effects.iter().any(|effect| P::is_milestone(&effect.why)),
             is_forced: step.chosen && matches!(trigger, Trigger::Timer),
             new_standing,
@@ -177,7 +212,9 @@ impl<P: Portray> Watcher<P> for Logger {
     }
 
     fn lost(&mut self, loss: &Loss) {
-        self.log.losses.push((*loss, !P::RUNS_PROGRAM && self.heartbeats.is_periodic(loss.kind)));
+        let is_heartbeat = !P::RUNS_PROGRAM && self.heartbeats.is_periodic(loss.kind);
+        let is_internal = self.log.are_in_one_group(Some(loss.from), Some(loss.to));
+        self.log.losses.push((*loss, is_heartbeat || is_internal));
     }
 }
 

@@ -90,7 +90,11 @@ fn compose<P: Portray>(
         [topic::background(recording, &log, index, &meanings), topic::aftermath(recording, &log, index)]
             .concat()
     };
-    let selection = select::select(&log, goals, &topic, &background, shows_all);
+    // A group replicates requests in batches, so a chain of causes through it may lead to another request.
+    let antecedents =
+        if log.has_groups() { topic::antecedents(recording, &log, goals.end) } else { Vec::new() };
+    let rule_steps = select::rule_steps(&log, goals, &[topic.as_slice(), &antecedents].concat());
+    let selection = select::select(&log, goals, rule_steps, &topic, &background, shows_all);
     let start = recording.at(selection.picks.iter().next().map_or(0, |(index, _)| *index));
     let mut narrator = Narrator::new(recording, &log, lang);
     let in_flight: Vec<_> =

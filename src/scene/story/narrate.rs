@@ -55,7 +55,7 @@ impl<'a, P: Portray> Narrator<'a, P> {
 
     /// The roles and logs of these nodes in a cluster.
     pub(super) fn opening(&mut self, cluster: &Cluster<P>, nodes: &[NodeId]) -> Vec<Row> {
-        nodes.iter().flat_map(|node| self.changes(*node, cluster.node(*node))).collect()
+        nodes.iter().flat_map(|node| self.changes(*node, cluster.node(*node), false)).collect()
     }
 
     /// The first messages of a step whose messages are all still in flight when the story ends.
@@ -122,7 +122,7 @@ impl<'a, P: Portray> Narrator<'a, P> {
                 {
                     look.cells.clear();
                 }
-                rows.extend(self.changes(node, detail.after.as_ref()));
+                rows.extend(self.changes(node, detail.after.as_ref(), record.new_standing.is_some()));
             }
             for (_, loss) in selection.losses.iter().filter(|(at, _)| at == index) {
                 let message =
@@ -208,8 +208,9 @@ impl<'a, P: Portray> Narrator<'a, P> {
         Some(Row::Event { party: detail.party.filter(|_| !spans_lanes), kind, text })
     }
 
-    /// The rows for what has changed about a node since it was last drawn.
-    fn changes(&mut self, node: NodeId, process: Option<&P>) -> Vec<Row> {
+    /// The rows for what has changed about a node since it was last drawn. The role of a replica in a group is drawn
+    /// only at the step that changes its standing.
+    fn changes(&mut self, node: NodeId, process: Option<&P>, has_new_standing: bool) -> Vec<Row> {
         let Some(process) = process else {
             self.looks.remove(&node);
             return Vec::new();
@@ -233,6 +234,7 @@ impl<'a, P: Portray> Narrator<'a, P> {
         let old = self.looks.insert(node, look.clone()).unwrap_or_default();
         // "brick" beside the lane "brick 1" says nothing.
         let role = look.role.filter(|role| Some(role) != old.role.as_ref() && !name.starts_with(&role.1));
+        let role = role.filter(|_| has_new_standing || self.log.group(Some(party)).is_none());
         let role = role.map(|(kind, text)| Row::Event { party: Some(party), kind, text });
         let state = (look.cells != old.cells).then_some(Row::State { party, cells: look.cells });
         role.into_iter().chain(state).collect()

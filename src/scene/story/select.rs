@@ -97,11 +97,12 @@ struct Anchor {
 pub(super) fn select(
     log: &Log,
     goals: &Goals,
+    rule_steps: Vec<u32>,
     topic: &[u32],
     background: &dyn Fn(u32) -> Vec<u32>,
     shows_all: bool,
 ) -> Selection {
-    let mut selection = Selection { rule_steps: rule_steps(log, goals, topic), ..Selection::default() };
+    let mut selection = Selection { rule_steps, ..Selection::default() };
     if log.is_busy {
         return finish(log, &anchors_under_load(log, goals), selection, shows_all);
     }
@@ -110,8 +111,8 @@ pub(super) fn select(
     if goals.is_deadline {
         add(goals.end, Need::None, 0, 0);
         // What the cluster keeps doing instead of making progress.
-        let last =
-            log.records.iter().rev().skip(1).filter(|it| matches!(it.trigger, Trigger::Message { .. }));
+        let earlier = log.records.iter().rev().skip(1);
+        let last = earlier.filter(|it| matches!(it.trigger, Trigger::Message { .. }) && !it.is_internal);
         last.take(STUCK_MESSAGES).for_each(|record| add(record.index, Need::Landmark, 0, 1));
     } else {
         add(goals.end, Need::Always, 0, 6);
@@ -181,7 +182,14 @@ pub(super) fn select(
     let start = anchors.iter().map(|anchor| anchor.index).min().unwrap_or(goals.end);
     let mut add = |index, need, rank, messages_max| anchors.push(Anchor { index, need, rank, messages_max });
     let takes_lead = |record: &Record| record.new_standing.is_some_and(|it| it != Standing::Member);
-    for record in latest(takes_lead).take(LANDMARKS_MAX).filter(|record| record.index > start) {
+    // In a replica group, only a new leader after a fault matters.
+    let first_fault = log.records.iter().find(|record| matches!(record.trigger, Trigger::Fault(_)));
+    let matters = |record: &&Record| {
+        let is_failover = record.new_standing == Some(Standing::Leader)
+            && first_fault.is_some_and(|fault| fault.index < record.index);
+        record.index > start && (is_failover || log.group(record.party).is_none())
+    };
+    for record in latest(takes_lead).take(LANDMARKS_MAX).filter(matters) {
         let need = if record.new_standing == Some(Standing::Leader) { Need::Client } else { Need::Link };
         add(record.index, need, 3, 2);
     }
@@ -237,7 +245,7 @@ fn finish(log: &Log, anchors: &[Anchor], mut selection: Selection, shows_all: bo
 }
 
 /// A rule may act many times. It matters most just before its node crashes, and just before the first failure.
-fn rule_steps(log: &Log, goals: &Goals, topic: &[u32]) -> Vec<u32> {
+pub(super) fn rule_steps(log: &Log, goals: &Goals, topic: &[u32]) -> Vec<u32> {
     let acts = |record: &&Record| record.broken.0 != 0;
     let first_failure = goals.failures.iter().copied().min().unwrap_or(goals.end);
     let earlier = || log.records.iter().rev().filter(|record| record.index <= first_failure);
@@ -280,19 +288,23 @@ fn deliveries(log: &Log, index: u32) -> impl Iterator<Item = u32> {
         cause == index || synced.is_some_and(|record| record.cause == Some(index))
     };
     let later = log.since(index).iter().take(CONSEQUENCE_STEPS);
-    later.filter(move |record| record.is_arrival() && record.cause.is_some_and(is_its_own)).map(|it| it.index)
+    later
+        .filter(move |record| record.is_drawable() && record.cause.is_some_and(is_its_own))
+        .map(|it| it.index)
 }
 
 /// A recent message of the same kind and route as that of this step. Rules about duplicates and order concern both.
 fn predecessor(log: &Log, index: u32) -> Option<u32> {
-    let step = log.get(index).filter(|it| it.trigger == Trigger::Message { is_heartbeat: false })?;
+    let step = log
+        .get(index)
+        .filter(|it| it.trigger == Trigger::Message { is_heartbeat: false } && !it.is_internal)?;
     let label = |record: &Record| Some((record.kind, log.get(record.cause?)?.party));
     log.own_before(step).take(RECENT_STEPS).find(|it| label(it) == label(step)).map(|it| it.index)
 }
 
 /// The arrival of a step's slowest message, and the sending and arrival of the last message that overtakes it.
 fn overtaking(log: &Log, sender: u32) -> impl Iterator<Item = u32> {
-    let arrivals = || log.since(sender).iter().take(CONSEQUENCE_STEPS).filter(|record| record.is_arrival());
+    let arrivals = || log.since(sender).iter().take(CONSEQUENCE_STEPS).filter(|record| record.is_drawable());
     let slowest = arrivals().rfind(|record| record.cause == Some(sender));
     let origin = |record: &Record| log.get(record.cause?)?.party;
     let faster = slowest.and_then(|slowest| {
@@ -337,10 +349,10 @@ fn follow_causes(log: &Log, anchors: &[Anchor], selection: &mut Selection) {
             let continues = record.is_arrival()
                 || record.trigger == Trigger::Synced
                 || log.is_busy && record.trigger == Trigger::Timer;
-            continues && (record.index == anchor.index || !is_heartbeat)
+            continues && (record.index == anchor.index || !is_heartbeat || record.is_internal)
         });
         let arrivals =
-            chain.filter(|record| record.is_arrival()).take(usize::from(anchor.messages_max) * log.detail());
+            chain.filter(|record| record.is_drawable()).take(usize::from(anchor.messages_max) * log.detail());
         arrows.extend((anchor.rank..).step_by(2).zip(arrivals.map(|record| record.index)));
     }
     // Among equals, the later message is nearer to the failure.
@@ -380,7 +392,7 @@ fn add_requests(log: &Log, selection: &mut Selection) {
 
 /// In a run that has been shrunk this far, little is left that does not matter.
 fn add_short_run(log: &Log, selection: &mut Selection) {
-    let is_needed = |it: &&Record| it.is_arrival() && it.trigger != Trigger::Message { is_heartbeat: true };
+    let is_needed = |it: &&Record| it.is_drawable() && it.trigger != Trigger::Message { is_heartbeat: true };
     let is_drawn = |it: &&Record| selection.picks.get(&it.index).is_some_and(|pick| pick.has_arrow);
     let missing: Vec<&Record> = log
         .records
@@ -400,14 +412,14 @@ fn add_short_run(log: &Log, selection: &mut Selection) {
 fn add_lost_siblings(log: &Log, selection: &mut Selection) {
     let most = (selection.messages() + LOST_SIBLINGS_MAX * log.detail()).min(MESSAGES_MAX * log.detail() + 2);
     let start = selection.picks.iter().next().filter(|_| log.is_busy).map_or(0, |(index, _)| *index);
-    for (loss, is_heartbeat) in log.losses.iter().rev() {
+    for (loss, is_routine) in log.losses.iter().rev() {
         let is_told = selection.picks.get(&loss.cause).is_some_and(|pick| pick.need > Need::None);
         let is_known = selection.losses.iter().any(|(_, known)| {
             known.event == loss.event || (known.from, known.to, known.kind) == (loss.from, loss.to, loss.kind)
         });
         // A program's last retry shows when it gave up.
         let is_wanted = is_told || log.is_program && loss.cause >= start;
-        if is_wanted && !is_heartbeat && !is_known && selection.messages() < most {
+        if is_wanted && !is_routine && !is_known && selection.messages() < most {
             if log.is_program {
                 selection.mark(loss.cause, Need::Client, false);
             }

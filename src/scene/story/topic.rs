@@ -74,6 +74,14 @@ pub(super) fn aftermath<P: Portray>(recording: &Recording<P>, log: &Log, index: 
     ranked.into_iter().take(AFTERMATH_MAX).map(|(_, at)| at).collect()
 }
 
+/// The earlier steps that name a transaction or other thing that this step names, latest first.
+pub(super) fn antecedents<P: Portray>(recording: &Recording<P>, log: &Log, index: u32) -> Vec<u32> {
+    let all = sentences(recording, log, index + 1, Lang::En);
+    let own = all.iter().find(|(at, _)| *at == index).map(|(_, text)| identifiers(text)).unwrap_or_default();
+    let shares = |text: &str| identifiers(text).iter().any(|name| own.contains(name));
+    all.iter().rev().filter(|(at, text)| *at < index && shares(text)).map(|(at, _)| *at).collect()
+}
+
 fn sharing_words(text: &str, sentences: &[(u32, String)]) -> Vec<u32> {
     let words = text.split(|c: char| !c.is_ascii_alphabetic());
     let mut latest: Vec<(usize, u32)> = Vec::new();

@@ -127,6 +127,10 @@ impl Portray for Transactions {
         messages::face(kind)
     }
 
+    fn replica_group(node: NodeId, nodes: u16, options: &Options) -> Option<u16> {
+        options.group_of(node, nodes).map(|group| options.members(group, nodes).start)
+    }
+
     fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {
         let (role, figure, tone) = if self.gateway().is_some() {
             let latest = facts::latest(self);
