@@ -1,5 +1,7 @@
 //! Random options, commands and operations.
 
+use std::ops::Range;
+
 use lamplight_check::FaultModel;
 use lamplight_check::history::OperationOf;
 use lamplight_protocol::{ClientId, NodeId};
@@ -52,6 +54,9 @@ pub(super) fn setup(replicas: u16, stream: &mut Stream) -> ClusterSetup<Transact
 
 /// Scripts what random faults and commands rarely produce.
 pub(super) fn harden(setup: &mut ClusterSetup<Transactions>, faults: &mut FaultModel, stream: &mut Stream) {
+    if stream.chance(80_000) {
+        return abandon_secondary_lock(setup, stream);
+    }
     let options = setup.options.clone();
     let mut at_random_time = |acts: Vec<InterventionOf<Transactions>>, stream: &mut Stream| {
         let at_us = stream.between(SCRIPT_US.0, SCRIPT_US.1);
@@ -85,11 +90,35 @@ pub(super) fn harden(setup: &mut ClusterSetup<Transactions>, faults: &mut FaultM
         overload_gateway(setup);
     } else if options.shards > 1 && stream.chance(200_000) {
         keep_moving(setup, faults, stream);
+    } else if options.shards > 1 && options.gateways > 1 && stream.chance(150_000) {
+        delay_prewrites(setup);
     }
     setup.script.sort_by_key(|scripted| scripted.at_us);
     if stream.chance(200_000) {
         faults.lose_disks_again_and_again(super::minority(setup));
     }
+}
+
+/// A lock outlives its primary key's version only if no transaction meets it, which a workload hardly allows. So before the
+/// workload starts, a gateway crashes during a transfer, the primary key is written again, and garbage collection runs.
+fn abandon_secondary_lock(setup: &mut ClusterSetup<Transactions>, stream: &mut Stream) {
+    let options = &mut setup.options;
+    (options.accounts, options.balance, options.gc_lifetime_us) = (4, 100, 200_000);
+    let keys: Vec<Key> = options.account_keys().collect();
+    let &[from, first, second, ..] = keys.as_slice() else { return };
+    let command = |command| Intervention::Command { client: ClientId(0), command };
+    // The network is drawn later. With the default one, the primary key's Commit is in flight about 95 ms after the command.
+    let (earliest_ms, latest_ms) = one_of((85, 105), &[(85, 105), (10, 150)], stream);
+    let (node, crash_ms) = (NodeId(0), 500 + stream.between(earliest_ms, latest_ms));
+    let actions = [
+        (500, command(Command::Transfer { from, to: first, amount: 30 })),
+        (crash_ms, Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 }),
+        (crash_ms, Intervention::Restart { node }),
+        (700, command(Command::Transfer { from, to: second, amount: 10 })),
+        (1_600, command(Command::Read { keys })),
+    ];
+    setup.script.extend(actions.map(|(ms, act)| Scripted { at_us: ms * 1_000, from_leader: false, act }));
+    setup.workload = setup.workload.map(|workload| Workload { begins_at_us: 1_700_000, ..workload });
 }
 
 /// Keeps slots moving in a mostly healthy cluster, so that a late request of one move arrives during a later one.
@@ -106,18 +135,30 @@ fn keep_moving(setup: &mut ClusterSetup<Transactions>, faults: &mut FaultModel, 
     }
 }
 
-/// A gateway that reaches PD but no shard cannot finish its rollbacks, so it has to evict abandoned transactions.
-fn overload_gateway(setup: &mut ClusterSetup<Transactions>) {
-    let (from, first_shard) = (Address::Node(NodeId(0)), setup.options.members(GroupId::Pd, setup.nodes).end);
-    let lossy = LinkOptions { loss_ppm: 1_000_000, ..LinkOptions::default() };
-    for (at_us, options) in [(0, Some(lossy)), (OVERLOAD_US, None)] {
-        let links = (first_shard..setup.nodes).map(|to| Intervention::Link {
-            from,
-            to: Address::Node(NodeId(to)),
-            options,
-        });
+/// One gateway's requests take longer to reach the first shard than its locks on the others live. Other gateways therefore roll
+/// its transactions back while the prewrite of the primary key is in flight.
+fn delay_prewrites(setup: &mut ClusterSetup<Transactions>) {
+    let slow = LinkOptions { latency_us_min: 70_000, ..LinkOptions::default() };
+    let replicas = setup.options.members(GroupId::Shard(ShardId(0)), setup.nodes);
+    script_links(setup, replicas, slow, SCRIPT_US.1);
+    let Options { rpc_timeout_us, gc_lifetime_us, .. } = Options::default();
+    setup.options = Options { lock_ttl_us: 10_000, rpc_timeout_us, gc_lifetime_us, ..setup.options.clone() };
+}
+
+/// Changes the links from the first gateway to these nodes, from the start until `end_us`.
+fn script_links(setup: &mut ClusterSetup<Transactions>, nodes: Range<u16>, link: LinkOptions, end_us: u64) {
+    let from = Address::Node(NodeId(0));
+    for (at_us, options) in [(0, Some(link)), (end_us, None)] {
+        let links =
+            nodes.clone().map(|to| Intervention::Link { from, to: Address::Node(NodeId(to)), options });
         setup.script.extend(links.map(|act| Scripted { at_us, from_leader: false, act }));
     }
+}
+
+/// A gateway that reaches PD but no shard cannot finish its rollbacks, so it has to evict abandoned transactions.
+fn overload_gateway(setup: &mut ClusterSetup<Transactions>) {
+    let shards = setup.options.members(GroupId::Pd, setup.nodes).end..setup.nodes;
+    script_links(setup, shards, LinkOptions { loss_ppm: 1_000_000, ..LinkOptions::default() }, OVERLOAD_US);
     for (key, number) in numbered_keys().zip(1..=OVERLOAD_WRITES) {
         let command =
             Command::Run { statements: vec![Statement::Put { key, value: -number * VALUE_SPACING }] };
