@@ -148,3 +148,15 @@ fn an_arrow_says_so_if_it_was_overtaken_or_outlived_its_sender() {
     assert!(text.contains("decision commit t1.1 (sent before the crash)"), "{text}");
     assert!(text.contains("unsynced writes. The last of them is “"), "{text}");
 }
+
+#[test]
+fn a_story_leaves_out_the_messages_and_roles_inside_a_replica_group() {
+    let script = "src/families/transactions/lessons/late-no-record.lamp";
+    let (_, story, _) = lamplight(&["explain", script]);
+    assert!(
+        story.contains("→ shard 1a: CheckTxnStatus") && story.contains("It leaves a rollback record"),
+        "{story}"
+    );
+    assert!(!story.contains("AppendEntries") && !story.contains("follower"), "{story}");
+    assert!(lamplight(&["explain", script, "--all"]).1.contains("AppendEntries"));
+}

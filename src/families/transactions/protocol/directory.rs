@@ -74,3 +74,23 @@ impl Directory {
         Some(current)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A deposed leader's entry can follow the new leader's in the log.
+    #[test]
+    fn a_repeated_or_late_entry_does_not_change_a_move() {
+        let mut pd = Directory::new(Routes::on_ring(2));
+        pd.wanted = Routes::on_ring(3);
+        let first = pd.next_move().unwrap();
+        assert_eq!(pd.publish(first.epoch), None);
+        assert!(pd.begin(first));
+        assert!(!pd.begin(Move { to: first.from, ..first }));
+        assert_eq!(pd.publish(first.epoch), Some(first));
+        let second = pd.next_move().unwrap();
+        assert!(!pd.begin(first) && pd.begin(second));
+        assert_eq!((pd.publish(first.epoch), pd.moving()), (None, Some(second)));
+    }
+}

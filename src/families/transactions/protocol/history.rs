@@ -4,7 +4,7 @@ use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{Effect, EffectBody, NodeId, Observation};
 
 use super::gateway::Gateway;
-use super::{Action, GroupId, KeyResponse, Reason, Timestamp, Transactions, TxnStatus, Violation};
+use super::{Action, GroupId, KeyResponse, Reason, Response, Timestamp, Transactions, TxnStatus, Violation};
 
 /// It has one entry for each gateway.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -13,6 +13,8 @@ pub(crate) struct History {
     pub unfinished: SortedMap<NodeId, Vec<Timestamp>>,
     /// The latest timestamp that PD sent. It differs from PD's state if a rule is broken.
     pub sent_ts: Timestamp,
+    /// The latest reading of the oracle's clock that a gateway received, and the time of its arrival, in µs.
+    clock_reading: (u64, u64),
     /// The latest incident since a transaction last began, or began to commit.
     pub incident: Option<Incident>,
     pub first_violation: Option<Violation>,
@@ -33,6 +35,21 @@ impl History {
     #[cfg(feature = "scene")]
     pub(crate) fn rolled_back_by(&self, start_ts: Timestamp) -> Option<NodeId> {
         self.expired.filter(|(expired, _)| *expired == start_ts).map(|(_, resolver)| resolver)
+    }
+
+    /// The oracle's clock, as a gateway estimates it from the latest timestamp.
+    #[cfg(feature = "scene")]
+    pub(crate) fn clock_us(&self, now_us: u64) -> u64 {
+        let (clock_us, received_us) = self.clock_reading;
+        clock_us.saturating_add(now_us.saturating_sub(received_us))
+    }
+
+    pub(super) fn observe_response(&mut self, response: &Response, now_us: u64) {
+        if let Response::Timestamp { clock_us, .. } = *response
+            && clock_us > self.clock_reading.0
+        {
+            self.clock_reading = (clock_us, now_us);
+        }
     }
 
     pub(super) fn observe(&mut self, step: &Observation<'_, Transactions>, violation: Option<Violation>) {

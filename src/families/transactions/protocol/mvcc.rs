@@ -165,7 +165,7 @@ impl Row {
             }
             (Action::Rollback | Action::ResolveLock { .. } | Action::CheckTxnStatus { .. }, Some(_)) => {
                 self.lock = None;
-                self.record_rollback(start_ts, rules)
+                self.record_rollback(start_ts)
             }
             (Action::Rollback | Action::CheckTxnStatus { rollback_if_missing: true, .. }, None) => {
                 match self.outcome(start_ts, limits.horizon) {
@@ -174,7 +174,12 @@ impl Row {
                         KeyResponse::Status(TxnStatus::RolledBack)
                     }
                     TxnStatus::NotFound if !self.has_room(limits) => KeyResponse::Full,
-                    TxnStatus::NotFound => self.record_rollback(start_ts, rules),
+                    TxnStatus::NotFound
+                        if request.action != Action::Rollback && rules.breaks(Rule::OmitRollbackRecord) =>
+                    {
+                        KeyResponse::Status(TxnStatus::RolledBack)
+                    }
+                    TxnStatus::NotFound => self.record_rollback(start_ts),
                     status => KeyResponse::Status(status),
                 }
             }
@@ -222,10 +227,8 @@ impl Row {
     }
 
     /// The record refuses a prewrite that is still in flight (`check_txn_status_missing_lock` in TiKV's check_txn_status.rs).
-    fn record_rollback(&mut self, start_ts: Timestamp, rules: &mut Switches) -> KeyResponse {
-        if !rules.breaks(Rule::OmitRollbackRecord) {
-            self.insert(Write::Rollback { start_ts });
-        }
+    fn record_rollback(&mut self, start_ts: Timestamp) -> KeyResponse {
+        self.insert(Write::Rollback { start_ts });
         KeyResponse::Status(TxnStatus::RolledBack)
     }
 

@@ -198,7 +198,7 @@ rules! {
     commit_secondary_first => CommitSecondaryFirst,
     /// A transaction rolls back an expired lock without checking that lock's primary key.
     roll_back_without_primary => RollBackWithoutPrimary,
-    /// A rollback leaves no record, so a late prewrite succeeds.
+    /// A rollback at a primary key that is not locked yet leaves no record, so the late prewrite succeeds.
     omit_rollback_record => OmitRollbackRecord,
     /// The leader of PD counts timestamps only in memory, so the next leader issues them again.
     reuse_timestamps => ReuseTimestamps,

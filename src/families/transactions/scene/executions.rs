@@ -1,20 +1,13 @@
 //! What the leader of a shard does with a request about a key.
 
-use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say};
 
 use super::names::{message_kind, transaction};
-use super::reasons::is_broken;
-use crate::protocol::{Action, Key, KeyRequest, KeyResponse, Mutation, Request, Rule, TxnStatus};
+use crate::protocol::{Action, Key, KeyRequest, KeyResponse, Mutation, Request, TxnStatus};
 
 /// The sentence without its subject.
-pub(super) fn predicate(
-    request: KeyRequest,
-    response: KeyResponse,
-    has_changed: bool,
-    names: &dyn Names,
-) -> String {
-    let (lang, KeyRequest { key, start_ts, action }) = (names.lang(), request);
+pub(super) fn predicate(request: KeyRequest, response: KeyResponse, has_changed: bool, lang: Lang) -> String {
+    let KeyRequest { key, start_ts, action } = request;
     let (name, kind) = (transaction(start_ts), message_kind(Request::Key(request).kind()));
     match (action, response) {
         (_, KeyResponse::WrongShard) => say!(
@@ -84,7 +77,12 @@ pub(super) fn predicate(
             "commits {key} for {name}: it replaces the lock with a commit record at timestamp {commit_ts}.",
             "为 {name} 提交 {key}：把锁换成时间戳为 {commit_ts} 的提交记录。"
         ),
-        (_, KeyResponse::Status(TxnStatus::RolledBack)) if has_changed => rollback(request, names),
+        (_, KeyResponse::Status(TxnStatus::RolledBack)) if has_changed => rollback(request, lang),
+        (Action::CheckTxnStatus { .. }, KeyResponse::Status(TxnStatus::RolledBack)) => say!(
+            lang,
+            "has no lock of {name} at its primary key, {key}, and reports that {name} is rolled back. It writes nothing.",
+            "在主键 {key} 上没有 {name} 的锁，于是报告 {name} 已回滚，不写入任何记录。"
+        ),
         (_, KeyResponse::Status(status)) => report(&name, key, status, lang),
     }
 }
@@ -118,8 +116,7 @@ fn locking(name: &str, key: Key, primary: Key, mutation: Mutation, lang: Lang) -
     }
 }
 
-fn rollback(KeyRequest { key, start_ts, action }: KeyRequest, names: &dyn Names) -> String {
-    let lang = names.lang();
+fn rollback(KeyRequest { key, start_ts, action }: KeyRequest, lang: Lang) -> String {
     let rolls_back = match action {
         // Garbage collection treats every lock as expired.
         Action::CheckTxnStatus { now_us: u64::MAX, .. } => say!(
@@ -134,11 +131,7 @@ fn rollback(KeyRequest { key, start_ts, action }: KeyRequest, names: &dyn Names)
         ),
         _ => say!(lang, "rolls back T{start_ts} at {key}.", "在 {key} 处回滚 T{start_ts}。"),
     };
-    if is_broken(Rule::OmitRollbackRecord, names) {
-        say!(lang, "{rolls_back} It leaves no rollback record.", "{rolls_back}它没有留下回滚记录。")
-    } else {
-        say!(lang, "{rolls_back} It leaves a rollback record.", "{rolls_back}它留下一条回滚记录。")
-    }
+    say!(lang, "{rolls_back} It leaves a rollback record.", "{rolls_back}它留下一条回滚记录。")
 }
 
 fn report(name: &str, key: Key, status: TxnStatus, lang: Lang) -> String {

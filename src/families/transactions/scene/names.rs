@@ -86,3 +86,11 @@ fn counted(count: usize, noun: &str, lang: Lang) -> String {
 pub(super) fn list<T: ToString>(items: impl IntoIterator<Item = T>, lang: Lang) -> String {
     Vec::from_iter(items.into_iter().map(|item| item.to_string())).join(word!(lang, ", ", "、"))
 }
+
+pub(super) fn lost_update(first: Timestamp, second: Timestamp, key: Key, lang: Lang) -> String {
+    say!(
+        lang,
+        "T{first} and T{second} both read the old value of {key}, wrote a new one, and committed. One update is lost.",
+        "T{first} 和 T{second} 都读到 {key} 的旧值，各自写入新值并提交，其中一次更新丢失了。"
+    )
+}

@@ -193,6 +193,11 @@ fn contradiction(violation: &Violation, names: &dyn Names) -> String {
             assignment(key, returned, lang),
             assignment(key, expected, lang)
         ),
+        Violation::Serializability(WriteSkew { first, first_wrote, second, second_wrote })
+            if first_wrote == second_wrote =>
+        {
+            names::lost_update(first, second, first_wrote, lang)
+        }
         Violation::Serializability(WriteSkew { first, first_wrote, second, second_wrote }) => say!(
             lang,
             "T{first} wrote {first_wrote} and T{second} wrote {second_wrote}. Each had read the other's key, and both committed.",
@@ -246,7 +251,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "early_commit_timestamp" => "网关在预写之前就获取提交时间戳。",
         "commit_secondary_first" => "网关先提交从键，再提交主键。",
         "roll_back_without_primary" => "事务不检查过期锁的主键，就直接回滚这把锁。",
-        "omit_rollback_record" => "回滚不留下记录，因此迟到的预写会成功。",
+        "omit_rollback_record" => "在尚未加锁的主键上回滚时不留下记录，因此迟到的预写会成功。",
         "reuse_timestamps" => "PD 的领导者只在内存中为时间戳计数，因此下一任领导者会重复分配。",
         "serve_moved_slot" => "分片交出槽位的数据之后，仍继续为该槽位提供服务。",
         "move_without_locks" => "槽位迁移时不带上其中的锁。",

@@ -13,7 +13,7 @@ use crate::protocol::{Timestamp, Transactions, TxnStatus};
 /// The broken rules, of those that change a sentence.
 pub(super) fn broken_rules(options: &Options) -> RuleSet {
     let mut broken = RuleSet::default();
-    for rule in [Rule::OmitRollbackRecord, Rule::ReuseTimestamps, Rule::ServeMovedSlot] {
+    for rule in [Rule::ReuseTimestamps, Rule::ServeMovedSlot] {
         if options.break_rules.breaks(rule) {
             broken.insert(rule.into());
         }
@@ -21,7 +21,7 @@ pub(super) fn broken_rules(options: &Options) -> RuleSet {
     broken
 }
 
-pub(super) fn is_broken(rule: Rule, names: &dyn Names) -> bool {
+fn is_broken(rule: Rule, names: &dyn Names) -> bool {
     names.broken_rules().iter().any(|broken| broken == u8::from(rule))
 }
 
@@ -294,7 +294,7 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             )
         }
         R::Executes { request, response, has_changed } => {
-            executions::predicate(request, response, has_changed, names)
+            executions::predicate(request, response, has_changed, lang)
         }
         R::AppliesStaleEntry => it!(
             "applies a repeated or outdated entry, which changes nothing.",

@@ -70,6 +70,23 @@ fn a_full_slot_has_room_again_after_a_deletion_is_collected() {
 }
 
 #[test]
+fn a_key_with_too_many_versions_has_room_again_after_collection() {
+    let mut options = Options::default();
+    options.gc_lifetime_us = 60_000_000;
+    let (mut store, alice) = (Store::new(options, 1), key("alice"));
+    // The initial version is the first of 1,024.
+    for value in 1..1_024 {
+        assert!(matches!(store.execute(0, put(alice, value)), Answer::Committed { .. }));
+    }
+    assert_eq!(store.execute(0, put(alice, 0)), Answer::Aborted(AbortCause::Full { key: alice }));
+    assert_eq!(store.read(&[alice]), [Some(1_023)]);
+    store.until(|store| {
+        store.shard(0).and_then(|shard| shard.row(alice)).is_some_and(|row| row.writes.len() < 1_024)
+    });
+    assert!(matches!(store.execute(0, put(alice, 0)), Answer::Committed { .. }));
+}
+
+#[test]
 fn a_balance_does_not_overflow() {
     let mut store = Store::new(Options::default(), 1);
     let (from, to) = (key("alice"), key("bob"));

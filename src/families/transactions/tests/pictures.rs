@@ -79,8 +79,24 @@ fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
     );
     assert_tells(
         "crash-before-commit",
-        &[&["No gateway runs T1", "blocked by T1"], &["T1 ×", "holds no lock now"]],
+        &[
+            &["No gateway runs T1", "blocked by T1", "until its locks expire"],
+            &["T1: 70, primary · expired", "T1: 130, see alice · expired", "Its time is up"],
+            &["T1 ×", "holds no lock now"],
+        ],
     );
+}
+
+#[test]
+fn a_commit_that_the_followers_have_logged_is_not_called_undecided() {
+    assert_tells("leader-crash", &[&["no leader · shard 1a down", "is in the Raft log of shard 1"]]);
+}
+
+#[test]
+fn a_row_marks_the_records_that_it_leaves_out() {
+    let script = include_str!("../lessons/audit.lamp");
+    assert!(!picture_of(script, "cluster.alice = 70").contains("alice …"));
+    assert!(picture_of(script, "cluster.alice = 40").contains("alice …"));
 }
 
 #[test]

@@ -50,15 +50,15 @@ fn check_timestamps(transactions: &[Transaction]) -> Verdict {
         if let Some(ts) = transaction.start_ts {
             require!(
                 ts > floor,
-                "stale snapshot: {transaction} has start timestamp {ts}, but a client had seen timestamp {floor} before it began",
-                "过期快照：{transaction}的开始时间戳是 {ts}，但在它开始之前已有客户端见过时间戳 {floor}"
+                "stale snapshot: {transaction} has start timestamp {ts}, but a client had seen timestamp {floor} before it began, so its snapshot can miss completed commits",
+                "过期快照：{transaction}的开始时间戳是 {ts}，但在它开始之前已有客户端见过时间戳 {floor}，因此它的快照可能漏掉已完成的提交"
             );
         }
         if let Some(ts) = transaction.commit_ts() {
             require!(
                 ts > commit_floor,
-                "commit in the past: {transaction} committed at {ts}, but timestamp {commit_floor} was issued before its commit began",
-                "提交时间倒退：{transaction}在 {ts} 提交，但时间戳 {commit_floor} 在它开始提交之前就已发出"
+                "commit in the past: {transaction} committed at {ts}, but timestamp {commit_floor} was issued before its commit began, so the commit changes a snapshot that was already in use",
+                "提交时间倒退：{transaction}在 {ts} 提交，但时间戳 {commit_floor} 在它开始提交之前就已发出，因此这次提交改变了一个已在使用的快照"
             );
         }
         for ts in transaction.start_ts.into_iter().chain(transaction.commit_ts()) {

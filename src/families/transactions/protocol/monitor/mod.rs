@@ -173,11 +173,12 @@ impl Monitor<Transactions> for TransactionMonitor {
         }
     }
 
-    fn observe_input(&mut self, node: NodeId, _: u64, input: &Input<Transactions>) {
+    fn observe_input(&mut self, node: NodeId, now_us: u64, input: &Input<Transactions>) {
         match input {
             Input::Request { command, .. } => self.ledger.commanded(command),
             Input::Message { message: Message::Response { id, response }, .. } => {
                 self.found = self.calls.received(node, *id, response, &mut self.ledger).err();
+                self.history.observe_response(response, now_us);
             }
             _ => {}
         }

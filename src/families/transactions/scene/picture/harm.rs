@@ -7,6 +7,7 @@ use lamplight_scene::{Lang, say, word};
 use super::store::{Store, latest_version};
 use super::verdict::Verdict;
 use crate::protocol::{Key, Mutation, Options, Rule, Slot, Timestamp, Violation, Write, WriteSkew};
+use crate::scene::names;
 
 pub(super) fn verdict(store: &Store<'_>) -> Option<Verdict> {
     let label = match store.history.first_violation {
@@ -20,7 +21,11 @@ pub(super) fn verdict(store: &Store<'_>) -> Option<Verdict> {
 pub(super) fn mark(store: &Store<'_>, key: Key) -> Option<&'static str> {
     let lang = store.lang;
     let of_skew = |skew: WriteSkew| {
-        [skew.first_wrote, skew.second_wrote].contains(&key).then_some(word!(lang, "write skew", "写偏斜"))
+        let anomaly = match skew.first_wrote == skew.second_wrote {
+            true => word!(lang, "lost update", "更新丢失"),
+            false => word!(lang, "write skew", "写偏斜"),
+        };
+        [skew.first_wrote, skew.second_wrote].contains(&key).then_some(anomaly)
     };
     let is_affected = match store.history.first_violation {
         None => return of_skew(store.write_skew()?),
@@ -50,6 +55,10 @@ pub(super) fn has_misread(store: &Store<'_>, start_ts: Timestamp) -> bool {
 
 fn of_write_skew(store: &Store<'_>, skew: WriteSkew, is_current: bool) -> Label {
     let (lang, WriteSkew { first, first_wrote: a, second, second_wrote: b }) = (store.lang, skew);
+    // Only a broken rule lets both write the same key.
+    if a == b {
+        return names::lost_update(first, second, a, lang).into();
+    }
     let value = |key| match store.row(key).and_then(latest_version)? {
         Write::Commit { mutation: Mutation::Put(value), .. } => Some(i128::from(value)),
         _ => None,
@@ -172,7 +181,7 @@ pub(super) fn broken_rule(options: &Options, lang: Lang) -> Option<Label> {
         ),
         (Rule::CommitSecondaryFirst, word!(lang, "the primary key commits last", "主键最后才提交")),
         (Rule::RollBackWithoutPrimary, word!(lang, "rollbacks skip the primary key", "回滚前不查询主键")),
-        (Rule::OmitRollbackRecord, word!(lang, "rollbacks leave no record", "回滚不留记录")),
+        (Rule::OmitRollbackRecord, word!(lang, "no rollback record without a lock", "没有锁就不写回滚记录")),
         (Rule::ReuseTimestamps, word!(lang, "PD does not log timestamps", "PD 不持久化时间戳")),
         (Rule::ServeMovedSlot, word!(lang, "shards serve frozen slots", "分片仍服务已冻结的槽位")),
         (Rule::MoveWithoutLocks, word!(lang, "slots move without their locks", "迁移槽位时不带锁")),

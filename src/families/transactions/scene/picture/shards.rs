@@ -116,12 +116,25 @@ fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> KeyRow {
     let tile =
         |write: &Write| record(*write, if Some(*write) == latest { latest_tone } else { Tone::Plain }, lang);
     let blanks = std::iter::repeat_n(None, room.records().saturating_sub(shown.len()));
-    let records = Lane::new(None, key.as_str(), blanks.chain(shown.iter().map(tile).map(Some)).collect());
+    let name = match row.is_some_and(|row| row.writes.len() > shown.len()) {
+        true => Label::or(format!("{key} …"), key.as_str()),
+        false => key.as_str().into(),
+    };
+    let records = Lane::new(None, name, blanks.chain(shown.iter().map(tile).map(Some)).collect());
     let place = (!is_served).then(|| whereabouts(store, id, key));
     let lock = match (row.and_then(|row| row.lock), place, mark) {
         (Some(lock), Some(_), _) => {
             let text = say!(lang, "T{} lock, frozen", "T{} 的锁已冻结", lock.start_ts);
             Tile { text: text.into(), ..lock_tile(key, lock, Tone::Absent, lang) }
+        }
+        (Some(lock), None, None) if store.has_expired(lock) => {
+            let tile = lock_tile(key, lock, Tone::Contender, lang);
+            let brief = tile.text.short.as_deref().unwrap_or_default();
+            let text = Label::or(
+                say!(lang, "{brief} · expired", "{brief} · 已过期"),
+                say!(lang, "T{} lock, expired", "T{} 的锁已过期", lock.start_ts),
+            );
+            Tile { text, ..tile }
         }
         (Some(lock), None, _) => lock_tile(key, lock, mark.map_or(Tone::Contender, |_| Tone::Bad), lang),
         (None, Some(place), _) => remark(place, Tone::Contender),

@@ -39,6 +39,16 @@ fn of_lock(store: &Store<'_>, key: Key, lock: Lock) -> Verdict {
             ),
             Tone::Plain,
         ),
+        // Once a majority has that entry, “undecided” would be untrue.
+        Fate::Locked if let Some(shard) = store.logged_commit(lock) => {
+            let shard = store.shard_name(shard);
+            let text = say!(
+                lang,
+                "T{ts}'s Commit for its primary, {primary}, is in the Raft log of {shard}, and not applied yet.",
+                "T{ts} 对主键 {primary} 的提交已写入{shard} 的 Raft 日志，尚未应用。"
+            );
+            return (text.into(), Tone::Plain);
+        }
         Fate::Locked => (
             say!(
                 lang,
@@ -67,11 +77,14 @@ fn of_lock(store: &Store<'_>, key: Key, lock: Lock) -> Verdict {
         (Fate::RolledBack, _) => {
             say!(lang, "Its lock on {key} must be rolled back.", "它在 {key} 上的锁必须回滚。")
         }
+        (Fate::Locked | Fate::Missing, _) if store.has_expired(lock) => {
+            say!(lang, "Its time is up, so readers can abort it.", "它已超时，读事务可以中止它。")
+        }
         (Fate::Locked | Fate::Missing, true) => {
             say!(lang, "Its writes are not visible yet.", "它的写入尚不可见。")
         }
         (Fate::Locked | Fate::Missing, false) => {
-            say!(lang, "Readers can abort it after the TTL.", "TTL 过后，读事务可以中止它。")
+            say!(lang, "Readers must wait until its locks expire.", "读事务须等它的锁过期。")
         }
     };
     // A broken rule can commit a secondary key first.
