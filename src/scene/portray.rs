@@ -328,7 +328,8 @@ pub trait Portray: Presets {
     fn face(kind: u8) -> Face;
 
     /// The number of a node's group, if it is one of several replicas that act as one machine, as a shard's Raft group does.
-    /// A story follows causes through the messages inside a group, and does not draw them.
+    /// A story follows causes through the messages inside a group, and does not draw them. It tells the steps whose
+    /// [weight](Portray::reason_weight) is at least 9, so give that to changes of the replicated state.
     fn replica_group(_node: NodeId, _nodes: u16, _options: &Self::Options) -> Option<u16> {
         None
     }

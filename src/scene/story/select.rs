@@ -16,6 +16,7 @@ const FAULTS_MAX: usize = 10;
 const RESPONSES_MAX: usize = 3;
 const LANDMARKS_MAX: usize = 3;
 const TOPIC_STEPS_MAX: usize = 7;
+const STATE_CHANGES_MAX: usize = 12;
 const LOST_SIBLINGS_MAX: usize = 3;
 /// How many earlier steps of its node a turning point is taken to rely on.
 const PREMISES_MAX: usize = 3;
@@ -27,6 +28,8 @@ const STEPS_BEFORE_CRASH: usize = 3;
 const STUCK_MESSAGES: usize = 4;
 /// How many of a node's steps count as recent.
 const RECENT_STEPS: usize = 12;
+/// See [`crate::Portray::replica_group`].
+const STATE_CHANGE_WEIGHT: u8 = 9;
 /// Bounds a chain that has no messages, such as a timer that sets itself.
 const CHAIN_STEPS_MAX: usize = 40;
 
@@ -125,7 +128,10 @@ pub(super) fn select(
         // A rule that acts twice in a row may need both, as when it counts one vote twice.
         let recent = log.get(*index).into_iter().flat_map(|step| log.own_before(step).take(PREMISES_MAX));
         recent.filter(|it| it.broken.0 != 0).take(1).for_each(|it| add(it.index, Need::Client, 1, 1));
-        deliveries(log, *index).take(2).for_each(|next| add(next, Need::Client, 1, 1));
+        for next in deliveries(log, *index).take(2) {
+            let is_queued = log.get(next).is_some_and(|it| log.group(it.party).is_some() && !is_telling(it));
+            add(next, if is_queued { Need::None } else { Need::Client }, 1, 1);
+        }
     }
     // The node at which the harm shows may have made the same mistake.
     let own = log.get(goals.end).into_iter().flat_map(|end| log.own_before(end).take(RECENT_STEPS));
@@ -149,6 +155,15 @@ pub(super) fn select(
         own.take(premises_max).for_each(|record| add(record.index, Need::Landmark, 3, 2));
     }
     let latest = |is_wanted: fn(&Record) -> bool| log.records.iter().rev().filter(move |it| is_wanted(it));
+    // The diagram does not show a replica group's state, so the text must.
+    let changes = latest(|record| record.weight >= STATE_CHANGE_WEIGHT);
+    for change in changes.filter(|record| log.group(record.party).is_some()).take(STATE_CHANGES_MAX) {
+        add(change.index, Need::Always, 2, 1);
+    }
+    // Those sentences would leave no room for what the clients asked.
+    let client_need = if log.has_groups() { Need::Always } else { Need::Client };
+    let sends = latest(|record| record.trigger == Trigger::Send).filter(|_| log.has_groups());
+    sends.take(RESPONSES_MAX + 1).for_each(|send| add(send.index, client_need, 2, 0));
     let is_fault = |record: &Record| {
         matches!(record.trigger, Trigger::Fault(_) | Trigger::Operation) || record.is_forced
     };
@@ -173,7 +188,7 @@ pub(super) fn select(
     }
     let responses = latest(|record| record.trigger == Trigger::Response { is_final: true });
     for response in responses.take(RESPONSES_MAX) {
-        add(response.index, Need::Client, 2, 4);
+        add(response.index, client_need, 2, 4);
         request_of(log, response).into_iter().for_each(|index| add(index, Need::Landmark, 2, 1));
     }
     unanswered_requests(log).take(RESPONSES_MAX).for_each(|index| add(index, Need::Landmark, 2, 1));

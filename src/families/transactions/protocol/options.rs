@@ -202,9 +202,9 @@ rules! {
     omit_rollback_record => OmitRollbackRecord,
     /// The leader of PD counts timestamps only in memory, so the next leader issues them again.
     reuse_timestamps => ReuseTimestamps,
-    /// A shard keeps serving a slot after it has handed the slot's data over.
+    /// A shard keeps serving a slot after it has handed the slot's data over. A slot is a set of keys that move between shards together.
     serve_moved_slot => ServeMovedSlot,
-    /// A slot moves without its locks.
+    /// A slot moves without its locks. A slot is a set of keys that move between shards together.
     move_without_locks => MoveWithoutLocks,
     /// Garbage collection deletes old records before the locks that depend on them are resolved.
     collect_before_resolving => CollectBeforeResolving,

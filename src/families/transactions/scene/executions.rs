@@ -56,7 +56,7 @@ pub(super) fn predicate(request: KeyRequest, response: KeyResponse, has_changed:
         ),
         (_, KeyResponse::WriteConflict { commit_ts }) => say!(
             lang,
-            "refuses {name}'s prewrite: another transaction has committed {key} since {name} started, at timestamp {commit_ts}.",
+            "refuses {name}'s prewrite: another transaction has committed {key} at timestamp {commit_ts}, after {name} started.",
             "拒绝 {name} 的预写：{name} 开始之后，另一个事务已在时间戳 {commit_ts} 提交了 {key}。"
         ),
         (Action::Prewrite { primary, mutation, .. }, KeyResponse::Prewritten) if has_changed => {

@@ -55,8 +55,8 @@ impl Portray for Transactions {
     fn primer(lang: Lang) -> &'static str {
         word!(
             lang,
-            "A transaction, such as T5, is named by its start timestamp from the placement driver (PD), and reads the snapshot at that timestamp. To commit, its gateway locks the keys that it writes (prewrite), gets a commit timestamp, and commits one of them, the primary key. That record decides the transaction, so any other that meets its locks can finish it.",
-            "事务以调度中心（PD）分配的开始时间戳命名，例如 T5，并读取该时间戳处的快照。提交时，网关先锁住要写的键（预写），再获取提交时间戳，然后提交其中的一个键，即主键。这条记录决定事务的结果，因此任何遇到它的锁的事务都能替它收尾。"
+            "A transaction, such as T5, is named by its start timestamp from the placement driver (PD), and reads the snapshot at that timestamp. To commit, its gateway locks the keys that it writes (prewrite), gets a commit timestamp, and commits one of them, the primary key. That record decides the transaction, so any other that meets its locks can finish it, or roll it back if it is undecided when its locks expire.",
+            "事务以调度中心（PD）分配的开始时间戳命名，例如 T5，并读取该时间戳处的快照。提交时，网关先锁住要写的键（预写），再获取提交时间戳，然后提交其中的一个键，即主键。这条记录决定事务的结果，因此任何遇到它的锁的事务都能替它收尾；若锁过期时它仍无定论，则可以将它回滚。"
         )
     }
 

@@ -253,8 +253,10 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "roll_back_without_primary" => "事务不检查过期锁的主键，就直接回滚这把锁。",
         "omit_rollback_record" => "在尚未加锁的主键上回滚时不留下记录，因此迟到的预写会成功。",
         "reuse_timestamps" => "PD 的领导者只在内存中为时间戳计数，因此下一任领导者会重复分配。",
-        "serve_moved_slot" => "分片交出槽位的数据之后，仍继续为该槽位提供服务。",
-        "move_without_locks" => "槽位迁移时不带上其中的锁。",
+        "serve_moved_slot" => {
+            "分片交出槽位的数据之后，仍继续为该槽位提供服务。槽位是一组在分片之间一起迁移的键。"
+        }
+        "move_without_locks" => "槽位迁移时不带上其中的锁。槽位是一组在分片之间一起迁移的键。",
         "collect_before_resolving" => "依赖旧记录的锁还没有清理，垃圾回收就删除了这些记录。",
         "read_below_safe_point" => "分片处理不晚于安全点的读取，而那里的版本可能已被删除。",
         _ => return None,

@@ -366,8 +366,8 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             names::shard(from, lang)
         ),
         R::Releases { epoch } => it!(
-            "deletes its copy of the data that moved in epoch {epoch}.",
-            "删除在纪元 {epoch} 迁出的数据的副本。"
+            "deletes its copy of the data of move {epoch}, including any locks.",
+            "删除第 {epoch} 次迁移所迁出数据的副本，其中的锁也一并删除。"
         ),
         R::EndsMove(last) => it!("has finished moving {}.", "已迁移完{}。", moved(last)),
 
@@ -453,7 +453,11 @@ pub(super) fn weight(why: &R) -> u8 {
     match why {
         R::CommitsSecondariesFirst { .. } | R::RequestsCollect { unresolved: 1.., .. } => 9,
         // Heavier than a refusal, so that a change after many refusals is not taken for one more of them.
-        R::Executes { has_changed: true, .. } => 9,
+        R::Executes { has_changed: true, .. }
+        | R::Freezes { .. }
+        | R::Installs { .. }
+        | R::Releases { .. }
+        | R::Collects { deleted: 1.., .. } => 9,
         _ if Transactions::is_milestone(why) => 8,
         R::Raft(group::Reason::Base(raft::Reason::BecameLeader { .. }))
         | R::Executes { .. }

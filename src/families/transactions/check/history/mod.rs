@@ -79,8 +79,8 @@ fn check_first_committer_wins(writers: &Writers<'_>) -> Verdict {
             let Some(start_ts) = second.start_ts.filter(|start_ts| *start_ts < commit_ts) else { continue };
             return Err(if second.reads.contains_key(key) {
                 evidence!(
-                    "lost update: {second} read {key} at {start_ts} and overwrote it, without seeing what {first} committed at {commit_ts}",
-                    "更新丢失：{second}在 {start_ts} 读取 {key} 后将其覆盖，没有看到 {first}在 {commit_ts} 提交的值"
+                    "lost update: {second} read {key} at timestamp {start_ts} and was told that its write committed, although {first} committed {key} in between, at timestamp {commit_ts}",
+                    "更新丢失：{second}在时间戳 {start_ts} 读取 {key} 后被告知写入已提交，但 {first}在此期间（时间戳 {commit_ts}）也提交了 {key}"
                 )
             } else {
                 evidence!(

@@ -156,10 +156,15 @@ impl<'a> History<'a> {
             });
             return match also_seen {
                 Some((writer, other)) => read_skew(reader, writer, other, key),
-                None if reader.commit_ts().is_some() && reader.writes.contains_key(&key) => evidence!(
-                    "lost update: {reader} read {seen} for {key} and overwrote it, but {expected} was already committed",
-                    "更新丢失：{reader}读到 {key} 为 {seen} 并将其覆盖，但此前已提交的值是 {expected}"
-                ),
+                None if reader.commit_ts().is_some() && reader.writes.contains_key(&key) => {
+                    let writer = due.writer.filter(|writer| writer.writes.get(&key) == Some(&due.value));
+                    let writer = writer
+                        .map_or_else(|| evidence!("another transaction", "另一个事务"), ToString::to_string);
+                    evidence!(
+                        "lost update: {reader} read {seen} for {key} and overwrote it, but {writer} had already committed {key} = {expected}",
+                        "更新丢失：{reader}读到 {key} 为 {seen} 并将其覆盖，但此前 {writer}已提交了 {key} = {expected}"
+                    )
+                }
                 None => evidence!(
                     "stale read: {reader} read {seen} for {key}, but its snapshot at {ts} has {expected}",
                     "过期读：{reader}读到 {key} 为 {seen}，但它在 {ts} 的快照中应为 {expected}"
@@ -168,7 +173,7 @@ impl<'a> History<'a> {
         }
         if let Some(Version { commit_ts, .. }) = self.versions(key, ts..).find(|later| later.value == value) {
             return evidence!(
-                "read from the future: {reader} read {seen} for {key} at {ts}, but that was committed at {commit_ts}",
+                "read from the future: {reader} read {seen} for {key} at timestamp {ts}, but that was committed at timestamp {commit_ts}",
                 "读到未来的值：{reader}在 {ts} 读到 {key} 为 {seen}，但该值到 {commit_ts} 才提交"
             );
         }

@@ -45,10 +45,12 @@ pub(super) struct Transaction {
 impl fmt::Display for Transaction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (client, request) = (self.client, self.first_request.0);
-        f.write_str(&evidence!(
-            "{client}'s transaction (request {request})",
-            "{client} 的事务（请求 {request}）"
-        ))
+        f.write_str(&match self.start_ts {
+            Some(ts) => evidence!("{client}'s transaction T{ts}", "{client} 的事务（T{ts}）"),
+            None => {
+                evidence!("{client}'s transaction (request {request})", "{client} 的事务（请求 {request}）")
+            }
+        })
     }
 }
 

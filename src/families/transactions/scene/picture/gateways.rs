@@ -223,7 +223,7 @@ fn progress(store: &Store<'_>, gateway: &Gateway, transaction: &Transaction) -> 
         ),
         Phase::Committing => working(
             say!(lang, "committing {waiting} before its primary", "先于主键提交 {waiting}"),
-            say!(lang, "secondaries first", "先提交次键"),
+            say!(lang, "secondaries first", "先提交从键"),
         ),
         Phase::Committed => {
             let short = say!(lang, "committed @{commit_ts}", "已提交 @{commit_ts}");
