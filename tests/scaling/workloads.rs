@@ -17,12 +17,14 @@ pub(crate) fn run(protocol: &str, setup: &Value, steps: u32) -> u64 {
     record(protocol, setup, steps).digest()
 }
 
-/// Scenario files whose backlog of requests, or whose range of samples, keeps growing.
-pub(crate) const BACKLOGS: [(&str, &str); 4] = [
+/// Scenario files whose backlog of requests or versions, or whose range of samples, keeps growing.
+pub(crate) const BACKLOGS: [(&str, &str); 6] = [
     ("long queues", include_str!("../field/backlog/slow-balancing-a.json")),
     ("long timeouts", include_str!("../field/backlog/slow-balancing-b.json")),
     ("retry storm", include_str!("../field/backlog/slow-balancing-c.json")),
     ("quantile rules", include_str!("../field/backlog/slow-monitoring.json")),
+    ("shard down", include_str!("../field/backlog/transactions-shard-down.json")),
+    ("uncollected versions", include_str!("../field/backlog/transactions-versions.json")),
 ];
 
 /// Like [`run`], for a scenario file.

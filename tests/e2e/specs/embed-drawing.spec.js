@@ -293,3 +293,12 @@ test("the welcome page shows a poster until its engine is ready", async ({ page 
   release();
   await expect(poster).toBeHidden();
 });
+
+test("a shard keeps the focus when it is opened by keyboard", async ({ page, embed }) => {
+  const widget = await embed('scenario="transactions/transfer" start="cluster.alice = 70"');
+  const button = (name) => widget.locator(".stage").getByRole("button", { name });
+  await button(/^shard 1: /).focus();
+  await page.keyboard.press("Enter");
+  await expect(button(/^shard 1[abc]:/)).toHaveCount(3);
+  await expect(button(/^shard 1a:/)).toBeFocused();
+});

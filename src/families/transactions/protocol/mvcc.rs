@@ -2,6 +2,8 @@
 //!
 //! The rules follow TiKV's `src/storage/txn/actions/`. Each is idempotent, because requests are retried and can arrive late.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 
 use super::machine::Switches;
@@ -56,8 +58,8 @@ pub enum Write {
 pub struct Row {
     /// The lock, if a transaction is committing the key.
     pub lock: Option<Lock>,
-    /// The records, by ascending [`Write::ts`].
-    pub writes: Vec<Write>,
+    /// The records, by ascending [`Write::ts`]. Copies of a row share them, so copying and comparing unchanged ones is cheap.
+    pub writes: Arc<[Write]>,
 }
 
 /// How far garbage collection has come on a shard.
@@ -112,7 +114,7 @@ impl Write {
 impl Row {
     pub(super) fn initial(value: i64) -> Row {
         let write = Write::Commit { start_ts: 0, commit_ts: 0, mutation: Mutation::Put(value) };
-        Row { lock: None, writes: vec![write] }
+        Row { lock: None, writes: Arc::new([write]) }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -194,7 +196,8 @@ impl Row {
     pub(super) fn collect(&mut self, safe_point: Timestamp) -> usize {
         let kept = self.version_at(safe_point).filter(|write| write.value().flatten().is_some());
         let before = self.writes.len();
-        self.writes.retain(|write| write.ts() > safe_point || Some(*write) == kept);
+        let is_needed = |write: &Write| write.ts() > safe_point || Some(*write) == kept;
+        self.writes = self.writes.iter().copied().filter(is_needed).collect();
         before - self.writes.len()
     }
 
@@ -260,6 +263,8 @@ impl Row {
     }
 
     fn insert(&mut self, write: Write) {
-        self.writes.insert(self.writes.partition_point(|other| other.ts() <= write.ts()), write);
+        let (older, newer) =
+            self.writes.split_at(self.writes.partition_point(|other| other.ts() <= write.ts()));
+        self.writes = older.iter().chain([&write]).chain(newer).copied().collect();
     }
 }

@@ -111,13 +111,13 @@ fn number<N: TryInto<i64>>(number: Option<N>) -> FactValue {
 }
 
 fn commit_records(shard: &Shard) -> usize {
-    let records = served(shard).flat_map(|(_, row)| &row.writes);
+    let records = served(shard).flat_map(|(_, row)| row.writes.iter());
     records.filter(|write| matches!(write, Write::Commit { commit_ts: 1.., .. })).count()
 }
 
 fn rollback_records(shard: &Shard) -> usize {
     served(shard)
-        .flat_map(|(_, row)| &row.writes)
+        .flat_map(|(_, row)| row.writes.iter())
         .filter(|write| matches!(write, Write::Rollback { .. }))
         .count()
 }

@@ -36,7 +36,7 @@ struct Cell {
 impl Cell {
     fn from_row(row: &Row) -> Cell {
         let mut cell = Cell { lock: row.lock, ..Cell::default() };
-        for write in &row.writes {
+        for write in row.writes.iter() {
             match *write {
                 Write::Commit { start_ts, commit_ts, mutation } => {
                     cell.commits.insert(commit_ts, (start_ts, mutation));

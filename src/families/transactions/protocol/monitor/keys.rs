@@ -1,6 +1,7 @@
 //! What the monitor knows about one key. Unlike the key's row, this survives garbage collection.
 
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 use super::{Checked, Violation};
 use crate::protocol::{Key, Mutation, Row, Slot, Timestamp, Write};
@@ -58,7 +59,12 @@ pub(super) fn only_in(row: &Row, other: &Row) -> Vec<Write> {
             .take_while(|known| timestamps(**known).0 == ts)
             .any(|known| known == write)
     };
-    row.writes.iter().copied().filter(is_missing).collect()
+    // A row changes near its end, except in garbage collection.
+    let common = match Arc::ptr_eq(&row.writes, &other.writes) {
+        true => row.writes.len(),
+        false => row.writes.iter().zip(other.writes.iter()).take_while(|(own, known)| own == known).count(),
+    };
+    row.writes.iter().skip(common).copied().filter(is_missing).collect()
 }
 
 impl KeyHistory {
