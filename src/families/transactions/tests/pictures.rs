@@ -171,7 +171,7 @@ fn a_key_moves_with_its_lock() {
         "move",
         &[
             &["T1 lock, frozen", "arriving from shard 1"],
-            &["T1 lock, frozen", "T1: 70, primary"],
+            &["old copy", "T1: 70, primary", "so T1 can finish there"],
             &["moved to shard 2", "70 @2", "No key is locked"],
         ],
     );

@@ -75,10 +75,20 @@ fn of_write_skew(store: &Store<'_>, skew: WriteSkew, is_current: bool) -> Label 
         "写偏斜：T{first} 写了 {a}，T{second} 写了 {b}。两者都读到另一个键的旧值，却都提交了。"
     );
     match sum {
-        Some(sum) => {
-            Label::or(say!(lang, "{text} Now {a} + {b} = {sum}.", "{text}现在 {a} + {b} = {sum}。"), short)
+        Some(sum) if store.is_withdrawal(first) && store.is_withdrawal(second) => {
+            let short = say!(
+                lang,
+                "Write skew: each checked that {a} + {b} stays at least 0, yet it is {sum}.",
+                "写偏斜：两者都检查过 {a} + {b} 不低于 0，结果却是 {sum}。"
+            );
+            let text = say!(
+                lang,
+                "Write skew: T{first} wrote {a} and T{second} wrote {b}. Each checked in its own snapshot that the sum stays at least 0, yet {a} + {b} = {sum}.",
+                "写偏斜：T{first} 写了 {a}，T{second} 写了 {b}。两者都在各自的快照中检查过总和不低于 0，结果却是 {a} + {b} = {sum}。"
+            );
+            Label::or(text, short)
         }
-        None => Label::or(text, short),
+        _ => Label::or(text, short),
     }
 }
 

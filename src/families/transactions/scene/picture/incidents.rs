@@ -57,8 +57,8 @@ fn of_request(
         ),
         (_, KeyResponse::TooOld { safe_point }) => say!(
             lang,
-            "T{ts} was refused at {key}: its snapshot is too old for safe point {safe_point}.",
-            "T{ts} 在 {key} 上被拒绝：其快照不晚于安全点 {safe_point}。"
+            "T{ts} was refused: its snapshot is too old for garbage collection's safe point, {safe_point}.",
+            "T{ts} 被拒绝：它的快照太旧，不晚于垃圾回收的安全点 {safe_point}。"
         ),
         (_, KeyResponse::WriteConflict { commit_ts }) => say!(
             lang,
@@ -81,7 +81,7 @@ fn of_request(
         }
         (Action::Prewrite { .. }, _) if let Some(resolver) = store.history.rolled_back_by(ts) => say!(
             lang,
-            "T{ts} took too long, so {} rolled it back. Its late prewrite of {key} was refused.",
+            "T{ts} took too long, so {} rolled it back. The late prewrite of {key} was refused.",
             "T{ts} 超时，已被{} 回滚。它对 {key} 迟到的预写因此被拒绝。",
             store.box_name(resolver)
         ),
@@ -95,9 +95,18 @@ fn of_request(
             "T{ts}'s commit of {key} was refused: its lock was already rolled back.",
             "T{ts} 对 {key} 的提交被拒绝：它的锁已被回滚。"
         ),
+        (_, KeyResponse::Status(TxnStatus::Committed { .. }))
+            if let Some(decided) = store.committed_elsewhere(ts, key) =>
+        {
+            say!(
+                lang,
+                "T{ts} had committed at {decided}, so {caller} committed T{ts}'s lock on {key} too.",
+                "T{ts} 已在 {decided} 上提交，因此{caller} 代为提交了它在 {key} 上的锁。"
+            )
+        }
         (_, KeyResponse::Status(TxnStatus::Committed { .. })) => say!(
             lang,
-            "T{ts}'s primary was committed, so {caller} committed T{ts}'s lock on {key}.",
+            "T{ts}'s primary key was committed, so {caller} committed T{ts}'s lock on {key}.",
             "T{ts} 的主键已提交，因此{caller} 代为提交了它在 {key} 上的锁。"
         ),
         (Action::CheckTxnStatus { .. }, _) => say!(

@@ -56,8 +56,9 @@ fn table(rows: Vec<KeyRow>, room: Room, lang: Lang) -> Block {
     let mut locks = Lanes { rows: locks, tile_width: 106, ..Lanes::default() };
     records.columns = vec![String::new(); room.records()];
     if room == Room::Wide {
-        records.columns =
-            ["", word!(lang, "older", "较早"), word!(lang, "newest", "最新")].map(str::to_owned).into();
+        records.columns = ["", word!(lang, "older", "较早"), word!(lang, "last record", "最新记录")]
+            .map(str::to_owned)
+            .into();
         (records.axis, records.name_width) = (word!(lang, "key", "键").into(), 56);
         (locks.columns, locks.tile_width) = (vec![say!(lang, "lock", "锁")], 134);
     }
@@ -123,6 +124,7 @@ fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> KeyRow {
     let records = Lane::new(None, name, blanks.chain(shown.iter().map(tile).map(Some)).collect());
     let place = (!is_served).then(|| whereabouts(store, id, key));
     let lock = match (row.and_then(|row| row.lock), place, mark) {
+        (Some(_), Some(place), _) if store.server(key).is_some() => remark(place, Tone::Contender),
         (Some(lock), Some(_), _) => {
             let text = say!(lang, "T{} lock, frozen", "T{} 的锁已冻结", lock.start_ts);
             Tile { text: text.into(), ..lock_tile(key, lock, Tone::Absent, lang) }
@@ -153,6 +155,10 @@ fn whereabouts(store: &Store<'_>, id: ShardId, key: Key) -> Label {
         .filter(|it| it.to == id && it.slots.holds(key));
     match (store.shard(id), incoming, store.server(key)) {
         (None, ..) => word!(lang, "not loaded yet", "尚未加载").into(),
+        (Some(shard), _, Some(_)) if shard.frozen.holds(key) => Label::or(
+            word!(lang, "old copy, to be deleted", "旧副本，即将删除"),
+            word!(lang, "old copy", "旧副本"),
+        ),
         (Some(shard), ..) if shard.frozen.holds(key) => {
             Label::or(word!(lang, "frozen for a move", "因迁移而冻结"), word!(lang, "frozen", "已冻结"))
         }
@@ -186,8 +192,10 @@ fn recent(row: &Row, count: usize) -> Vec<Write> {
 fn record(write: Write, tone: Tone, lang: Lang) -> Tile {
     let start_ts = write.start_ts();
     let Write::Commit { commit_ts, mutation, .. } = write else {
-        let text =
-            Label::or(say!(lang, "T{start_ts} rolled back", "T{start_ts} 已回滚"), format!("T{start_ts} ×"));
+        let text = Label::or(
+            say!(lang, "T{start_ts} × rolled back", "T{start_ts} × 已回滚"),
+            format!("T{start_ts} ×"),
+        );
         let hint = say!(
             lang,
             "Rollback record: T{start_ts} can never lock this key again.",

@@ -7,8 +7,8 @@ use lamplight_scene::{Lang, say};
 
 use crate::protocol::history::History;
 use crate::protocol::{
-    Action, Directory, Entry, GroupId, Key, Lock, Machine, Mutation, Options, Request, Routes, Row, Shard,
-    ShardId, Slots, Timestamp, Transactions, Write, WriteSkew,
+    Action, Command, Directory, Entry, GroupId, Key, Lock, Machine, Mutation, Options, Request, Routes, Row,
+    Shard, ShardId, Slots, Timestamp, Transactions, Write, WriteSkew,
 };
 use crate::scene::names;
 
@@ -104,6 +104,23 @@ impl<'a> Store<'a> {
             matches!(LogPayload::<Machine>::view(&entry.payload), PayloadRef::Command(_, entry) if is_commit(entry))
         });
         is_logged.then_some(shard)
+    }
+
+    /// The smallest other key that has a commit record of this transaction.
+    pub(super) fn committed_elsewhere(&self, start_ts: Timestamp, key: Key) -> Option<Key> {
+        let is_its_commit = |write: &Write| is_version(write) && write.start_ts() == start_ts;
+        let committed =
+            self.rows().filter(|(other, row)| *other != key && row.writes.iter().any(is_its_commit));
+        committed.map(|(other, _)| other).min()
+    }
+
+    /// Whether a gateway still knows this transaction, as a withdrawal.
+    pub(super) fn is_withdrawal(&self, start_ts: Timestamp) -> bool {
+        let gateways =
+            (0..self.options().gateways).filter_map(|id| self.moment.cluster.node(NodeId(id))?.gateway());
+        gateways
+            .flat_map(|gateway| gateway.transactions.values())
+            .any(|it| it.start_ts() == Some(start_ts) && matches!(it.command, Command::Withdraw { .. }))
     }
 
     /// Whether a gateway that is up still works on a transaction.

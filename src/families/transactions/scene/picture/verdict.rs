@@ -69,7 +69,7 @@ fn of_lock(store: &Store<'_>, key: Key, lock: Lock) -> Verdict {
     let is_coordinated = store.is_coordinated(ts);
     let next = match (store.fate(lock), is_coordinated) {
         (Fate::Committed(_), true) => {
-            say!(lang, "Its lock on {key} will follow.", "它在 {key} 上的锁随后提交。")
+            say!(lang, "Its write to {key} is committed next.", "它在 {key} 上的锁随后提交。")
         }
         (Fate::Committed(_), false) => {
             say!(lang, "A reader can finish its lock on {key}.", "读事务可以代为提交它在 {key} 上的锁。")
@@ -116,6 +116,16 @@ fn of_move(store: &Store<'_>) -> Option<Verdict> {
     let (from, to) = (store.shard_name(current.from), store.shard_name(current.to));
     let subject = store.contents(current.slots);
     let has_reached = |id| store.shard(id).is_some_and(|shard| shard.epoch >= current.epoch);
+    let mut arrived = store.locks().filter(|(key, _)| current.slots.holds(*key) && has_reached(current.to));
+    if let Some((key, lock)) = arrived.next() {
+        let text = say!(
+            lang,
+            "PD has copied {key} to {to} with T{0}'s lock, so T{0} can finish there.",
+            "PD 已把 {key} 连同 T{0} 的锁复制到{to}，T{0} 可以在那里完成。",
+            lock.start_ts
+        );
+        return Some((text.into(), Tone::Good));
+    }
     let stage = match (has_reached(current.from), has_reached(current.to)) {
         (_, true) => {
             say!(lang, "Next, it publishes the new route.", "下一步是发布新路由。")
