@@ -211,7 +211,7 @@ fn progress(store: &Store<'_>, gateway: &Gateway, transaction: &Transaction) -> 
                 "prewriting: {locked} of {all} lock{s} confirmed",
                 "正在预写：{all} 把锁中已确认 {locked} 把"
             ),
-            say!(lang, "prewriting: {locked} of {all}", "正在预写：{locked}/{all}"),
+            say!(lang, "locking: {locked} of {all} keys", "正在加锁：{locked}/{all}"),
         ),
         Phase::Committing if awaits_primary => working(
             say!(
