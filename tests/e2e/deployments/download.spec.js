@@ -19,7 +19,8 @@ test("everything can be downloaded by keyboard, with progress, and a failed down
   await expectNoAxeViolations(page, "#offline");
 
   release({ status: 503 });
-  await expect(status).toContainText("The download failed.");
+  // The other files are downloaded first.
+  await expect(status).toContainText("The download failed.", { timeout: 90_000 });
   await expect(section.getByRole("button", { name: "Retry the download" })).toBeFocused();
   const kept = new Set(Object.values(await cachesOf(page)).flat());
   delete host.overrides[engine];
