@@ -65,7 +65,7 @@ function readCluster() {
   element?.scrollIntoView();
   const parties = [...((element ? element.shadowRoot : document)?.querySelectorAll(".stage .party") ?? [])];
   const step = element ? element.state?.()?.place.step : document.querySelector(".transport-figures strong")?.textContent.match(/\d+/)?.[0];
-  const fills = parties.flatMap((party) => [...party.querySelectorAll("circle")].map((circle) => getComputedStyle(circle).fill));
+  const fills = parties.flatMap((party) => [...party.querySelectorAll("circle, rect")].map((shape) => getComputedStyle(shape).fill));
   return parties.length && step !== undefined ? { step: Number(step), fills: fills.filter((fill) => fill !== "none") } : null;
 }
 
