@@ -2,12 +2,10 @@
 //!
 //! The rules follow TiKV's `src/storage/txn/actions/`. Each is idempotent, because requests are retried and can arrive late.
 
-use std::sync::Arc;
-
 use serde::{Deserialize, Serialize};
 
 use super::machine::Switches;
-use super::{Action, Key, KeyRequest, KeyResponse, Rule, TxnStatus};
+use super::{Action, Key, KeyRequest, KeyResponse, Records, Rule, TxnStatus};
 
 /// The most records of one key. Prewrites are refused at this number until garbage collection has run.
 const WRITES_MAX: usize = 1_024;
@@ -58,8 +56,8 @@ pub enum Write {
 pub struct Row {
     /// The lock, if a transaction is committing the key.
     pub lock: Option<Lock>,
-    /// The records, by ascending [`Write::ts`]. Copies of a row share them, so copying and comparing unchanged ones is cheap.
-    pub writes: Arc<[Write]>,
+    /// The records, by ascending [`Write::ts`].
+    pub writes: Records,
 }
 
 /// How far garbage collection has come on a shard.
@@ -114,7 +112,7 @@ impl Write {
 impl Row {
     pub(super) fn initial(value: i64) -> Row {
         let write = Write::Commit { start_ts: 0, commit_ts: 0, mutation: Mutation::Put(value) };
-        Row { lock: None, writes: Arc::new([write]) }
+        Row { lock: None, writes: Records::from_iter([write]) }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -159,7 +157,7 @@ impl Row {
                 Some(lock),
             ) => {
                 self.lock = None;
-                self.insert(Write::Commit { start_ts, commit_ts, mutation: lock.mutation });
+                self.writes.insert(Write::Commit { start_ts, commit_ts, mutation: lock.mutation });
                 KeyResponse::Status(TxnStatus::Committed { commit_ts })
             }
             (Action::CheckTxnStatus { now_us, .. }, Some(lock)) if now_us <= lock.expires_us => {
@@ -216,7 +214,7 @@ impl Row {
         }
         // First committer wins (`check_for_newer_version` in TiKV's prewrite.rs). TiKV also treats the rollback record of
         // a younger transaction as a conflict, because it may have replaced this transaction's own. Here none is replaced.
-        let newest = self.since(lock.start_ts).iter().rfind(|write| matches!(write, Write::Commit { .. }));
+        let newest = self.writes.since(lock.start_ts).rfind(|write| matches!(write, Write::Commit { .. }));
         if let Some(commit_ts) = newest.map(|write| write.ts())
             && !rules.breaks(Rule::SkipConflictCheck)
         {
@@ -231,7 +229,7 @@ impl Row {
 
     /// The record refuses a prewrite that is still in flight (`check_txn_status_missing_lock` in TiKV's check_txn_status.rs).
     fn record_rollback(&mut self, start_ts: Timestamp) -> KeyResponse {
-        self.insert(Write::Rollback { start_ts });
+        self.writes.insert(Write::Rollback { start_ts });
         KeyResponse::Status(TxnStatus::RolledBack)
     }
 
@@ -242,7 +240,7 @@ impl Row {
     }
 
     fn recorded(&self, start_ts: Timestamp) -> Option<TxnStatus> {
-        self.since(start_ts).iter().find(|write| write.start_ts() == start_ts).map(|write| match *write {
+        self.writes.since(start_ts).find(|write| write.start_ts() == start_ts).map(|write| match *write {
             Write::Commit { commit_ts, .. } => TxnStatus::Committed { commit_ts },
             Write::Rollback { .. } => TxnStatus::RolledBack,
         })
@@ -250,21 +248,10 @@ impl Row {
 
     /// The latest put or deletion that was committed at or before `ts`.
     fn version_at(&self, ts: Timestamp) -> Option<Write> {
-        let end = self.writes.partition_point(|write| write.ts() <= ts);
-        self.writes.get(..end)?.iter().copied().rfind(|write| write.value().is_some())
-    }
-
-    fn since(&self, ts: Timestamp) -> &[Write] {
-        self.writes.get(self.writes.partition_point(|write| write.ts() < ts)..).unwrap_or_default()
+        self.writes.through(ts).copied().rfind(|write| write.value().is_some())
     }
 
     fn has_room(&self, limits: &Limits) -> bool {
         limits.may_exist && self.writes.len() < WRITES_MAX
-    }
-
-    fn insert(&mut self, write: Write) {
-        let (older, newer) =
-            self.writes.split_at(self.writes.partition_point(|other| other.ts() <= write.ts()));
-        self.writes = older.iter().chain([&write]).chain(newer).copied().collect();
     }
 }

@@ -1,7 +1,6 @@
 //! What the monitor knows about one key. Unlike the key's row, this survives garbage collection.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
 
 use super::{Checked, Violation};
 use crate::protocol::{Key, Mutation, Row, Slot, Timestamp, Write};
@@ -49,22 +48,21 @@ pub(super) fn timestamps(write: Write) -> (Timestamp, Timestamp) {
 
 /// The records of `row` that `other` lacks.
 pub(super) fn only_in(row: &Row, other: &Row) -> Vec<Write> {
-    let is_missing = |write: &Write| {
-        let ts = timestamps(*write).0;
-        let from = other.writes.partition_point(|known| timestamps(*known).0 < ts);
-        !other
-            .writes
-            .iter()
-            .skip(from)
-            .take_while(|known| timestamps(**known).0 == ts)
-            .any(|known| known == write)
-    };
+    if row.writes == other.writes {
+        return Vec::new();
+    }
     // A row changes near its end, except in garbage collection.
-    let common = match Arc::ptr_eq(&row.writes, &other.writes) {
-        true => row.writes.len(),
-        false => row.writes.iter().zip(other.writes.iter()).take_while(|(own, known)| own == known).count(),
+    let (mut own, mut known) = (row.writes.iter().peekable(), other.writes.iter().peekable());
+    while own.next_if(|write| known.next_if_eq(write).is_some()).is_some() {}
+    let mut known: Vec<Write> = known.copied().collect();
+    known.sort_by_key(|write| timestamps(*write));
+    let is_missing = |write: &Write| {
+        let from = known.partition_point(|known| timestamps(*known) < timestamps(*write));
+        let mut equals =
+            known.iter().skip(from).take_while(|known| timestamps(**known) == timestamps(*write));
+        !equals.any(|known| known == write)
     };
-    row.writes.iter().skip(common).copied().filter(is_missing).collect()
+    own.copied().filter(is_missing).collect()
 }
 
 impl KeyHistory {
