@@ -13,8 +13,8 @@ export interface Handlers {
   resized(): void;
   /** Called after each drawing, with its height as a multiple of the container's. */
   drawn?(ratio: number): void;
-  /** What activating a target does. Undefined if it is only an image. */
-  action?(target: Target): (() => void) | undefined;
+  /** What activating a target does. Undefined if it is only an image. A folded target is a group that opens when it is selected. */
+  action?(target: Target, isFolded: boolean): (() => void) | undefined;
 }
 
 const create = <Tag extends keyof SVGElementTagNameMap>(tag: Tag) => document.createElementNS("http://www.w3.org/2000/svg", tag);
@@ -75,7 +75,7 @@ class Mounted {
     if (item === this.#item) return;
     this.#item = item;
     const { shape, target, tooltip, motion } = item;
-    const action = target && handlers.action?.(target);
+    const action = target && handlers.action?.(target, item.class?.split(" ").includes("is-folded") ?? false);
     const attributes: Attributes = {
       ...staticAttributes(item),
       ...(motion && motionAttributes(motion, timeUs)),

@@ -682,7 +682,7 @@ export class Figure {
   /** Creates or removes the drawings. One that stays keeps its elements, so an attribute change does not flicker. */
   #buildDrawings() {
     const { views } = this.#asked;
-    const handlers = { resized: () => this.#redraw(), action: (target) => this.#action(target) };
+    const handlers = { resized: () => this.#redraw(), action: (target, isFolded) => this.#action(target, isFolded) };
     const { element: scroller } = this.#scroller;
     this.#decidedFor = undefined;
     if (views.includes("stage")) {
@@ -721,11 +721,12 @@ export class Figure {
     this.#story.configure({ view, hasControls, seek });
   }
 
-  /** Parties and messages can be selected where the fault buttons or the inspector use the selection. */
-  #action({ selection: { Party: party, Message: message } }) {
+  /** Parties and messages can be selected where the fault buttons or the inspector use the selection. A group can always be opened and closed. */
+  #action({ selection: { Party: party, Message: message }, selected }, isFolded) {
     const { views, controls } = this.#asked;
     const hasFaults = controls === "faults";
-    if (party && (hasFaults || (party.node !== undefined && views.includes("inspector")))) return () => this.#choose(toggled(this.#chosen, party));
+    const togglesGroup = isFolded || (selected && this.#chosen !== undefined);
+    if (party && (hasFaults || togglesGroup || (party.node !== undefined && views.includes("inspector")))) return () => this.#choose(toggled(this.#chosen, party));
     return hasFaults && message !== undefined ? () => this.#choose({ message }) : undefined;
   }
 

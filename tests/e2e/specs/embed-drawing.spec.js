@@ -294,11 +294,14 @@ test("the welcome page shows a poster until its engine is ready", async ({ page 
   await expect(poster).toBeHidden();
 });
 
-test("a shard keeps the focus when it is opened by keyboard", async ({ page, embed }) => {
+test("a shard opens and closes by keyboard without fault controls, and keeps the focus", async ({ page, embed }) => {
   const widget = await embed('scenario="transactions/transfer" start="cluster.alice = 70"');
   const button = (name) => widget.locator(".stage").getByRole("button", { name });
   await button(/^shard 1: /).focus();
   await page.keyboard.press("Enter");
-  await expect(button(/^shard 1[abc]:/)).toHaveCount(3);
-  await expect(button(/^shard 1a:/)).toBeFocused();
+  await expect(party(widget, "n7")).toHaveAccessibleName(/^shard 1b.*follower/);
+  await expect(button(/^shard 1a/)).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(party(widget, "n7")).toHaveCount(0);
+  await expect(button(/^shard 1: /)).toBeFocused();
 });

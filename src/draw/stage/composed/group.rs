@@ -70,5 +70,8 @@ pub(super) fn draw_folded(
     items.extend(tag);
     let title = &card.title.text;
     let description = say!(view.lang, "{title}: select to open", "{title}：选中即可展开");
-    sheet.push(card::target(view, party, description, items));
+    let target = card::target(view, party, description, items);
+    // The widget lets a reader select it even where other machines cannot be selected.
+    let class = format!("{} is-folded", target.class);
+    sheet.push(target.class(class));
 }
