@@ -304,4 +304,5 @@ test("a shard opens and closes by keyboard without fault controls, and keeps the
   await page.keyboard.press("Enter");
   await expect(party(widget, "n7")).toHaveCount(0);
   await expect(button(/^shard 1: /)).toBeFocused();
+  await expectNoAxeViolations(page, "lamplight-cluster");
 });

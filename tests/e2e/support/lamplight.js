@@ -184,8 +184,10 @@ export async function expectNoAxeViolations(page, within, rules) {
     page.locator(target).evaluate((element) => {
       const name = element.getAttribute("aria-label")?.toLowerCase();
       const texts = [...element.querySelectorAll("text")].filter((text) => text.checkVisibility());
+      // A <title> inside a text is its tooltip, and is not visible.
+      const visible = (text) => [...text.childNodes].filter((node) => node.nodeName !== "title").map((node) => node.textContent).join("");
       // Where there is no room the end of them is left out.
-      const words = texts.map((text) => text.textContent.toLowerCase().replace(/ ?…$/, ""));
+      const words = texts.map((text) => visible(text).toLowerCase().replace(/ ?…$/, ""));
       return element.matches(".party, .message") && words.every((word) => name.includes(word));
     });
   const found = [];
