@@ -95,8 +95,13 @@ fn a_commit_that_the_followers_have_logged_is_not_called_undecided() {
 #[test]
 fn a_row_marks_the_records_that_it_leaves_out() {
     let script = include_str!("../lessons/audit.lamp");
-    assert!(!picture_of(script, "cluster.alice = 70").contains("alice …"));
-    assert!(picture_of(script, "cluster.alice = 40").contains("alice …"));
+    assert!(!picture_of(script, "cluster.alice = 70").contains("alice…"));
+    let mut bench = scenario("bank");
+    bench.seek(1_500);
+    let mut view = View::new(335.0, 480.0, Lang::En);
+    view.composed = true;
+    let words = text(&draw::stage(&bench.frame(Lang::En), None, &view));
+    assert!(["alice…", "carol…", "63 @20"].iter().all(|word| words.contains(word)), "{words}");
 }
 
 #[test]

@@ -52,7 +52,7 @@ fn remark(text: impl Into<Label>, tone: Tone) -> Tile {
 fn table(rows: Vec<KeyRow>, room: Room, lang: Lang) -> Block {
     let (records, locks) =
         rows.into_iter().map(|row| (row.records, Lane::new(None, "", vec![row.lock]))).unzip();
-    let mut records = Lanes { rows: records, name_width: 46, tile_width: 56, ..Lanes::default() };
+    let mut records = Lanes { rows: records, name_width: 54, tile_width: 56, ..Lanes::default() };
     let mut locks = Lanes { rows: locks, tile_width: 106, ..Lanes::default() };
     records.columns = vec![String::new(); room.records()];
     if room == Room::Wide {
@@ -62,7 +62,7 @@ fn table(rows: Vec<KeyRow>, room: Room, lang: Lang) -> Block {
         (records.axis, records.name_width) = (word!(lang, "key", "键").into(), 56);
         (locks.columns, locks.tile_width) = (vec![say!(lang, "lock", "锁")], 134);
     }
-    Block::row(vec![records.block().weight(7), locks.block().weight(5)]).gaps(4, 0)
+    Block::row(vec![records.block().weight(3), locks.block().weight(2)]).gaps(4, 0)
 }
 
 fn rows(store: &Store<'_>, id: ShardId, room: Room) -> Vec<KeyRow> {
@@ -118,7 +118,7 @@ fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> KeyRow {
         |write: &Write| record(*write, if Some(*write) == latest { latest_tone } else { Tone::Plain }, lang);
     let blanks = std::iter::repeat_n(None, room.records().saturating_sub(shown.len()));
     let name = match row.is_some_and(|row| row.writes.len() > shown.len()) {
-        true => Label::or(format!("{key} …"), key.as_str()),
+        true => Label::or(format!("{key}…"), key.as_str()),
         false => key.as_str().into(),
     };
     let records = Lane::new(None, name, blanks.chain(shown.iter().map(tile).map(Some)).collect());
