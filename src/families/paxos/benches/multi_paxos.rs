@@ -95,6 +95,7 @@ impl Ours {
                 EffectBody::Append { record } => self.disks[id.index()].push(record),
                 EffectBody::Rewrite { records } => self.disks[id.index()] = records,
                 EffectBody::Sync { sync } => self.syncs.push_back(sync),
+                // No wildcard arm: with one, the profile shows each effect being copied whole.
                 EffectBody::Reply { answer, .. } => drop(answer),
                 EffectBody::SetTimer { .. } | EffectBody::CancelTimer { .. } | EffectBody::Note => {}
             }

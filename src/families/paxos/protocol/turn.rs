@@ -10,7 +10,7 @@ pub(super) struct Turn<'a, 'b, P: Participant> {
     pub surroundings: &'a mut Surroundings<'b>,
     pub effects: &'a mut Effects<P>,
     /// Messages from one role to another of the same node; they do not travel. There is rarely more than one, so the
-    /// newest is kept apart, where it needs no allocation.
+    /// newest is kept apart, where it needs no allocation, and the queue is created on demand, so most turns drop none.
     newest_local: Option<P::Message>,
     earlier_local: Option<VecDeque<P::Message>>,
 }

@@ -90,7 +90,7 @@ pub(super) fn list<T: ToString>(items: impl IntoIterator<Item = T>, lang: Lang) 
 pub(super) fn lost_update(first: Timestamp, second: Timestamp, key: Key, lang: Lang) -> String {
     say!(
         lang,
-        "T{first} and T{second} both read the old value of {key}, wrote a new one, and committed. One update is lost.",
-        "T{first} 和 T{second} 都读到 {key} 的旧值，各自写入新值并提交，其中一次更新丢失了。"
+        "T{first} and T{second} both read the old {key} and committed a new one, so an update is lost.",
+        "T{first} 和 T{second} 都读到 {key} 的旧值并提交了新值，其中一次更新丢失。"
     )
 }

@@ -80,7 +80,7 @@ fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
     assert_tells(
         "crash-before-commit",
         &[
-            &["No gateway runs T1", "blocked by T1", "until its locks expire"],
+            &["No gateway runs T1", "blocked by T1", "once it expires"],
             &["T1: 70, primary · expired", "T1: 130, see alice · expired", "Its time is up"],
             &["T1 ×", "holds no lock now"],
         ],

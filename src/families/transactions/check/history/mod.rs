@@ -57,8 +57,8 @@ fn check_timestamps(transactions: &[Transaction]) -> Verdict {
         if let Some(ts) = transaction.commit_ts() {
             require!(
                 ts > commit_floor,
-                "commit in the past: {transaction} committed at {ts}, but timestamp {commit_floor} was issued before its commit began, so the commit changes a snapshot that was already in use",
-                "提交时间倒退：{transaction}在 {ts} 提交，但时间戳 {commit_floor} 在它开始提交之前就已发出，因此这次提交改变了一个已在使用的快照"
+                "commit in the past: {transaction} committed at {ts}, but timestamp {commit_floor} was issued before its commit began, so the commit can change a snapshot that is already in use",
+                "提交时间倒退：{transaction}在 {ts} 提交，但时间戳 {commit_floor} 在它开始提交之前就已发出，因此这次提交可能改变一个已在使用的快照"
             );
         }
         for ts in transaction.start_ts.into_iter().chain(transaction.commit_ts()) {

@@ -84,7 +84,7 @@ fn of_lock(store: &Store<'_>, key: Key, lock: Lock) -> Verdict {
             say!(lang, "Its writes are not visible yet.", "它的写入尚不可见。")
         }
         (Fate::Locked | Fate::Missing, false) => {
-            say!(lang, "Readers must wait until its locks expire.", "读事务须等它的锁过期。")
+            say!(lang, "Readers can abort it once it expires.", "锁过期后，读事务可以中止它。")
         }
     };
     // A broken rule can commit a secondary key first.
