@@ -1,13 +1,15 @@
 //! Tells how a run came to a failure or to a step (`docs/guides/STORIES.md`).
 //!
-//! `log` records the steps, `select` and `topic` choose those that matter, `narrate` words them, and `passages` groups them around
+//! `log` records the steps, `anchors`, `topic` and `select` choose those that matter, `narrate` words them, and `passages` groups them around
 //! the turning points from `plot`. Nothing here knows a protocol.
 
+mod anchors;
 mod contrast;
 mod log;
 mod narrate;
 mod passages;
 mod plot;
+mod relations;
 mod restored;
 mod select;
 mod setup;
@@ -17,12 +19,13 @@ mod transit;
 pub use lamplight_draw::story::*;
 use serde::{Deserialize, Serialize};
 
+use self::anchors::Goals;
 use self::log::Log;
 use self::narrate::Narrator;
 use self::passages::Turn;
 use self::plot::Failures;
 use self::restored::Intact;
-use self::select::{Goals, Selection};
+use self::select::Selection;
 use self::setup::Setup;
 use crate::names::{Names, Roles};
 use crate::protocol::{NodeId, RuleName};
@@ -93,7 +96,7 @@ fn compose<P: Portray>(
     // A group replicates requests in batches, so a chain of causes through it may lead to another request.
     let antecedents =
         if log.has_groups() { topic::antecedents(recording, &log, goals.end) } else { Vec::new() };
-    let rule_steps = select::rule_steps(&log, goals, &[topic.as_slice(), &antecedents].concat());
+    let rule_steps = anchors::rule_steps(&log, goals, &[topic.as_slice(), &antecedents].concat());
     let selection = select::select(&log, goals, rule_steps, &topic, &background, shows_all);
     let start = recording.at(selection.picks.iter().next().map_or(0, |(index, _)| *index));
     let mut narrator = Narrator::new(recording, &log, lang);

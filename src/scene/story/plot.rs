@@ -1,9 +1,9 @@
 //! The turning points of a story: where the broken rule acts, and which failures follow.
 
 use super::PassageKind;
+use super::anchors::Goals;
 use super::narrate::Beat;
 use super::passages::{Turn, join};
-use super::select::Goals;
 use crate::property::Property;
 use crate::verdict::{Verdict, VerdictKind};
 use crate::{Lang, say, word};
