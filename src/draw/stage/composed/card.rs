@@ -18,6 +18,8 @@ use crate::{Selection, word};
 
 pub(super) const CORNER: f64 = 9.0;
 const PADDING: f64 = 10.0;
+/// An accessible name has a text of this length only once.
+const CELL_CHARS_MAX: usize = 2;
 pub(super) const BODY_GAP: f64 = 4.0;
 /// A narrower card has its status on a line of its own.
 const ONE_LINE_MIN: f64 = 230.0;
@@ -271,9 +273,18 @@ pub(super) fn target(view: &View, party: &Party, description: String, items: Vec
 
 /// An accessible name: the description, followed by the visible text that it lacks (WCAG 2.5.3, Label in Name).
 pub(super) fn spoken(description: &str, items: &[Item]) -> String {
-    items.iter().fold(description.to_owned(), |name, item| match &item.shape {
-        Shape::Text { text, .. } if !name.contains(text) => format!("{name}; {text}"),
-        Shape::Group { items } => spoken(&name, items),
+    append_texts(description.to_owned(), description, items)
+}
+
+fn append_texts(name: String, description: &str, items: &[Item]) -> String {
+    items.iter().fold(name, |name, item| match &item.shape {
+        Shape::Text { text, .. } => {
+            // Each row needs its own value, even if another row has the same. A log's cells would only repeat their term.
+            let is_cell = text.chars().count() <= CELL_CHARS_MAX;
+            let known = if is_cell { name.as_str() } else { description };
+            if known.contains(text) { name } else { format!("{name}; {text}") }
+        }
+        Shape::Group { items } => append_texts(name, description, items),
         _ => name,
     })
 }
@@ -291,4 +302,19 @@ pub(super) fn side_tag(text: &str, side: usize, area: Area, contents: &[Item], a
     Item::group(vec![pill, line(place.center(), text, BOLD, Anchor::Middle).fill(side_ink(side))])
         .key("side")
         .class("side")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_accessible_name_has_the_value_of_every_row() {
+        let row = |texts: &[&str]| {
+            Item::group(texts.iter().map(|text| line((0.0, 0.0), *text, TEXT, Anchor::Start)).collect())
+        };
+        let rows =
+            [row(&["shard A"]), row(&["alice", "100 @0"]), row(&["bob", "100 @0"]), row(&["2", "2", "3"])];
+        assert_eq!(spoken("shard A, up", &rows), "shard A, up; alice; 100 @0; bob; 100 @0; 2; 3");
+    }
 }
