@@ -1,15 +1,19 @@
 //! Facts for conditions.
 
+use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_raft::group::Role;
+use lamplight_raft::group::{LogPayload, PayloadRef, Role};
 use lamplight_scene::facts::{ClusterFactOf, FactKind, FactName, FactOf, FactValue, Verb, VerbTest};
 use lamplight_scene::lang::Caption;
 use lamplight_scene::{Lang, word};
+use lamplight_sim::Cluster;
 
 use super::names::shard_number;
 use crate::protocol::gateway::{Phase, Transaction};
-use crate::protocol::{Directory, GroupId, Key, Mutation, Options, Routes, Row, Shard, ShardId, Slot};
-use crate::protocol::{TransactionMonitor, Transactions, Write};
+use crate::protocol::{
+    Action, Directory, Entry, GroupId, Key, Lock, Machine, Mutation, Options, Request, Routes, Row, Shard,
+    ShardId, Slot, TransactionMonitor, Transactions, Write,
+};
 
 /// How many accounts have facts of their own, and a place in the headline.
 pub(super) const ACCOUNTS_SHOWN: usize = 4;
@@ -241,6 +245,21 @@ fn published(monitor: &TransactionMonitor) -> Option<&Directory> {
 pub(super) fn current_row<'a>(shards: &[&'a Shard], key: Key) -> Option<&'a Row> {
     let serving = shards.iter().find(|shard| shard.serving.holds(key));
     serving.or_else(|| shards.iter().find(|shard| shard.frozen.holds(key)))?.row(key)
+}
+
+/// Whether a running replica of the shard has logged the Commit of the lock's primary key, and has yet to apply it.
+pub(super) fn has_logged_commit(cluster: &Cluster<Transactions>, shard: ShardId, lock: Lock) -> bool {
+    let is_commit = |entry: &Entry| {
+        matches!(entry, Entry::Call { request: Request::Key(it), .. }
+            if (it.key, it.start_ts) == (lock.primary, lock.start_ts) && matches!(it.action, Action::Commit { .. }))
+    };
+    let setup = cluster.setup();
+    let members = setup.options.members(GroupId::Shard(shard), setup.nodes);
+    let replicas = members.filter_map(|id| cluster.node(NodeId(id))?.raft());
+    let mut unapplied = replicas.flat_map(|raft| raft.log().iter_from(raft.applied_index() + 1));
+    unapplied.any(|(_, entry)| {
+        matches!(LogPayload::<Machine>::view(&entry.payload), PayloadRef::Command(_, entry) if is_commit(entry))
+    })
 }
 
 /// Each key once, also while it moves.

@@ -5,7 +5,7 @@ use lamplight_raft::Group;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
-use super::facts::{ACCOUNTS_SHOWN, committed_value, current_row};
+use super::facts::{ACCOUNTS_SHOWN, committed_value, current_row, has_logged_commit};
 use super::names;
 use crate::protocol::{GroupId, Key, Machine, Move, Shard, Timestamp, Transactions, Write, WriteSkew};
 
@@ -37,6 +37,8 @@ pub struct LockHolder {
     pub keys: Vec<Key>,
     /// Its record at the primary key.
     pub decision: Option<Write>,
+    /// Whether a replica has logged the Commit of its primary key, and has yet to apply it.
+    pub is_commit_logged: bool,
     /// Whether no gateway knows the transaction any more.
     pub is_orphaned: bool,
 }
@@ -68,7 +70,9 @@ fn holder(cluster: &Cluster<Transactions>, shards: &[&Shard]) -> Option<LockHold
     let gateways = cluster.nodes().iter().flatten().filter_map(Transactions::gateway);
     let mut known = gateways.flat_map(|gateway| gateway.transactions.values());
     let is_orphaned = !known.any(|transaction| transaction.start_ts() == Some(start_ts));
-    Some(LockHolder { start_ts, primary, keys, decision, is_orphaned })
+    let is_commit_logged =
+        cluster.setup().options.shard_ids().any(|id| has_logged_commit(cluster, id, oldest));
+    Some(LockHolder { start_ts, primary, keys, decision, is_commit_logged, is_orphaned })
 }
 
 pub(super) fn of(cluster: &Cluster<Transactions>) -> Headline {
@@ -107,6 +111,12 @@ fn holder_text(holder: &LockHolder, lang: Lang) -> String {
             lang,
             "T{start_ts} is rolled back at its primary key, {primary}, and still holds {locks}.",
             "T{start_ts} 已在主键 {primary} 处回滚，但仍持有 {locks}。"
+        ),
+        // Once a majority has that entry, “undecided” would be untrue.
+        None if holder.keys.contains(&primary) && holder.is_commit_logged => say!(
+            lang,
+            "T{start_ts} holds {locks}. Its Commit is in the Raft log, and not applied yet.",
+            "T{start_ts} 持有 {locks}。它的提交已写入 Raft 日志，尚未应用。"
         ),
         None if holder.keys.contains(&primary) => {
             say!(

@@ -53,6 +53,7 @@ impl Heard {
         unless(holder.keys.iter().all(|key| sent(key).count() > 0), "a locked key was not prewritten")
             .or(unless(all.any(|it| it.primary == holder.primary), "no prewrite names this primary"))
             .or(unless(is_decided_as_requested, "no node asked for this decision"))
+            .or(unless(!holder.is_commit_logged || self.has_commit(holder.start_ts), "no Commit was sent"))
             .or(unless(holder.is_orphaned || may_be_coordinated || !has_one_owner, "its gateway is down"))
     }
 }

@@ -66,6 +66,26 @@ fn a_transfer_commits_at_its_primary_key_first() {
 }
 
 #[test]
+fn the_headline_follows_a_commit_through_the_raft_log() {
+    let mut story = Story::of("transfer");
+    story.until("shard 1a.alice_lock = 1 and shard 2a.bob_lock = 1");
+    let first = story.step;
+    story.until("any node.alice = 70");
+    let mut headlines = Vec::from_iter((first..story.step).map(|step| {
+        story.bench.seek(step);
+        story.bench.stage(Lang::En).headline
+    }));
+    headlines.dedup();
+    assert_eq!(
+        headlines,
+        [
+            "T1 holds locks on alice and bob, and is undecided.",
+            "T1 holds locks on alice and bob. Its Commit is in the Raft log, and not applied yet."
+        ]
+    );
+}
+
+#[test]
 fn a_reader_rolls_back_a_transfer_whose_gateway_died_before_the_commit() {
     Story::of("crash-before-commit")
         .until("any node holds locks")

@@ -1,15 +1,15 @@
 //! The store as an observer of all replicas sees it.
 
 use lamplight_protocol::NodeId;
-use lamplight_raft::group::{LogPayload, PayloadRef};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::{Lang, say};
 
 use crate::protocol::history::History;
 use crate::protocol::{
-    Action, Command, Directory, Entry, GroupId, Key, Lock, Machine, Mutation, Options, Request, Routes, Row,
-    Shard, ShardId, Slots, Timestamp, Transactions, Write, WriteSkew,
+    Command, Directory, GroupId, Key, Lock, Machine, Mutation, Options, Routes, Row, Shard, ShardId, Slots,
+    Timestamp, Transactions, Write, WriteSkew,
 };
+use crate::scene::facts::has_logged_commit;
 use crate::scene::names;
 
 pub(super) struct Store<'a> {
@@ -92,18 +92,7 @@ impl<'a> Store<'a> {
 
     /// The shard in which a running replica has logged the Commit of the lock's primary key, and has yet to apply it.
     pub(super) fn logged_commit(&self, lock: Lock) -> Option<ShardId> {
-        let (cluster, shard) = (self.moment.cluster, self.server(lock.primary)?);
-        let is_commit = |entry: &Entry| {
-            matches!(entry, Entry::Call { request: Request::Key(it), .. }
-                if (it.key, it.start_ts) == (lock.primary, lock.start_ts) && matches!(it.action, Action::Commit { .. }))
-        };
-        let members = self.options().members(GroupId::Shard(shard), cluster.setup().nodes);
-        let replicas = members.filter_map(|id| cluster.node(NodeId(id))?.raft());
-        let mut unapplied = replicas.flat_map(|raft| raft.log().iter_from(raft.applied_index() + 1));
-        let is_logged = unapplied.any(|(_, entry)| {
-            matches!(LogPayload::<Machine>::view(&entry.payload), PayloadRef::Command(_, entry) if is_commit(entry))
-        });
-        is_logged.then_some(shard)
+        self.server(lock.primary).filter(|shard| has_logged_commit(self.moment.cluster, *shard, lock))
     }
 
     /// The smallest other key that has a commit record of this transaction.
