@@ -55,12 +55,13 @@ install_prebuilt() {
 install_crate() {
     local crate="$1" program="$2" version="$3" folder="$4" package hot=()
     shift 4
-    for package; do hot+=(--config "profile.dev.package.$package.opt-level=1"); done
+    # With one codegen unit, rustc does not optimize the crate a second time across its units.
+    for package; do hot+=(--config "profile.dev.package.$package.opt-level=1" --config "profile.dev.package.$package.codegen-units=1"); done
     has_version "$program" "$version" && return
     say "Installing $crate $version (a few minutes, once)"
     # A development build takes a third of the time. The default features would bring in TLS, which an offline
     # build has no use for.
-    CARGO_TARGET_DIR="$TOOLS/build" CARGO_PROFILE_DEV_DEBUG=0 \
+    CARGO_TARGET_DIR="$TOOLS/build" CARGO_PROFILE_DEV_DEBUG=0 CARGO_PROFILE_DEV_DEBUG_ASSERTIONS=false \
         cargo ${hot[@]+"${hot[@]}"} install --force --locked --debug --no-default-features --no-track --root "$folder" "$crate" --version "$version"
     compiled_tools=1
 }
