@@ -99,6 +99,16 @@ fn the_search_continues_to_harm_and_makes_commands_explicit() {
     assert!(story["restored"]["outcome"].as_str().unwrap().contains("violate no property"), "{story}");
 }
 
+/// This rule first violates "Safe Collection" in a run that is too long to continue until it is shrunk.
+#[test]
+fn a_long_violation_is_shrunk_and_then_continued_to_harm() {
+    let found = json(&["search", "transactions", "--break", "collect_before_resolving", "--json"]);
+    assert_eq!(found["property"], "Transaction isolation");
+    let story = json(&["explain", &format!("#{}", found["link"].as_str().unwrap()), "--format", "json"]);
+    assert!(story["ends_in_harm"] == true && kinds(&story).first() == Some(&"rule"), "{story}");
+    assert!(story["restored"]["outcome"].as_str().unwrap().contains("violate no property"), "{story}");
+}
+
 #[test]
 fn the_rule_passage_tells_what_only_the_bug_does_and_what_the_intact_rule_does() {
     let (_, text, _) = lamplight(&["explain", ACCEPT_ANY_ACK]);
