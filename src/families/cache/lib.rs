@@ -15,7 +15,5 @@ pub use protocol::Cache;
 #[cfg(feature = "scene")]
 pub use scene::Headline;
 
-/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
-// A static is compiled even if nothing uses it, and this one instantiates the whole simulator.
-#[cfg(all(feature = "scene", not(test)))]
-pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] = &[lamplight_scene::registry::line::<Cache>()];
+#[cfg(feature = "scene")]
+lamplight_scene::family_protocols!(Cache);

@@ -17,11 +17,5 @@ pub use protocol::ThreePhaseCommit;
 pub use protocol::TwoPhaseCommit;
 pub use protocol::paxos_commit::PaxosCommit;
 
-/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
-// A static is compiled even if nothing uses it, and this one instantiates the whole simulator.
-#[cfg(all(feature = "scene", not(test)))]
-pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] = &[
-    lamplight_scene::registry::line::<TwoPhaseCommit>(),
-    lamplight_scene::registry::line::<ThreePhaseCommit>(),
-    lamplight_scene::registry::line::<PaxosCommit>(),
-];
+#[cfg(feature = "scene")]
+lamplight_scene::family_protocols!(TwoPhaseCommit, ThreePhaseCommit, PaxosCommit);

@@ -16,8 +16,5 @@ pub mod scene;
 pub use protocol::multi::MultiPaxos;
 pub use protocol::synod::Synod;
 
-/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
-// A static is compiled even if nothing uses it, and this one instantiates the whole simulator.
-#[cfg(all(feature = "scene", not(test)))]
-pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] =
-    &[lamplight_scene::registry::line::<Synod>(), lamplight_scene::registry::line::<MultiPaxos>()];
+#[cfg(feature = "scene")]
+lamplight_scene::family_protocols!(Synod, MultiPaxos);

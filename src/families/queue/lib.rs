@@ -15,6 +15,5 @@ pub use protocol::Queue;
 #[cfg(feature = "scene")]
 pub use scene::Headline;
 
-/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
 #[cfg(feature = "scene")]
-pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] = &[lamplight_scene::registry::line::<Queue>()];
+lamplight_scene::family_protocols!(Queue);

@@ -44,7 +44,5 @@ pub mod protocol {
     pub use crate::group::{self, Group, Role};
 }
 
-/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
-// A static is compiled even if nothing uses it, and this one instantiates the whole simulator.
-#[cfg(all(feature = "scene", not(test)))]
-pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] = &[lamplight_scene::registry::line::<Server>()];
+#[cfg(feature = "scene")]
+lamplight_scene::family_protocols!(Server);

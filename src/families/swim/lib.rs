@@ -13,7 +13,5 @@ mod scene;
 
 pub use protocol::Swim;
 
-/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
-// A static is compiled even if nothing uses it, and this one instantiates the whole simulator.
-#[cfg(all(feature = "scene", not(test)))]
-pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] = &[lamplight_scene::registry::line::<Swim>()];
+#[cfg(feature = "scene")]
+lamplight_scene::family_protocols!(Swim);

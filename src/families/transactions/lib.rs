@@ -15,8 +15,5 @@ pub use protocol::Transactions;
 #[cfg(feature = "scene")]
 pub use scene::{Headline, LockHolder};
 
-/// The protocols of this family, for [`lamplight_scene::registry::open_among`].
-// A static is compiled even if nothing uses it, and this one instantiates the whole simulator.
-#[cfg(all(feature = "scene", not(test)))]
-pub static PROTOCOLS: &[lamplight_scene::registry::Protocol] =
-    &[lamplight_scene::registry::line::<Transactions>()];
+#[cfg(feature = "scene")]
+lamplight_scene::family_protocols!(Transactions);
