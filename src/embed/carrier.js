@@ -145,7 +145,8 @@ export async function inWorker(name) {
   if (typeof Worker !== "function") return undefined;
   const post = await worker();
   if (!post) return undefined;
-  const run = await post.ask({ open: name });
+  const { scriptUrl, wasm } = ENGINES[name] ?? {};
+  const run = await post.ask({ open: name, urls: scriptUrl && { script: scriptUrl.href, wasm: wasm.href } });
   return {
     kind: "worker",
     call: (method, args) => post.ask({ run, method, args }),

@@ -1,12 +1,16 @@
 // A worker that holds engines: one for each run that is open on the page.
 
 import { EngineFault, inThread } from "./carrier.js";
+import { ENGINES } from "./engines.js";
+import { importUrl } from "./retry-import.js";
 
 const runs = new Map();
 let last = 0;
 
-async function answer({ open, run, method, args, close }) {
+async function answer({ open, urls, run, method, args, close }) {
   if (open) {
+    // In the package, only the page knows where a bundler has put an engine.
+    if (urls) ENGINES[open] = { script: () => importUrl(urls.script), wasm: new URL(urls.wasm) };
     last += 1;
     runs.set(last, await inThread(open));
     return last;

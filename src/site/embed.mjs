@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { basename, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { deflateSync } from "node:zlib";
 import { engineVersion } from "./engine-version.mjs";
 
@@ -28,13 +28,27 @@ const NO_RETRY = {
   setup: (build) => build.onLoad({ filter: /src\/embed\/retry-import\.js$/ }, () => ({ contents: "export const retryImport = (module) => module, importUrl = LAMPLIGHT_IMPORT;" })),
 };
 
+/** An esbuild plugin that leaves third-party code out of the source maps, by giving it an empty one. CodeMirror's would be 1.9 MB. */
+const OWN_SOURCE_MAPS = {
+  name: "own-source-maps",
+  setup(build) {
+    const comment = `\n//# sourceMappingURL=data:application/json;base64,${btoa('{"version":3,"sources":[""],"sourcesContent":[""],"mappings":"AAAA"}')}`;
+    build.onLoad({ filter: /node_modules\/.+\.js$/ }, ({ path }) => ({ contents: readFileSync(path, "utf8") + comment }));
+  },
+};
+
 const quote = (value) => JSON.stringify(value);
 
-/** The entries of `ENGINES`. `load` gives the expression that loads an engine's script. */
-function engineEntries(places, load) {
+/** The entries of `ENGINES`. A place has a `scriptUrl` if the worker has no table of its own. */
+function engineEntries(places) {
+  const asset = (path) => `new URL(${quote(path)}, import.meta.url)`;
   const lines = firstScenarios()
     .filter(([name]) => places[name])
-    .map(([name, first]) => `  ${quote(name)}: { first: ${quote(first)}, script: () => ${load(name)}, wasm: new URL(${quote(places[name].wasm)}, import.meta.url) },`);
+    .map(([name, first]) => {
+      const { script, scriptUrl, wasm } = places[name];
+      const forWorker = scriptUrl ? `, scriptUrl: ${asset(scriptUrl)}` : "";
+      return `  ${quote(name)}: { first: ${quote(first)}, script: () => import(${quote(script)}), wasm: ${asset(wasm)}${forWorker} },`;
+    });
   if (!lines.length) throw new Error("there are no engines for the element");
   return lines.join("\n");
 }
@@ -45,7 +59,7 @@ function engineEntries(places, load) {
  */
 export function enginesModule(places, site) {
   return `export const ENGINES = {
-${engineEntries(places, (name) => `import(${quote(places[name].script)})`)}
+${engineEntries(places)}
 };
 export const ORIGIN = Object.values(ENGINES)[0].wasm.origin;
 export const startWorker = () => new Worker(new URL("./engine-worker.js", import.meta.url), { type: "module" });
@@ -94,49 +108,19 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
           });
         },
       },
+      OWN_SOURCE_MAPS,
     ],
   });
 }
 
 /**
- * Writes `engine-worker.js` into `outdir` as one module that contains the script of every engine. Vite 7 builds workers as classic
- * scripts, and rejects a worker that has a dynamic import.
+ * Writes `engine-worker.js` into `outdir` as one module that names no engine: the page sends it their URLs. Vite 7 builds workers as
+ * classic scripts, and rejects one that it would have to split into chunks.
  */
-export async function bundleWorker({ outdir, engines: places }) {
+export async function bundleWorker({ outdir }) {
   const { build } = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("esbuild");
-  const names = Object.keys(places);
-  const scripts = names.map((name) => resolve(outdir, places[name].script));
-  const engines = `
-    ${scripts.map((script, index) => `import * as engine${index} from ${quote(script)};`).join("\n")}
-    export const ENGINES = {${engineEntries(places, (name) => `engine${names.indexOf(name)}`)}};
-    export let ORIGIN, readFile, startWorker;
-  `;
-  // An engine's script names its WebAssembly relative to itself, and the worker is in another folder.
-  const relocate = ({ path }) => {
-    const { wasm } = places[names.find((name) => basename(places[name].script) === basename(path))] ?? {};
-    return wasm && { contents: readFileSync(path, "utf8").replaceAll(basename(wasm), wasm), loader: "js" };
-  };
-  await build({
-    entryPoints: ["src/embed/engine-worker.js"],
-    banner: { js: IMPORT_URL },
-    outdir,
-    bundle: true,
-    format: "esm",
-    target: "es2022",
-    minify: true,
-    legalComments: "none",
-    logLevel: "warning",
-    plugins: [
-      NO_RETRY,
-      {
-        name: "engines",
-        setup(build) {
-          build.onLoad({ filter: ENGINES_SCRIPT }, () => ({ contents: engines, loader: "js" }));
-          build.onLoad({ filter: /\.js$/ }, relocate);
-        },
-      },
-    ],
-  });
+  // Minifying would drop the comments that tell bundlers to ignore its dynamic import.
+  await build({ entryPoints: ["src/embed/engine-worker.js"], outdir, bundle: true, format: "esm", target: "es2022", logLevel: "warning" });
 }
 
 /**

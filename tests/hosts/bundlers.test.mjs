@@ -1,8 +1,8 @@
-// The packed package in Vite and webpack, with no configuration file.
+// The packed package in Vite and webpack, with no configuration file, and as static files.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, readFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
@@ -10,6 +10,8 @@ import { PACKAGE, expect, filesIn, host, npmInstall, startServer, stepFigure, ta
 
 const VITE = { 7: "vite@7.3.8", 8: "vite@8.3.8" };
 const WEBPACK = ["webpack@5.114.2", "webpack-cli@7.3.3"];
+
+const STRICT_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; worker-src 'self'";
 
 const project = (...packages) => npmInstall(temporary("tests/field/bundler"), tarball(), ...packages);
 
@@ -30,15 +32,24 @@ function checkOutput(folder) {
   assert.deepEqual(files.filter(leaks), []);
 }
 
-const checkPage = (url) =>
-  visit(url, async (page) => {
+/** Steps a figure, and opens engines in both carriers. `policy` is sent with every response, so it also binds the worker. */
+const checkPage = (url, policy) =>
+  visit("about:blank", async (page) => {
+    const scripts = [];
+    await page.context().route("**", async (route) => {
+      const response = await route.fetch();
+      if (/javascript/.test(response.headers()["content-type"])) scripts.push(await response.text());
+      await route.fulfill({ response, headers: { ...response.headers(), ...(policy && { "content-security-policy": policy }) } });
+    });
+    await page.goto(url);
     await stepFigure(page.locator("lamplight-cluster"));
     assert.equal(page.workers().length, 1);
+    assert.equal(scripts.join().match(/\.engine_new\(/g).length, 1, "a figure fetches the script of only one engine");
     const carriers = await page.evaluate(async () => {
-      const open = async (carrier) => (await window.Cluster.open({ protocol: "paxos", carrier })).carrier;
-      return [await open("auto"), await open("thread")];
+      const open = async (scenario, carrier) => (await window.Cluster.open({ scenario, carrier })).carrier;
+      return [await open("paxos/calm", "auto"), await open("paxos/calm", "thread"), await open("lab/playground", "auto")];
     });
-    assert.deepEqual(carriers, ["worker", "thread"]);
+    assert.deepEqual(carriers, ["worker", "thread", "worker"]);
     // A figure that waits for a click keeps its poster.
     await page.evaluate(() => {
       document.body.innerHTML = '<lamplight-cluster scenario="paxos/duel" loading="manual"></lamplight-cluster>';
@@ -55,7 +66,7 @@ for (const [major, vite] of Object.entries(VITE)) {
     // On a busy machine, Vite 8 reports where its time went.
     assert.equal(warnings.replace(/\[PLUGIN_TIMINGS\][^]*?\n\n/, ""), "");
     checkOutput(folder);
-    await checkPage(await host(t, join(folder, "dist")));
+    await checkPage(await host(t, join(folder, "dist")), STRICT_POLICY);
   });
 
   test(`vite ${major} dev`, async (t) => {
@@ -70,5 +81,14 @@ test("webpack 5", async (t) => {
   assert.doesNotMatch(build(folder, "webpack", "./main.js", "--mode", "production", "--no-performance-hints"), /warning/i);
   copyFileSync(join(folder, "index.html"), join(folder, "dist/index.html"));
   checkOutput(folder);
-  await checkPage(await host(t, join(folder, "dist"), "/docs/"));
+  await checkPage(await host(t, join(folder, "dist"), "/docs/"), STRICT_POLICY);
+});
+
+test("static files", async (t) => {
+  const folder = project();
+  const main = readFileSync(join(folder, "main.js"), "utf8")
+    .replace('"lamplight/element"', '"./node_modules/lamplight/lamplight.js"')
+    .replace('"lamplight"', '"./node_modules/lamplight/package.js"');
+  writeFileSync(join(folder, "main.js"), main);
+  await checkPage(await host(t, folder, "/docs/"), STRICT_POLICY);
 });

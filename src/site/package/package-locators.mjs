@@ -16,7 +16,7 @@ export const LOCATORS = Object.keys(BROWSER_FIELD);
 
 /**
  * @param {string} out The package's folder, which already has the posters.
- * @param {Record<string, { script: string, wasm: string }>} engines
+ * @param {Record<string, { script: string, scriptUrl: string, wasm: string, hash: string }>} engines
  */
 export function writeLocators(out, engines) {
   const posters = readdirSync(join(out, "posters"), { recursive: true, encoding: "utf8" })
@@ -24,10 +24,11 @@ export function writeLocators(out, engines) {
     .map((name) => `posters/${name.replaceAll(sep, "/")}`)
     .sort()
     .map((path) => `  ${JSON.stringify(path)}: new URL(${JSON.stringify(`./${path}`)}, import.meta.url),\n`);
-  const source = enginesModule(engines, "undefined");
+  // The WebAssembly is stored once, under its stable name, so its hash goes into the query. Bundlers add their own.
+  const hashed = Object.entries(engines).map(([name, engine]) => [name, { ...engine, wasm: `${engine.wasm}?hash=${engine.hash}` }]);
   const files = {
-    "engines.js": source,
-    "engines.jsx": source,
+    "engines.js": enginesModule(Object.fromEntries(hashed), "undefined"),
+    "engines.jsx": enginesModule(engines, "undefined"),
     "engines.bundler.js": 'export { ENGINES, ORIGIN, SITE, readFile, startWorker } from "./engines.jsx?in-place";\n',
     "posters.jsx": `export const POSTERS = {\n${posters.join("")}};\n`,
     // The table is a chunk of its own, so that it stays out of the page's main bundle.

@@ -21,7 +21,11 @@ export function packSite(dist, out) {
     const source = join(dist, name);
     if (!statSync(source).isFile()) continue;
     const path = name.replaceAll(sep, "/");
-    const shared = posix.join("..", path.replace(/^engine-/, "engines/engine-").replace(/^embed\/posters\//, "posters/"));
+    const packaged = path
+      .replace(/^engine-(.+)-[0-9a-f]{16}_bg/, "engines/$1_bg")
+      .replace(/^engine-/, "engines/engine-")
+      .replace(/^embed\/posters\//, "posters/");
+    const shared = posix.join("..", packaged);
     const isShared = existsSync(join(bin, shared)) && readFileSync(join(bin, shared)).equals(readFileSync(source));
     files[path] = isShared ? shared : `site/${path}`;
     if (!isShared) cpSync(source, join(bin, "site", name));

@@ -3,7 +3,7 @@
 //   node src/site/package/package.mjs [FOLDER OF THE PAGE [OUTPUT FOLDER]]
 
 import { execFileSync } from "node:child_process";
-import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundleEmbed, bundleSingle, bundleWorker } from "../embed.mjs";
 import { LICENSES_FILE } from "../labs/licenses.mjs";
@@ -15,32 +15,38 @@ const LOAD_REST = "/** @deprecated An engine is a single module, so nothing is l
 
 const dist = process.argv[2] ?? "dist";
 const out = process.argv[3] ?? "target/package";
+if (existsSync(join(dist, "partial.json"))) {
+  console.error(`Cannot package ${dist}: it is a partial site, which lacks some protocols. Run \`make package\` to build and package the whole site.`);
+  process.exit(1);
+}
 const [, version] = /^version = "(.+)"$/m.exec(readFileSync("Cargo.toml", "utf8"));
 // The root manifest, which an install from Git uses, points into target/package/. The package's own is the same without that prefix.
 const manifest = JSON.parse(readFileSync("package.json", "utf8").replaceAll("target/package/", ""));
 if (manifest.version !== version) throw new Error(`package.json has version ${manifest.version}, but Cargo.toml has ${version}`);
 for (const field of ["private", "files", "scripts"]) delete manifest[field];
 
-rmSync(out, { recursive: true, force: true });
+// tests/package.mjs leaves a tarball beside the folder, which must not outlive it.
+for (const path of [out, `${out}.tgz`]) rmSync(path, { recursive: true, force: true });
 mkdirSync(join(out, "engines"), { recursive: true });
 
 const engines = {};
 for (const name of readdirSync(dist)) {
-  const [, protocol] = /^engine-(.+)-[0-9a-f]{16}\.js$/.exec(name) ?? [];
+  const [, protocol, hash] = /^engine-(.+)-([0-9a-f]{16})\.js$/.exec(name) ?? [];
   if (!protocol) continue;
   const stem = name.slice(0, -".js".length);
-  // The element loads the names with a content hash, so a cache cannot pair a script with another version's WebAssembly.
-  for (const file of [name, `${stem}_bg.wasm`]) copyFileSync(join(dist, file), join(out, "engines", file));
-  engines[protocol] = { script: `./engines/${name}`, wasm: `./engines/${stem}_bg.wasm` };
-  // The names without a hash are public exports.
   const glue = readFileSync(join(dist, name), "utf8").replaceAll(`${stem}_`, `${protocol}_`);
+  const [script, wasm] = [`./engines/${name}`, `./engines/${protocol}_bg.wasm`];
+  // The names without a hash are public exports.
   writeFileSync(join(out, "engines", `${protocol}.js`), glue + LOAD_REST);
-  copyFileSync(join(dist, `${stem}_bg.wasm`), join(out, "engines", `${protocol}_bg.wasm`));
+  copyFileSync(join(dist, `${stem}_bg.wasm`), join(out, wasm));
+  // The element loads URLs with a content hash, so that a cache does not pair a new script with old WebAssembly.
+  writeFileSync(join(out, script), glue);
+  engines[protocol] = { script, scriptUrl: script, wasm, hash };
 }
 await bundleEmbed({ outdir: out, engines, site: "undefined", entries: ["lamplight", "package"], external: [...LOCATORS, "./retry-import.js"] });
 // Minifying would drop the comments that tell bundlers to ignore its dynamic import.
 copyFileSync("src/embed/retry-import.js", join(out, "retry-import.js"));
-await bundleWorker({ outdir: out, engines });
+await bundleWorker({ outdir: out });
 for (const protocol of Object.keys(engines)) {
   const [script, wasm] = [join(out, engines[protocol].script), join(out, engines[protocol].wasm)];
   await bundleSingle({ outfile: join(out, "single", `lamplight-${protocol}.js`), protocol, script, wasm });
