@@ -1,7 +1,7 @@
 // The package as others have it: packed, installed into an empty folder, used in Node and built by Vite.
 
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -20,8 +20,10 @@ const run = (program, args, cwd) => execFileSync(program, args, { cwd, encoding:
 const folder = mkdtempSync(join(tmpdir(), "lamplight-package-"));
 try {
   // npm 11 prints an array, and npm 12 an object keyed by the package's name.
-  const packed = Object.values(JSON.parse(run("npm", ["pack", "--json", "--pack-destination", folder], resolve("target/package"))));
-  const archive = join(folder, packed[0].filename);
+  const packed = Object.values(JSON.parse(run("npm", ["pack", "--json", "--pack-destination", ".."], resolve("target/package"))));
+  // Packing is slow, so the host tests reuse this file.
+  const archive = resolve("target/package.tgz");
+  renameSync(join("target", packed[0].filename), archive);
   writeFileSync(join(folder, "package.json"), JSON.stringify({ name: "empty", private: true, type: "module" }));
   run("npm", ["install", "--no-fund", "--no-audit", "--loglevel=error", "--ignore-scripts=false", archive, `vite@${VITE}`], folder);
 

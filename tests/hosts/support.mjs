@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -40,11 +40,12 @@ export const filesIn = (folder) =>
     .filter((name) => statSync(join(folder, name)).isFile())
     .sort();
 
-let packed;
+// tests/package.mjs leaves its tarball beside the package.
+let packed = process.env.TARBALL ?? [`${PACKAGE}.tgz`].find(existsSync);
 
 /** The package as `npm pack` writes it. TARBALL names one that is already packed. */
 export function tarball() {
-  packed ??= process.env.TARBALL ?? join(scratch, run("npm", ["pack", "--silent", "--pack-destination", scratch], PACKAGE).trim());
+  packed ??= join(scratch, run("npm", ["pack", "--silent", "--pack-destination", scratch], PACKAGE).trim());
   return resolve(packed);
 }
 
