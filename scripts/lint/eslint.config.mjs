@@ -36,6 +36,8 @@ export default defineConfig(
     plugins: { lamplight: { rules: { "require-ts-check": requireTsCheck } } },
     rules: { "lamplight/require-ts-check": "error" },
   },
+  // Learners' programs, which get `node` from the lab.
+  { files: ["tests/compat/stored/*/labs/*.js"], languageOptions: { globals: { node: "readonly" } } },
   {
     files: ["tests/**"],
     rules: { "no-restricted-properties": ["error", { property: "waitForTimeout", message: "Wait for a state, not for a time." }] },

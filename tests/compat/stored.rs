@@ -8,7 +8,7 @@ use lamplight::scene::{Workbench, open};
 use serde_json::Value;
 
 /// The folders of `stored/`. `link-3` has the first links of version 3, which freeze its dictionary and fingerprint.
-pub(super) const RELEASES: [&str; 4] = ["5588e95", "d06d5f3", "link-3", "ebd6c69"];
+pub(super) const RELEASES: [&str; 5] = ["5588e95", "d06d5f3", "link-3", "ebd6c69", "f286690f"];
 
 /// The runs of d06d5f3 that contained a wrong result, and so take other steps today: a name and the reason.
 const CORRECTED: &str = include_str!("stored/d06d5f3/corrected.tsv");
@@ -40,12 +40,22 @@ fn links_and_files_of_d06d5f3_replay_to_their_digests() {
 
 #[test]
 fn links_files_and_scripts_of_ebd6c69_replay_to_their_digests() {
-    let corrected = include_str!("stored/ebd6c69/corrected.tsv");
+    assert_eq!(replay("ebd6c69"), 202 + 35 + 35);
+}
+
+#[test]
+fn links_and_files_of_f286690f_replay_to_their_digests() {
+    assert_eq!(replay("f286690f"), 36 + 11);
+}
+
+/// Replays the runs of a release that saved fingerprints, and returns their number.
+fn replay(release: &str) -> usize {
+    let corrected = fs::read_to_string(format!("tests/compat/stored/{release}/corrected.tsv")).unwrap();
     let mut replayed = 0;
-    for [name, link, steps, digest] in rows("ebd6c69") {
+    for [name, link, steps, digest] in rows(release) {
         let is_corrected = corrected.lines().any(|line| line.starts_with(&format!("{name}\t")));
         let files = ["json", "lamp"]
-            .map(|extension| fs::read_to_string(format!("tests/compat/stored/ebd6c69/{name}.{extension}")));
+            .map(|extension| fs::read_to_string(format!("tests/compat/stored/{release}/{name}.{extension}")));
         for source in files.into_iter().flatten().chain([link]) {
             let mut run = opened(&name, &source);
             run.seek(steps.parse().unwrap());
@@ -55,7 +65,7 @@ fn links_files_and_scripts_of_ebd6c69_replay_to_their_digests() {
             replayed += 1;
         }
     }
-    assert_eq!(replayed, 202 + 35 + 35);
+    replayed
 }
 
 fn opened(name: &str, source: &str) -> Box<dyn Workbench> {
