@@ -49,8 +49,8 @@ function* declarations(folder) {
   }
 }
 
-async function* runs(Cluster) {
-  for (const scenario of SCENARIOS) {
+async function* runs(Cluster, scenarios) {
+  for (const scenario of scenarios) {
     const cluster = await Cluster.open({ scenario, seed: 3 });
     const results = [await cluster.seek(12), await cluster.back(), await cluster.until("step >= 20"), await cluster.digest()];
     yield* shape(`facts of ${cluster.state().place.protocol}`, await cluster.facts());
@@ -66,7 +66,8 @@ function* scriptReport(path, report) {
   yield `${path}: ${JSON.stringify([steps, expectations.map(({ line, holds, step }) => [line, holds, step]), error?.line, error?.column])}`;
 }
 
-export async function describeAdditions(folder) {
+/** A later release passes the scenarios that it added as `more`. */
+export async function describeAdditions(folder, more = []) {
   const load = (file, query = "") => import(pathToFileURL(resolve(folder, file)) + query);
   const [main, element] = [await load("package.js"), await load("lamplight.js")];
   const lines = [
@@ -80,7 +81,7 @@ export async function describeAdditions(folder) {
     ...members("element", element.LamplightCluster.prototype),
     ...element.LamplightCluster.observedAttributes.map((name) => `element attribute: ${name}`),
   ];
-  for await (const line of runs(main.Cluster)) lines.push(line);
+  for await (const line of runs(main.Cluster, [...SCENARIOS, ...more])) lines.push(line);
 
   const cluster = await main.Cluster.open({ file: SCRIPTS[0] });
   lines.push(...shape("Cluster.notices()", await cluster.notices()));

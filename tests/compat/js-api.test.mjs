@@ -1,5 +1,5 @@
-// The package keeps everything that releases d06d5f3 and ebd6c69 offered. It may add to it. PACKAGE names another build to test.
-// The element's events, parts and CSS properties need a browser: tests/e2e/specs/compat.spec.js.
+// The package keeps everything that releases d06d5f3, ebd6c69 and f286690f offered. It may add to it. PACKAGE names another build to test.
+// The element's events, parts and CSS properties need a browser: tests/e2e/specs/compat*.spec.js.
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
@@ -7,7 +7,7 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { describeAdditions } from "./js-api-ebd6c69.mjs";
+import { describeLaterApi } from "./js-api-f286690f.mjs";
 import { describeApi } from "./js-api.mjs";
 
 const folder = resolve(process.env.PACKAGE ?? "target/package");
@@ -25,14 +25,15 @@ for (const area of new Set(released.map(areaOf))) {
   });
 }
 
-test("nothing that ebd6c69 added is removed or retyped", async () => {
-  const additions = new Set(await describeAdditions(folder));
-  assert.deepEqual(lines("tests/compat/js-api-ebd6c69.txt").filter((line) => !additions.has(line)), []);
+test("nothing that ebd6c69 or f286690f added is removed or retyped", async () => {
+  const additions = new Set(await describeLaterApi(folder));
+  const recorded = ["ebd6c69", "f286690f"].flatMap((release) => lines(`tests/compat/js-api-${release}.txt`));
+  assert.deepEqual(recorded.filter((line) => !additions.has(line)), []);
 });
 
 test("TypeScript written against the releases still compiles", () => {
   const ts = createRequire(resolve("scripts/lint/package.json"))("typescript");
-  const program = ts.createProgram(["tests/compat/consumer.ts", "tests/compat/consumer-ebd6c69.ts"], {
+  const program = ts.createProgram(["tests/compat/consumer.ts", "tests/compat/consumer-ebd6c69.ts", "tests/compat/consumer-f286690f.ts"], {
     strict: true,
     noEmit: true,
     skipDefaultLibCheck: true,
@@ -66,23 +67,25 @@ test("stored files open at the same step with the same digest", async () => {
   for (const name of files) await assertOpens(name.replace(/\.json$/, ""), { file: readFileSync(`${STORED}/${name}`, "utf8") });
 });
 
-test("links, files and scripts of ebd6c69 replay to their digests without a notice", async () => {
-  const stored = "tests/compat/stored/ebd6c69";
-  const changed = lines(`${stored}/corrected.tsv`).map((line) => line.split("\t")[0]);
-  let replayed = 0;
-  for (const [name, link, steps, digest] of lines(`${stored}/links.tsv`).map((line) => line.split("\t"))) {
-    const files = ["json", "lamp"].map((extension) => `${stored}/${name}.${extension}`).filter((path) => existsSync(path));
-    for (const source of [{ link }, ...files.map((path) => ({ file: readFileSync(path, "utf8") }))]) {
-      const cluster = await Cluster.open(source);
-      await cluster.seek(Number(steps));
-      if (changed.includes(name)) assert.notEqual(await cluster.digest(), digest, name);
-      else assert.deepEqual([name, await cluster.digest(), await cluster.notices()], [name, digest, []]);
-      cluster.close();
-      replayed += 1;
+for (const [release, count] of [["ebd6c69", 202 + 35 + 35], ["f286690f", 36 + 11]]) {
+  test(`the saved runs of ${release} replay to their digests without a notice`, async () => {
+    const stored = `tests/compat/stored/${release}`;
+    const changed = lines(`${stored}/corrected.tsv`).map((line) => line.split("\t")[0]);
+    let replayed = 0;
+    for (const [name, link, steps, digest] of lines(`${stored}/links.tsv`).map((line) => line.split("\t"))) {
+      const files = ["json", "lamp"].map((extension) => `${stored}/${name}.${extension}`).filter((path) => existsSync(path));
+      for (const source of [{ link }, ...files.map((path) => ({ file: readFileSync(path, "utf8") }))]) {
+        const cluster = await Cluster.open(source);
+        await cluster.seek(Number(steps));
+        if (changed.includes(name)) assert.notEqual(await cluster.digest(), digest, name);
+        else assert.deepEqual([name, await cluster.digest(), await cluster.notices()], [name, digest, []]);
+        cluster.close();
+        replayed += 1;
+      }
     }
-  }
-  assert.equal(replayed, 202 + 35 + 35);
-});
+    assert.equal(replayed, count);
+  });
+}
 
 test("a link opens when its checksum looks like a quoted name", async () => {
   const cluster = await Cluster.open({ link: "#run=2.ASYA2f-0CSIwInJhZnQiClsiY2FsbSIsMzA4NjAxMzA2NF0KMTcKMTQ4Cg" });
