@@ -181,8 +181,8 @@ export function describe(crates) {
   return api;
 }
 
-/** The conformance suite says that it is not released. */
-const UNRELEASED_CRATES = ["lamplight_testkit"];
+/** The conformance suite says that it is not released. The others are development tools and examples, which users copy. */
+const UNRELEASED_CRATES = ["lamplight_testkit", "lamplight_sweep", "lamplight_workspace_hack", "raft_guest", "register"];
 
 /**
  * The part of an API that a release covers: what is not hidden, and is reachable by a public path or through a signature.
