@@ -1,7 +1,7 @@
 # `make` alone lists what there is. A line with two hashes describes its target.
 
 .DEFAULT_GOAL := help
-.PHONY: help serve dev build test lint generate oracles soak check-deep check-rules coverage mutants bench figure package docs-sites test-installs screenshots fmt setup clean
+.PHONY: help serve dev build test test-all test-rest lint generate oracles soak check-deep check-rules coverage mutants bench figure package docs-sites test-installs screenshots fmt setup clean
 
 # The port of `make serve` and `make dev`; if it is taken, the next free one is used.
 PORT ?= 8080
@@ -9,7 +9,7 @@ PORT ?= 8080
 BASE ?= /
 # Stages of `make test`, such as STAGES="fmt native"; all of them by default.
 STAGES ?=
-# Restricts `make dev`, `make test` and `make soak` to one folder of src/families/, such as FAMILY=raft.
+# Restricts `make serve`, `make dev`, `make test` and `make soak` to one folder of src/families/, such as FAMILY=raft.
 FAMILY ?=
 export FAMILY
 # Protocols of `make check-deep` and `make check-rules`; all of them by default.
@@ -22,22 +22,26 @@ PROTOCOL ?= raft
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-serve: setup ## Install what is missing, build a preview of the page into dist/, serve it on loopback
-	@scripts/build --preview
-	@exec node src/site/serve.mjs dist --port $(PORT) --base $(BASE)
+serve: ## Serve a preview on loopback as soon as Raft is built, and build the other protocols behind it
+	@exec scripts/serve --port $(PORT) --base $(BASE)
 
-dev: setup ## The same with a quick, unoptimised build (FAMILY=raft builds one family)
-	@scripts/build --dev
-	@exec node src/site/serve.mjs target/dev-page --port $(PORT) --base $(BASE)
+dev: setup ## The same with an incremental build that follows your edits (FAMILY=raft builds one family)
+	@exec scripts/serve --dev --port $(PORT) --base $(BASE)
 
 build: setup ## Build the release page into dist/, for any static host and any sub-path
 	@scripts/build
 
-test: ## Run every check that must pass (STAGES="fmt native" runs some of them, FAMILY=raft checks one family)
+test: ## Run the linters, every family's tests, and the site's on the core families (STAGES="fmt native" and FAMILY=raft select)
 	@scripts/test $(STAGES)
 
-soak: ## The same with the long tests, and each end-to-end test in all its languages and ways
-	@SOAK=1 scripts/test $(STAGES)
+test-all: ## Run every check that must pass
+	@scripts/test --all $(STAGES)
+
+test-rest: ## Run the checks of test-all that test leaves out
+	@scripts/test --rest $(STAGES)
+
+soak: ## Run test-all with the long tests, and each end-to-end test in all its languages and ways
+	@SOAK=1 scripts/test --all $(STAGES)
 
 lint: ## Run ESLint, strict tsc, ruff and mypy
 	@scripts/test eslint tsc python

@@ -1,4 +1,4 @@
-//! Collects the glossaries and run digests of the registered families from their folders.
+//! Collects the glossaries of the registered families from their folders.
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
@@ -37,11 +37,5 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
         fs::write(out.join(name), parts.join("\n"))?;
     }
-
-    // The tests in a browser cannot read files.
-    let mut digests = String::new();
-    for file in families.iter().flat_map(|family| entries(&family.join("tests/digests"))) {
-        digests += &format!("# {}\n{}", stem(&file), read(&file)?);
-    }
-    Ok(fs::write(out.join("digests.txt"), digests)?)
+    Ok(())
 }

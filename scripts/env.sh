@@ -14,6 +14,8 @@ TRUNK_VERSION=0.21.14
 # The tool and the library must be of the very same version, so the lock file decides.
 WASM_BINDGEN_VERSION="$(awk '$0 == "name = \"wasm-bindgen\"" { getline; gsub(/[^0-9.]/, ""); print; exit }' Cargo.lock)"
 NODE_MAJOR_MIN=20
+# `make serve` builds these first, and `make test` checks the site with them.
+CORE_FAMILIES="raft paxos commit hashing"
 
 TRUNK_DIR="$TOOLS/trunk-$TRUNK_VERSION"
 WASM_BINDGEN_DIR="$TOOLS/wasm-bindgen-cli-$WASM_BINDGEN_VERSION"
@@ -67,8 +69,8 @@ copy_for_sweep() {
     mkdir -p "$tree/docs" "$tree/scripts" "$tree/tests"
     cp -Rp Cargo.toml Cargo.lock rust-toolchain.toml build.rs benches src "$tree/"
     cp -Rp docs/examples "$tree/docs/"
-    cp -Rp scripts/sweep "$tree/scripts/"
-    cp -p tests/*.rs "$tree/tests/"
+    cp -Rp scripts/sweep scripts/workspace-hack "$tree/scripts/"
+    cp -Rp tests/*.rs tests/browser "$tree/tests/"
     for family; do
         say "$family = { package = \"lamplight-$family\", path = \"../../src/families/$family\", features = [\"check\"], optional = true }" \
             >> "$tree/scripts/sweep/Cargo.toml"
@@ -103,19 +105,42 @@ check_protoc() {
     fi
 }
 
-# Exports the settings for wasm32 that a Cargo profile cannot express: set_wasm_flags PROFILE
-set_wasm_flags() {
+# Exports the settings that a Cargo profile cannot express: set_profile_flags PROFILE
+set_profile_flags() {
     case "$1" in
         # wasm-bindgen discards DWARF, so writing it only costs time.
         dev) export CARGO_PROFILE_DEV_DEBUG=false ;;
-        # Keeps the builder's home folder out of the shipped panic locations. The encoded form allows spaces in it.
-        web)
-            # shellcheck disable=SC2086 # a list of words
-            CARGO_ENCODED_RUSTFLAGS="$(for flag in ${RUSTFLAGS:-}; do printf '%s\037' "$flag"; done)"
-            export CARGO_ENCODED_RUSTFLAGS="$CARGO_ENCODED_RUSTFLAGS--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=/cargo"
-            ;;
+        # Inlining and three cheap LLVM passes. Added to opt-level 0, they compile a family in half the time of opt-level z,
+        # and it runs at least five times as fast as without them. Check the names of the passes when you upgrade Rust.
+        light | preview) set_rust_flag '-Cpasses=cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce' ;;
+        # Keeps the builder's home folder out of the shipped panic locations.
+        web) set_rust_flag "--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=/cargo" ;;
     esac
 }
+
+# Adds one flag to the user's RUSTFLAGS. The encoded form allows spaces in it.
+set_rust_flag() {
+    # shellcheck disable=SC2086 # a list of words
+    CARGO_ENCODED_RUSTFLAGS="$(printf '%s\037' ${RUSTFLAGS:-} "$1")"
+    export CARGO_ENCODED_RUSTFLAGS="${CARGO_ENCODED_RUSTFLAGS%?}"
+}
+
+# Prints the features of the page's crate: page_features PROFILE
+page_features() { [ "$1" != preview ] || say lamplight-ui/browser-tests; }
+
+# Cargo unifies features over the selected packages. Selecting all those of the site every time compiles the shared crates once,
+# for any choice of families, for Trunk and for the tests: site_cargo COMMAND PROFILE [ARGUMENT...]
+site_cargo() {
+    local command="$1" profile="$2"
+    shift 2
+    set_profile_flags "$profile"
+    # shellcheck disable=SC2046 # a list of words
+    cargo "$command" --locked --profile "$profile" --target "$WASM_TARGET" $(printf ' -p lamplight-%s' ui lab history $(shipped_families)) \
+        --no-default-features --features "engine checker $(page_features "$profile")" ${1+"$@"}
+}
+
+# Prints the folder in which Cargo leaves the WebAssembly: wasm_folder PROFILE
+wasm_folder() { say "${CARGO_TARGET_DIR:-target}/$WASM_TARGET/${1/#dev/debug}"; }
 
 # Installs a folder's locked npm packages, unless they are current: install_npm_packages FOLDER
 install_npm_packages() {

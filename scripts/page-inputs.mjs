@@ -12,7 +12,7 @@ function add(folder) {
   for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const path = join(folder, entry.name);
     // Markdown below the top level holds lessons and glossaries, which are pages.
-    if (skipped.has(path) || entry.name === "node_modules" || (path.endsWith(".md") && folder === ".")) continue;
+    if (skipped.has(path) || ["node_modules", "tests"].includes(entry.name) || (path.endsWith(".md") && folder === ".")) continue;
     if (entry.isDirectory()) add(path);
     else if (entry.isFile()) hash.update(`${path}\0`).update(createHash("sha256").update(readFileSync(path)).digest());
   }

@@ -54,3 +54,21 @@ fn nothing_ships_in_two_versions_without_a_reason() {
     let names: BTreeSet<&str> = text.lines().filter_map(|line| line.split(' ').next()).collect();
     assert_eq!(names.into_iter().filter(|name| !name.is_empty()).collect::<Vec<_>>(), TWICE);
 }
+
+/// Otherwise `make test FAMILY=x` would compile shared crates again.
+#[test]
+fn each_family_resolves_the_features_of_the_workspace() {
+    let resolved = |selection: &[&str]| -> BTreeSet<String> {
+        let printed = cargo(&[&["tree", "--prefix=none", "--format={p} {f}"], selection].concat());
+        String::from_utf8(printed).unwrap().lines().map(|line| line.replace(" (*)", "")).collect()
+    };
+    let workspace = resolved(&["--workspace"]);
+    for family in crate::structure::families() {
+        let alone = resolved(&["-p", &format!("lamplight-{family}"), "-p", "lamplight-workspace-hack"]);
+        let differing: Vec<_> = alone.difference(&workspace).collect();
+        assert!(
+            differing.is_empty(),
+            "for {family}, scripts/workspace-hack must add features to {differing:?}"
+        );
+    }
+}

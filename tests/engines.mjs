@@ -6,6 +6,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expectedDigests } from "./digests/scenario.mjs";
+import { familyOf, isProtocolInTier, siteHas } from "./tier.mjs";
 
 /** How many steps of a scenario are watched at most. */
 const WATCHED = 120;
@@ -22,9 +23,10 @@ const expect = (is, what) => {
 
 // `tests/labs/` tests the lab engine.
 const modules = readdirSync(folder).filter((name) => /^engine-(?!lab-).*\.js$/.test(name));
-expect(modules.length === catalogue.protocols.length, `each protocol has one engine in ${folder}`);
+expect(modules.length === catalogue.protocols.filter(({ name }) => siteHas(familyOf(name))).length, `each protocol has one engine in ${folder}`);
 for (const name of modules) {
   const protocol = name.replace(/^engine-/, "").replace(/(-[0-9a-f]{16})?\.js$/, "");
+  if (!isProtocolInTier(protocol)) continue;
   const glue = await import(pathToFileURL(join(folder, name)));
   glue.initSync({ module: readFileSync(join(folder, name.replace(/\.js$/, "_bg.wasm"))) });
   const engine = new glue.Engine();

@@ -55,7 +55,7 @@ const LAYERS: [(&str, &[&str]); 16] = [
     ("testkit", &["protocol", "sim", "check", "scene", "wire"]),
 ];
 
-fn families() -> Vec<String> {
+pub(crate) fn families() -> Vec<String> {
     let entries = fs::read_dir("src/families").unwrap().map(Result::unwrap);
     entries
         .filter(|entry| entry.path().is_dir())
@@ -252,16 +252,10 @@ fn way<'a>(imports: &BTreeMap<&'a str, BTreeSet<&'a str>>, from: &'a str, to: &s
     None
 }
 
-/// `tests/native.rs` and `tests/browser.rs` name their files; one that neither does would never run.
+/// A test program names its files; one that none does would never run.
 #[test]
 fn every_file_of_tests_is_run() {
-    let programs = [
-        "tests/native.rs",
-        "tests/fuzz_inputs.rs",
-        "tests/scaling.rs",
-        "tests/browser.rs",
-        "tests/bench_wasm.rs",
-    ];
+    let programs = ["tests/native.rs", "tests/fuzz_inputs.rs", "tests/scaling.rs", "tests/bench_wasm.rs"];
     let all = sources("tests");
     let named = |file: &str| {
         let name = file.trim_start_matches("tests/").trim_end_matches(".rs");

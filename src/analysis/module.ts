@@ -4,7 +4,7 @@ import { type Call, type ModuleFiles, type Reply, instantiate } from "./instance
 import { say } from "./page.ts";
 
 /** Defined by `src/site/analysis.mjs`. */
-declare const MODULE_FILES: { worker: string; checkers: Record<string, string> };
+declare const ANALYSIS_WORKER: string;
 
 /** How long one slice of a long job should take, in ms. Without a worker, it has to fit in a frame. */
 const SLICE_MS = { worker: 100, page: 8 };
@@ -45,9 +45,9 @@ export class Module {
   }
 
   static checker(protocol: string) {
+    const link = document.getElementById(`engine-${protocol}`);
     // A user's engine contains its checker.
-    const own = document.querySelector(`link[data-protocol]#engine-${CSS.escape(protocol)}`)?.getAttribute("href");
-    return new Module("Checker", own ?? MODULE_FILES.checkers[protocol] ?? "");
+    return new Module("Checker", link?.dataset.checker ?? link?.getAttribute("href") ?? "");
   }
 
   static engine(protocol: string) {
@@ -88,7 +88,7 @@ export class Module {
   #startWorker() {
     let worker: Worker;
     try {
-      worker = new Worker(new URL(MODULE_FILES.worker, document.baseURI), { type: "module" });
+      worker = new Worker(new URL(ANALYSIS_WORKER, document.baseURI), { type: "module" });
     } catch {
       return undefined;
     }

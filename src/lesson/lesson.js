@@ -23,7 +23,7 @@ if (document.querySelector("main.lesson")) lesson();
 else if (document.querySelector("main.sheet")) sheet();
 else if (document.querySelector("main.find")) find();
 else if (document.querySelector("main.teacher")) assignments(document.querySelector(".assign"));
-else list();
+else if (document.querySelector("main.courses")) list();
 
 function lesson() {
   const { lesson: id, captions } = document.querySelector("main.lesson").dataset;

@@ -24,7 +24,8 @@ export function list() {
     for (const name of ["save", "clear"]) button(name).hidden = !any;
   }
 
-  offerDownload(document.querySelector("#offline"));
+  // A partial site has nothing to download.
+  document.querySelectorAll("#offline").forEach(offerDownload);
   kept.hidden = false;
   write();
   button("clear").addEventListener("click", () => {

@@ -1,46 +1,55 @@
 // Builds the site around the page that Trunk has compiled: adds the engines, checkers, analysis tools, protocol sources, widget,
-// posters, lessons, welcome page and service worker. Trunk runs it on its staging directory as the post_build hook (Trunk.toml).
+// posters, lessons, welcome page and service worker. `scripts/build` runs it, and names the families of a partial site.
 // Except in a development build, it also minifies scripts and style sheets.
 
 import { copyFileSync, cpSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { extname, join, sep } from "node:path";
+import { parseArgs } from "node:util";
 import { addAnalysis } from "./analysis.mjs";
+import { runCache } from "./cache.mjs";
 import { bundleEmbed } from "./embed.mjs";
-import { findEngines } from "../../scripts/families.mjs";
+import { siteEngines } from "../../scripts/families.mjs";
 import { addHistory } from "./history.mjs";
 import { placeLabEngine } from "./labs/engine.mjs";
 import { addLabPanel } from "./labs/panel.mjs";
 import { lessonLinks } from "./lessons/lesson-pages.mjs";
+import { LessonError } from "./lessons/lesson-text.mjs";
 import { buildLessons } from "./lessons/lessons.mjs";
 import { placeModule } from "./modules.mjs";
 import { addOfflineSupport } from "./offline.mjs";
 import { writePosters } from "./posters.mjs";
 
-const { FAMILY, LAMPLIGHT_PROFILE, NODE_TOOLS_DIR, TRUNK_STAGING_DIR: staging } = process.env;
-if (!LAMPLIGHT_PROFILE) throw new Error("run scripts/build instead of trunk: it sets up the tools");
-const { buildSync, transformSync } = createRequire(join(NODE_TOOLS_DIR, "package.json"))("esbuild");
-const isRelease = LAMPLIGHT_PROFILE !== "dev";
+const { values, positionals: chosen } = parseArgs({
+  allowPositionals: true,
+  options: { profile: { type: "string" }, workbench: { type: "string" }, out: { type: "string" }, "reuse-runs": { type: "boolean" } },
+});
+const { profile, workbench, out: staging } = values;
+const { buildSync, transformSync } = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("esbuild");
+const isRelease = profile !== "dev";
 const page = join(staging, "index.html");
-const built = findEngines(FAMILY);
+const built = siteEngines(chosen);
+const families = [...new Set(built.map(({ family }) => family))];
+cpSync(workbench, staging, { recursive: true });
 
 // "Why?" shows the lines that ran, from the files that were compiled.
-for (const folder of new Set(["src/protocol", ...built.map(({ family }) => `src/families/${family}/protocol`)])) {
+for (const folder of ["src/protocol", ...families.filter((family) => family !== "lab").map((family) => `src/families/${family}/protocol`)]) {
   const filter = (path) => path.endsWith(".rs") || statSync(path).isDirectory();
   cpSync(folder, join(staging, "source", folder), { recursive: true, filter });
 }
 
 // Each engine gets a name that changes with its content.
 const engines = {};
+const modules = {};
 const places = [];
 let document = readFileSync(page, "utf8");
-// The labs have no posters, so none of their scenarios is listed.
-const lab = FAMILY ? [] : [{ family: "lab", protocol: "lab", scenarios: [] }];
-for (const { protocol, scenarios } of [...built, ...lab]) {
+for (const { protocol, scenarios } of built) {
   const name = `engine-${protocol}`;
-  const named = protocol === "lab" ? placeLabEngine(LAMPLIGHT_PROFILE, staging) : placeModule(name, LAMPLIGHT_PROFILE, staging);
+  const named = protocol === "lab" ? placeLabEngine(profile, staging) : placeModule(name, profile, staging);
+  const checker = protocol === "lab" ? "" : ` data-checker="./${placeModule(`checker-${protocol}`, profile, staging)}.js"`;
+  modules[protocol] = named;
   engines[protocol] = { script: `../${named}.js`, wasm: `../${named}_bg.wasm` };
-  places.push(`<link id="${name}" rel="engine" href="./${named}.js" data-wasm="./${named}_bg.wasm" data-scenarios="${scenarios.join(" ")}">`);
+  places.push(`<link id="${name}" rel="engine" href="./${named}.js" data-wasm="./${named}_bg.wasm" data-scenarios="${scenarios.join(" ")}"${checker}>`);
 }
 // The page's module imports these scripts, which the browser would learn only when it has that.
 for (const path of readdirSync(join(staging, "snippets"), { recursive: true }).filter((name) => name.endsWith(".js"))) {
@@ -50,11 +59,11 @@ for (const path of readdirSync(join(staging, "snippets"), { recursive: true }).f
 }
 document = document.replace("<!-- engines -->", () => places.join("\n  "));
 if (!places.length || !document.includes(places[0])) throw new Error("the document has no place for the engines");
-// A build of one family has no welcome page, and opens that family's first scenario instead of the catalogue's.
-if (FAMILY) document = document.replace(/ data-welcome="[^"]*"/, ` data-home="${built[0].scenarios[0]}"`);
+// The welcome page shows Raft. A site without it opens its own first scenario instead.
+if (!families.includes("raft")) document = document.replace(/ data-welcome="[^"]*"/, ` data-home="${built[0].scenarios[0] ?? "lab/playground"}"`);
 writeFileSync(page, document);
 
-const define = { ...addAnalysis(staging, built, LAMPLIGHT_PROFILE), ...addLabPanel(staging), ...addHistory(staging, LAMPLIGHT_PROFILE) };
+const define = { ...addAnalysis(staging), ...addLabPanel(staging), ...addHistory(staging, profile) };
 buildSync({ entryPoints: ["static/start.js"], outdir: staging, define, bundle: true, format: "esm", target: "es2022", external: ["./learn/*"] });
 
 if (isRelease) {
@@ -75,9 +84,15 @@ copy("src/embed/frame.html", "embed.html");
 copy("src/embed/gallery.html", "gallery.html");
 buildSync({ entryPoints: ["styles/gallery.css"], outdir: embed.outdir, bundle: true, minify: isRelease });
 copy("src/embed/lamplight.css", "embed/lamplight.css");
-await writePosters(embed.outdir);
+const cached = runCache({ profile, modules, acceptsOlderEngine: values["reuse-runs"] });
+await writePosters(embed.outdir, cached);
 // Their text is read in the engines, and what it claims is checked.
-const courses = await buildLessons(staging, { family: FAMILY, isQuick: LAMPLIGHT_PROFILE !== "web" });
+const courses = await buildLessons(staging, { families, cached, isQuick: !isRelease }).catch((error) => {
+  console.error(error instanceof LessonError ? error.message : error);
+  process.exit(1);
+});
 writeFileSync(page, readFileSync(page, "utf8").replace("</head>", () => `${lessonLinks(courses)}</head>`));
 
-addOfflineSupport(staging, [...built, ...lab]);
+// Without a service worker, no browser stores a partial site. The packager refuses one that has this file.
+if (chosen.length || values["reuse-runs"]) writeFileSync(join(staging, "partial.json"), JSON.stringify({ families }));
+else addOfflineSupport(staging, built);

@@ -2,7 +2,7 @@
 // The lower part of the first page: every system by topic, each with a picture, the suggested order of the courses, and the labs.
 
 import { readFileSync } from "node:fs";
-import { escape, speaker, suffix } from "./html.mjs";
+import { NOT_BUILT, escape, speaker, suffix } from "./html.mjs";
 import { labScenarios } from "./labs/content.mjs";
 
 /**
@@ -50,12 +50,15 @@ export function topics() {
 /**
  * @param {Lang} lang
  * @param {Course[]} courses In the suggested order.
+ * @param {string[]} built The protocols that the site has.
  */
-export function catalogueSection(lang, courses) {
+export function catalogueSection(lang, courses, built) {
   const { width, height } = THUMBNAIL;
   const groups = topics().map(({ title, systems }) => {
     const cards = systems.map(({ name, title, summary, first }) => {
-      const picture = `<img src="./learn/posters/${name}.${lang}${THUMBNAIL.suffix}.svg" width="${width}" height="${height}" loading="lazy" alt="">`;
+      const picture = built.includes(name)
+        ? `<img src="./learn/posters/${name}.${lang}${THUMBNAIL.suffix}.svg" width="${width}" height="${height}" loading="lazy" alt="">`
+        : `<small class="not-built">${NOT_BUILT[lang]}</small>`;
       return `<li><a href="./#${first}">${picture}<strong>${escape(title[lang])}</strong><span>${escape(summary[lang])}</span></a></li>`;
     });
     return `<h3>${escape(title[lang])}</h3>\n<ul>\n${cards.join("\n")}\n</ul>`;

@@ -49,7 +49,7 @@ function poster(lang) {
 }
 
 /** The page in one language, for the folder that holds `learn/`. */
-export function firstPage({ lang, courses, lessons, terms, runs }) {
+export function firstPage({ lang, courses, built, lessons, terms, runs }) {
   const t = (key, ...gaps) => escape(say(lang, key, ...gaps));
   const door = (key, href, ...gaps) => `<li><a id="${key}" href="${href}"><strong>${t(key)}</strong><span>${t(`${key}Text`, ...gaps)}</span></a></li>`;
   const body = `<header>
@@ -73,7 +73,7 @@ ${door("embed", `./gallery.html?lang=${lang}`)}
 <noscript><p>${t("noscript")}</p></noscript>
 </nav>
 </div>
-${catalogueSection(lang, courses)}
+${catalogueSection(lang, courses, built)}
 </main>`;
   const scripts = ["embed/lamplight.js", "learn/first.js"];
   return frame({ lang, title: `Lamplight: ${say(lang, "title")}`, summary: say(lang, "summary"), root: "./", style: "learn/first.css", scripts, body });

@@ -18,6 +18,9 @@ export function speaker(words) {
 const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'";
 
+/** Marks what a partial site lacks. */
+export const NOT_BUILT = { en: "Not built yet", zh: "尚未构建" };
+
 /** The sign of the page. */
 export const LAMP = `<svg viewBox="0 0 24 24" width="26" height="26" aria-hidden="true"><circle class="glow" cx="12" cy="9.5" r="8.5"/><circle class="bulb" cx="12" cy="9.5" r="5.2"/><path class="foot" d="M9.2 17.5h5.6M9.8 20h4.4M10.8 22.3h2.4"/></svg>`;
 

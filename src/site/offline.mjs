@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const STAMP = /<meta name="lamplight-build"[^>]*>\n/;
+export const STAMP = /<meta name="lamplight-build"[^>]*>\n/;
 
 /** @param {string | Buffer} content */
 const digestOf = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);

@@ -4,45 +4,55 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { POSTER_SIZES } from "../embed/poster-sizes.js";
+import { findEngines } from "../../scripts/families.mjs";
 import { THUMBNAIL, topics } from "./catalogue-section.mjs";
 import { RUN } from "./first-page.mjs";
 import { minified, withFallbackColours, withoutKey } from "./poster-svg.mjs";
 
-/** Writes the current stage of `cluster` under each of `paths`, in both languages and every size, after `edit` has changed it. */
-async function write(cluster, folder, paths, sizes = POSTER_SIZES, edit = (svg) => svg, composed = undefined) {
+/** Adds the current stage of `cluster` to `files` under each of `paths`, in both languages and every size, after `edit` has changed it. */
+async function add(files, cluster, paths, sizes = POSTER_SIZES, edit = (svg) => svg, composed = undefined) {
   for (const lang of ["en", "zh"]) {
     await cluster.speak(lang);
     for (const { suffix, width, height } of sizes) {
       const svg = withFallbackColours(minified(edit(await cluster.draw({ picture: "poster", width, height, composed }))));
-      for (const path of paths) {
-        const file = join(folder, "posters", `${path}.${lang}${suffix}.svg`);
-        mkdirSync(dirname(file), { recursive: true });
-        writeFileSync(file, svg);
-      }
+      for (const path of paths) files.set(`${path}.${lang}${suffix}.svg`, svg);
     }
   }
 }
 
+/** The posters of one protocol, by their paths from the element's folder. */
+async function draw(Cluster, { name, scenarios }) {
+  const files = new Map();
+  const pictured = topics().flatMap(({ systems }) => systems.map(({ shown }) => shown.id));
+  for (const [at, { id, point }] of scenarios.entries()) {
+    const cluster = await Cluster.open({ scenario: id, carrier: "thread" });
+    await add(files, cluster, (at === 0 ? [id, name] : [id]).map((path) => `posters/${path}`));
+    if (id === RUN.scenario) {
+      const welcome = await Cluster.open({ scenario: id, settings: RUN.settings, carrier: "thread" });
+      await welcome.until(RUN.start);
+      await add(files, welcome, ["posters/welcome"], POSTER_SIZES, undefined, false);
+      welcome.close();
+    }
+    if (pictured.includes(id)) {
+      await cluster.seek(point);
+      await add(files, cluster, [`../learn/posters/${name}`], [THUMBNAIL], withoutKey);
+    }
+    cluster.close();
+  }
+  return files;
+}
+
 /** Writes them into `folder`, which holds the element: `posters/raft/calm.en.svg`, and `posters/raft.en.svg` for a protocol alone. */
-export async function writePosters(folder) {
+export async function writePosters(folder, cached) {
   const { Cluster, protocols } = await import(pathToFileURL(resolve(folder, "cluster.js")));
   const catalogue = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
-  const pictured = topics().flatMap(({ systems }) => systems.map(({ shown }) => shown.id));
-  for (const { name, scenarios } of catalogue.protocols.filter(({ name }) => protocols().includes(name))) {
-    for (const [at, { id, point }] of scenarios.entries()) {
-      const cluster = await Cluster.open({ scenario: id, carrier: "thread" });
-      await write(cluster, folder, at === 0 ? [id, name] : [id]);
-      if (id === RUN.scenario) {
-        const welcome = await Cluster.open({ scenario: id, settings: RUN.settings, carrier: "thread" });
-        await welcome.until(RUN.start);
-        await write(welcome, folder, ["welcome"], POSTER_SIZES, undefined, false);
-        welcome.close();
-      }
-      if (pictured.includes(id)) {
-        await cluster.seek(point);
-        await write(cluster, join(folder, "../learn"), [name], [THUMBNAIL], withoutKey);
-      }
-      cluster.close();
+  const palette = readFileSync("styles/colours.css", "utf8");
+  for (const { family, protocol } of findEngines().filter(({ protocol }) => protocols().includes(protocol))) {
+    const listing = catalogue.protocols.find(({ name }) => name === protocol);
+    for (const [path, svg] of await cached({ name: `posters/${protocol}`, family, inputs: [listing, palette] }, () => draw(Cluster, listing))) {
+      const file = join(folder, path);
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, svg);
     }
   }
 }

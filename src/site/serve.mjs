@@ -84,7 +84,9 @@ export async function serve({ folder = "dist", host = "127.0.0.1", port = 0, bas
     }
 
     const headers = { "Content-Type": types[extname(file)] ?? "application/octet-stream" };
-    let body = await readFile(file);
+    // A new build may have removed the file just now.
+    let body = await readFile(file).catch(() => null);
+    if (!body) return answer(404, plain, "not found\n");
     if (brotli && /\bbr\b/.test(request.headers["accept-encoding"] ?? "")) {
       const key = `${file} ${(await stat(file)).mtimeMs}`;
       if (!compressed.has(key)) {

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::Promise;
-use lamplight::lang::Lang;
-use lamplight::scene::registry::PROTOCOLS;
-use lamplight::ui::{App, AppProps};
-use lamplight::wire::{Host, Remote, Source};
+use lamplight_scene::Lang;
+use lamplight_scene::registry::Protocol;
+use lamplight_ui::{App, AppProps};
+use lamplight_wire::{Host, Remote, Source};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement, KeyboardEvent, KeyboardEventInit};
@@ -26,7 +26,7 @@ pub(crate) struct Mounted {
 
 impl Mounted {
     /// Opens a scenario in Inspect, paused at a step.
-    pub(crate) async fn at(scenario: &str, step: u32) -> Mounted {
+    pub(crate) async fn at(registry: &'static [Protocol], scenario: &str, step: u32) -> Mounted {
         gloo::utils::window()
             .local_storage()
             .unwrap()
@@ -35,7 +35,7 @@ impl Mounted {
             .unwrap();
         let root = gloo::utils::document().create_element("div").unwrap();
         gloo::utils::body().append_child(&root).unwrap();
-        let run = Rc::new(Remote::new(Box::new(RefCell::new(Host::new(PROTOCOLS, || 0.0)))));
+        let run = Rc::new(Remote::new(Box::new(RefCell::new(Host::new(registry, || 0.0)))));
         run.open(Source::Text(format!("{scenario}?step={step}")), None, None, Lang::En).await.unwrap();
         let app =
             yew::Renderer::<App>::with_root_and_props(root.clone(), AppProps::of(run.clone()).await).render();

@@ -1,25 +1,22 @@
 //! Component tests of the workbench, for every protocol. The DOM is compared with a second run that has no page.
 
-use lamplight::protocol::NodeId;
-use lamplight::scenario::Presets;
-use lamplight::scene::{Lang, Workbench, open};
-use lamplight::sim::{Intervention, Unsynced};
+use lamplight_protocol::NodeId;
+use lamplight_scene::registry::open_among;
+use lamplight_scene::{Lang, Workbench};
+use lamplight_sim::{Intervention, Unsynced};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 use crate::mounted::Mounted;
+use crate::subject::Subject;
+use crate::subjects;
 
 /// Every first scenario runs longer than this, and has started all its nodes by then.
 const START: u32 = 20;
 
-fn first_scenarios() -> Vec<String> {
-    fn first<P: Presets>() -> String {
-        format!("{}/{}", P::NAME, P::presets()[0].name)
-    }
-    crate::families::each_protocol!(first).to_vec()
-}
-
-async fn mount(scenario: &str) -> (Mounted, Box<dyn Workbench>) {
-    let (page, mut reference) = (Mounted::at(scenario, START).await, open(scenario).ok().unwrap());
+async fn mount(subject: &'static Subject) -> (Mounted, Box<dyn Workbench>) {
+    let scenario = subject.first_scenario();
+    let page = Mounted::at(subject.registry(), &scenario, START).await;
+    let mut reference = open_among(subject.registry(), &scenario, None).ok().unwrap();
     expect_step(&page, &mut *reference, START).await;
     (page, reference)
 }
@@ -42,17 +39,22 @@ async fn expect_step(page: &Mounted, reference: &mut dyn Workbench, step: u32) {
 
 #[wasm_bindgen_test]
 async fn mounting_draws_each_party_once_under_one_heading() {
-    for scenario in first_scenarios() {
-        let (page, reference) = mount(&scenario).await;
-        assert_eq!(page.all(".party").len(), reference.stage(Lang::En).parties.len(), "{scenario}");
+    for subject in subjects() {
+        let (page, reference) = mount(subject).await;
+        assert_eq!(
+            page.all(".party").len(),
+            reference.stage(Lang::En).parties.len(),
+            "{}",
+            subject.protocol.name
+        );
         assert_eq!(page.all("h1").len(), 1);
     }
 }
 
 #[wasm_bindgen_test]
 async fn the_buttons_step_forward_and_back() {
-    for scenario in first_scenarios() {
-        let (page, mut reference) = mount(&scenario).await;
+    for subject in subjects() {
+        let (page, mut reference) = mount(subject).await;
         for (button, step) in
             [("One step forward", START + 1), ("One step back", START), ("One step back", START - 1)]
         {
@@ -64,8 +66,8 @@ async fn the_buttons_step_forward_and_back() {
 
 #[wasm_bindgen_test]
 async fn the_keyboard_seeks() {
-    for scenario in first_scenarios() {
-        let (page, mut reference) = mount(&scenario).await;
+    for subject in subjects() {
+        let (page, mut reference) = mount(subject).await;
         let state = page.run.state();
         let halfway = reference.cursor_at(state.recorded_us / 2);
         for (key, step) in [("Home", 0), ("End", state.recorded), ("5", halfway)] {
@@ -77,8 +79,8 @@ async fn the_keyboard_seeks() {
 
 #[wasm_bindgen_test]
 async fn a_crash_is_drawn_recorded_and_undone_by_stepping_back() {
-    for scenario in first_scenarios() {
-        let (page, mut reference) = mount(&scenario).await;
+    for subject in subjects() {
+        let (page, mut reference) = mount(subject).await;
         let tooltip = page.click("Crash").await;
         let roles = reference.role_names();
         let name = |node| roles.get(node, Lang::En).map_or_else(|| NodeId::to_string(&node), str::to_owned);
@@ -86,11 +88,11 @@ async fn a_crash_is_drawn_recorded_and_undone_by_stepping_back() {
         let node = (0..reference.nodes()).map(NodeId).find(is_named).unwrap();
         reference.act(Intervention::Crash { node, unsynced: Unsynced::Torn, unsent: 0 }, Lang::En).unwrap();
         expect_step(&page, &mut *reference, START + 1).await;
-        assert_eq!(page.all(".party.is-down").len(), 1, "{scenario}");
-        assert_eq!(page.run.link().await, reference.link(), "{scenario}");
+        assert_eq!(page.all(".party.is-down").len(), 1, "{}", subject.protocol.name);
+        assert_eq!(page.run.link().await, reference.link(), "{}", subject.protocol.name);
 
         page.click("One step back").await;
         expect_step(&page, &mut *reference, START).await;
-        assert_eq!(page.all(".party.is-down").len(), 0, "{scenario}");
+        assert_eq!(page.all(".party.is-down").len(), 0, "{}", subject.protocol.name);
     }
 }

@@ -1,6 +1,9 @@
 // The built page in the system's Chromium. `make test STAGES=e2e` installs what is missing, then runs this.
 
 import { defineConfig } from "@playwright/test";
+import { tierFilters } from "../tier.mjs";
+
+const { include = /./, exclude = [] } = tierFilters();
 
 export default defineConfig({
   testDir: "specs",
@@ -10,8 +13,8 @@ export default defineConfig({
   workers: 3,
   projects: [
     // One worker, so that these tests share one Firefox.
-    { name: "firefox", grep: /\bFirefox\b/, workers: 1 },
-    { name: "chromium", grepInvert: /\bFirefox\b/ },
+    { name: "firefox", grep: include, grepInvert: [/^(?!.*\bFirefox\b)/, exclude].flat(), workers: 1 },
+    { name: "chromium", grep: include, grepInvert: [/\bFirefox\b/, exclude].flat() },
   ],
   forbidOnly: Boolean(process.env.CI),
   // A test that passes only sometimes has found a race, in itself or in the product.

@@ -1,43 +1,86 @@
 // The build and test commands, against fake compilers.
 
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { project } from "./project.mjs";
 
-test("build compiles the engines and checkers of the catalogue, and FAMILY narrows a development build", (t) => {
-  const { run } = project(t);
+/** A project whose tools are installed. */
+function prepared(t) {
+  const prepared = project(t);
+  prepared.run("setup");
+  return prepared;
+}
+
+test("build compiles the engines and checkers of the catalogue, or of the families that are named", (t) => {
+  const { run } = prepared(t);
   const { calls } = run("build");
-  assert.match(calls, /--profile web .* --bin engine-paxos --bin checker-paxos --bin engine-chain --bin checker-chain --bin history-checker --bin engine-lab$/m);
+  assert.match(calls, /--profile web .* --bin engine-paxos --bin engine-chain --bin engine-lab --bin checker-paxos --bin checker-chain --bin history-checker$/m);
   assert.equal(calls.match(/--remove-name-section .* --out-name (engine|checker)-/g).length, 5);
-  assert.match(run("build --dev", { FAMILY: "two" }).calls, / engine,checker --bin lamplight-page --bin engine-chain --bin checker-chain --bin history-checker$/m);
-  assert.match(run("build --dev", { FAMILY: "three" }, 1).stderr, /Unknown family "three". The families: example one two/);
-  assert.match(run("build --dev", { FAMILY: "example" }, 1).stderr, /not in the catalogue/);
+  assert.match(run("build --dev two").calls, / --bin lamplight-page --bin engine-chain --bin checker-chain --bin history-checker$/m);
+  assert.match(run("build --dev three", {}, 1).stderr, /Unknown family "three". The families: one two lab/);
+  assert.match(run("build --dev example", {}, 1).stderr, /not in the catalogue/);
 });
 
 test("a preview never passes for a release, and only changed inputs are rebuilt", (t) => {
-  const { run, write, fake } = project(t);
-  fake("cargo", 'echo "lto $CARGO_PROFILE_WEB_LTO" >> "$HOME/target/calls"');
-  assert.match(run("build --preview").calls, /^lto off$/m);
-  assert.match(run("build").calls, /^lto $[^]*trunk build --release=true/m);
+  const { run, write, fake } = prepared(t);
+  fake("cargo", 'echo "flags $CARGO_ENCODED_RUSTFLAGS" >> "$HOME/target/calls"');
+  assert.match(run("build --preview").calls, /^flags -Cpasses=/m);
+  const release = run("build").calls;
+  assert.match(release, /trunk build --release=true/);
+  assert.doesNotMatch(release, /-Cpasses|browser-tests/);
   assert.equal(run("build --preview").calls, "");
   write("src/families/two/lessons/1-intro.en.md", "text");
   write("target/wasm32-unknown-unknown/web/engine-chain.wasm", "changed");
-  assert.deepEqual(run("build").calls.match(/--out-name \S+/g), ["--out-name engine-chain"]);
+  assert.deepEqual(run("build").calls.match(/--out-name \S+|trunk build/g), ["--out-name engine-chain"]);
+  write("styles/page.css", "changed");
+  assert.deepEqual(run("build").calls.match(/--out-name \S+|trunk build/g), ["trunk build"]);
+});
+
+test("a partial site never passes for a whole one", (t) => {
+  const { run, read } = prepared(t);
+  run("build --preview one");
+  run("build --check --preview one");
+  run("build --check --preview", {}, 1);
+  assert.throws(() => read("dist/index.html"));
+  assert.match(run("build one", {}, 1).stderr, /A release has every family/);
+
+  assert.match(run("build --dev --edited two").calls, / --bin lamplight-page --bin engine-chain$[^]*--reuse-runs/m);
+  run("build --check --dev", {}, 1);
+});
+
+test("a failure of the compiler or of a tool beside it fails the build", (t) => {
+  for (const [tool, body] of [["cargo", '[ "$1" != build ]'], ["wasm-bindgen", 'echo wasm-bindgen 0.2.0; [ "$1" = --version ] || exit 1'], ["npm", "exit 1"]]) {
+    const { root, run, fake } = project(t);
+    fake(tool, body);
+    assert.throws(() => run("build --preview"), { expected: 0 }, tool);
+    assert.ok(!existsSync(join(root, "dist")), tool);
+  }
 });
 
 test("test ends with the totals, and fails if a stage does", (t) => {
-  const { run, fake } = project(t);
+  const { run, fake } = prepared(t);
   fake("cargo", '[ "$1" != test ] || echo "test result: ok. 7 passed; 0 failed; 0 ignored"');
-  const { stdout, calls } = run("test", { FAMILY: "one" });
+  const { stdout, calls } = run("test", { FAMILY: "example" });
   assert.match(stdout, /\n10 passed, 0 failed\n$/);
   assert.doesNotMatch(calls, /--workspace|lamplight-two/);
-  assert.match(run("test native page").calls, /cargo test --locked --workspace/);
+  assert.match(run("test --all page native").calls, /cargo test .* --workspace --no-fail-fast/);
+  assert.match(run("test page", { FAMILY: "one" }).calls, /^build-site .* one$/m);
 
   fake("cargo", '[ "$1" != test ] || { echo "test result: FAILED. 5 passed; 2 failed; 0 ignored"; exit 101; }');
   assert.match(run("test fmt native", {}, 1).stdout, /Failed: native\n6 passed, 2 failed\n$/);
   fake("cargo", '[ "$1" != build ]');
   assert.match(run("test page sizes", { RUSTFLAGS: "--cfg changed" }, 1).stdout, /skipped: there is no page[^]*\n0 passed, 1 failed\n$/);
   assert.match(run("test unknown", {}, 1).stderr, /no stage "unknown"/);
+});
+
+test("the two tiers of CI have every stage and every package between them", (t) => {
+  const { run, read } = prepared(t);
+  const stages = (tier) => new RegExp(`^${tier}_stages="(.*)"`, "m").exec(read("scripts/test"))[1].split(" ");
+  assert.deepEqual(new Set([...stages("core"), ...stages("rest")]), new Set(stages("all")));
+  const excluded = run("test native").calls.match(/(?<=--exclude )\S+/g);
+  assert.deepEqual(run("test --rest native").calls.match(/(?<= -p )\S+/g), ["lamplight-workspace-hack", ...excluded]);
 });
 
 test("check-rules and check-deep default to every protocol", (t) => {

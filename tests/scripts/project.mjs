@@ -8,9 +8,17 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 
 /** The only system tools on the scripts' PATH. macOS has all of them. */
-const TOOLS = "awk basename cat cksum cp cut dirname find grep mkdir nice rm sed sleep sort tail touch tr uname uniq xargs".split(" ");
+const TOOLS = "awk basename cat cksum cp cut dirname find grep mkdir mv nice rm sed sleep sort tail touch tr uname uniq xargs".split(" ");
 export const which = (name) => process.env.PATH.split(":").map((folder) => join(folder, name)).find(existsSync);
 export const [, TRUNK_VERSION] = /^TRUNK_VERSION=(.*)$/m.exec(readFileSync("scripts/env.sh", "utf8"));
+
+const FAKE_SITE = `
+  import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
+  const out = process.argv[process.argv.indexOf("--out") + 1];
+  appendFileSync("target/calls", "build-site " + process.argv.slice(2).join(" ") + "\\n");
+  mkdirSync(out);
+  writeFileSync(out + "/index.html", "");
+`;
 
 export function project(t) {
   const root = mkdtempSync(join(tmpdir(), "lamplight scripts "));
@@ -29,19 +37,21 @@ export function project(t) {
   write("src/protocol/lib.rs", "mod wal;\n");
   for (const [family, protocol] of [["one", "paxos"], ["two", "chain"], ["example", "unregistered"]]) {
     for (const file of ["Cargo.toml", "protocol/mod.rs", `bin/engine-${protocol}.rs`]) write(`src/families/${family}/${file}`);
-    for (const profile of ["debug", "web"]) {
+    for (const profile of ["debug", "preview", "web"]) {
       for (const kind of ["engine", "checker"]) write(`target/wasm32-unknown-unknown/${profile}/${kind}-${protocol}.wasm`);
     }
   }
-  for (const profile of ["debug", "web"]) {
-    for (const name of ["engine-lab", "history-checker"]) write(`target/wasm32-unknown-unknown/${profile}/${name}.wasm`);
+  for (const profile of ["debug", "preview", "web"]) {
+    for (const name of ["engine-lab", "history-checker", "lamplight-page"]) write(`target/wasm32-unknown-unknown/${profile}/${name}.wasm`);
   }
+  for (const file of ["index.html", "Trunk.toml", "styles/page.css"]) write(file);
+  write("src/site/build-site.mjs", FAKE_SITE);
   write("target/lib/rustlib/wasm32-unknown-unknown/lib");
   write("target/old-bash", "enable -n mapfile readarray 2> /dev/null || true\n");
   for (const name of ["cargo", "cc", "npm", "protoc", "wasm-opt"]) fake(name);
   fake("rustc", 'if [ "$1" = --version ]; then echo "rustc 1.0.0 (fake)"; else echo target; fi');
   fake("wasm-bindgen", "echo wasm-bindgen 0.2.0");
-  fake("trunk", `echo trunk ${TRUNK_VERSION}; mkdir -p dist; touch dist/index.html`);
+  fake("trunk", `echo trunk ${TRUNK_VERSION}`);
   fake("lamplight", "echo paxos/calm; echo chain/calm");
   const real = [["bash", process.env.TEST_BASH ?? "/bin/bash"], ["node", process.execPath], ["echo", "/bin/echo"], ...TOOLS.map((name) => [name, which(name)])];
   for (const [name, path] of real) symlinkSync(path, join(root, "target/bin", name));

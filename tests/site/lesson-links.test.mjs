@@ -1,12 +1,13 @@
 // Checks the built lessons without a browser. `PAGE=target/dev-page` selects another build.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
 const learn = new URL(`../../${process.env.PAGE || "dist"}/learn/`, import.meta.url);
 // A sub-path, so that a link that assumes the root of the host fails.
 const site = new URL("https://example.org/some/sub-path/");
+const isPartial = existsSync(new URL("../partial.json", learn));
 const names = readdirSync(learn, { recursive: true }).filter((name) => name.endsWith(".html"));
 const pages = new Map(names.map((name) => [`${site.pathname}learn/${name}`, readFileSync(new URL(name, learn), "utf8")]));
 
@@ -21,7 +22,8 @@ test("every link in a lesson leads to an existing page and anchor", () => {
       const { pathname, hash } = new URL(href, new URL(path, site));
       if (pathname === site.pathname) continue;
       assert.ok(pages.has(pathname), `${path} links to ${href}`);
-      if (hash) assert.ok(pages.get(pathname).includes(`id="${hash.slice(1)}"`), `${path} links to ${href}`);
+      const isPlaceholder = isPartial && pages.get(pathname).includes("data-needs-family");
+      if (hash && !isPlaceholder) assert.ok(pages.get(pathname).includes(`id="${hash.slice(1)}"`), `${path} links to ${href}`);
     }
   }
 });

@@ -4,8 +4,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { play } from "../../src/site/lessons/lesson-play.mjs";
 import { readLesson } from "../../src/site/lessons/lesson-text.mjs";
+import { isInTier } from "../tier.mjs";
 
 const { Cluster } = await import(new URL(`../../${process.env.PAGE || "dist"}/embed/cluster.js`, import.meta.url));
+
+const needs = (...families) => ({ skip: !isInTier(...families) && "runs in another tier" });
 
 async function played(scenario, ...lines) {
   const lesson = readLesson("a.en.md", ["---", "title: T", "summary: S", `scenario: ${scenario}`, "minutes: 1", "source: S", "---", ...lines].join("\n"));
@@ -13,7 +16,7 @@ async function played(scenario, ...lines) {
   return lesson.parts.at(-1).found;
 }
 
-test("a change of run must be announced, and must keep the cast", async () => {
+test("a change of run must be announced, and must keep the cast", needs("raft", "queue"), async () => {
   const after = (...lines) => played("raft/calm", "@at step 20", ...lines, "@at step 10");
   await assert.rejects(after("@scenario raft/calm seed=2"), /a.en.md:10: Unannounced change of run/);
   await assert.rejects(after(), /Unannounced rewind/);
@@ -22,13 +25,13 @@ test("a change of run must be announced, and must keep the cast", async () => {
   assert.ok((await after("@scenario raft/calm seed=2 | Another seed.")).isChange);
 });
 
-test("a second run is at the time of the first, and has its own claims", async () => {
+test("a second run is at the time of the first, and has its own claims", needs("queue"), async () => {
   const lines = ["@beside queue/acks-all | A | B", "@at until cluster.lost = 1", "@claim beside n2 leads and cluster.committed = 0"];
   assert.ok((await played("queue/acks-1", ...lines, "@at beside until cluster.committed = 1")).beside.leads);
   await assert.rejects(played("queue/acks-1", ...lines, "@claim beside cluster.lost = 1"), /of queue\/acks-all it is not so/);
 });
 
-test("a challenge fails the build if a slider or a setting wins at its end, or its solution is not allowed", async () => {
+test("a challenge fails the build if a slider or a setting wins at its end, or its solution is not allowed", needs("raft", "balancing"), async () => {
   const challenge = (...lines) => played("balancing/round-robin", "@challenge 1", "Task.", "@never time > 1s | Soon.", ...lines);
   const load = ["@goal n1.rate >= 80 | Busy.", "@do now | set rate 80"];
   await assert.rejects(challenge(...load), /declares its controls/);
@@ -38,7 +41,7 @@ test("a challenge fails the build if a slider or a setting wins at its end, or i
   await assert.rejects(played("raft/calm", ...size), /solves this: nodes = 5$/);
 });
 
-test("a step can name a message only while it is in flight", async () => {
+test("a step can name a message only while it is in flight", needs("raft"), async () => {
   const step = (message) => played("raft/first-election", "@at until sends RequestVote", `@message ${message}`);
   assert.equal((await step("RequestVote n1 n3")).featured, (await step("RequestVote n1 n2")).featured + 1);
   await assert.rejects(step("RequestVote n2 n1"), /In flight: RequestVote n1 n2/);

@@ -3,4 +3,6 @@
 #![cfg(test)]
 
 mod counter;
+#[path = "../../../tests/compat/sdk_macros.rs"]
+mod released_macros;
 mod rumor;

@@ -1,6 +1,6 @@
 // The pages of the lessons, as text. They can be read without a script; what moves is the element for other pages.
 
-import { LAMP, escape, frame, languageLink, otherOf, speaker, suffix, tag } from "../html.mjs";
+import { LAMP, NOT_BUILT, escape, frame, languageLink, otherOf, speaker, suffix, tag } from "../html.mjs";
 import { labScenarios } from "../labs/content.mjs";
 import { historySvg } from "./lesson-history.mjs";
 import { LessonError } from "./lesson-text.mjs";
@@ -401,7 +401,7 @@ function offlineSection(lang) {
 }
 
 /** All lessons. */
-export function listPage({ courses, lang }) {
+export function listPage({ courses, built, lang }) {
   const list = courses
     .map(({ id, lessons, [lang]: { title, summary } }) => {
       const items = lessons.map(({ slug, texts }) => {
@@ -409,7 +409,8 @@ export function listPage({ courses, lang }) {
         const minutes = escape(say(lang, "minutes", head.minutes));
         return `  <li data-lesson="${id}/${slug}"><a href="${id}/${slug}${suffix(lang)}"><strong>${escape(head.title)}</strong> <small>${minutes}</small> <span>${escape(head.summary)}</span></a> <span class="done" hidden>${escape(say(lang, "read"))}</span> <span class="solved" hidden>${escape(say(lang, "done"))}</span></li>`;
       });
-      return `<section>\n<h2 id="${id}">${escape(title)}</h2>\n<p>${escape(summary)}</p>\n<ol>\n${items.join("\n")}\n</ol>\n<p class="to-sheet"><a href="sheet${suffix(lang)}#${id}">${escape(say(lang, "forClass"))}</a></p>\n</section>`;
+      const toSheet = `<p class="to-sheet"><a href="sheet${suffix(lang)}#${id}">${escape(say(lang, "forClass"))}</a></p>`;
+      return `<section>\n<h2 id="${id}">${escape(title)}</h2>\n<p>${escape(summary)}</p>\n<ol>\n${items.join("\n")}\n</ol>\n${built.some((course) => course.id === id) ? toSheet : `<p class="to-sheet">${NOT_BUILT[lang]}</p>`}\n</section>`;
     })
     .join("\n");
   const sentences = ["taken", "passing", "large", "foreign", "later", "cleared"];
@@ -424,7 +425,7 @@ ${list}
 <input type="file" accept="application/json,.json" aria-label="${escape(say(lang, "file"))}" hidden>
 <p role="status"></p>
 </section>
-${offlineSection(lang)}
+${built.length === courses.length ? offlineSection(lang) : ""}
 </main>`;
   const other = `index${suffix(otherOf(lang))}`;
   return page({ lang, title: say(lang, "lessons"), summary: say(lang, "intro"), up: "", other, body });

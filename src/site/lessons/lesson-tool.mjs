@@ -32,7 +32,7 @@ async function build(langs) {
   for (const name of readdirSync(site).filter((name) => /^(engine-|embed$|early|favicon)/.test(name))) {
     cpSync(join(site, name), join(folder, name), { recursive: true });
   }
-  const [course] = await buildLessons(folder, { family: subject, langs, isQuick: command === "shots" || flags.includes("--quick") });
+  const [course] = await buildLessons(folder, { only: subject, langs, isQuick: command === "shots" || flags.includes("--quick") });
   if (!course?.lessons.length) throw new Error(`No lesson matches "${subject}".`);
   return { folder, lessons: course.lessons };
 }

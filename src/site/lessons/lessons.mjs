@@ -14,9 +14,11 @@ import { LessonError, readGlossary, readLesson, skeleton } from "./lesson-text.m
 import { challengesText, goalsText, sheetPage } from "./lesson-sheet.mjs";
 import { teacherPage } from "./lesson-teacher.mjs";
 import { findEngines } from "../../../scripts/families.mjs";
+import { uncached } from "../cache.mjs";
 import { firstPage } from "../first-page.mjs";
 import { suffix } from "../html.mjs";
 import { glossaryPage, lessonPage, listPage } from "./lesson-pages.mjs";
+import { placeholderPage } from "./lesson-placeholder.mjs";
 
 const SOURCE = "static/lessons";
 
@@ -28,8 +30,8 @@ const FOUND = "target/challenges.json";
 
 /** The foundations, whose figures are lab programs, and then the course of each registered family that has one, in catalogue order. */
 function findCourses() {
-  const families = [...new Set(findEngines().map(({ family }) => family))].map((id) => ({ id, folder: join("src/families", id, "lessons") }));
-  return [{ id: "foundations", folder: "src/lab/lessons" }, ...families]
+  const families = [...new Set(findEngines().map(({ family }) => family))].map((id) => ({ id, family: id, folder: join("src/families", id, "lessons") }));
+  return [{ id: "foundations", family: "lab", folder: "src/lab/lessons" }, ...families]
     .filter(({ folder }) => existsSync(join(folder, "course.json")))
     .map((course) => ({ ...course, ...JSON.parse(readFileSync(join(course.folder, "course.json"), "utf8")) }));
 }
@@ -123,11 +125,15 @@ function compareChallenges(text, isWritten) {
   }
 }
 
-/** Writes the lessons into `folder`, which holds the page, its engines and `embed/`. */
-export async function buildLessons(folder, { writesChallenges = false, family = "", langs = LANGS, isQuick = false } = {}) {
-  const { Cluster } = await import(pathToFileURL(resolve(folder, "embed/cluster.js")));
-  // A build of one family has only that family's engines, so it has only its course, and no welcome page.
-  const { courses, glossaries } = readAll({ only: family || undefined, langs });
+/**
+ * Writes the lessons into `folder`, which holds the page, its engines and `embed/`, and returns the courses that it played.
+ * If the site has only some `families`, the other lessons get a placeholder. `only` is as for `readAll`.
+ */
+export async function buildLessons(folder, { writesChallenges = false, only = "", families = undefined, cached = uncached, langs = LANGS, isQuick = false } = {}) {
+  const { Cluster, protocols: builtProtocols } = await import(pathToFileURL(resolve(folder, "embed/cluster.js")));
+  const { courses, glossaries } = readAll({ only: only || undefined, langs });
+  const built = courses.filter(({ family }) => families?.includes(family) ?? true);
+  const panels = courses.map(({ folder }) => join(folder, "panels.json")).filter(existsSync).map((file) => readFileSync(file, "utf8"));
   const markdown = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("markdown-it");
   const render = (markdown.default ?? markdown)({ html: false, linkify: false, typographer: false });
   const out = join(folder, "learn");
@@ -136,16 +142,24 @@ export async function buildLessons(folder, { writesChallenges = false, family = 
     writeFileSync(join(out, name), text);
   };
   const count = { place: 0, claim: 0, unchecked: 0, predict: 0, challenge: 0 };
-  for (const course of courses) {
+  for (const { id, family, lessons } of courses.filter((course) => !built.includes(course))) {
+    for (const { slug, texts } of lessons) {
+      for (const lang of langs) write(`${id}/${slug}${suffix(lang)}`, placeholderPage({ head: texts[lang].head, slug, family, lang }));
+    }
+  }
+  for (const course of built) {
     for (const name of readdirSync(course.folder).filter((file) => file.endsWith(".svg"))) {
       write(`${course.id}/${name}`, readFileSync(join(course.folder, name)));
     }
     for (const [at, lesson] of course.lessons.entries()) {
-      await play(lesson.texts[LANGS[0]], Cluster, isQuick);
-      const played = lesson.texts[LANGS[0]].parts.filter(({ is }) => is !== "prose");
+      const text = lesson.texts[LANGS[0]];
+      const found = await cached({ name: `lessons/${course.id}/${lesson.slug}`, family: course.family, inputs: [text, panels, isQuick] }, async () => {
+        await play(text, Cluster, isQuick);
+        return text.parts.filter(({ is }) => is !== "prose").map((part) => part.found);
+      });
       for (const lang of langs) {
         // The places are the same; they were found once.
-        for (const [index, part] of lesson.texts[lang].parts.filter(({ is }) => is !== "prose").entries()) Object.assign(part, played[index].found);
+        for (const [index, part] of lesson.texts[lang].parts.filter(({ is }) => is !== "prose").entries()) Object.assign(part, found[index]);
         const around = { before: course.lessons[at - 1], after: course.lessons[at + 1] ?? courses[courses.indexOf(course) + 1]?.lessons[0] };
         const page = lessonPage({ course, lesson, lang, glossary: glossaries[lang], render, ...around });
         // Markdown takes no full stop of Chinese before a closing ** for the end of what is strong.
@@ -166,22 +180,22 @@ export async function buildLessons(folder, { writesChallenges = false, family = 
   const lessons = sum(courses, (course) => course.lessons.length);
   const runs = sum(protocols, ({ scenarios }) => scenarios.length);
   for (const lang of langs) {
-    if (!family) write(`../welcome${suffix(lang)}`, firstPage({ lang, courses, lessons, terms: glossaries[lang].size, runs }));
-    write(`index${suffix(lang)}`, listPage({ courses, lang }));
+    if (!only && builtProtocols().includes("raft")) write(`../welcome${suffix(lang)}`, firstPage({ lang, courses, built: builtProtocols(), lessons, terms: glossaries[lang].size, runs }));
+    write(`index${suffix(lang)}`, listPage({ courses, built, lang }));
     write(`glossary${suffix(lang)}`, glossaryPage({ glossary: glossaries[lang], english: glossaries[LANGS[0]], courses, protocols, lang, render }));
-    write(`sheet${suffix(lang)}`, sheetPage({ courses, lang, render }));
-    write(`teach${suffix(lang)}`, teacherPage({ courses, lang, render }));
-    write(`goals.${lang}.json`, goalsText(courses, lang));
+    write(`sheet${suffix(lang)}`, sheetPage({ courses: built, lang, render }));
+    write(`teach${suffix(lang)}`, teacherPage({ courses: built, lang, render }));
+    write(`goals.${lang}.json`, goalsText(built, lang));
   }
-  const challenges = challengesText(courses);
+  const challenges = challengesText(built);
   write("challenges.json", challenges);
   await copyReader(out);
   console.log(
-    `${lessons} lessons in ${langs.length} languages: ${count.place} places, ${count.claim} claims checked, ${count.unchecked} not, ` +
+    `${sum(built, (course) => course.lessons.length)} lessons in ${langs.length} languages: ${count.place} places, ${count.claim} claims checked, ${count.unchecked} not, ` +
       `${count.predict} predictions, ${count.challenge} challenges`,
   );
-  if (!family) compareChallenges(challenges, writesChallenges);
-  return courses;
+  if (!only && built.length === courses.length) compareChallenges(challenges, writesChallenges);
+  return built;
 }
 
 if (process.argv[1] && resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {

@@ -99,6 +99,8 @@ let first = globalThis.firstEngine;
  * An engine for the protocol, or nothing if it could not be fetched or started. One that is started `afresh` shares nothing with others.
  */
 export async function load(protocol, afresh) {
+  // While `make serve` is still building, this waits for the engine (`src/site/live/client.js`).
+  await globalThis.lamplightEngineBuilt?.(protocol);
   const place = document.getElementById(`engine-${protocol}`);
   const begun = first;
   first = undefined;

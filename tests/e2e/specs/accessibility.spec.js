@@ -3,6 +3,7 @@
 // with each theme and width. All of that takes long: `make test` looks at each theme once, with one protocol of each
 // family, and `make soak` at everything.
 
+import { isProtocolInTier } from "../../tier.mjs";
 import { chooseScenario, drawn, expect, expectContrast, expectNoAxeViolations, goOn, isSoak, openMenu, openPage, sampleProtocols, settled, stepBy, test } from "../support/lamplight.js";
 
 const themes = ["light", "dark"];
@@ -42,10 +43,10 @@ for (const [at, width] of widths.entries()) {
       const rules = colorScheme === "dark" ? ["color-contrast", "link-in-text-block"] : undefined;
       const expectAccessible = (page, within) => expectNoAxeViolations(page, within, rules);
 
-      test("every protocol, some way into its run", async ({ page }) => {
+      test("every protocol, some way into its run", { tag: "@each" }, async ({ page }) => {
         test.setTimeout(300_000);
         await openPage(page, "./");
-        for (const protocol of sampleProtocols(usual.indexOf(`${width} ${colorScheme}`))) {
+        for (const protocol of sampleProtocols(usual.indexOf(`${width} ${colorScheme}`)).filter(isProtocolInTier)) {
           await chooseScenario(page, protocol);
           await someWay(page);
           await expect(page.locator(".narration p")).not.toBeEmpty();

@@ -83,7 +83,7 @@ for (const challenge of allChallenges) {
 }
 
 for (const course of courses) {
-  test(`the reference solutions of the ${course} course can be clicked`, async ({ page }) => {
+  test(`the reference solutions of the ${course} course can be clicked`, { tag: `@${course}` }, async ({ page }) => {
     test.slow();
     const clicked = sample(allChallenges, (challenge) => usual.includes(challenge)).filter((challenge) => challenge.course === course);
     for (const name of new Set(clicked.map((challenge) => challenge.name))) {

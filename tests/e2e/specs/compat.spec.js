@@ -66,7 +66,7 @@ test("every released event is dispatched with its detail", async ({ figure }) =>
   expect(await figure.evaluate(() => window.details)).toMatchObject(expected);
 });
 
-test("the parts that ebd6c69 added exist", async ({ figure }) => {
+test("the parts that ebd6c69 added exist", { tag: ["@raft", "@balancing"] }, async ({ figure }) => {
   await figure.evaluate((element) => element.ready());
   await expect(figure.locator("[part~=messages]")).toBeAttached();
   await figure.evaluate((element) => element.load("balancing/least-connections"));

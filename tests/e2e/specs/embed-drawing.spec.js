@@ -1,6 +1,7 @@
 // @ts-check
 // The widget draws the engine's display lists, so it shows what the workbench shows.
 
+import { familyOf } from "../../tier.mjs";
 import { serveDocs } from "../support/docs.js";
 import { expect, expectNoAxeViolations, sampleProtocols, test as base } from "../support/lamplight.js";
 
@@ -63,7 +64,7 @@ async function expectLegible(widget) {
 }
 
 for (const name of sampleProtocols(2)) {
-  test(`${name}: on a phone, poster and stage are legible and no message covers a label`, async ({ page, embed }) => {
+  test(`${name}: on a phone, poster and stage are legible and no message covers a label`, { tag: `@${familyOf(name)}` }, async ({ page, embed }) => {
     await page.setViewportSize({ width: 356, height: 700 });
     const release = await holdEngines(page);
     const widget = await embed(`protocol="${name}"`);
@@ -161,7 +162,7 @@ test("a node that the picture leaves out is selected from the list", async ({ em
   await expect(widget.getByRole("button", { name: "Restart n2" })).toBeVisible();
 });
 
-test("the fault controls use role names in both languages, and the API keeps addresses", async ({ embed }) => {
+test("the fault controls use role names in both languages, and the API keeps addresses", { tag: "@queue" }, async ({ embed }) => {
   const widget = await embed('scenario="queue/replication" controls="faults"');
   await widget.getByLabel("Select a node").selectOption({ label: "producer" });
   await widget.getByRole("button", { name: "Crash producer" }).click();
@@ -294,7 +295,7 @@ test("the welcome page shows a poster until its engine is ready", async ({ page 
   await expect(poster).toBeHidden();
 });
 
-test("a shard opens and closes by keyboard without fault controls, and keeps the focus", async ({ page, embed }) => {
+test("a shard opens and closes by keyboard without fault controls, and keeps the focus", { tag: "@transactions" }, async ({ page, embed }) => {
   const widget = await embed('scenario="transactions/transfer" start="cluster.alice = 70"');
   const button = (name) => widget.locator(".stage").getByRole("button", { name });
   await button(/^shard 1: /).focus();

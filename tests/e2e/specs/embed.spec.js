@@ -406,7 +406,7 @@ for (const [width, height] of [[320, 640], [640, 360]]) {
   });
 }
 
-test("a worker carries the engine where one is allowed, with the same bytes", async ({ page }) => {
+test("a worker carries the engine where one is allowed, with the same bytes", { tag: "@whole" }, async ({ page }) => {
   // Any page of the site will do, and this one runs no figures of its own.
   await page.goto("./learn/index.html");
   const seeds = isSoak ? 20 : 2;
@@ -608,7 +608,7 @@ test.describe("the single file", () => {
     return found;
   };
 
-  test("works where a page is opened from a disk, in Chromium and in Firefox", async ({ firefox, page }, info) => {
+  test("works where a page is opened from a disk, in Chromium and in Firefox", { tag: "@whole" }, async ({ firefox, page }, info) => {
     test.skip(!existsSync(built), "the stage before it writes the package");
     const root = info.outputPath("site");
     cpSync(built, root, { recursive: true });
@@ -629,7 +629,7 @@ test.describe("the single file", () => {
   });
 });
 
-test("what Vite builds from the package runs, in a worker of its own", async ({ page }) => {
+test("what Vite builds from the package runs, in a worker of its own", { tag: "@whole" }, async ({ page }) => {
   const built = decodeURIComponent(new URL("../../../target/vite-site", import.meta.url).pathname);
   test.skip(!existsSync(built), "the stage before it builds the site");
   const site = await serve({ folder: built });

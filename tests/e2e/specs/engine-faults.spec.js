@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expectedDigests } from "../../digests/scenario.mjs";
+import { isProtocolInTier } from "../../tier.mjs";
 import { addressWritten, chooseScenario, expect, expectNoAxeViolations, frames, goOn, isSoak, openPage, press, sample, settled, stepBy, stepNow, test } from "../support/lamplight.js";
 import { prefersInspect } from "../support/reader.js";
 
@@ -284,10 +285,11 @@ test.describe("below a policy that forbids workers", () => {
   });
 });
 
-const { protocols } = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
+const catalogue = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
+const protocols = catalogue.protocols.filter(({ name }) => isProtocolInTier(name));
 // Opening the workbench costs more than the runs do, so `make test` loads all engines into one page.
 for (const group of isSoak ? protocols.map((protocol) => [protocol]) : [protocols]) {
-  test(`${isSoak ? group[0].name : "every protocol"}: the same runs in a worker and in the page's thread as natively`, async ({ page }) => {
+  test(`${isSoak ? group[0].name : "every protocol"}: the same runs in a worker and in the page's thread as natively`, { tag: "@each" }, async ({ page }) => {
     await openPage(page, `./#${group[0].scenarios[0].id}`);
     const digests = async ([script, scenarios]) => {
       const { default: init, Engine } = await import(script);

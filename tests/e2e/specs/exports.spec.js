@@ -199,7 +199,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
   });
 }
 
-test("Mermaid's own parser reads the sequence diagrams of scenarios, in both languages", async ({ page, site }) => {
+test("Mermaid's own parser reads the sequence diagrams of scenarios, in both languages", { tag: "@whole" }, async ({ page, site }) => {
   const docs = await serveDocs({ body: "" });
   await page.goto(docs.url);
   await page.addScriptTag({ path: mermaid });

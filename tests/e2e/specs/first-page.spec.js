@@ -69,7 +69,7 @@ test.describe("for the first time", () => {
     await expect(page.locator("[data-key=n2]")).toBeVisible();
   });
 
-  test("every system has a picture and a topic, on the page and in the picker", async ({ page }) => {
+  test("every system has a picture and a topic, on the page and in the picker", { tag: "@whole" }, async ({ page }) => {
     const { protocols } = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
     await page.goto("./");
     const systems = page.getByRole("region", { name: "All systems" });

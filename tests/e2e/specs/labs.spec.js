@@ -28,7 +28,7 @@ async function write(page, program) {
   await page.keyboard.insertText(program);
 }
 
-test("a learner reads a failure's story, steps to their line, and fixes it", async ({ page }) => {
+test("a learner reads a failure's story, steps to their line, and fixes it", { tag: "@lab" }, async ({ page }) => {
   await openLab(page);
   await expect(page.getByRole("tabpanel")).toContainText("exactly once");
   await button(page, "Run checks").press("Enter");
@@ -62,7 +62,7 @@ test("a learner reads a failure's story, steps to their line, and fixes it", asy
 test.describe("for a reader who prefers Inspect", () => {
   test.use({ startsInInspect: true });
 
-  test("a lab opens with its task, which can have the code beside it", async ({ page }) => {
+  test("a lab opens with its task, which can have the code beside it", { tag: "@lab" }, async ({ page }) => {
     await openLab(page);
     await page.getByLabel("Show the code beside it").check();
     for (const part of [page.locator("#lab-task"), editor(page)]) await expect(part).toBeInViewport();
@@ -73,7 +73,7 @@ test.describe("for a reader who prefers Inspect", () => {
   });
 });
 
-test("an endless loop names its line, and no link, file or other tab loses the draft", async ({ page, context }) => {
+test("an endless loop names its line, and no link, file or other tab loses the draft", { tag: "@lab" }, async ({ page, context }) => {
   await openLab(page);
   await tab(page, "Code").click();
   await write(page, "// shared\nfor (;;) {}");
@@ -108,7 +108,7 @@ test("an endless loop names its line, and no link, file or other tab loses the d
 test.describe("on a phone, in Chinese", () => {
   test.use({ viewport: { width: 375, height: 667 }, locale: "zh-CN", colorScheme: "dark" });
 
-  test("the playground takes a workload, and the stage is a tab", async ({ page }) => {
+  test("the playground takes a workload, and the stage is a tab", { tag: "@lab" }, async ({ page }) => {
     await openLab(page, "./#lab/playground");
     await page.getByLabel("工作负载").selectOption("echo");
     await expect(page.getByRole("tabpanel")).toContainText("恰好计数一次");
@@ -130,7 +130,7 @@ offlineTest("after one lab was opened, the others work offline", async ({ page, 
   await expect(page.locator(".passage.is-failure")).toContainText("No duplicates");
 });
 
-test("an editable figure runs its program under a script, and then the reader's", async ({ page }) => {
+test("an editable figure runs its program under a script, and then the reader's", { tag: "@lab" }, async ({ page }) => {
   const program = (text) => `// Two lines.\nnode.on("hi", ({ body }) => console.log("${text} #" + body.n));`;
   const script = '<script type="text/lamplight">scenario lab/playground\nc2 hi n=7\nwait 50ms</script>';
   await openMarkup(page, `${LOADER}<lamplight-cluster editable start="6" end="6"><script type="text/plain">${program("<i>甲</i>")}</script>${script}</lamplight-cluster>`);
@@ -144,7 +144,7 @@ test("an editable figure runs its program under a script, and then the reader's"
   await expect.poll(() => page.locator("lamplight-cluster").evaluate((figure) => figure.state().place.step)).toBe(3);
 });
 
-test("a saved lab run has the same digest in Node, Chromium and Firefox", async ({ page, firefox, site }) => {
+test("a saved lab run has the same digest in Node, Chromium and Firefox", { tag: "@lab" }, async ({ page, firefox, site }) => {
   const { link, digest } = JSON.parse(read("tests/labs/saved-run.json"));
   const digestOf = async ([module, link]) => (await (await import(module)).Cluster.open({ link })).digest();
   expect(await digestOf([pathToFileURL(`${folder}/embed/cluster.js`).href, link])).toBe(digest);

@@ -374,7 +374,7 @@ test("progress is taken to another device as a file, and what is none is refused
   await expect(page.locator(".done:visible")).toHaveCount(1);
 });
 
-test("the sheet for a class holds every challenge, as the command-line tool knows them", async ({ page }) => {
+test("the sheet for a class holds every challenge, as the command-line tool knows them", { tag: "@whole" }, async ({ page }) => {
   const list = await readFile(join(folder, "learn/challenges.json"), "utf8");
   expect(list).toBe(await readFile(new URL("../../../static/challenges.json", import.meta.url), "utf8"));
   const byId = (a, b) => a.localeCompare(b);

@@ -2,6 +2,7 @@
 // both languages.
 
 import { readFileSync } from "node:fs";
+import { familyOf } from "../../tier.mjs";
 import { drawn, expect, openPage, press, sampleProtocols, stepNow, test } from "../support/lamplight.js";
 
 const catalogue = JSON.parse(readFileSync(new URL("../../../static/catalogue.json", import.meta.url), "utf8"));
@@ -20,7 +21,7 @@ for (const [locale, say] of Object.entries(words)) {
     test.use({ locale });
 
     for (const protocol of sampleProtocols(1)) {
-      test(`${protocol}: what is chosen happens next, and the seed can take over again`, async ({ page }) => {
+      test(`${protocol}: what is chosen happens next, and the seed can take over again`, { tag: `@${familyOf(protocol)}` }, async ({ page }) => {
         // An idle Redis has no pending event to choose from.
         const scenario = protocol === "locks" ? "locks/etcd-failover" : catalogue.protocols.find(({ name }) => name === protocol).scenarios[0].id;
         await openPage(page, `./#${scenario}`);

@@ -3,7 +3,7 @@
 import { chooseScenario } from "../support/lamplight.js";
 import { BASE, LESSON, cachesOf, engineIn, expect, expectFigureRuns, expectWorkbenchRuns, folder, saved, test, visit } from "../support/offline.js";
 
-test("a first visit to a lesson downloads only what it uses, and the lesson then works offline", async ({ page, host, goOffline }) => {
+test("a first visit to a lesson downloads only what it uses, and the lesson then works offline", { tag: "@whole" }, async ({ page, host, goOffline }) => {
   await visit(page, LESSON);
   await expectFigureRuns(page);
   const paths = host.log.map(({ path }) => path);
@@ -19,7 +19,7 @@ test("a first visit to a lesson downloads only what it uses, and the lesson then
   await expect(page.goto("learn/glossary.html")).rejects.toThrow(/net::ERR_/);
 });
 
-test("an open workbench keeps its engines after a redeployment, and reloads for one that is gone", async ({ page, context, deploy }) => {
+test("an open workbench keeps its engines after a redeployment, and reloads for one that is gone", { tag: "@whole" }, async ({ page, context, deploy }) => {
   await visit(page, "./#raft/calm");
   await chooseScenario(page, "paxos");
   const { site } = deploy("second");

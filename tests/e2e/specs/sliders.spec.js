@@ -38,7 +38,7 @@ async function dragToEnd(slider) {
   await mouse.move(x + width, y + height / 2, { steps: 12 });
 }
 
-test("sliders and the faster speed appear only with a protocol that has them", async ({ page }) => {
+test("sliders and the faster speed appear only with a protocol that has them", { tag: ["@raft", "@balancing"] }, async ({ page }) => {
   await openPage(page, "./#raft/calm");
   await expect(page.locator(".sliders")).toHaveCount(0);
   await chooseScenario(page, "balancing");
@@ -49,7 +49,7 @@ test("sliders and the faster speed appear only with a protocol that has them", a
   await expect(page.locator(".speed select")).toHaveValue("50");
 });
 
-test("a drag during playback is one intervention, and playback continues", async ({ page }) => {
+test("a drag during playback is one intervention, and playback continues", { tag: "@balancing" }, async ({ page }) => {
   await openPage(page, RUN);
   const slider = rateSlider(page);
   const max = String(await slider.getAttribute("max"));
@@ -69,7 +69,7 @@ test("a drag during playback is one intervention, and playback continues", async
   await expect(page.locator('.stage [data-key="n3"]')).toHaveAccessibleName(/queued: [1-9]/);
 });
 
-test("a burst of keys is one intervention, which a link keeps and a seek undoes", async ({ page, context }) => {
+test("a burst of keys is one intervention, which a link keeps and a seek undoes", { tag: "@balancing" }, async ({ page, context }) => {
   await page.clock.install();
   await openPage(page, RUN);
   const slider = rateSlider(page);
@@ -93,7 +93,7 @@ test("a burst of keys is one intervention, which a link keeps and a seek undoes"
   await expect(rateSlider(other)).toHaveValue(String(before + 5));
 });
 
-test("a slider is disabled while its node is down", async ({ page }) => {
+test("a slider is disabled while its node is down", { tag: "@balancing" }, async ({ page }) => {
   await openPage(page, RUN);
   await openMenu(page, "n1");
   await chooseItem(page, "Crash");
@@ -103,7 +103,7 @@ test("a slider is disabled while its node is down", async ({ page }) => {
   await expect(rateSlider(page)).toBeEnabled();
 });
 
-test("a line between two tiers partitions them", async ({ page }) => {
+test("a line between two tiers partitions them", { tag: "@balancing" }, async ({ page }) => {
   await openPage(page, RUN);
   const balancer = await boxOf(page.locator('.stage [data-key="n2"] > .body'));
   const server = await boxOf(page.locator('.stage [data-key="n3"] > .body'));
@@ -118,7 +118,7 @@ test("a line between two tiers partitions them", async ({ page }) => {
 test.describe("on a phone, in Chinese and in the dark", () => {
   test.use({ viewport: { width: 375, height: 667 }, locale: "zh-CN", colorScheme: "dark" });
 
-  test("the sliders fit, and the stage keeps a chart", async ({ page }) => {
+  test("the sliders fit, and the stage keeps a chart", { tag: "@balancing" }, async ({ page }) => {
     await openPage(page, RUN);
     const sliders = page.getByRole("group", { name: "参数" }).getByRole("slider");
     await expect(sliders).toHaveCount(4);
@@ -135,7 +135,7 @@ test.describe("on a phone, in Chinese and in the dark", () => {
   });
 });
 
-test("the widget offers sliders with its fault controls, and plays on after a change", async ({ page, site }) => {
+test("the widget offers sliders with its fault controls, and plays on after a change", { tag: "@balancing" }, async ({ page, site }) => {
   const body = `<lamplight-cluster scenario="${SCENARIO}" controls="faults"></lamplight-cluster>`;
   const docs = await serveDocs({ head: "", body, script: `${site.url}embed/lamplight.js` });
   try {

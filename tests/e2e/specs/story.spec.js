@@ -76,7 +76,7 @@ test("How did we get here? explains the current step, survives a reload, and Esc
   await expect(page).not.toHaveURL(/view=|explain=/);
 });
 
-test("the search tries the open run first, and its result opens as a story", async ({ page }) => {
+test("the search tries the open run first, and its result opens as a story", { tag: "@locks" }, async ({ page }) => {
   await openPage(page, "./#locks/gc-pause");
   await page.keyboard.press("a");
   const dialog = page.getByRole("dialog", { name: "Analyze" });

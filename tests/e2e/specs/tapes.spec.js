@@ -16,7 +16,7 @@ async function openTape(page, tape) {
   await expect(page.locator(".lab-verdict")).toHaveText(`“Linearizability” is violated at step ${tape.cursor}.`);
 }
 
-test("a tape opens with its properties, steps, tells its story and survives a reload", async ({ page }) => {
+test("a tape opens with its properties, steps, tells its story and survives a reload", { tag: "@lab" }, async ({ page }) => {
   const tape = readTape();
   tape.setup.options.tape.title = "<b>node.py</b>";
   await openTape(page, tape);
@@ -33,7 +33,7 @@ test("a tape opens with its properties, steps, tells its story and survives a re
   await expect(page.getByRole("button", { name: "Run checks" })).toBeEnabled();
 });
 
-test("a tape that is too large for a link is shared as a file", async ({ page }) => {
+test("a tape that is too large for a link is shared as a file", { tag: "@lab" }, async ({ page }) => {
   const tape = readTape();
   tape.setup.options.tape.types.push(randomBytes(200_000).toString("base64"));
   await openTape(page, tape);

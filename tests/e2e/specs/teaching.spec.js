@@ -9,7 +9,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 const still = (page) => expect(page.locator("aside:not([data-moving])")).toBeVisible();
 const holds = (figure, condition) => figure.evaluate(async (one, text) => (await one.ready()).borrow((cluster) => cluster.holds(text)), condition);
 
-test("a change of run is announced and played, and two runs share one cursor", async ({ page }) => {
+test("a change of run is announced and played, and two runs share one cursor", { tag: "@queue" }, async ({ page }) => {
   await openPage(page, "./learn/queue/1-when-a-record-is-safe.html");
   const [main, beside, change] = [".main", ".beside", ".place[data-change]"].map((selector) => page.locator(selector).first());
   await button(page, "Show the whole lesson").first().dispatchEvent("click");
@@ -39,7 +39,7 @@ test("a change of run is announced and played, and two runs share one cursor", a
   await expect(button(page, "Partition…")).toBeVisible();
 });
 
-test("the charts of two runs side by side have one vertical scale", async ({ page }) => {
+test("the charts of two runs side by side have one vertical scale", { tag: "@balancing" }, async ({ page }) => {
   await openPage(page, "./learn/balancing/4-round-robin.html");
   await button(page, "Show the whole lesson").first().dispatchEvent("click");
   await page.locator(".place[data-beside]").first().evaluate((place) => (location.hash = place.id));
@@ -63,7 +63,7 @@ test("the controls are one Tab away, and a prediction hides the narration but no
   await expect(page.locator("[part=sentence]")).toBeVisible();
 });
 
-test("a challenge offers only its own controls, and rejects a run that uses another", async ({ page }) => {
+test("a challenge offers only its own controls, and rejects a run that uses another", { tag: "@cache" }, async ({ page }) => {
   await openPage(page, "./learn/cache/2-overload.html#challenge-1");
   await button(page, "Start the challenge").click();
   await expect(page.locator("aside.solving:not([data-moving])")).toBeVisible();
@@ -96,7 +96,7 @@ test("a teacher's link opens the student's variant, whose key the command line a
   await expect(page.locator("lamplight-goal [role=status]")).toContainText("Solved");
 });
 
-test("a foundations lesson runs a lab's program, and leads to that lab", async ({ page }) => {
+test("a foundations lesson runs a lab's program, and leads to that lab", { tag: "@lab" }, async ({ page }) => {
   await openPage(page, "./learn/foundations/3-retries.zh.html#p99");
   await still(page);
   const step = Number(await page.locator(".place").last().getAttribute("data-step"));

@@ -79,7 +79,7 @@ test("Back leads to the run before, also from one that takes a while to open", a
 test.describe("a second visit", () => {
   test.use({ serviceWorkers: "allow" });
 
-  test("works without a network, below a sub-path, and shows a newer page as soon as there is a network", async ({ page, context }) => {
+  test("works without a network, below a sub-path, and shows a newer page as soon as there is a network", { tag: "@whole" }, async ({ page, context }) => {
     const host = await mkdtemp(join(tmpdir(), "lamplight-"));
     await cp(folder, host, { recursive: true });
     const site = await serve({ folder: host, base: "/some/sub-path/" });

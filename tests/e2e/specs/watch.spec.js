@@ -60,7 +60,7 @@ test("Why? shows causes and source, and stepping skips routine unless told not t
 });
 
 for (const [run, label] of [["balancing/retry-storm?step=1500", "raised load"], ["monitoring/late-alert?step=900", "3 servers slow"]]) {
-  test(`${run}: the scrubber labels the fault, and axe finds nothing`, async ({ page }) => {
+  test(`${run}: the scrubber labels the fault, and axe finds nothing`, { tag: `@${run.split("/")[0]}` }, async ({ page }) => {
     await openPage(page, `./#${run}`);
     await expect(page.locator(".tape-label")).toHaveText([label]);
     expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
@@ -68,7 +68,7 @@ for (const [run, label] of [["balancing/retry-storm?step=1500", "raised load"], 
   });
 }
 
-test("a shard is one box that opens by keyboard to show its Raft group", async ({ page }) => {
+test("a shard is one box that opens by keyboard to show its Raft group", { tag: "@transactions" }, async ({ page }) => {
   await openPage(page, "./#transactions/leader-crash?step=359");
   const option = (name) => page.locator(".stage").getByRole("option", { name });
   await expect(option(/^shard 1: .*shard 1a down.*70 @2/)).toBeVisible();
