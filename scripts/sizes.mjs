@@ -5,20 +5,24 @@ import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 
+/** A preview's WebAssembly is about twice as large as a release's, so it has its own alarms. Raise both together. */
+const isPreview = process.argv.includes("--preview");
+
 // Alarms catch accidents and are not budgets. If a feature needs more, raise the alarm in the same commit and say why.
 const LOADER_ALARM = 12_000;
 const MODULE_ALARM = 800_000;
+const PAGE_ALARM = isPreview ? 1_700_000 : MODULE_ALARM;
 /** An engine contains its family's picture and stories, the layout for them, and the checkers that give its verdicts. */
-const PROTOCOL_ALARM = 1_050_000;
+const PROTOCOL_ALARM = isPreview ? 1_990_000 : 1_050_000;
 /** Monitoring's engine and checker contain `promql-parser`, which brings `regex` and its Unicode tables. */
-const MONITORING_ALARM = 1_250_000;
+const MONITORING_ALARM = isPreview ? 2_450_000 : 1_250_000;
 /** The lab engine also contains QuickJS, a JavaScript parser and the grader. */
-const LAB_ALARM = 1_200_000;
+const LAB_ALARM = isPreview ? 1_900_000 : 1_200_000;
 /** Room for the script that shares a module's alarm. */
 const GLUE_BYTES = 10_000;
 
 const isQuick = process.argv.includes("--quick");
-const dist = process.argv.slice(2).find((word) => word !== "--quick") ?? "dist";
+const dist = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "dist";
 
 /** @param {string | undefined} protocol */
 const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : protocol === "lab" ? LAB_ALARM : PROTOCOL_ALARM);
@@ -74,7 +78,7 @@ const isEmbed = (name) => name.startsWith("embed/") && name.endsWith(".js");
 const others = new Set([...withImports("embed/frame.js"), ...withImports("embed/gallery.js")].filter((name) => !loader.has(name)));
 
 const parts = [
-  { part: "page, without an engine", budget: MODULE_ALARM, holds: isPage, lists: true },
+  { part: "page, without an engine", budget: PAGE_ALARM, holds: isPage, lists: true },
   ...engines.map((engine) => ({
     part: `engine: ${engine}`,
     budget: alarmOf(engine),

@@ -18,13 +18,13 @@ const LOADER = "embed/lamplight.js";
 const noise = (bytes) => createHash("shake256", { outputLength: bytes }).digest();
 
 /** @param {Record<string, string | Buffer>} files */
-function measure(files) {
+function measure(files, ...flags) {
   const site = mkdtempSync(join(tmpdir(), "lamplight-sizes-"));
   try {
     mkdirSync(join(site, "embed"));
     const required = { "index.html": "", [LOADER]: "", "embed/frame.js": "", "embed/gallery.js": "" };
     for (const [name, content] of Object.entries({ ...required, ...files })) writeFileSync(join(site, name), content);
-    return spawnSync(process.execPath, ["scripts/sizes.mjs", "--quick", site], { encoding: "utf8" });
+    return spawnSync(process.execPath, ["scripts/sizes.mjs", "--quick", ...flags, site], { encoding: "utf8" });
   } finally {
     rmSync(site, { recursive: true });
   }
@@ -43,6 +43,12 @@ test("each part above its alarm is reported", () => {
   assert.match(stderr, /^page.* exceed 800.0 KB$/m);
   for (const part of ["engine: raft", "checker: raft"]) assert.match(stderr, new RegExp(`^${part}.* exceed 1050.0 KB$`, "m"));
   assert.match(stderr, /^loader.* exceed 12.0 KB$/m);
+});
+
+test("a preview has its own alarms", () => {
+  const { status, stderr } = measure({ [ENGINE]: noise(1_991_000), [CHECKER]: noise(1_900_000) }, "--preview");
+  assert.equal(status, 1);
+  assert.match(stderr, /^engine: raft.* exceed 1990.0 KB\n$/);
 });
 
 test("a file that mentions XMLHttpRequest fails", () => {
