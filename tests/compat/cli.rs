@@ -52,6 +52,11 @@ fn commands_of_ebd6c69_keep_their_flags_status_and_output() {
     replay("cli-ebd6c69");
 }
 
+#[test]
+fn commands_of_f286690f_keep_their_flags_status_and_output() {
+    replay("cli-f286690f");
+}
+
 fn replay(name: &str) {
     let recording = fs::read_to_string(format!("tests/compat/{name}.json")).unwrap();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compat").join(name);
