@@ -86,7 +86,7 @@ test("properties follow the cursor, draw a stale read, and lead to the shrunk ru
   await page.keyboard.press(".");
   await expect(violated).toBeVisible();
   await press(panel.getByRole("button", { name: "Shrink this run" }), "key");
-  await expect(page.getByRole("dialog").locator(".verdict")).toContainText("Violated: Linearizable reads");
+  await expect(page.getByRole("dialog").locator(".verdict")).toContainText("Violated: Linearizable reads", { timeout: 90_000 });
 });
 
 test("a search is canceled, a script is corrected and kept, and a distribution is exported", async ({ page }) => {

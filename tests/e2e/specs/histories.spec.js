@@ -44,13 +44,15 @@ test("a dropped history is explained and drawn, and the run stays", async ({ pag
 });
 
 test("the keyboard opens a history, and options and errors apply to it", async ({ page }) => {
+  // Playwright starts to intercept the chooser asynchronously, and a key press could overtake that.
+  const chooser = page.waitForEvent("filechooser");
   await openPage(page);
   await page.keyboard.press("a");
   await expect(page.getByRole("tab", { name: "Find a counterexample" })).toBeFocused();
   await page.getByRole("button", { name: "Check a Jepsen history" }).press("Enter");
   await expect(verdict(page)).toContainText("Choose or drop");
-  const chooser = page.waitForEvent("filechooser");
   await page.keyboard.press("Tab");
+  await expect(page.locator(".history input[type=file]")).toBeFocused();
   await page.keyboard.press("Space");
   await (await chooser).setFiles(upload("a.txt", '0 :invoke :read nil\n0 :ok :read "<b>"'));
   await expect(verdict(page)).toContainText('A read "<b>", but nothing could have stored');

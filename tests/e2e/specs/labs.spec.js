@@ -120,7 +120,7 @@ test.describe("on a phone, in Chinese", () => {
   });
 });
 
-offlineTest("after one lab was opened, the others work offline", async ({ page, goOffline }) => {
+offlineTest("after one lab was opened, the others work offline", { tag: "@whole" }, async ({ page, goOffline }) => {
   await openLab(page, "./?view=watch#lab/echo");
   await saved(page);
   await goOffline();

@@ -61,6 +61,8 @@ test("Raft plays, and a protocol that is being built says so and then opens with
 
 test("a link, a lesson, a figure and the first page fill in by themselves", async ({ context, live }) => {
   const [name] = readdirSync(join(folder, "learn/paxos")).filter((name) => name.endsWith(".zh.html"));
+  // The element asks for its poster, which is built with the engine. Any other missing file fails the test.
+  await context.route("**/embed/posters/paxos/calm.*", (route) => route.fulfill({ status: 204 }));
   const pages = [];
   for (const path of ["#paxos/survivor", `learn/paxos/${name}`, "embed.html#scenario=paxos/calm", "welcome.html", "learn/"]) {
     pages.push(await context.newPage());

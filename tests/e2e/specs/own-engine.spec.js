@@ -54,7 +54,7 @@ test("an engine is in the picker, and Analyze finds a bug whose link has propert
   // The tests' engine is not optimized, and need not find the smallest run.
   await expect(dialog).toContainText("Shrinking", { timeout: 90_000 });
   await dialog.getByRole("button", { name: /^Stop/ }).click();
-  await expect(dialog.locator(".verdict")).toContainText("Violated: Linearizability");
+  await expect(dialog.locator(".verdict")).toContainText("Violated: Linearizability", { timeout: 90_000 });
   await dialog.getByRole("button", { name: "Open in the workbench" }).click();
   await expect(page.locator(".toast").filter({ hasText: "“Linearizability” is violated" })).toBeVisible();
   await addressWritten(page);
