@@ -59,7 +59,9 @@ fn nothing_ships_in_two_versions_without_a_reason() {
 #[test]
 fn each_family_resolves_the_features_of_the_workspace() {
     let resolved = |selection: &[&str]| -> BTreeSet<String> {
-        let printed = cargo(&[&["tree", "--prefix=none", "--format={p} {f}"], selection].concat());
+        // Without a target, the tree merges a build dependency with a normal one of the same name.
+        let tree = ["tree", "--target=host-tuple", "--prefix=none", "--format={p} {f}"];
+        let printed = cargo(&[&tree, selection].concat());
         String::from_utf8(printed).unwrap().lines().map(|line| line.replace(" (*)", "")).collect()
     };
     let workspace = resolved(&["--workspace"]);
