@@ -47,8 +47,11 @@ pub(crate) fn DialogFrame(props: &FrameProps) -> Html {
                 // The page decides that it closes; the browser only asks.
                 let options = gloo::events::EventListenerOptions::enable_prevent_default();
                 gloo::events::EventListener::new_with_options(element, "cancel", options, move |event| {
-                    event.prevent_default();
-                    ui.ask(Ask::Close);
+                    // A file input sends this event too, when its chooser is dismissed.
+                    if event.target() == event.current_target() {
+                        event.prevent_default();
+                        ui.ask(Ask::Close);
+                    }
                 })
             });
             if let Some(element) = element {

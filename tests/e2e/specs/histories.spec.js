@@ -53,6 +53,8 @@ test("the keyboard opens a history, and options and errors apply to it", async (
   await expect(verdict(page)).toContainText("Choose or drop");
   await page.keyboard.press("Tab");
   await expect(page.locator(".history input[type=file]")).toBeFocused();
+  // Dismissing the chooser leaves the dialog open.
+  await page.locator(".history input[type=file]").dispatchEvent("cancel");
   await page.keyboard.press("Space");
   await (await chooser).setFiles(upload("a.txt", '0 :invoke :read nil\n0 :ok :read "<b>"'));
   await expect(verdict(page)).toContainText('A read "<b>", but nothing could have stored');

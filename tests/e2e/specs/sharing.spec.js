@@ -55,11 +55,11 @@ test("the link is copied, says how long it is, and opens the very run", async ({
       });
 
       test("a file that is no scenario is refused with what is wrong, and the run stays", async ({ page }) => {
+        const chooses = page.waitForEvent("filechooser");
         await openPage(page, "./");
         await goOn(page, 2);
         const step = await stepNow(page);
         await press(page.getByRole("button", { name: say.share, exact: true }), by);
-        const chooses = page.waitForEvent("filechooser");
         const file = page.locator("input[type=file]");
         if (by === "key") await file.press("Space");
         else await page.getByText(say.file).click();
