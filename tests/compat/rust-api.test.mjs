@@ -96,8 +96,7 @@ const compile = (program, name, ...options) =>
 /** @param {string} name @param {string} source @param {string[]} options */
 function document(name, source, ...options) {
   writeFileSync(join(folder, `${name}.rs`), source);
-  const json = ["-Zunstable-options", "--output-format=json", "--document-private-items", "--document-hidden-items"];
-  compile("tests/compat/rust-api/rustdoc", name, ...json, ...options);
+  compile("tests/compat/rust-api/rustdoc", name, ...options);
   return JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8"));
 }
 
