@@ -27,11 +27,13 @@ const dist = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "di
 /** @param {string | undefined} protocol */
 const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : protocol === "lab" ? LAB_ALARM : PROTOCOL_ALARM);
 
-/** With `--quick`, a module that fits even with fast compression is reported at that size, which is about a seventh too large. */
+/** With `--quick`, a module that fits even with fast compression is reported at that size, which is an upper bound. */
 function compressedSize(name, content) {
   if (isQuick && /^(engine|checker)-.*\.wasm$/.test(name)) {
-    const { length } = brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } });
-    if (length < alarmOf(engineOf(name) ?? checkerOf(name)) - GLUE_BYTES) return length;
+    for (const quality of [4, 9]) {
+      const { length } = brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
+      if (length < alarmOf(engineOf(name) ?? checkerOf(name)) - GLUE_BYTES) return length;
+    }
   }
   return brotliCompressSync(content).length;
 }
