@@ -82,7 +82,8 @@ for (const locale of ["en-GB", "zh-CN"]) {
     });
 
     test("the plots follow while the run plays", async ({ page }) => {
-      await openPage(page, "./");
+      // Its clients keep sending. A run that stops by itself may be over before the plot is first read.
+      await openPage(page, "./#raft/leader-crash");
       await page.getByRole("tab", { name: word.tab }).click();
       await page.locator(".speed select").selectOption("1");
       await page.keyboard.press("Escape");
@@ -91,6 +92,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
       const plot = chart(page, word.messages).locator(".plot-area");
       const before = await plot.getAttribute("d");
       await expect.poll(() => plot.getAttribute("d"), { timeout: 20_000 }).not.toBe(before);
+      await expect(page.locator(".play")).toHaveAccessibleName(/^(Pause|暂停)$/);
       await page.locator(".play").click();
     });
 
