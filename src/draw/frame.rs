@@ -11,6 +11,7 @@ use super::kit::picture::Picture;
 use super::kit::slider::Slider;
 use super::kit::tiers::Tier;
 use super::kit::timeline::Timeline;
+use super::kit::traffic::Traffic;
 use super::kit::tree::TreeView;
 use super::kit::zone::Zone;
 use super::model::{Cell, Stage};
@@ -63,6 +64,8 @@ pub struct Annotations {
     pub pipeline: Vec<Address>,
     #[doc(hidden)]
     pub picture: Option<Arc<Picture>>,
+    #[doc(hidden)]
+    pub traffic: Arc<Traffic>,
 }
 
 /// What a protocol with `Portray::SHOWS_LOAD` shows.
@@ -73,6 +76,17 @@ pub struct Load {
 }
 
 impl Annotations {
+    /// The headline above a system's own picture.
+    #[doc(hidden)]
+    pub fn headline<'a>(&'a self, stage: &'a Stage) -> &'a str {
+        let own = self
+            .picture
+            .as_ref()
+            .and_then(|picture| picture.headline.as_ref())
+            .filter(|_| self.violation.is_none());
+        own.map_or(&stage.headline, |own| own.label.short.as_ref().unwrap_or(&own.label.text))
+    }
+
     /// The name of the invariant that has been violated, if any.
     pub fn violated(&self) -> Option<&str> {
         self.violation.as_ref().map(|violation| violation.invariant.as_str())

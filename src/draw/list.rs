@@ -21,7 +21,7 @@ pub struct DisplayList {
     pub scale: f64,
     /// The accessible name of the picture.
     pub label: String,
-    /// The virtual time at which a still picture evaluates motions, in µs.
+    /// The time at which a still picture evaluates motions, in µs.
     pub now_us: u64,
     /// The layers, back to front.
     pub layers: Vec<Layer>,

@@ -1,4 +1,5 @@
-//! Animation as a function of virtual time, so that a back end draws frames without asking the engine.
+//! Animation as a function of time, so that a back end draws frames without asking the engine. The clock is
+//! virtual time, or screen time while a beat is shown.
 
 use serde::Serialize;
 
@@ -17,7 +18,7 @@ pub enum Effect {
     Countdown,
 }
 
-/// An animation between two virtual times. Outside that interval it holds its first or last state.
+/// An animation between two times. Outside that interval it holds its first or last state.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Motion {
@@ -29,20 +30,45 @@ pub struct Motion {
     pub from_us: u64,
     /// The end time in µs.
     pub to_us: u64,
+    /// The progress at the start and at the end, if not 0 and 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) span: Option<(f64, f64)>,
+    /// The progress at the start of an animation that repeats forever.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) phase: Option<f64>,
 }
 
 impl Motion {
     /// An animation along these waypoints.
     pub fn new(effect: Effect, points: &[Point], from_us: u64, to_us: u64) -> Motion {
-        Motion { effect, points: points.iter().map(|(x, y)| (snap(*x), snap(*y))).collect(), from_us, to_us }
+        Motion {
+            effect,
+            points: points.iter().map(|(x, y)| (snap(*x), snap(*y))).collect(),
+            from_us,
+            to_us,
+            span: None,
+            phase: None,
+        }
+    }
+
+    pub(crate) fn between(self, span: (f64, f64)) -> Motion {
+        Motion { span: Some(span), ..self }
+    }
+
+    pub(crate) fn looping(self, phase: f64) -> Motion {
+        Motion { phase: Some(phase), ..self }
     }
 
     /// How far the animation has run, from 0 to 1.
     pub fn progress(&self, time_us: u64) -> f64 {
-        if time_us >= self.to_us {
-            return 1.0;
+        let elapsed = time_us.saturating_sub(self.from_us) as f64
+            / self.to_us.saturating_sub(self.from_us).max(1) as f64;
+        let (from, to) = self.span.unwrap_or((0.0, 1.0));
+        match self.phase {
+            Some(phase) => (phase + elapsed).fract(),
+            None if time_us >= self.to_us => to,
+            None => from + (to - from) * elapsed,
         }
-        time_us.saturating_sub(self.from_us) as f64 / self.to_us.saturating_sub(self.from_us).max(1) as f64
     }
 
     /// The position at this time.

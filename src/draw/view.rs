@@ -31,6 +31,9 @@ pub struct View {
     /// Whether to draw the system's own picture, if it has one, instead of its network.
     #[doc(hidden)]
     pub composed: bool,
+    /// Whether that picture draws its headline, because nothing around it does.
+    #[doc(hidden)]
+    pub draws_headline: bool,
     /// The scales of a stage that this one is compared with. Each chart's axis also covers its counterpart.
     #[doc(hidden)]
     pub scales: Vec<crate::Scale>,

@@ -240,6 +240,13 @@ export class Cluster {
     return this.#ask("draw", JSON.stringify(request), this.#lang);
   }
 
+  /** @internal Plays beats, and returns the current shot. `src/wire/playback.rs` defines the request. */
+  async advance(request) {
+    const { step, shot } = JSON.parse(await this.#ask("advance", JSON.stringify(request), this.#lang));
+    if (step !== this.#figure.place.step) await this.#changed();
+    return shot;
+  }
+
   /** The exact run, as the fragment of a link. */
   link() {
     return this.#ask("link");

@@ -57,4 +57,8 @@ export interface Motion {
   points: Point[];
   from_us: number;
   to_us: number;
+  /** The progress at the start and at the end. */
+  span?: readonly [from: number, to: number];
+  /** The progress at the start of a motion that repeats forever. */
+  phase?: number;
 }

@@ -157,7 +157,7 @@ export class Drawing {
     this.#handlers.drawn?.((list.height * list.scale) / size.height);
   }
 
-  /** Evaluates all motions at a virtual time. */
+  /** Evaluates all motions at a time on the list's clock. */
   move(timeUs: number): void {
     this.#root.move(timeUs);
   }

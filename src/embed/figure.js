@@ -1,6 +1,7 @@
 // A figure of a run: the stage, one sentence, and what a reader may do.
 
 import { interventionsOf, nameOf, slidersOf } from "./actions.js";
+import { Beats } from "./beats.ts";
 import { Cluster } from "./cluster.js";
 import { DiagramFilters } from "./diagram-filters.ts";
 import { html } from "./dom.ts";
@@ -9,7 +10,6 @@ import { SITE } from "./engines.js";
 import { toggled, writeFaultBar } from "./fault-bar.ts";
 import { drawPanels, panelStyles } from "./panels.ts";
 import { watchPartitionLine } from "./partition-line.ts";
-import { replay } from "./replay.ts";
 import { roleNames } from "./role-names.js";
 import { Sliders } from "./sliders.ts";
 import { showsPicture } from "./stage-room.ts";
@@ -21,21 +21,11 @@ import { say } from "./words.js";
 export { FIGURE_STYLE } from "./figure-style.ts";
 export { markupWarnings } from "./markup-warnings.ts";
 
-/** How many times slower than virtual time a run is played, at speed 1. */
-const SLOWDOWN = 40;
-const SLOWDOWN_WITH_SLIDERS = 2;
-
-/** The longest and the shortest time between two steps, in ms: quiet stretches pass quickly. */
-const BETWEEN_MS = [120, 1_100];
-
 /** How long the end stays in view before a figure that loops begins again, in ms. */
 const LOOP_MS = 1_800;
 
 /** How far the run is recorded when it is opened, in steps, so that the scrubber has somewhere to go. */
 const AHEAD_STEPS = 300;
-
-/** How many steps a run with sliders advances at a time. Each of its requests takes several steps, and a queue takes many requests. */
-const STRIDE_STEPS = 12;
 
 const ICONS = {
   play: "M7 4v16l13-8z",
@@ -49,13 +39,15 @@ const ICONS = {
 /** A time as people write it. */
 const time = (us) => (us < 1_000_000 ? `${(us / 1_000).toFixed(1)} ms` : `${(us / 1_000_000).toFixed(3)} s`);
 
+const prefersStill = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
+
 /** A figure inside the parts that the element made. */
 export class Figure {
   /** @type {Cluster} */
   cluster;
   /** @internal The virtual time of the step that is drawn. The cursor may be ahead of it. */
   shownUs = 0;
-  /** @internal `{ step, message }`: a message that is drawn at that step, however many others there are. */
+  /** @internal `{ step, message }`: a message that is marked and named at that step. */
   featured;
   /** @internal The vertical scales that the stage's charts need for their own values. */
   scales = [];
@@ -98,7 +90,10 @@ export class Figure {
   #isPlaying = false;
   #isInView = true;
   #frame = 0;
-  #flight;
+  #beats = new Beats();
+  /** Whether the stage that is drawn moves by the clock of the beats. */
+  #isBeatDrawn = false;
+  #isAsking = false;
   #endStep;
   #startStep = 0;
   #violation;
@@ -140,8 +135,7 @@ export class Figure {
 
   /** Begins to play where the author asked for it. */
   begin() {
-    const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
-    if (this.#asked.autoplay && !isStill) this.play();
+    if (this.#asked.autoplay && !prefersStill()) this.play();
   }
 
   /** Other attributes, and perhaps another run. */
@@ -160,6 +154,7 @@ export class Figure {
   }
 
   async #change(asked, isAnotherRun) {
+    this.#beats.leave();
     const isAnotherChallenge = asked.challenge !== this.#asked.challenge;
     const isAnotherEnd = JSON.stringify(asked.end) !== JSON.stringify(this.#asked.end);
     const beginsToPlay = isAnotherRun || (asked.autoplay && !this.#asked.autoplay);
@@ -265,12 +260,12 @@ export class Figure {
     this.#wake();
   }
 
-  /** Stops playing. What is under way arrives. */
+  /** Stops playing. The messages stay where they are. */
   pause() {
     this.#pauses += 1;
     if (!this.#isPlaying) return;
     this.#isPlaying = false;
-    this.#land();
+    this.#wishes = this.#wishes.then(() => this.#leaveFastForward()).catch(() => {});
     this.#tell("pause");
     this.#writeControls();
   }
@@ -294,8 +289,12 @@ export class Figure {
     let pauses;
     const done = this.#wish(async () => {
       const isInterrupted = () => this.#pauses !== pauses || document.hidden;
-      if (isInterrupted() || matchMedia("(prefers-reduced-motion: reduce)").matches) return this.#moveTo(step);
-      return replay(this.cluster, step, { show: () => this.#show(), move: (timeUs) => this.#stage?.move(timeUs), isInterrupted });
+      const manner = { goal: { paragraph: { from: this.#shown, to: step } } };
+      while (this.#shown < step && !isInterrupted() && !prefersStill()) {
+        if (this.#beats.isDue && !(await this.#advance(manner))) break;
+        this.#move(await new Promise(requestAnimationFrame));
+      }
+      return this.#moveTo(step);
     });
     pauses = this.#pauses;
     return done;
@@ -396,6 +395,7 @@ export class Figure {
   #wish(what) {
     this.pause();
     const done = this.#wishes
+      .then(() => this.#beats.leave())
       .then(what)
       .then(() => this.#lookForChallenge())
       .then(() => {
@@ -409,6 +409,7 @@ export class Figure {
 
   async #moveTo(step) {
     const most = this.#endStep ?? Infinity;
+    this.#beats.leave();
     await this.cluster.seek(Math.max(0, Math.min(step, most)));
     await this.#show();
   }
@@ -428,71 +429,62 @@ export class Figure {
   #tick(now) {
     this.#frame = 0;
     if (!this.#isPlaying) return;
-    const flight = this.#flight;
-    if (flight && !flight.isAsked) {
-      flight.since ??= now;
-      const part = flight.takes_ms ? Math.min(1, (now - flight.since) / flight.takes_ms) : 1;
-      this.#stage?.move(flight.from_us + (flight.to_us - flight.from_us) * part);
-      if (part >= 1) this.#land();
-    }
-    if (!this.#flight) this.#ask();
+    this.#move(now);
+    if (this.#beats.isDue && !this.#isAsking) this.#ask();
     this.#wake();
   }
 
-  /** Asks for the next step, while the present one stays in view. */
-  async #ask() {
-    // Whoever pauses takes it away, and what comes then is of no use any more.
-    const asked = { isAsked: true };
-    this.#flight = asked;
-    let step, nowUs, next;
-    // The engine draws the step at its cursor, so the cursor moves only after pending drawing has finished.
-    const stepped = this.#wishes.then(async () => {
-      if (this.#flight !== asked) return;
-      ({ step, now_us: nowUs } = this.cluster.state().place);
-      const isAtEnd = this.#endStep !== undefined && step >= this.#endStep;
-      const steps = this.#hasSliders ? Math.min(STRIDE_STEPS, (this.#endStep ?? Infinity) - step) : 1;
-      next = isAtEnd ? step : await this.cluster.step(steps);
-      this.#skippedFrom = next > step ? step : undefined;
-      await this.#lookForChallenge();
-    });
-    this.#wishes = stepped.catch(() => {});
-    try {
-      await stepped;
-    } catch (error) {
-      this.#flight = undefined;
-      this.#isPlaying = false;
-      this.#host.dispatchEvent(new CustomEvent("error", { composed: true, detail: { ...this.cluster.state().place, message: error.message } }));
-      return;
-    }
-    if (this.#flight !== asked) return;
-    if (next === step) {
-      if (!this.#asked.loop) {
-        this.#flight = undefined;
-        this.pause();
-        return;
-      }
-      await new Promise((done) => setTimeout(done, LOOP_MS));
-      if (this.#flight !== asked) return;
-      await this.cluster.seek(this.#startStep);
-      if (this.#flight !== asked) return;
-      await this.#show();
-      this.#flight = undefined;
-      this.#wake();
-      return;
-    }
-    const toUs = this.cluster.state().place.now_us;
-    const [least, most] = BETWEEN_MS;
-    const wanted = ((toUs - nowUs) / 1_000) * (this.#hasSliders ? SLOWDOWN_WITH_SLIDERS : SLOWDOWN);
-    const takes = Math.min(most, Math.max(least, wanted)) / this.#asked.speed;
-    this.#flight = { from_us: nowUs, to_us: toUs, takes_ms: toUs > nowUs ? takes : least / this.#asked.speed };
-    if (!this.#isPlaying) this.#land();
+  #move(now) {
+    this.#beats.tick(now, this.#asked.speed);
+    if (this.#isBeatDrawn) this.#stage?.move(this.#beats.screenUs);
   }
 
-  /** Shows the step that was on its way. */
-  #land() {
-    if (!this.#flight) return;
-    this.#flight = undefined;
-    this.#wishes = this.#wishes.then(() => this.#show()).catch(() => {});
+  /** Shows the next shot, and returns whether there is one. */
+  async #advance(manner) {
+    const { step } = this.cluster.state().place;
+    const goesOn = await this.#beats.advance(this.cluster, manner);
+    this.#skippedFrom = step;
+    await this.#lookForChallenge();
+    await this.#show();
+    return goesOn;
+  }
+
+  /** Asks for the next shot, while the present one stays in view. */
+  async #ask() {
+    const pauses = this.#pauses;
+    // The engine draws the step at its cursor, so the cursor moves only after pending drawing has finished.
+    const inTurn = (what) => {
+      const done = this.#wishes.then(() => this.#pauses === pauses && what());
+      this.#wishes = done.catch(() => {});
+      return done;
+    };
+    const manner = () => ({
+      goal: this.#endStep === undefined ? undefined : { end: { from: this.#startStep, to: this.#endStep } },
+      is_still: prefersStill(),
+      // A host may wait for the `step` event of any step. A run with sliders has too many for that.
+      shows_every_step: !this.#hasSliders,
+    });
+    this.#isAsking = true;
+    try {
+      if ((await inTurn(() => this.#advance(manner()))) || this.#pauses !== pauses) return;
+      if (!this.#asked.loop) return this.pause();
+      await new Promise((done) => setTimeout(done, LOOP_MS));
+      await inTurn(() => this.#moveTo(this.#startStep));
+    } catch (error) {
+      if (this.#pauses !== pauses) return;
+      this.#isPlaying = false;
+      this.#host.dispatchEvent(new CustomEvent("error", { composed: true, detail: { ...this.cluster.state().place, message: error.message } }));
+    } finally {
+      this.#isAsking = false;
+    }
+  }
+
+  /** A stream has no message that the reader could pick. */
+  async #leaveFastForward() {
+    if (!this.#beats.shot?.is_fast_forward) return;
+    this.#beats.leave();
+    this.#skippedFrom = this.#shown;
+    await this.#show();
   }
 
   /** Shows the moment at which the run stands. */
@@ -502,11 +494,7 @@ export class Figure {
     this.#shown = place.step;
     this.shownUs = place.now_us;
     await this.#draw();
-    // The site's first page has simpler words of its own.
-    const own = await this.#host[Symbol.for("lamplight.caption")]?.(this.cluster);
-    const text = own ?? sentence?.text ?? say(this.#lang, "start");
-    this.#parts.sentence.replaceChildren(text);
-    if (sentence?.source && !own) this.#parts.sentence.append(" ", html("span", { className: "source", textContent: sentence.source }));
+    this.#parts.sentence.replaceChildren(...(await this.#caption(sentence)));
     this.#parts.sentence.lang = this.#lang;
     this.#writeControls();
     await this.#showSliders();
@@ -514,6 +502,16 @@ export class Figure {
     if (isNew) this.#tell("step");
     this.#tellChallenge(place.step);
     await this.#notice(place);
+  }
+
+  async #caption(sentence) {
+    const { shot } = this.#beats;
+    // The site's first page has words of its own for the time between beats.
+    const own = shot?.is_fast_forward === false ? undefined : await this.#host[Symbol.for("lamplight.caption")]?.(this.cluster);
+    if (own) return [own];
+    if (shot) return [shot.is_fast_forward ? "» " : "", shot.caption.action, " ", html("strong", { textContent: shot.caption.outcome })];
+    const source = sentence?.source ? [" ", html("span", { className: "source", textContent: sentence.source })] : [];
+    return [sentence?.text ?? say(this.#lang, "start"), ...source];
   }
 
   /** Sliders are offered together with the fault buttons. */
@@ -556,11 +554,14 @@ export class Figure {
     }
     this.#chooseDrawing();
     const [{ filter }, composed] = [this.#filters, this.#isPicture];
+    const inBeat = this.#beats.shot !== undefined;
     const show = (picture, drawing) =>
       drawing?.show(say(this.#lang, picture), async (view) => {
-        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, scales: this.#sharedScales, ...view, ...marks }));
-        if (picture === "stage") this.#noteScales(list.scales ?? []);
-        return list;
+        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, in_beat: inBeat, scales: this.#sharedScales, ...view, ...marks }));
+        if (picture !== "stage") return list;
+        this.#noteScales(list.scales ?? []);
+        this.#isBeatDrawn = inBeat;
+        return inBeat ? { ...list, now_us: this.#beats.screenUs } : list;
       });
     await Promise.all([show("stage", this.#stage), show("diagram", this.#diagram)]);
   }
@@ -631,7 +632,7 @@ export class Figure {
   /** Milestones and violations among what is recorded, as events of the element. */
   async #notice({ step }) {
     const { marks } = await this.cluster.tape();
-    const from = Math.min(this.#skippedFrom ?? step, step - 1);
+    const from = this.#skippedFrom ?? step - 1;
     this.#skippedFrom = undefined;
     const here = marks.filter((mark) => from < mark.step && mark.step <= step);
     for (const mark of here) {
@@ -841,7 +842,6 @@ export class Figure {
   /** Frees what it uses. */
   close() {
     this.#isPlaying = false;
-    this.#flight = undefined;
     this.#pauses += 1;
     this.#unwatchLine?.();
     cancelAnimationFrame(this.#frame);

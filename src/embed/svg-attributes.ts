@@ -39,9 +39,10 @@ export function staticAttributes({ key, class: className, at, shape, style = {} 
   };
 }
 
-/** The attributes that a motion sets at a virtual time. Mirrors `scene::draw::Motion`. */
-export function motionAttributes({ effect, points, from_us: from, to_us: to }: Motion, timeUs: number): Attributes {
-  const progress = timeUs >= to ? 1 : Math.max(0, timeUs - from) / Math.max(1, to - from);
+/** The attributes that a motion sets at a time. Mirrors `scene::draw::Motion`. */
+export function motionAttributes({ effect, points, from_us: from, to_us: to, span = [0, 1], phase }: Motion, timeUs: number): Attributes {
+  const elapsed = Math.max(0, timeUs - from) / Math.max(1, to - from);
+  const progress = phase === undefined ? span[0] + (span[1] - span[0]) * (timeUs >= to ? 1 : elapsed) : (phase + elapsed) % 1;
   if (effect === "countdown") {
     // A round cap would leave a dot where the stroke has no length.
     return { pathLength: 1, "stroke-dasharray": "1 2", "stroke-dashoffset": progress < 1 ? progress.toFixed(4) : 1.5 };

@@ -80,7 +80,13 @@ pub fn around(name: &str, lang: Lang, write: &dyn Fn(&str) -> String) -> String 
     fitted(write(&format!("{START}{name}{END}")), lang, false)
 }
 
-/// The same for two names.
+/// Makes [`sentence`] and [`phrase`] fit this text in as they do a role name.
+#[doc(hidden)]
+pub fn as_name(text: &str) -> String {
+    format!("{START}{text}{END}")
+}
+
+/// Like [`around`], for two names.
 pub fn around_both(names: [&str; 2], lang: Lang, write: &dyn Fn(&str, &str) -> String) -> String {
     let [first, second] = names.map(|name| format!("{START}{name}{END}"));
     fitted(write(&first, &second), lang, false)

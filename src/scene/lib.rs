@@ -44,6 +44,8 @@ mod open_error;
 pub mod open_run;
 #[doc(hidden)]
 pub mod option_group;
+#[doc(hidden)]
+pub mod playback;
 pub mod player;
 pub mod portray;
 pub mod property;

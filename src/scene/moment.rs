@@ -4,16 +4,15 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use super::circle::Circle;
-use super::names::{Roles, phrase};
-use super::picture::Picture;
+use super::model::Tone;
+use super::picture::{Block, Card, CardStyle, Label, Picture};
 use super::recovered::RecoveryCache;
 use super::{Lang, Portray};
 use crate::protocol::NodeId;
-use crate::sim::Cluster;
+use crate::sim::client::Client;
 use crate::sim::step::{Body, Event};
-
-/// With more messages in flight than this, none has a pill with a key field.
-const GISTS_MAX: usize = 60;
+use crate::sim::{Address, Cluster, Intervention};
+use crate::{say, word};
 
 /// A cluster at the cursor.
 #[derive(Debug)]
@@ -51,6 +50,34 @@ impl<P: Portray> Moment<'_, P> {
         })
     }
 
+    /// A small card for each client that has anything to do. The last of `most` stands for all the others.
+    pub fn client_cards(&self, most: usize) -> Vec<Block> {
+        let cluster = self.cluster;
+        let is_used = |client: &&Client<P>| {
+            let mut script = cluster.setup().script.iter();
+            cluster.workload().is_some()
+                || client.issued > 0
+                || script
+                    .any(|it| matches!(it.act, Intervention::Command { client: id, .. } if id == client.id))
+        };
+        let used: Vec<&Client<P>> = cluster.clients().iter().filter(is_used).collect();
+        let (single, rest) = used.split_at(used.len().min(most.saturating_sub(1)));
+        let card = |clients: &[&Client<P>]| {
+            let title = match clients {
+                [one] => Label::or(say!(self.lang, "client {}", "客户端 {}", one.id), one.id.to_string()),
+                _ => Label::or(
+                    say!(self.lang, "{} clients", "{} 个客户端", clients.len()),
+                    format!("+{}", clients.len()),
+                ),
+            };
+            let is_waiting = clients.iter().any(|client| client.outstanding.is_some());
+            let status = Label::or(if is_waiting { word!(self.lang, "waiting", "等待中") } else { "" }, "");
+            let card = Card::new(clients.iter().map(|client| Address::Client(client.id)), title);
+            card.status(status, Tone::Plain).style(CardStyle::Supporting).block()
+        };
+        single.chunks(1).chain([rest]).filter(|clients| !clients.is_empty()).map(card).collect()
+    }
+
     /// The messages in flight between nodes, each with its sender and receiver.
     pub fn in_flight(&self) -> impl Iterator<Item = (NodeId, NodeId, &P::Message)> {
         self.cluster.queue().iter().filter_map(|entry| {
@@ -61,7 +88,7 @@ impl<P: Portray> Moment<'_, P> {
     }
 }
 
-/// The family's picture, with the key fields of the messages in flight.
+/// The family's picture.
 pub(crate) fn picture<P: Portray>(
     cluster: &Cluster<P>,
     circle: Option<&Circle>,
@@ -69,21 +96,5 @@ pub(crate) fn picture<P: Portray>(
     lang: Lang,
 ) -> Option<Picture> {
     let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
-    let mut picture = P::picture(&Moment { cluster, circle, lang, recovered, cache })?;
-    let bodies = || {
-        cluster.queue().iter().filter_map(|entry| match &entry.event {
-            Event::Message(envelope) => Some((entry.id, &envelope.body)),
-            _ => None,
-        })
-    };
-    if bodies().nth(GISTS_MAX).is_none() {
-        let names = Roles::in_cluster(cluster.setup(), lang);
-        let gist = |body: &Body<P>| match body {
-            Body::Peer(message) => P::message_gist(message, lang),
-            Body::Request { command, .. } => P::command_text(command),
-            Body::Answer { answer, .. } => phrase(&names, &|names| P::named_answer(answer, names)),
-        };
-        picture.gists = bodies().map(|(id, body)| (id, gist(body))).collect();
-    }
-    Some(picture)
+    P::picture(&Moment { cluster, circle, lang, recovered, cache })
 }

@@ -23,7 +23,7 @@ use super::names::{RoleNames, Roles, role_names};
 use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
 use super::workbench::{Action, Ahead, Layouts, Refusal, Selection, Workbench};
-use super::{Lang, compare, cone, diagram, find, flow, inspect, notices, stage, telling, trace};
+use super::{Lang, compare, cone, diagram, find, flow, inspect, notices, playback, stage, telling, trace};
 use crate::scenario::{About, Scenario, json, link};
 use crate::sim::recording::{Flags, StepInfo};
 use crate::sim::{Address, Cluster, Digest, History, Problem, Recording};
@@ -291,8 +291,8 @@ impl<P: Portray> Position<'_, P> {
                 (&mut picture, self.recording, self.faults.try_borrow_mut())
             {
                 picture.faults = faults.labels(recording, self.branch, cluster.steps(), lang);
-                picture.dropped = super::stage::dropped(recording, cluster.steps(), lang);
             }
+            annotations.traffic = Arc::new(playback::still::traffic(cluster, self.recording, lang));
             annotations.picture = picture.map(Arc::new);
         }
         if layouts != Layouts::Picture || annotations.picture.is_none() {
@@ -426,9 +426,12 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.ahead(Flags::is_worth_watching, MILESTONE_AHEAD_MAX).map(|info| info.index + 1)
     }
 
-    fn notable_step(&self, forward: bool) -> Option<u32> {
-        let search = if forward { super::routine::next_notable } else { super::routine::previous_notable };
-        search(self.history.recording()?, self.history.cursor())
+    fn playback_log(&self, steps: std::ops::Range<u32>, at_least: u32) -> Option<playback::Log> {
+        Some(playback::replay::log(self.history.recording()?, steps, at_least))
+    }
+
+    fn intervention_before(&self, cursor: u32) -> Option<u32> {
+        self.history.recording()?.interventions().range(..cursor).next_back().map(|(step, _)| *step)
     }
 
     fn notable_steps(&self, after: u32, last: u32) -> Vec<u32> {

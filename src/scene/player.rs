@@ -5,6 +5,7 @@
 
 use super::facts::FactValue;
 use super::open_run::SEARCHED_AT_ONCE;
+use super::playback::Playback;
 use super::workbench::{Action, Ahead, Refusal, Selection, Workbench};
 use super::{Lang, model::MarkKind};
 use crate::sim::{Address, Intervention, Problem};
@@ -12,6 +13,7 @@ use reading::Reading;
 
 pub use command::{Change, Command, Notice};
 
+mod beats;
 mod command;
 mod reading;
 
@@ -75,6 +77,8 @@ const UNEVENTFUL_US: u64 = 1_500_000;
 enum Motion {
     Still,
     Playing,
+    /// Until the current beat has settled.
+    OneBeat,
     /// A single step, shown as a movement.
     Gliding {
         cursor: u32,
@@ -116,6 +120,9 @@ pub struct Player {
     /// For how long that moment is still shown, in µs of real time.
     lingers_us: u64,
     reading: Reading,
+    /// The language of the captions, if time passes in beats.
+    beats: Option<Lang>,
+    playback: Playback,
 }
 
 /// What is shown between two steps that are worth stopping at.
@@ -194,6 +201,8 @@ impl Player {
             point: None,
             lingers_us: 0,
             reading: Reading::default(),
+            beats: None,
+            playback: Playback::default(),
         }
     }
 
@@ -225,7 +234,7 @@ impl Player {
     /// The step whose sentence is to be read: the one at the cursor, but while a run plays each stays for a while.
     pub fn told_step(&self) -> u32 {
         let cursor = self.bench.cursor();
-        if self.is_playing() { self.reading.step().min(cursor) } else { cursor }
+        if self.is_playing() && self.beats.is_none() { self.reading.step().min(cursor) } else { cursor }
     }
 
     /// Whether [`Player::tick`] has anything to do.
@@ -268,10 +277,13 @@ impl Player {
         let mut change = self.settle();
         self.search = None;
         self.lingers_us = 0;
+        if !command.keeps_beat() {
+            change.merge(self.leave_beat());
+        }
         let more = match command {
             Command::Play => self.play(true),
             Command::Pause => self.play(false),
-            Command::PlayPause => self.play(!self.is_moving()),
+            Command::PlayPause => self.play(!self.is_moving() || self.motion == Motion::OneBeat),
             Command::Step(steps) => self.step(steps),
             Command::SeekTo(cursor) => self.seek(cursor),
             Command::SeekTime(time_us) => self.seek_time(time_us),
@@ -332,28 +344,6 @@ impl Player {
         Ok(change)
     }
 
-    /// Steps to the next or previous step that is not routine. Where only routine follows, it moves by one step.
-    #[doc(hidden)]
-    pub fn skip_routine(&mut self, forward: bool) -> Change {
-        let mut change = self.settle();
-        self.search = None;
-        self.lingers_us = 0;
-        let cursor = self.bench.cursor();
-        let notable = self.bench.notable_step(forward);
-        // The scenario's point may be a routine step.
-        let target = if forward {
-            notable.into_iter().chain(self.point.filter(|point| *point > cursor)).min()
-        } else {
-            let behind = notable.or_else(|| self.bench.milestone_behind()).unwrap_or(0);
-            Some(self.point.filter(|point| *point < cursor).map_or(behind, |point| point.max(behind)))
-        };
-        change.merge(match target {
-            Some(target) if target != cursor.saturating_add(1) => self.seek(target),
-            _ => self.step(1),
-        });
-        change
-    }
-
     /// Lets real time go by.
     pub fn tick(&mut self, elapsed_us: u64) -> Change {
         let elapsed_us = elapsed_us.min(TICK_US_MAX);
@@ -364,6 +354,8 @@ impl Player {
         }
         match self.motion {
             Motion::Still => Change::default(),
+            Motion::OneBeat => self.tick_beats(elapsed_us),
+            Motion::Playing if self.beats.is_some() => self.tick_beats(elapsed_us),
             Motion::Playing if self.lingers_us > 0 => {
                 self.lingers_us = self.lingers_us.saturating_sub(elapsed_us);
                 self.reading.go_on(elapsed_us, self.bench.cursor(), None);
@@ -581,6 +573,10 @@ impl Player {
         }
         // To play is to hand the schedule back to the seed.
         self.manual &= !play;
+        // A stream has no message that the reader could pick.
+        if !play && self.playback.is_fast_forward() {
+            return Change { mode, ..self.leave_beat() };
+        }
         Change { mode, ..Change::default() }
     }
 
@@ -604,7 +600,7 @@ impl Player {
                 }
             }
             let to_us = self.bench.time_at(from.saturating_add(1));
-            if self.glides && from < self.bench.recorded() && to_us > self.time_us {
+            if self.glides && self.beats.is_none() && from < self.bench.recorded() && to_us > self.time_us {
                 self.motion = Motion::Gliding { cursor: from + 1, to_us, left_us: GLIDE_US };
                 return change;
             }
@@ -715,6 +711,17 @@ impl Player {
         self.point = self.point.filter(|point| *point <= self.bench.cursor());
         self.time_us = self.time_us.max(self.bench.now_us());
         let mut change = Change { cursor: true, recorded: true, ..Change::default() };
+        if self.beats.is_some() {
+            self.playback.interrupt(self.manner());
+            self.time_us = self.bench.now_us();
+            // The effect plays at once, unless the reader prefers reduced motion or schedules by hand.
+            if self.glides && !self.manual {
+                self.motion = Motion::Playing;
+                change.merge(Change { mode: true, ..self.tick_beats(0) });
+            } else if !self.is_playing() {
+                self.leave_beat();
+            }
+        }
         if current_branch(self.bench.as_ref()) != branch {
             change.branches = true;
             change.notice = Some(Notice::Branched { left: branch });

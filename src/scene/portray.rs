@@ -17,6 +17,7 @@ use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
 use super::moment::Moment;
 use super::names::Names;
 use super::picture::Picture;
+use super::playback::{Cue, Parties};
 use super::property::Property;
 use super::slider::Slider;
 use super::tiers::Tier;
@@ -195,6 +196,19 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     fn message_gist(_message: &Self::Message, _lang: Lang) -> String {
         String::new()
+    }
+
+    /// The sentence and the token of a message that plays as a beat. The default says who sends which kind to whom.
+    #[doc(hidden)]
+    fn cue(_message: &Self::Message, _from: &Parties, _to: &Parties, _lang: Lang) -> Option<Cue> {
+        None
+    }
+
+    /// A beat's outcome in about five words, if `who` have acted for this reason. It must be true with any rule broken.
+    /// By default, only a milestone has an outcome: the start of its narration.
+    #[doc(hidden)]
+    fn outcome(_why: &Self::Reason, _who: &Parties, _lang: Lang) -> Option<String> {
+        None
     }
 
     /// Where the nodes stand.

@@ -1,8 +1,7 @@
-//! Which steps are routine, such as heartbeats, so that stepping can skip them.
+//! Which steps are routine, such as heartbeats, so that the command line's narration can skip them.
 //!
 //! A step is notable if it is worth watching (a milestone, an intervention, a violation or a served client), or if something
-//! weighty happens that has not happened since the last such step. The rule looks only backward, so stepping in either
-//! direction stops at the same steps.
+//! weighty happens that has not happened since the last such step.
 
 use std::mem::{Discriminant, discriminant};
 use std::panic::Location;
@@ -17,9 +16,6 @@ const WEIGHT_MIN: u8 = 5;
 const WEIGHT_PER_PARTY: u8 = 7;
 /// For how many steps an action counts as a repetition.
 const REMEMBERED_STEPS: u32 = 300;
-/// How many steps are classified at a time, and in one search.
-const CHUNK_STEPS: u32 = 200;
-const SEARCHED_STEPS: u32 = 4_000;
 
 /// What a party did, without the values that differ between repetitions.
 #[derive(PartialEq)]
@@ -88,33 +84,4 @@ pub(super) fn notable_between<P: Portray>(recording: &Recording<P>, after: u32, 
     recording.run_on(&mut recording.at(after.saturating_sub(REMEMBERED_STEPS)), last, &mut classifier);
     classifier.notable.retain(|cursor| *cursor > after);
     classifier.notable
-}
-
-/// The nearest cursor position after `cursor` that follows a notable step, if one is near. Records nothing.
-pub(super) fn next_notable<P: Portray>(recording: &Recording<P>, cursor: u32) -> Option<u32> {
-    let mut trial = None;
-    for after in (cursor..cursor.saturating_add(SEARCHED_STEPS)).step_by(CHUNK_STEPS as usize) {
-        let last = after.saturating_add(CHUNK_STEPS);
-        let recording = if last <= recording.steps() {
-            recording
-        } else {
-            let trial = trial.get_or_insert_with(|| recording.fork(recording.steps()));
-            // At a limit the run ends, and the steps up to there are still searched.
-            let _ = trial.record_until(u64::MAX, last.saturating_sub(trial.steps()));
-            &*trial
-        };
-        let found = notable_between(recording, after, last).first().copied();
-        if found.is_some() || recording.steps() < last {
-            return found;
-        }
-    }
-    None
-}
-
-/// The same before `cursor`.
-pub(super) fn previous_notable<P: Portray>(recording: &Recording<P>, cursor: u32) -> Option<u32> {
-    let lasts = (cursor.saturating_sub(SEARCHED_STEPS)..cursor).rev().step_by(CHUNK_STEPS as usize);
-    lasts
-        .into_iter()
-        .find_map(|last| notable_between(recording, last.saturating_sub(CHUNK_STEPS), last).pop())
 }

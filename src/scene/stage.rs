@@ -89,25 +89,6 @@ pub fn traffic<P: Portray>(cluster: &Cluster<P>) -> Vec<Message> {
     messages
 }
 
-/// The message that an intervention drops in the step before this cursor position.
-pub(crate) fn dropped<P: Portray>(
-    recording: &crate::sim::Recording<P>,
-    cursor: u32,
-    lang: Lang,
-) -> Option<Message> {
-    // Replaying is slow, so other steps are ruled out first.
-    let step = recording.info(cursor.checked_sub(1)?).filter(|step| step.kind == kind_code::INTERVENTION)?;
-    recording.losses_from(step.time_us).find(|loss| loss.time_us == step.time_us)?;
-    let mut before = recording.at(step.index);
-    let messages = stage(&before, lang).messages;
-    let crate::sim::Happening::Intervention { act: Intervention::Drop { event }, .. } =
-        crate::detail::Detail::next(recording, &mut before)?.happening
-    else {
-        return None;
-    };
-    Some(Message { fate: Fate::Lost, ..messages.into_iter().find(|message| message.id == event)? })
-}
-
 /// Where a node stands.
 fn node_place(layout: Layout, node: u16, nodes: u16) -> (f32, f32) {
     match layout {

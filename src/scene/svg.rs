@@ -72,7 +72,7 @@ fn render_on((width, height): (f64, f64), font: Font, bench: &dyn Workbench, lan
     let left = 1.1 * font.size;
     let ink = if frame.annotations.violated().is_some() { Paint::Bad } else { Paint::Ink };
     let (mut head, mut baseline) = (Vec::new(), 0.5 * font.size);
-    for line in font.wrap(&frame.stage.headline, list.width - 2.0 * left) {
+    for line in font.wrap(frame.annotations.headline(&frame.stage), list.width - 2.0 * left) {
         baseline += 1.3 * font.size;
         head.push(Item::text((left, baseline), line, font, Anchor::Start).fill(ink));
     }

@@ -183,9 +183,15 @@ pub trait Workbench {
     /// client. Records nothing.
     fn event_ahead(&mut self) -> Ahead<u32>;
 
-    /// The nearest cursor position in one direction that follows a step that is not routine, if one is near. Records nothing.
+    /// The input for planning these steps, counted from 0. It may end early, but not before `at_least`. Records nothing.
     #[doc(hidden)]
-    fn notable_step(&self, _forward: bool) -> Option<u32> {
+    fn playback_log(&self, _steps: std::ops::Range<u32>, _at_least: u32) -> Option<super::playback::Log> {
+        None
+    }
+
+    /// The step, counted from 0, of the reader's last intervention before a cursor position.
+    #[doc(hidden)]
+    fn intervention_before(&self, _cursor: u32) -> Option<u32> {
         None
     }
 

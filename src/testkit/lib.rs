@@ -19,6 +19,7 @@ pub mod headlines;
 pub mod layout;
 pub mod narration;
 pub mod pictures;
+pub mod playback;
 pub mod points;
 pub mod properties;
 pub mod rules;
@@ -135,6 +136,11 @@ macro_rules! conformance {
             #[test]
             fn every_scenario_reaches_its_point_within_fifteen_seconds() {
                 $crate::points::check::<$protocol>(env!("CARGO_TARGET_TMPDIR"));
+            }
+
+            #[test]
+            fn playback_is_true_and_can_be_followed() {
+                $crate::playback::check::<$protocol>(env!("CARGO_TARGET_TMPDIR"));
             }
 
             #[test]

@@ -99,7 +99,9 @@ impl Inspection {
             let (width, height) = STAGES[self.next_stage];
             let mut view = View::new(width, height, lang);
             view.composed = true;
+            view.draws_headline = width < SCROLL_FREE_WIDTH;
             let list = self.layouts[self.next_stage].redraw(&frame, circle.as_deref(), &view);
+            all.extend(crate::playback::undrawn(&frame, &list));
             all.extend(stage_defects(&list, &view).into_iter().map(|defect| format!("{width} px: {defect}")));
         }
         for defect in all {
@@ -108,7 +110,7 @@ impl Inspection {
     }
 }
 
-fn random_action(bench: &dyn Workbench, stream: &mut Stream) -> Action {
+pub(crate) fn random_action(bench: &dyn Workbench, stream: &mut Stream) -> Action {
     let nodes = || (0..bench.nodes()).map(NodeId);
     let mut any = || NodeId(stream.between(0, u64::from(bench.nodes()) - 1) as u16);
     let (node, other) = (any(), any());

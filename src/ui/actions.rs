@@ -64,6 +64,39 @@ pub(crate) fn menu(
     }
 }
 
+/// Shortens the menu of a party or message for Watch. The panel that *Details* opens has the whole one.
+pub(crate) fn shorten(subject: Subject, items: &mut Vec<Item>, stage: &Stage, lang: Lang) {
+    use Intervention as I;
+    if !matches!(subject, Subject::Party(_) | Subject::Message(_)) {
+        return;
+    }
+    items.retain(|item| match &item.ask {
+        Ask::Player(Command::Act(I::Delay { by_us, .. })) => *by_us == SLOW_US,
+        Ask::Player(Command::Act(I::Crash { unsynced, .. })) => *unsynced == Unsynced::Torn,
+        Ask::Player(Command::Act(action)) => matches!(
+            action,
+            I::Restart { .. }
+                | I::Resume { .. }
+                | I::Partition { .. }
+                | I::Heal
+                | I::Drop { .. }
+                | I::Duplicate { .. }
+                | I::Release { .. }
+        ),
+        ask => matches!(ask, Ask::Dialog(Dialog::Command(_))),
+    });
+    if matches!(subject, Subject::Party(Address::Node(_))) {
+        items.extend(send_item(stage, lang));
+    }
+    items.push(Item::new(word!(lang, "Details", "详情"), Ask::Details).apart());
+}
+
+fn send_item(stage: &Stage, lang: Lang) -> Option<Item> {
+    let has_client = stage.parties.iter().any(|party| party.address.node().is_none());
+    has_client
+        .then(|| Item::new(word!(lang, "Send a command …", "发送命令……"), Ask::Dialog(Dialog::Command(0))))
+}
+
 fn crash_items(stage: &Stage, lang: Lang) -> Vec<Item> {
     let item = |party: &Party| {
         let (node, name) = (party.address.node()?, &party.name);
@@ -94,9 +127,7 @@ fn fault_items(stage: &Stage, lang: Lang) -> Vec<Item> {
     if !stage.cuts.is_empty() {
         items.push(Item::new(word!(lang, "Heal the network", "恢复网络"), act(Intervention::Heal)));
     }
-    if stage.parties.iter().any(|party| party.address.node().is_none()) {
-        items.push(Item::new(word!(lang, "Send a command …", "发送命令……"), Ask::Dialog(Dialog::Command(0))));
-    }
+    items.extend(send_item(stage, lang));
     items
 }
 

@@ -56,7 +56,11 @@ pub enum Ask {
     Hurries(bool),
     /// Switches between Watch and Inspect.
     Mode(Mode),
-    /// Chooses whether stepping in Watch skips routine steps.
+    /// Moves forward or backward: by a beat in Watch, and otherwise by a step.
+    Next { forward: bool },
+    /// Shows the fields of the selection in Watch.
+    Details,
+    /// Chooses whether stepping in Watch moves by beats.
     SkipsRoutine(bool),
     /// Opens or closes the causes and the source of the current step in Watch.
     ToggleWhy,

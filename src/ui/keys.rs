@@ -27,8 +27,10 @@ pub(crate) fn ask_for(key: Key) -> Option<Ask> {
     }
     let command = match (says.as_str(), shift) {
         (" ", false) => Command::PlayPause,
-        ("arrowleft", false) | (",", _) => Command::Step(-1),
-        ("arrowright", false) | (".", _) => Command::Step(1),
+        ("arrowleft", false) => return Some(Ask::Next { forward: false }),
+        ("arrowright", false) => return Some(Ask::Next { forward: true }),
+        (",", _) => Command::Step(-1),
+        (".", _) => Command::Step(1),
         ("ArrowLeft", true) => Command::Milestone { forward: false },
         ("ArrowRight", true) => Command::Milestone { forward: true },
         ("[", _) => Command::Mark { forward: false },
@@ -84,9 +86,14 @@ fn latin(says: &str, place: &str) -> Option<&'static str> {
 }
 
 /// The keys as the help lists them: the keys, and their meaning in English and Chinese.
-pub(crate) const LIST: [(&str, &str, &str); 18] = [
+pub(crate) const LIST: [(&str, &str, &str); 19] = [
     ("Space", "Play or pause", "播放或暂停"),
-    (", . ← →", "Step back or forward", "后退或前进一步"),
+    (
+        "← →",
+        "Previous or next beat in Watch, or step in Inspect",
+        "观看模式：上一段或下一段；检查模式：后退或前进一步",
+    ),
+    (", .", "Step back or forward", "后退或前进一步"),
     ("Shift ← Shift →", "Previous or next milestone", "跳到上一个或下一个关键步骤"),
     (
         "[ ]",

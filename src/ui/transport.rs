@@ -36,8 +36,10 @@ pub(crate) struct TransportProps {
     pub deeds: usize,
     /// The loop that moves the needle.
     pub motion: Shared<Motion>,
-    /// Whether the step buttons skip routine steps.
+    /// Whether the step buttons move by beats.
     pub skips_routine: bool,
+    /// In Watch, the slowdown at which beats have their planned pace.
+    pub normal_slowdown: Option<u32>,
     /// In Watch, the names with which the scrubber labels its markers.
     pub names: Option<Names>,
 }
@@ -50,7 +52,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     html! {
         <section class="transport" aria-label={label}>
             <Buttons ui={ui.clone()} is_playing={figures.playing} skips_routine={props.skips_routine} />
-            <SpeedMenu ui={ui.clone()} slowdown={figures.slowdown} />
+            <SpeedMenu ui={ui.clone()} slowdown={figures.slowdown} normal={props.normal_slowdown} />
             // On a small screen, what one can do and the panels lie further down.
             <button type="button" class="boxed to-panels" onclick={Callback::from(|_| dom::scroll_to_panels())}
                 aria-label={word!(lang, "Panels", "面板")} title={word!(lang, "Scroll to the tools and panels, or back", "滚动到下方的工具和面板，或返回")}>
@@ -98,10 +100,10 @@ struct ButtonsProps {
 #[component]
 fn Buttons(props: &ButtonsProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
-    let button = |what: Icon, label: &'static str, keys: &'static str, command: Command| {
+    let button = |what: Icon, label: &'static str, keys: &'static str, ask: Ask| {
         html! {
             <button type="button" class="boxed" aria-label={label} title={format!("{label} ({keys})")}
-                onclick={ui.on_play(command)}>{ icon(what) }</button>
+                onclick={ui.on(ask)}>{ icon(what) }</button>
         }
     };
     let (play, play_label) = if props.is_playing {
@@ -117,14 +119,14 @@ fn Buttons(props: &ButtonsProps) -> Html {
     let space = word!(lang, "Space", "空格");
     html! {
         <div class="transport-buttons" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
-            { button(Icon::First, word!(lang, "First step", "第一步"), "Home", Command::First) }
-            { button(Icon::MilestoneBack, word!(lang, "Previous milestone", "上一个关键步骤"), "Shift+←", Command::Milestone { forward: false }) }
-            { button(Icon::Previous, back, "←", Command::Step(-1)) }
+            { button(Icon::First, word!(lang, "First step", "第一步"), "Home", Ask::Player(Command::First)) }
+            { button(Icon::MilestoneBack, word!(lang, "Previous milestone", "上一个关键步骤"), "Shift+←", Ask::Player(Command::Milestone { forward: false })) }
+            { button(Icon::Previous, back, "←", Ask::Next { forward: false }) }
             <button type="button" class="play" aria-label={play_label} title={format!("{play_label} ({space})")}
                 onclick={ui.on_play(Command::PlayPause)}>{ icon(play) }</button>
-            { button(Icon::Next, forward, "→", Command::Step(1)) }
-            { button(Icon::MilestoneOn, word!(lang, "Next milestone", "下一个关键步骤"), "Shift+→", Command::Milestone { forward: true }) }
-            { button(Icon::Last, word!(lang, "Last step", "最后一步"), "End", Command::Last) }
+            { button(Icon::Next, forward, "→", Ask::Next { forward: true }) }
+            { button(Icon::MilestoneOn, word!(lang, "Next milestone", "下一个关键步骤"), "Shift+→", Ask::Player(Command::Milestone { forward: true })) }
+            { button(Icon::Last, word!(lang, "Last step", "最后一步"), "End", Ask::Player(Command::Last)) }
         </div>
     }
 }
@@ -133,6 +135,7 @@ fn Buttons(props: &ButtonsProps) -> Html {
 struct SpeedProps {
     ui: Ui,
     slowdown: u32,
+    normal: Option<u32>,
 }
 
 #[component]
@@ -147,14 +150,30 @@ fn SpeedMenu(props: &SpeedProps) -> Html {
             }
         })
     };
+    let is_offered = |slowdown: &u32| {
+        *slowdown == props.slowdown
+            || props.normal.is_none_or(|normal| (normal / 10..=normal * 5).contains(slowdown))
+    };
+    let name = |slowdown| match props.normal {
+        Some(normal) => format!("{} ×", f64::from(normal) / f64::from(slowdown)),
+        None => words::speed(slowdown),
+    };
+    let title = match props.normal {
+        Some(_) => word!(lang, "Playback speed (j slower, l faster)", "播放速度（j 减速，l 加速）"),
+        None => word!(
+            lang,
+            "Speed relative to virtual time (j slower, l faster)",
+            "相对虚拟时间的速度（j 减速，l 加速）"
+        ),
+    };
     let list = use_node_ref();
     dom::use_choice(&list, &props.slowdown.to_string());
     html! {
         <label class="speed">
             <span class="visually-hidden">{ word!(lang, "Speed", "速度") }</span>
-            <select ref={list} {onchange} title={word!(lang, "Speed relative to virtual time (j slower, l faster)", "相对虚拟时间的速度（j 减速，l 加速）")}>
-                for slowdown in SLOWDOWNS {
-                    <option key={slowdown} value={slowdown.to_string()} selected={slowdown == props.slowdown}>{ words::speed(slowdown) }</option>
+            <select ref={list} {onchange} {title}>
+                for slowdown in SLOWDOWNS.into_iter().filter(is_offered) {
+                    <option key={slowdown} value={slowdown.to_string()} selected={slowdown == props.slowdown}>{ name(slowdown) }</option>
                 }
             </select>
         </label>

@@ -175,11 +175,15 @@ pub(crate) fn step(step: u32, lang: Lang) -> String {
 /// How to begin in Watch.
 pub(crate) fn how_to_watch(lang: Lang, is_narrow: bool) -> &'static str {
     if !is_narrow {
-        return how_to_begin(lang, false);
+        return word!(
+            lang,
+            "Press Play or the space bar to start. Click a node or a message to inject a fault.",
+            "点击播放或按空格键开始。点击节点或消息可注入故障。"
+        );
     }
     word!(
         lang,
-        "Press Play to start. Tap a node to inspect it, and again to inject a fault.",
-        "点击播放开始。点击节点可查看状态，再点一次可注入故障。"
+        "Press Play to start. Tap a node or a message to inject a fault.",
+        "点击播放开始。点击节点或消息可注入故障。"
     )
 }

@@ -30,8 +30,14 @@ pub(crate) enum Call {
         cursor: u32,
         lang: Lang,
     },
-    /// See [`Remote::skip_routine`](super::Remote::skip_routine). The reply is a [`Change`](crate::scene::player::Change).
-    SkipRoutine {
+    /// See [`Remote::set_beats`](super::Remote::set_beats).
+    SetBeats(Option<Lang>),
+    /// Like [`Request::Tick`]. The change is followed by the screen time.
+    Tick {
+        elapsed_us: u64,
+    },
+    /// See [`Remote::step_beat`](super::Remote::step_beat). The reply is a [`Change`](crate::scene::player::Change).
+    StepBeat {
         forward: bool,
         glides: bool,
     },

@@ -149,6 +149,11 @@ macro_rules! engine_module {
                     self.0.draw_text(request, Lang::from_tag(lang)).map_err(refused)
                 }
 
+                /// For the widget: plays beats.
+                pub fn advance(&mut self, request: &str, lang: &str) -> Result<String, JsError> {
+                    self.0.advance_text(request, Lang::from_tag(lang)).map_err(refused)
+                }
+
                 /// The circle of keys as elements of SVG; empty where there is none.
                 pub fn circle(&mut self, lang: &str) -> Result<String, JsError> {
                     self.0.circle_svg(Lang::from_tag(lang)).map_err(refused)

@@ -16,6 +16,7 @@ use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::draw::{Frame, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::names::named_tables;
+use crate::scene::playback::Playback;
 use crate::scene::player::Change;
 use crate::scene::registry::{self, Progress, Protocol};
 use crate::scene::settings::{self, Setting};
@@ -39,6 +40,8 @@ pub struct Host {
     pub(super) player: Option<Player>,
     /// The widget's last layout, which caches message routes.
     pub(super) layout: StageLayout,
+    /// The widget's beats. They outlast its searches, which move the player's cursor and put it back.
+    pub(super) playback: Playback,
     /// The script that the run was opened from.
     pub(super) script: Option<String>,
     /// What could be saved of what was refused last.
@@ -66,6 +69,7 @@ impl Host {
             clock_ms,
             player: None,
             layout: StageLayout::default(),
+            playback: Playback::default(),
             script: None,
             salvaged: None,
             opening: None,
@@ -100,10 +104,19 @@ impl Host {
                 Ok(self
                     .reply(&Saved { text: picture.svg + "\n", size: Some((picture.width, picture.height)) }))
             }
-            Call::SkipRoutine { forward, glides } => {
+            Call::SetBeats(lang) => {
+                self.player()?.set_beats(lang);
+                Ok(self.reply(&()))
+            }
+            Call::Tick { elapsed_us } => {
+                let player = self.player()?;
+                let ticked = (player.tick(elapsed_us), player.screen_us());
+                Ok(self.reply(&ticked))
+            }
+            Call::StepBeat { forward, glides } => {
                 let player = self.player()?;
                 player.set_glides(glides);
-                let change = player.skip_routine(forward);
+                let change = player.step_beat(forward);
                 Ok(self.reply(&change))
             }
             Call::Story(request, lang) => {
@@ -164,13 +177,16 @@ impl Host {
                 player.set_hurries(hurries);
                 let done = apply(player, command, lang);
                 let is_seen = done.as_ref().is_ok_and(|change| change.cursor) && !player.is_playing();
-                let frame = is_seen.then(|| player.bench().frame_for(layouts, lang));
+                let frame = is_seen.then(|| player.frame(layouts, lang));
                 let (stage, annotations) =
                     frame.map(|frame| (Rc::unwrap_or_clone(frame.stage), frame.annotations)).unzip();
                 let shown = stage.map(|stage| (stage, told(player, false, lang)));
                 Ok(self.reply(&done.map(|change| (Done { change, shown }, annotations))))
             }
-            Request::Stage { lang } => Ok(self.reply(&self.bench()?.frame_for(layouts, lang))),
+            Request::Stage { lang } => {
+                let frame = self.player()?.frame(layouts, lang);
+                Ok(self.reply(&frame))
+            }
             Request::Tick { elapsed_us } => {
                 let change = self.player()?.tick(elapsed_us);
                 Ok(self.reply(&change))
@@ -380,6 +396,7 @@ impl Host {
             None => player,
         });
         self.placements = Placements::default();
+        self.playback.reset();
         self.script = None;
         Opened { facts }
     }

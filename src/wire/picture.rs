@@ -11,6 +11,7 @@ use crate::scene::draw::svg::{Theme, document};
 use crate::scene::draw::{DisplayList, Layer, Scale, StageLayout, View};
 use crate::scene::ink::escape;
 use crate::scene::names::{name_lanes, named_tables};
+use crate::scene::playback::Playback;
 use crate::scene::story::StoryRequest;
 use crate::scene::{Lang, Selection, Workbench};
 use crate::sim::{Address, EventId};
@@ -44,6 +45,9 @@ struct Request {
     height: u16,
     /// Whether a stage or poster shows the system's own picture instead of its network. By default, its height decides.
     composed: Option<bool>,
+    /// Whether a stage shows the current beat instead of the step alone.
+    #[serde(default)]
+    in_beat: bool,
     selected: Option<NodeId>,
     /// The selected message, if no node is selected.
     message: Option<EventId>,
@@ -94,7 +98,7 @@ impl Host {
         let sentence = bench.sentence(bench.cursor(), lang);
         let acting = sentence.as_ref().and_then(|sentence| sentence.address);
         match request.picture {
-            Picture::Stage => json(&stage(bench, &mut self.layout, request, acting, lang)),
+            Picture::Stage => json(&stage(bench, &mut self.layout, &self.playback, request, acting, lang)),
             Picture::Diagram => json(&diagram(bench, &request, acting, lang)),
             Picture::Table => {
                 let position = request.table.into();
@@ -124,7 +128,10 @@ impl Host {
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
             Picture::Poster => {
                 let description = sentence.map(|sentence| sentence.text).unwrap_or_default();
-                Ok(poster(stage(bench, &mut self.layout, request, acting, lang), &description))
+                Ok(poster(
+                    stage(bench, &mut self.layout, &self.playback, request, acting, lang),
+                    &description,
+                ))
             }
         }
     }
@@ -133,14 +140,19 @@ impl Host {
 fn stage(
     bench: &dyn Workbench,
     layout: &mut StageLayout,
+    playback: &Playback,
     request: Request,
     acting: Option<Address>,
     lang: Lang,
 ) -> DisplayList {
-    let frame = bench.frame(lang);
+    let mut frame = bench.frame(lang);
+    if request.in_beat {
+        playback.animate(&mut frame, bench.cursor());
+    }
     let pointed = frame.stage.parties.iter().filter(|party| request.pointed.contains(&party.name));
     let mut view = View::new(request.width.into(), request.height.into(), lang);
     view.composed = request.composed.unwrap_or(request.height >= PICTURE_HEIGHT_MIN);
+    view.draws_headline = true;
     view.highlighted = pointed.map(|party| party.address).collect();
     let node = request.selected.map(|node| Selection::Party(Address::Node(node)));
     view.selection = node.or(request.message.map(Selection::Message));

@@ -98,6 +98,7 @@ pub struct Remote {
     is_given_up: Cell<bool>,
     ahead: RefCell<Option<Ahead>>,
     layouts: Cell<Layouts>,
+    screen_us: Cell<u64>,
 }
 
 /// What came with the last answer for who asks next.
@@ -120,6 +121,7 @@ impl Remote {
             is_given_up: Cell::default(),
             ahead: RefCell::default(),
             layouts: Cell::default(),
+            screen_us: Cell::default(),
         }
     }
 
@@ -214,6 +216,7 @@ impl Remote {
     }
 
     pub(super) fn opened(&self, opened: Opened) {
+        self.screen_us.set(0);
         self.facts.replace(Rc::new(opened.facts));
         self.placements.replace(Placements::default());
     }
@@ -303,10 +306,22 @@ impl Remote {
         Ok(change)
     }
 
-    /// Steps to the next or previous step that is not routine. With `glides`, a single step is animated.
+    /// Plays in beats with captions in this language, or else in proportion to virtual time.
     #[doc(hidden)]
-    pub async fn skip_routine(&self, forward: bool, glides: bool) -> Change {
-        self.call(Call::SkipRoutine { forward, glides }).await.unwrap_or_default()
+    pub async fn set_beats(&self, lang: Option<Lang>) {
+        self.call::<()>(Call::SetBeats(lang)).await;
+    }
+
+    /// Goes to the next or previous beat. With `glides`, the next one plays.
+    #[doc(hidden)]
+    pub async fn step_beat(&self, forward: bool, glides: bool) -> Change {
+        self.call(Call::StepBeat { forward, glides }).await.unwrap_or_default()
+    }
+
+    /// The beats' clock after the last tick.
+    #[doc(hidden)]
+    pub fn screen_us(&self) -> u64 {
+        self.screen_us.get()
     }
 
     /// The headings of the setup dialog.
@@ -335,7 +350,11 @@ impl Remote {
 
     /// Real time went by, in µs.
     pub async fn tick(&self, elapsed_us: u64) -> Change {
-        self.get(Request::Tick { elapsed_us }).await
+        let Some((change, screen_us)) = self.call(Call::Tick { elapsed_us }).await else {
+            return Change::default();
+        };
+        self.screen_us.set(screen_us);
+        change
     }
 
     /// Moves to the first of the next `steps_max` steps at which a condition holds, and returns whether there is one. With

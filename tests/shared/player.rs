@@ -4,7 +4,7 @@ use lamplight::lang::Lang;
 use lamplight::protocol::NodeId;
 use lamplight::scene::facts::FactValue;
 use lamplight::scene::player::*;
-use lamplight::scene::workbench::{Ahead, Selection};
+use lamplight::scene::workbench::{Ahead, Layouts, Selection};
 use lamplight::sim::{Address, Problem};
 use lamplight::sim::{Intervention, Unsynced};
 
@@ -504,19 +504,76 @@ fn nothing_is_hurried_while_somebody_waits_for_an_answer() {
     assert!(real_us.abs_diff(shown_us) < 2 * FRAME_US, "{real_us} and {shown_us}");
 }
 
+fn watcher(scenario: &str) -> Player {
+    let mut player = Player::new(lamplight::scene::open(scenario).ok().unwrap());
+    player.set_beats(Some(Lang::En));
+    player
+}
+
+fn caption(player: &Player) -> Option<String> {
+    let shot = player.frame(Layouts::Picture, Lang::En).annotations.traffic.shot.clone()?;
+    Some(format!("{} {}", shot.caption.action, shot.caption.outcome).trim().to_owned())
+}
+
+fn play_beat(player: &mut Player) {
+    player.step_beat(true);
+    while player.is_moving() {
+        player.tick(FRAME_US);
+    }
+}
+
 #[test]
-fn skipping_routine_keeps_every_milestone_and_stops_at_the_same_steps_in_both_directions() {
-    let mut player = player();
-    let mut stops = vec![0];
-    while player.bench().cursor() < 200 {
-        player.skip_routine(true);
-        let (before, cursor) = (*stops.last().unwrap(), player.bench().cursor());
-        assert!(cursor > before && !player.bench().has_event(before, cursor - 1), "{before} to {cursor}");
-        stops.push(cursor);
+fn beats_are_the_same_in_both_directions_with_and_without_motion() {
+    let mut player = watcher("raft/leader-crash");
+    let mut stops = Vec::new();
+    for _ in 0..20 {
+        play_beat(&mut player);
+        stops.push((player.bench().cursor(), caption(&player)));
     }
-    assert!(stops.len() < 100, "most steps are routine: {stops:?}");
+    assert!(player.bench().cursor() > 60, "most steps are routine: {stops:?}");
     for stop in stops.iter().rev().skip(1) {
-        player.skip_routine(false);
-        assert_eq!(player.bench().cursor(), *stop);
+        player.step_beat(false);
+        assert_eq!((player.bench().cursor(), caption(&player)), *stop);
     }
+    player.set_glides(false);
+    run(&mut player, Command::First);
+    for stop in &stops {
+        player.step_beat(true);
+        assert!(!player.is_moving());
+        assert_eq!((player.bench().cursor(), caption(&player)), *stop);
+    }
+}
+
+#[test]
+fn an_outcome_is_shown_only_once_it_is_true() {
+    let mut player = watcher("raft/first-election");
+    let leads = player.bench().condition("any node leads").unwrap();
+    let elected = player.bench_mut().until(&leads, 1, 1_000).unwrap();
+    run(&mut player, Command::First);
+    run(&mut player, Command::Play);
+    while player.bench().cursor() < elected {
+        assert!(!caption(&player).unwrap_or_default().contains("wins"));
+        player.tick(FRAME_US);
+    }
+    assert!(caption(&player).unwrap().ends_with("n1 wins term 1."));
+}
+
+#[test]
+fn an_intervention_plays_at_once_and_a_seek_shows_its_step_alone() {
+    let mut player = watcher("raft/leader-crash");
+    run(&mut player, Command::SeekTo(60));
+    run(&mut player, crash());
+    assert!(player.is_playing() && caption(&player).unwrap().contains("crashes"));
+    run(&mut player, Command::Pause);
+    assert!(caption(&player).is_some());
+    assert!(run(&mut player, Command::SeekTo(61)).cursor);
+    assert_eq!(caption(&player), None);
+}
+
+#[test]
+fn beats_end_when_only_heartbeats_are_left() {
+    let mut player = watcher("raft/first-election");
+    run(&mut player, Command::Play);
+    let notice = (0..2_000).find_map(|_| player.tick(TICK_US_MAX).notice);
+    assert_eq!((notice, player.is_playing()), (Some(Notice::NothingMore), false));
 }

@@ -8,5 +8,8 @@ pub mod picture;
 pub mod slider;
 pub mod tiers;
 pub mod timeline;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod traffic;
 pub mod tree;
 pub mod zone;

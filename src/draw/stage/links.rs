@@ -21,10 +21,16 @@ impl StageLayout {
         nodes.iter().enumerate().flat_map(move |(at, a)| nodes.iter().skip(at + 1).map(move |b| (a, b)))
     }
 
+    /// Whether the wall of a whole partition is at a point.
+    #[doc(hidden)]
+    pub fn is_partition_at(&self, point: Point) -> bool {
+        self.composed.as_ref().is_some_and(|composed| composed.is_partition_at(point, REACH))
+    }
+
     /// The link at a point. If it is cut, the result has the direction of the cut.
     pub fn link_at(&self, stage: &Stage, point: Point) -> Option<Cut> {
         if let Some(composed) = &self.composed {
-            return composed.link_at(stage, point, REACH);
+            return composed.link_at(point, REACH);
         }
         if let Some(arrangement) = &self.arrangement {
             return arrangement.link_at(stage, point, REACH);

@@ -20,7 +20,7 @@ impl StageLayout {
     /// The layer of messages alone, for a view that refreshes it more often than the nodes.
     pub fn messages(&self, messages: &[Message], view: &View) -> Layer {
         if let Some(composed) = &self.composed {
-            return composed.messages(messages, view);
+            return composed.message_layer();
         }
         let dense = messages.len() > SPARSE_MESSAGES_MAX || self.nodes.len() > SPARSE_NODES_MAX;
         let radius = self.message_radius();

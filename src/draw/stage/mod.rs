@@ -17,6 +17,7 @@ mod numbers;
 mod parties;
 mod queues;
 mod routes;
+mod screen_time;
 mod tiers;
 mod timeline;
 mod tree;
@@ -52,9 +53,10 @@ impl StageLayout {
             None => self.network(frame, circle, view),
         };
         let label = word!(view.lang, "Cluster: nodes, clients and messages", "集群：节点、客户端与消息");
+        let shot = frame.annotations.traffic.shot.as_ref();
         DisplayList {
             scale: self.scale,
-            now_us: frame.stage.now_us,
+            now_us: shot.map_or(frame.stage.now_us, |shot| shot.from.screen_us),
             layers,
             scales: self.composed.as_ref().map_or_else(Vec::new, |composed| composed.scales.clone()),
             ..DisplayList::new(self.size.0, self.size.1, label)
@@ -77,8 +79,11 @@ impl StageLayout {
             layers.push(Layer::new("zones", behind));
             labels.extend(names);
         }
-        let messages = self.messages(&stage.messages, view);
-        let timers = Layer::new("timers", parties::timers(self, stage, circle));
+        let mut messages = self.messages(&stage.messages, view);
+        let mut timers = Layer::new("timers", parties::timers(self, stage, circle));
+        for layer in [&mut messages, &mut timers] {
+            screen_time::retime(&mut layer.items, &frame.annotations.traffic);
+        }
         labels.extend(view.partition_line.map(marks::partition_line));
         // Messages are behind all text, so they cannot hide a label even where no free route exists.
         layers.extend([

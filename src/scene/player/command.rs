@@ -79,6 +79,17 @@ pub enum Command {
     Point(Option<u32>),
 }
 
+impl Command {
+    /// Whether the beat that is shown outlasts it.
+    pub(super) fn keeps_beat(&self) -> bool {
+        use Command::*;
+        matches!(
+            self,
+            Play | Pause | PlayPause | Faster | Slower | Slowdown(_) | Act(_) | Select(_) | Rename(..)
+        )
+    }
+}
+
 /// What changed, so that the page redraws that and nothing else.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Change {

@@ -1,8 +1,8 @@
 //! Finds marks that have neither an entry in the key nor a label of their own.
 
-use lamplight_scene::draw::{DisplayList, Item, Paint, Shape};
+use lamplight_scene::draw::{DisplayList, Item};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Fill, Glyph, Lane, Part, Picture, Pointer, Symbol, Tile};
+use lamplight_scene::picture::{Block, Content, Fill, Glyph, Lane, Part, Picture, Pointer, Symbol, Tile};
 use lamplight_scene::timeline::BarStyle;
 
 /// The family's unexplained tiles, pointers and glyphs.
@@ -35,30 +35,20 @@ pub(super) fn of_layout(list: &DisplayList) -> Vec<String> {
         layers.flat_map(|layer| &layer.items).any(|item| has_class(item, class))
     };
     let marks = [
-        ("messages", "is-flying", "request"),
-        ("messages", "is-flying", "response"),
+        ("arrows", "cross", "lost"),
         ("messages", "is-lost", "lost"),
         ("messages", "is-held", "held"),
         ("links", "is-cut", "cut"),
         ("parties", "side", "side"),
-        ("parties", "is-here", "step"),
     ];
-    let is_labeled =
-        |entry| entry == "lost" && list.items().any(|item| item.class.contains("pill") && is_red(item));
-    let unexplained = marks
-        .into_iter()
-        .filter(|(layer, class, entry)| has(layer, class) && !has("legend", entry) && !is_labeled(*entry));
+    let unexplained =
+        marks.into_iter().filter(|(layer, class, entry)| has(layer, class) && !has("legend", entry));
     unexplained.map(|(.., entry)| format!("the mark {entry:?} is not in the key")).collect()
 }
 
 fn has_class(item: &Item, class: &str) -> bool {
     item.class.split(' ').any(|name| name == class)
         || item.children().iter().any(|child| has_class(child, class))
-}
-
-fn is_red(pill: &Item) -> bool {
-    let is_name = |item: &&Item| matches!(item.shape, Shape::Text { .. });
-    pill.children().iter().find(is_name).is_some_and(|name| name.style.fill == Some(Paint::Bad))
 }
 
 struct Key<'a>(Vec<&'a Symbol>);
@@ -78,6 +68,18 @@ impl Key<'_> {
                     found.extend(
                         (lane.on_disk > 0).then_some(Symbol::Disk).filter(|disk| !self.0.contains(&disk)),
                     );
+                }
+            }
+            Part::Slots(slots) => {
+                // A header labels the slots from there on.
+                for slot in slots
+                    .slots
+                    .iter()
+                    .take_while(|slot| slot.header.as_ref().is_none_or(|header| header.is_empty()))
+                {
+                    if let Content::Tile(tile) = &slot.content {
+                        found.extend(self.tile(tile, None));
+                    }
                 }
             }
             Part::Ring(ring) => {

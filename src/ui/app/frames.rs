@@ -27,6 +27,9 @@ const EXPLAIN_MS: u32 = 80;
 /// An answer can move the diagram's window, which then needs another: it brings the pace, the breaks or a request to show.
 const DIAGRAM_QUERIES_MAX: usize = 8;
 
+/// With more parties and messages than this, Watch draws several steps at once.
+const WATCH_CROWD: usize = 60;
+
 impl Page {
     /// A frame begins in which something moves. Returns whether the page is drawn anew.
     pub(super) async fn on_frame(&mut self, now_ms: f64) -> bool {
@@ -74,13 +77,15 @@ impl Page {
         self.are_panels_ready = false;
         let is_playing = run.is_playing();
         let shown_us = self.shown_us(run);
-        self.motion.with(|motion| motion.set_time(shown_us));
+        self.motion.with(|motion| motion.set_time(shown_us, run.screen_us()));
         if change.branches {
             self.shot.refresh_branches(run).await;
             self.shot.forget_story();
         }
         let crowd = self.shot.stage.parties.len() + self.shot.stage.messages.len();
-        if change.cursor && is_playing && self.pacing.defer_stage(crowd) {
+        // Watch has no panels to take turns with, and a state must change as its token lands.
+        let may_wait = self.mode != Mode::Watch || crowd > WATCH_CROWD;
+        if change.cursor && is_playing && may_wait && self.pacing.defer_stage(crowd) {
             if change == (Change { cursor: true, recorded: change.recorded, ..Change::default() }) {
                 return false;
             }
@@ -130,7 +135,8 @@ impl Page {
     /// Paints the messages of a stage that waits for its turn, as they are now.
     async fn repaint_crowd(&mut self, now_ms: f64) {
         let Some(run) = &self.run else { return };
-        if self.pacing.next_crowd(now_ms)
+        if self.mode != Mode::Watch
+            && self.pacing.next_crowd(now_ms)
             && let Some(messages) = run.traffic().await
         {
             self.motion.with(|motion| motion.set_messages(messages));
@@ -350,7 +356,7 @@ impl Page {
     pub(super) fn write_motion(&mut self) {
         let Some(run) = &self.run else { return };
         let shown_us = self.shown_us(run);
-        self.motion.with(|motion| motion.write(shown_us));
+        self.motion.with(|motion| motion.write(shown_us, run.screen_us()));
     }
 
     /// Writes what moves, and paints the diagram.

@@ -91,5 +91,5 @@ fn key(event: &KeyboardEvent) -> Option<Ask> {
     }
     let ask = keys::ask_for(keys::Key { says: &key, place: &event.code(), shift: event.shift_key() })?;
     // A story has no playback, so those keys scroll it.
-    (!matches!(ask, Ask::Player(_)) || dom::find(story::SELECTOR).is_none()).then_some(ask)
+    (!matches!(ask, Ask::Player(_) | Ask::Next { .. }) || dom::find(story::SELECTOR).is_none()).then_some(ask)
 }

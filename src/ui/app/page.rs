@@ -101,6 +101,8 @@ pub struct Page {
     pub(super) opened_at_failure: bool,
     /// Whether Watch shows the causes and the source of the current step.
     pub(super) is_why_open: bool,
+    /// Whether Watch shows the fields of a selected node or message.
+    pub(super) shows_details: bool,
     /// Whether Watch shows the selection's fields on the left, or at the top of a narrow window.
     pub(super) is_aside_at_start: bool,
     pub(super) table: usize,
@@ -174,6 +176,7 @@ impl Page {
             telling: None,
             opened_at_failure: false,
             is_why_open: false,
+            shows_details: false,
             is_aside_at_start: false,
             table: 0,
             side: Panel::Inspector,
@@ -413,6 +416,7 @@ impl Page {
         let lang = self.ui.lang;
         let Some(run) = &self.run else { return };
         run.set_layouts(if self.mode == Mode::Watch { Layouts::Picture } else { Layouts::Network });
+        run.set_beats((self.mode == Mode::Watch).then_some(lang)).await;
         self.shot.forget_story();
         self.shot.refresh_stage(run, lang).await;
         self.shot.refresh_branches(run).await;
@@ -645,7 +649,10 @@ impl Page {
     /// Gives screen readers the current sentence, or nothing while a run plays.
     pub(super) fn announce(&mut self) {
         let is_playing = self.run.as_ref().is_some_and(|run| run.is_playing());
-        let text = self.shot.sentence.as_ref().map(|sentence| sentence.text.clone());
+        let text = match &self.shot.annotations.traffic.shot {
+            Some(shot) => Some(format!("{} {}", shot.caption.action, shot.caption.outcome)),
+            None => self.shot.sentence.as_ref().map(|sentence| sentence.text.clone()),
+        };
         self.announcement =
             AttrValue::from(if is_playing { String::new() } else { text.unwrap_or_default() });
     }

@@ -32,7 +32,10 @@ pub(super) fn requested_story() -> Option<StoryRequest> {
 /// Whether a request moves or changes the run, or needs a view that the story covers.
 pub(super) fn leaves_story(ask: &Ask) -> bool {
     needs_inspect(ask)
-        || matches!(ask, Ask::Player(_) | Ask::Again | Ask::Mode(_) | Ask::Present | Ask::WatchRun)
+        || matches!(
+            ask,
+            Ask::Player(_) | Ask::Next { .. } | Ask::Again | Ask::Mode(_) | Ask::Present | Ask::WatchRun
+        )
 }
 
 impl Page {

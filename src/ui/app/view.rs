@@ -70,10 +70,12 @@ impl Page {
         let names = is_watching.then(|| {
             parties.map(|party| (party.address, self.shot.name(party.address, ui.lang))).collect::<Names>()
         });
+        let normal_slowdown =
+            is_watching.then(|| crate::scene::player::initial_slowdown(self.shot.annotations.shows_load()));
         let transport = html! {
             <Transport ui={ui.clone()} figures={self.shot.figures} tape={self.shot.tape.clone()}
                 branches={self.shot.branches.clone()} deeds={self.shot.deeds.len()} motion={self.motion.clone()}
-                skips_routine={self.skips_routine()} {names} />
+                skips_routine={self.skips_routine()} {normal_slowdown} {names} />
         };
         // Panels that still show an earlier moment say so.
         let [middle_busy, side_busy] = self.pacing.old_columns().map(|is_old| is_old.then_some("true"));
@@ -326,7 +328,7 @@ impl Page {
         let Some(run) = &self.run else { return Html::default() };
         let (ui, lang) = (self.ui.clone(), self.ui.lang);
         if let Some((subject, x, y)) = self.menu
-            && let Some((title, items)) = actions::menu(
+            && let Some((title, mut items)) = actions::menu(
                 subject,
                 &self.shot.named_stage(lang),
                 &self.shot.known,
@@ -334,6 +336,9 @@ impl Page {
                 lang,
             )
         {
+            if self.mode == Mode::Watch && !self.shows_details {
+                actions::shorten(subject, &mut items, &self.shot.stage, lang);
+            }
             return html! { <Menu {ui} {title} {items} {x} {y} /> };
         }
         let (refusal, known) = (self.refusal.clone(), &self.shot.known);

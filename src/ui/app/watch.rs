@@ -41,11 +41,11 @@ impl Page {
         self.mode == Mode::Watch && self.prefs.skips_routine
     }
 
-    /// Steps to the next or previous step that is not routine. Returns whether the page is redrawn.
-    pub(super) async fn skip_routine(&mut self, forward: bool) -> bool {
+    /// Goes to the next or previous beat. Returns whether the page is redrawn.
+    pub(super) async fn step_beat(&mut self, forward: bool) -> bool {
         let Some(run) = self.run.clone() else { return false };
         self.is_fault_said = false;
-        let change = run.skip_routine(forward, !self.reduced_motion).await;
+        let change = run.step_beat(forward, !self.reduced_motion).await;
         self.is_unsaid |= change.cursor;
         let drawn = self.follow(change).await;
         self.keep_moving();
@@ -57,6 +57,7 @@ impl Page {
             _ if self.mode != Mode::Watch => None,
             _ if self.is_why_open => Some(Aside::Why),
             None | Some(Selection::Step(_)) => None,
+            Some(Selection::Party(_) | Selection::Message(_)) if !self.shows_details => None,
             Some(selection) => Some(Aside::Fields(selection)),
         }
     }
@@ -79,6 +80,7 @@ impl Page {
             self.opener = dom::document().get_element_by_id(WHY_ID);
         }
         self.is_why_open = false;
+        self.shows_details = false;
         self.command(Command::Select(None)).await;
     }
 

@@ -18,17 +18,21 @@ use crate::word;
 impl Page {
     pub(super) fn watch(&self) -> Html {
         let (ui, lang, shot) = (&self.ui, self.ui.lang, &self.shot);
-        let headline = &shot.stage.headline;
-        let is_there = self.point() == Some(shot.figures.cursor);
+        let headline = shot.annotations.headline(&shot.stage).to_owned();
+        // The hint opens the run. After that, the headline and the caption are the only prose.
+        let look_for = shot
+            .look_for
+            .as_ref()
+            .filter(|_| shot.figures.now_us == 0 && shot.annotations.traffic.shot.is_none());
         let aside = self.aside();
         html! {
             <section class="watch" aria-label={word!(lang, "Stage", "舞台")}>
                 <div class="watch-head">
                     <div class="watch-titles">
                         <p class={classes!("headline", shot.annotations.violated().map(|_| "is-violated"))} title={headline.clone()}>{ headline.clone() }</p>
-                        if let Some(look_for) = &shot.look_for {
+                        if let Some(look_for) = look_for {
                             // It has one line, and opens to show the rest.
-                            <details class={classes!("look-for", is_there.then_some("is-there"))} onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
+                            <details class="look-for" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
                                 <summary><span><strong>{ word!(lang, "Look for", "看点") }</strong>{ " " }{ look_for.clone() }</span></summary>
                             </details>
                         }
@@ -43,15 +47,32 @@ impl Page {
                 if let Some(Aside::Fields(selection)) = aside { { self.fields_aside(selection) } }
                 { sliders::row(ui, shot.annotations.sliders()) }
                 <Caption ui={ui.clone()} sentence={shot.sentence.clone().filter(|_| !shot.is_fresh())} is_removable={shot.is_deed()}
-                    is_why_open={self.is_why_open} is_narrow={self.layout == Layout::Narrow} />
+                    shot={shot.annotations.traffic.shot.clone()} is_why_open={self.is_why_open} is_narrow={self.layout == Layout::Narrow} />
                 if aside == Some(Aside::Why) {
                     <section class="aside aside-why" aria-label={word!(lang, "Causes and source", "起因与源代码")}>
                         <div class="aside-tools">{ self.close_aside_button() }</div>
+                        { self.context() }
                         <Why ui={ui.clone()} causes={shot.causes.clone()} />
                         <Source ui={ui.clone()} spots={shot.spots.clone()} />
                     </section>
                 }
             </section>
+        }
+    }
+
+    /// What the stage leaves out: the headline's explanation, the faults so far, and the scenario's hint.
+    fn context(&self) -> Html {
+        let lang = self.ui.lang;
+        let picture = self.shot.annotations.picture.as_deref();
+        let detail = picture.and_then(|picture| picture.headline.as_ref()).map(|headline| &headline.detail);
+        let faults: Vec<&str> =
+            picture.iter().flat_map(|picture| &picture.faults).map(|fault| fault.text.as_str()).collect();
+        html! {
+            <div class="why-context" tabindex="0">
+                if let Some(detail) = detail.filter(|detail| !detail.is_empty()) { <p>{ detail.clone() }</p> }
+                if !faults.is_empty() { <p><strong>{ word!(lang, "Earlier: ", "此前：") }</strong>{ faults.join(" · ") }</p> }
+                if let Some(look_for) = &self.shot.look_for { <p><strong>{ word!(lang, "Look for: ", "看点：") }</strong>{ look_for.clone() }</p> }
+            </div>
         }
     }
 

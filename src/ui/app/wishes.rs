@@ -10,7 +10,7 @@ use super::watch::needs_inspect;
 use super::{Entry, Sequel};
 use crate::scene::Command;
 use crate::scene::story::StoryRequest;
-use crate::ui::ask::{Ask, Dialog, Panel};
+use crate::ui::ask::{Ask, Dialog, Panel, Subject};
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
 use crate::ui::{diagram, dom, history, words};
@@ -42,8 +42,13 @@ impl Page {
             self.set_mode(Mode::Inspect).await;
         }
         match ask {
-            Ask::Player(Command::Step(by @ (-1 | 1))) if self.skips_routine() => {
-                self.skip_routine(by > 0).await
+            Ask::Next { forward } if self.skips_routine() => self.step_beat(forward).await,
+            Ask::Next { forward } => self.command(Command::Step(if forward { 1 } else { -1 })).await,
+            Ask::Details => {
+                self.shows_details = true;
+                self.place_aside();
+                self.refresh_reading().await;
+                true
             }
             Ask::Player(select @ Command::Select(Some(_))) if self.mode == Mode::Watch => {
                 self.place_aside();
@@ -100,6 +105,9 @@ impl Page {
             Ask::Menu(subject, x, y) => {
                 if self.opener.is_none() {
                     self.opener = dom::document().active_element();
+                }
+                if self.mode == Mode::Watch && subject != Subject::More {
+                    self.command(Command::Pause).await;
                 }
                 self.menu = Some((subject, x, y));
                 true

@@ -39,10 +39,8 @@ pub(crate) fn SettingsDialog(props: &SettingsProps) -> Html {
     ];
     let paces =
         [(true, word!(lang, "Fast-forward", "快进")), (false, word!(lang, "Play in full", "完整播放"))];
-    let steppings = [
-        (true, word!(lang, "Skip routine steps", "跳过例行步骤")),
-        (false, word!(lang, "Every step", "每一步")),
-    ];
+    let steppings =
+        [(true, word!(lang, "Beat by beat", "逐段")), (false, word!(lang, "Every step", "每一步"))];
     let units = [(Units::Auto, word!(lang, "Automatic", "自动")), (Units::Ms, "ms"), (Units::Us, "µs")];
     let units = units.map(|(choice, name)| (lang.with_units(choice), name));
     html! {
@@ -52,7 +50,7 @@ pub(crate) fn SettingsDialog(props: &SettingsProps) -> Html {
             { group(ui, "motion", word!(lang, "Motion", "动态效果"),
                 Some(word!(lang, "With reduced motion, messages jump instead of gliding.", "减弱时消息直接跳到位置，不再滑动。")),
                 prefs.movement, &movements, Ask::Movement) }
-            { group(ui, "pace", word!(lang, "Idle periods", "空闲时段"),
+            { group(ui, "pace", word!(lang, "Idle periods in Inspect", "检查模式下的空闲时段"),
                 Some(word!(lang, "Periods in which nothing new happens. Playback does not fast-forward while one of your commands is waiting for a response.",
                     "没有新情况发生的时段。你发出的命令在等待响应时不会快进。")),
                 prefs.hurries, &paces, Ask::Hurries) }
@@ -60,8 +58,8 @@ pub(crate) fn SettingsDialog(props: &SettingsProps) -> Html {
                 Some(word!(lang, "Automatic picks a suitable unit for each virtual time.", "自动：以合适的单位显示每个时间。")),
                 lang, &units, Ask::Lang) }
             { group(ui, "stepping", word!(lang, "Stepping in Watch", "观看模式下的单步"),
-                Some(word!(lang, "Heartbeats and other repeated steps are routine. Inspect always stops at every step.",
-                    "心跳等重复发生的步骤属于例行步骤。检查模式总是在每一步停下。")),
+                Some(word!(lang, "A beat is one round of messages, or one fault. Inspect always stops at every step.",
+                    "一段是一轮消息或一次故障。检查模式总是在每一步停下。")),
                 prefs.skips_routine, &steppings, Ask::SkipsRoutine) }
             if !prefs::can_remember() { <p class="hint">{ words::forgets(lang) }</p> }
             if is_painted_here() { <p class="hint">{ words::paints_itself(lang) }</p> }

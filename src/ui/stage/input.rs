@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::motion::Motion;
 use super::picture::Picture;
 use crate::scene::draw::Point;
+use crate::scene::model::Cut;
 use crate::scene::{Command, Selection};
 use crate::sim::Intervention;
 use crate::ui::ask::{Ask, Subject, Ui};
@@ -28,17 +29,22 @@ pub(super) struct Input {
     pub frame: NodeRef,
     pub slider: NodeRef,
     pub selection: Option<Selection>,
-    /// The target that was already selected when it was pressed; the click that follows opens its menu.
+    /// The pressed target whose menu the click opens. In Inspect, it must have been selected before.
     pub pressed: Rc<RefCell<Option<Selection>>>,
     pub drag: UseStateHandle<Option<(Point, Point)>>,
     pub hovered_key: UseStateHandle<Option<u64>>,
-    /// Whether the frame can scroll. A touch then selects when it ends, because a swipe must select nothing.
-    pub scrolls: bool,
+    /// In Watch, the frame can scroll. A touch then selects when it ends, because a swipe must select nothing.
+    pub is_watch: bool,
 }
 
 impl Input {
     fn with<R>(&self, read: impl FnOnce(&mut Picture, u64) -> Option<R>) -> Option<R> {
-        self.motion.with(|motion| read(motion.picture.as_mut()?, motion.time_us)).flatten()
+        self.motion
+            .with(|motion| {
+                let time_us = motion.stage_us();
+                read(motion.picture.as_mut()?, time_us)
+            })
+            .flatten()
     }
 
     /// The pointer's position in units of the stage.
@@ -126,9 +132,12 @@ impl Input {
         let (point, is_touch) = (self.point(event), event.pointer_type() == "touch");
         let target =
             self.target(event).or_else(|| self.key_at(point).filter(|_| is_touch).map(Selection::Key));
-        self.pressed.replace(target.filter(|_| target == self.selection));
+        self.pressed.replace(target.filter(|_| self.is_watch || target == self.selection));
+        if self.is_watch && target.is_some() {
+            self.ui.play(Command::Pause);
+        }
         match target {
-            Some(_) if is_touch && self.scrolls => {}
+            Some(_) if is_touch && self.is_watch => {}
             Some(target) => self.select(target),
             None if is_touch => {}
             None => self.drag.set(Some((point, point))),
@@ -150,16 +159,20 @@ impl Input {
     }
 
     pub(super) fn pointer_up(&self, event: &PointerEvent) {
-        if self.scrolls
+        if self.is_watch
             && event.pointer_type() == "touch"
             && let Some(target) =
                 self.target(event).or_else(|| self.key_at(self.point(event)).map(Selection::Key))
         {
             return self.select(target);
         }
+        if event.pointer_type() == "touch" {
+            self.remove_wall(self.point(event));
+        }
         let Some((from, to)) = *self.drag else { return };
         self.drag.set(None);
         if (to.0 - from.0).hypot(to.1 - from.1) < DRAG_MIN {
+            self.remove_wall(to);
             let key = self.key_at(to);
             // From the slider, the arrow keys reach the neighbouring keys.
             key.and(self.slider.cast::<Element>()).iter().for_each(dom::focus);
@@ -169,6 +182,20 @@ impl Input {
         if !minority.is_empty() {
             let groups = vec![minority.iter().filter_map(|address| address.node()).collect()];
             self.ui.play(Command::Act(Intervention::Partition { groups }));
+        }
+    }
+
+    fn remove_wall(&self, point: Point) {
+        let repair = self.with(|picture, _| {
+            let Cut { from, to, .. } = picture.layout.link_at(&picture.inputs.frame.stage, point)?;
+            Some(if picture.layout.is_partition_at(point) {
+                Intervention::Heal
+            } else {
+                Intervention::Mend { from, to }
+            })
+        });
+        if let Some(repair) = repair.filter(|_| self.is_watch) {
+            self.ui.play(Command::Act(repair));
         }
     }
 

@@ -94,7 +94,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
         pressed,
         drag,
         hovered_key,
-        scrolls: props.composed,
+        is_watch: props.composed,
     });
     html! {
         <div class={classes!("stage-frame", props.composed.then_some("is-composed"))} ref={input.frame.clone()} onfocusin={on(&input, Input::focus_in)}>

@@ -13,7 +13,8 @@ use crate::ui::dom;
 pub(crate) struct Motion {
     pub(super) picture: Option<Picture>,
     needle: Option<Needle>,
-    pub(super) time_us: u64,
+    time_us: u64,
+    screen_us: u64,
 }
 
 /// The scrubber's needle.
@@ -34,12 +35,20 @@ impl Motion {
         if let Some(picture) = &mut self.picture {
             picture.show(inputs);
         }
-        self.write(self.time_us);
+        self.write(self.time_us, self.screen_us);
     }
 
     /// The moment that the next picture is of, so that it is not written for the last one first.
-    pub(crate) fn set_time(&mut self, time_us: u64) {
+    pub(crate) fn set_time(&mut self, time_us: u64, screen_us: u64) {
         self.time_us = time_us;
+        self.screen_us = screen_us;
+    }
+
+    /// The time on the stage's own clock. A beat can be shown before its first tick.
+    pub(super) fn stage_us(&self) -> u64 {
+        let shot =
+            self.picture.as_ref().and_then(|picture| picture.inputs.frame.annotations.traffic.shot.as_ref());
+        shot.map_or(self.time_us, |shot| shot.from.screen_us.max(self.screen_us))
     }
 
     /// Where messages are painted, other ones are under way.
@@ -56,10 +65,11 @@ impl Motion {
     }
 
     /// Writes where everything is at this moment.
-    pub(crate) fn write(&mut self, time_us: u64) {
-        self.time_us = time_us;
+    pub(crate) fn write(&mut self, time_us: u64, screen_us: u64) {
+        self.set_time(time_us, screen_us);
+        let stage_us = self.stage_us();
         if let Some(picture) = &mut self.picture {
-            picture.surface.animate(time_us);
+            picture.surface.animate(stage_us);
         }
         self.write_needle();
     }

@@ -6,7 +6,7 @@ use web_sys::Element;
 
 use super::surface::Surface;
 use crate::scene::circle::Circle;
-use crate::scene::draw::{DisplayList, Frame, Item, Layer, StageLayout, View};
+use crate::scene::draw::{Frame, StageLayout, View};
 use crate::scene::model::Message;
 use crate::ui::colours::Colours;
 
@@ -43,10 +43,7 @@ impl Picture {
         }
         let traffic = self.traffic.take().filter(|_| Rc::ptr_eq(&frame.stage, &old.frame.stage));
         self.layout.update_for(frame, circle.is_some(), view);
-        let mut list = self.layout.draw(frame, circle.as_deref(), view);
-        if view.composed {
-            separate_arrows(&mut list);
-        }
+        let list = self.layout.draw(frame, circle.as_deref(), view);
         self.surface.show(list, &view.known_revisions, colours, *is_playing);
         self.inputs = inputs;
         if let Some(messages) = traffic {
@@ -55,24 +52,8 @@ impl Picture {
     }
 
     pub(super) fn set_traffic(&mut self, messages: Vec<Message>) {
-        let mut layer = self.layout.messages(&messages, &self.inputs.view);
-        if self.inputs.view.composed {
-            layer.items.retain(|item| !is_arrow(item));
-        }
+        let layer = self.layout.messages(&messages, &self.inputs.view);
         self.surface.replace(layer);
         self.traffic = Some(messages);
     }
-}
-
-fn is_arrow(item: &Item) -> bool {
-    item.class == "arrow"
-}
-
-/// Moves the arrows of messages to a still layer. On the canvas they would appear at another time than their pills,
-/// which are elements.
-fn separate_arrows(list: &mut DisplayList) {
-    let Some(first_animated) = list.layers.iter().position(|layer| layer.animated) else { return };
-    let animated = list.layers.iter_mut().filter(|layer| layer.animated);
-    let arrows = animated.flat_map(|layer| layer.items.extract_if(.., |item| is_arrow(item))).collect();
-    list.layers.insert(first_animated, Layer::new("arrows", arrows));
 }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::scene::Command;
 use crate::scene::model::Sentence;
+use crate::scene::playback::traffic::Shot;
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::{dom, words};
 use crate::word;
@@ -23,6 +24,8 @@ pub(crate) struct CaptionProps {
     pub ui: Ui,
     /// What happened in the current step. Before the run has begun there is none.
     pub sentence: Option<Rc<Sentence>>,
+    /// The current beat, whose caption replaces that sentence.
+    pub shot: Option<Shot>,
     /// Whether the step is the reader's intervention.
     pub is_removable: bool,
     /// Whether the causes are shown.
@@ -35,25 +38,33 @@ pub(crate) struct CaptionProps {
 #[component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
-    let text = match &props.sentence {
-        Some(sentence) => {
+    let remove = props.sentence.as_ref().filter(|_| props.is_removable).map(|sentence| {
+        html! {
+            <>
+                { " " }
+                <button type="button" class="link-like" onclick={ui.on_play(Command::Undo(sentence.step))}>
+                    { word!(lang, "Remove this", "移除此干预") }
+                </button>
+            </>
+        }
+    });
+    let text = match (&props.shot, &props.sentence) {
+        (Some(Shot { caption, is_fast_forward, .. }), _) => html! {
+            <p class={classes!("beat", is_fast_forward.then_some("is-fast-forward"))}>
+                { caption.action.clone() }{ word!(lang, " ", "") }<strong>{ caption.outcome.clone() }</strong>
+                if caption.action.is_empty() { { for remove } }
+            </p>
+        },
+        (None, Some(sentence)) => {
             let (clause, rest) = split_first_clause(&sentence.text);
             html! {
                 <>
-                    <p>
-                        <strong>{ clause.to_owned() }</strong>{ rest.to_owned() }
-                        if props.is_removable {
-                            { " " }
-                            <button type="button" class="link-like" onclick={ui.on_play(Command::Undo(sentence.step))}>
-                                { word!(lang, "Remove this", "移除此干预") }
-                            </button>
-                        }
-                    </p>
+                    <p><strong>{ clause.to_owned() }</strong>{ rest.to_owned() }{ for remove }</p>
                     if let Some(source) = &sentence.source { { " " }<cite>{ source.clone() }</cite> }
                 </>
             }
         }
-        None => html! { <p>{ words::how_to_watch(lang, props.is_narrow) }</p> },
+        (None, None) => html! { <p>{ words::how_to_watch(lang, props.is_narrow) }</p> },
     };
     html! {
         <section class="narration caption" aria-label={word!(lang, "What happened", "发生了什么")}

@@ -180,7 +180,7 @@ test("a lost message never reaches its receiver", async ({ embed }) => {
   const nameOf = ({ node, client }) => (node === undefined ? `c${client + 1}` : `n${node + 1}`);
   const [sender, receiver] = await Promise.all([from, to].map((address) => centre(party(widget, nameOf(address)).locator(".body"))));
   const left = ({ x, y }) => Math.hypot(x - receiver.x, y - receiver.y);
-  const dot = widget.locator(`[data-key=m${id}] .disc`);
+  const dot = widget.locator(`[data-key=m${id}] .token`);
   await expect(widget.locator(`[data-key=a${id}] .cross`)).toBeVisible();
   const positions = await dot.evaluate(async (shape) => {
     const all = [];
@@ -196,7 +196,7 @@ test("a lost message never reaches its receiver", async ({ embed }) => {
   expect(left(positions.at(-1))).toBeGreaterThan(0.4 * left(sender));
 });
 
-test("during playback, the stage and the sentence show the same step", async ({ embed }) => {
+test("during playback, every step is drawn, and the caption is not ahead of it", async ({ embed }) => {
   const widget = await embed('scenario="raft/calm" start="5" end="35" speed="20"');
   const steps = await widget.evaluate(async (element) => {
     await element.ready();
@@ -210,10 +210,12 @@ test("during playback, the stage and the sentence show the same step", async ({ 
     return all;
   });
   expect(steps.map(({ place }) => place.step)).toEqual(Array.from({ length: 30 }, (_, index) => index + 6));
-  for (const { stage, sentence, drawn, said } of steps) {
+  for (const { stage, drawn, said } of steps) {
     expect(drawn).toEqual(stage.parties.slice(0, 5).map(({ description }) => expect.stringContaining(description)));
-    expect(said).toContain(sentence.text);
+    if (said.includes("wins term")) expect(stage.parties.map(({ role }) => role)).toContain("leader");
   }
+  expect(steps.map(({ said }) => said).join()).toContain("wins term 1");
+  await expect(widget.locator(".sentence")).toContainText(steps.at(-1).sentence.text);
 });
 
 test("pills and tooltips name messages", async ({ embed }) => {

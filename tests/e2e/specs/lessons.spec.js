@@ -134,7 +134,7 @@ test("Next plays the steps on the way, with their messages in motion", async ({ 
   await figure(page).evaluate((one) => {
     window.seen = { steps: [], moves: 0 };
     one.addEventListener("step", ({ detail }) => window.seen.steps.push(detail.step));
-    const count = (changes) => (window.seen.moves += changes.filter(({ target }) => target.matches(".disc")).length);
+    const count = (changes) => (window.seen.moves += changes.filter(({ target }) => target.matches(".token")).length);
     new MutationObserver(count).observe(one.shadowRoot, { subtree: true, attributeFilter: ["transform"] });
   });
   await next(page).click();

@@ -19,6 +19,7 @@ test("Watch is the default, shares cursor and selection with Inspect, and the ch
   expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
 
   await page.locator(".stage [data-key=n2]").click();
+  await chooseItem(page, "Details", "pointer");
   await expect(page.getByRole("region", { name: "Inspector" }).getByRole("heading")).toContainText("n2");
   await expectNoAxeViolations(page);
   await press(button(page, "Inspect"), "key");
@@ -84,7 +85,7 @@ test.describe("on a phone, in Chinese and dark", () => {
   test.use({ viewport: { width: 375, height: 700 }, locale: "zh-CN", colorScheme: "dark" });
 
   test("the stage fills most of the window, and faults and analysis are in menus", async ({ page }) => {
-    await openPage(page, "./#raft/leader-crash?step=60");
+    await openPage(page, "./#raft/leader-crash");
     expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
     const [hint, isCut] = [page.locator(".look-for span"), (text) => text.scrollWidth > text.clientWidth];
     // Narrow enough to cut the hint in any font, also where Chinese has only placeholder glyphs.

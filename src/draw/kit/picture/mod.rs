@@ -7,6 +7,7 @@
 mod lanes;
 mod parts;
 mod plot;
+mod slots;
 
 use serde::{Deserialize, Serialize};
 
@@ -16,41 +17,46 @@ pub use parts::{
     Text, Vote, VoteState,
 };
 pub use plot::{Plot, Threshold};
+pub use slots::{Content, Slot, Slots};
 
 use super::timeline::{BarStyle, Timeline};
 use super::tree::TreeView;
 use crate::model::Tone;
-use crate::sim::{Address, EventId};
+use crate::sim::Address;
 
 /// Everything on the stage except the messages, which the layout adds between the machines.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Picture {
     pub root: Block,
-    /// The family's marks with their meanings. The layout adds those of messages, faults and the current step.
+    /// It replaces the stage's headline, unless a property is violated.
+    #[serde(default)]
+    pub headline: Option<Headline>,
+    /// The family's marks with their meanings. The layout adds those of faults.
     pub key: Vec<(Symbol, Label)>,
     /// The usual paths of traffic, drawn as faint lines.
     #[serde(default)]
     pub links: Vec<(Address, Address)>,
-    /// The key field of each message in flight.
-    pub gists: Vec<(EventId, String)>,
-    /// The faults so far, oldest first, such as `broker 1 crashed at 1.2 s`. The latest that fit are shown above the key.
+    /// The faults so far, oldest first, such as `broker 1 crashed at 1.2 s`. *Why?* lists them.
     #[serde(default)]
     pub faults: Vec<Label>,
-    /// The message that this step has dropped. It is no longer in flight, but the reader must see which one it was.
-    #[serde(default)]
-    pub dropped: Option<crate::model::Message>,
+}
+
+/// The most important true fact about the moment.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Headline {
+    pub label: Label,
+    pub tone: Tone,
+    /// The explanation in its tooltip and behind *Why?*.
+    pub detail: String,
 }
 
 impl Picture {
     pub fn new(root: Block) -> Picture {
-        Picture {
-            root,
-            key: Vec::new(),
-            links: Vec::new(),
-            gists: Vec::new(),
-            faults: Vec::new(),
-            dropped: None,
-        }
+        Picture { root, headline: None, key: Vec::new(), links: Vec::new(), faults: Vec::new() }
+    }
+
+    pub fn headline(self, label: impl Into<Label>, tone: Tone, detail: impl Into<String>) -> Picture {
+        Picture { headline: Some(Headline { label: label.into(), tone, detail: detail.into() }), ..self }
     }
 
     /// Adds faint lines from one machine to each of the others.
@@ -140,6 +146,7 @@ pub enum Part {
     Text(Text),
     Figure(Figure),
     Lanes(Lanes),
+    Slots(Slots),
     Tally(Tally),
     /// Equal peers on a ring, with their timers. It drops detail as their number grows.
     Peers(Vec<Peer>),
@@ -213,7 +220,7 @@ macro_rules! blocks_from {
     )*};
 }
 
-blocks_from!(Card, Text, Figure, Lanes, Tally, Steps, Queue, Plot, Ring);
+blocks_from!(Card, Text, Figure, Lanes, Slots, Tally, Steps, Queue, Plot, Ring);
 
 impl Block {
     pub fn row(blocks: Vec<Block>) -> Block {

@@ -18,8 +18,8 @@ pub enum CardStyle {
 /// A machine with its state inside. The layout shows whether it is down, paused, partitioned, selected or acting.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Card {
-    /// The machines that it stands for: usually one, and several for a summary such as `12 more servers`. Messages to or
-    /// from a machine that is not in the picture are not drawn.
+    /// The machines that it stands for: usually one, and several for a summary such as `12 more servers`. Messages
+    /// between them run along its top border.
     pub addresses: Vec<Address>,
     /// Its role, such as `broker 2`. The layout adds the address where there is room.
     pub title: Label,
@@ -36,7 +36,7 @@ pub struct Card {
     pub group: Option<Box<Group>>,
 }
 
-/// What a card shows while one of its machines is selected. Until then, the messages between them are not drawn.
+/// What a card shows while one of its machines is selected.
 #[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Group {

@@ -3,7 +3,6 @@
 use super::partition::{TAG_HEIGHT, side_box, side_ink, tag_places};
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font};
-use super::surroundings::collect_texts;
 use super::{containers, group};
 use crate::area::Area;
 use crate::kit::picture::{Card, CardStyle, Label, Lane};
@@ -159,7 +158,7 @@ impl Look {
     }
 
     pub(super) fn disc(tone: Tone) -> Look {
-        Look { fill: Paint::soft(tone), border: Paint::line(tone), border_width: 1.8 }
+        Look { fill: Paint::soft(tone), border: Paint::line(tone), border_width: 1.2 }
     }
 }
 
@@ -180,7 +179,6 @@ pub(super) fn machine(
 
     let outside = std::mem::take(&mut sheet.items);
     if is_acting {
-        sheet.marks.has_step = true;
         sheet.push(area.grown(3.0).item().key("step").stroke(Paint::Amber, 6.0).opacity(0.35));
     }
     let ring = area.grown(3.0).item().key("ring").class("ring");
@@ -204,9 +202,7 @@ pub(super) fn machine(
         _ => None,
     });
     if !addresses.is_empty() {
-        // A small peer shows only its number.
-        let name = name.filter(|name| name.parse::<u16>().is_err() && !name.ends_with('…')).cloned();
-        sheet.machines.push(Machine { addresses: addresses.to_vec(), area, name });
+        sheet.machines.push(Machine { addresses: addresses.to_vec(), area });
     }
     let Some(party) = party else {
         // The widget reads from the key which machines a partition line puts on each side.
@@ -302,6 +298,18 @@ pub(super) fn side_tag(text: &str, side: usize, area: Area, contents: &[Item], a
     Item::group(vec![pill, line(place.center(), text, BOLD, Anchor::Middle).fill(side_ink(side))])
         .key("side")
         .class("side")
+}
+
+/// A wall shows the sides better.
+pub(super) fn remove_side_tag(machine: &mut Item) {
+    if let Shape::Group { items } = &mut machine.shape {
+        items.retain(|item| item.key != "side");
+    }
+}
+
+fn collect_texts(item: &Item, texts: &mut Vec<Area>) {
+    item.children().iter().for_each(|child| collect_texts(child, texts));
+    texts.extend(Area::placed(item).filter(|_| matches!(item.shape, Shape::Text { .. })));
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use super::rect::{Extent, Rect};
 use super::sheet::{LINE, Sheet};
-use super::{card, lanes, peers, plot, ring, small_parts, tally, timeline};
+use super::{card, lanes, peers, plot, ring, slots, small_parts, tally, timeline};
 use crate::kit::picture::{Block, Part, Shown};
 
 pub(super) fn shown<'a>(sheet: &Sheet<'_>, blocks: &'a [Block]) -> Vec<&'a Block> {
@@ -28,6 +28,7 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Text(text) => Extent::fixed(LINE * f64::from(text.lines)),
         Part::Figure(_) => small_parts::FIGURE,
         Part::Lanes(lanes) => lanes::extent(lanes, width, sheet.is_tight),
+        Part::Slots(slots) => slots::extent(slots),
         Part::Tally(_) => tally::extent(sheet),
         Part::Peers(peers) => peers::extent(peers, width, sheet.is_tight),
         Part::Steps(steps) => small_parts::steps_extent(steps),
@@ -59,6 +60,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
         Part::Text(text) => small_parts::text(sheet, text, rect),
         Part::Figure(figure) => small_parts::figure(sheet, figure, rect),
         Part::Lanes(lanes) => lanes::draw(sheet, lanes, rect),
+        Part::Slots(slots) => slots::draw(sheet, slots, rect),
         Part::Tally(tally) => tally::draw(sheet, tally, rect),
         Part::Peers(peers) => peers::draw(sheet, peers, rect),
         Part::Steps(steps) => small_parts::steps(sheet, steps, rect),

@@ -10,7 +10,6 @@ pub(super) struct Drawn {
     eras: Vec<u64>,
     /// A ballot such as `2.n1` has the color of its proposer.
     are_eras_proposers: bool,
-    pub has_step: bool,
     /// Set by a part that draws marks without recording them.
     pub is_incomplete: bool,
 }

@@ -45,7 +45,7 @@ pub(super) fn draw_open(
     let share = (body + containers::extent(sheet, members, inner.width)).share(inner.height);
     containers::column(sheet, &card.body, BODY_GAP, inner.take_top(body.at(share)));
     containers::draw(sheet, members, inner);
-    sheet.open_group = Some(Machine { addresses: card.addresses.clone(), area, name: None });
+    sheet.open_group = Some(Machine { addresses: card.addresses.clone(), area });
 }
 
 /// Draws a folded card as the target of one member. It has that member's key, so it keeps the focus when it opens.

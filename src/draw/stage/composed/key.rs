@@ -1,10 +1,10 @@
 //! The key below a picture. Its entries keep their places during a run; those whose marks are absent are faint.
 
+use super::arrows::{arrowhead, lost_arrow};
 use super::containers::shown;
-use super::messages::{arrowhead, disc, lost_arrow, plain_arrow};
 use super::rect::Rect;
 use super::sheet::{Sheet, TEXT, line};
-use super::{peers, small_parts, tiles};
+use super::{small_parts, tiles};
 use crate::kit::picture::{Block, Fill, Label, Part, Picture, PointerShape, Symbol};
 use crate::kit::timeline::BarKind;
 use crate::list::{Anchor, Item, Shape};
@@ -13,12 +13,10 @@ use crate::palette::Paint;
 use crate::path::{Path, Point};
 use crate::stage::glyphs::ORIGIN;
 use crate::stage::marks::bar;
-use crate::{Lang, say, word};
+use crate::{Lang, word};
 
 pub(super) const ROW: f64 = 16.0;
 pub(super) const SYMBOL: f64 = 16.0;
-/// The ends of a line that serves as a symbol.
-pub(super) const ENDS: [Point; 2] = [(-9.0, 0.0), (9.0, 0.0)];
 const TILE_HEIGHT: f64 = 13.0;
 const ERA_WIDTH: f64 = 19.0;
 const ABSENT_OPACITY: f64 = 0.35;
@@ -53,10 +51,6 @@ impl Entry {
         self.symbol_width + 4.0 + TEXT.width(text)
     }
 
-    pub(super) fn least_width(&self) -> f64 {
-        self.width_with(self.meaning.short.as_ref().unwrap_or(&self.meaning.text))
-    }
-
     /// The entry with one form of its meaning, from the middle of its left edge.
     pub(super) fn item(self, text: String, (x, y): Point) -> Item {
         let half = self.symbol_width / 2.0;
@@ -82,33 +76,14 @@ fn faint(mut item: Item) -> Item {
 
 /// The height of the key and of the line above it.
 pub(super) fn height(sheet: &Sheet<'_>, picture: &Picture, width: f64) -> f64 {
-    draw(sheet, picture, width, false).1.bottom() + 3.0
+    draw(sheet, picture, width).1.bottom() + 3.0
 }
 
 /// The key, from the second row on, and what is left of its last row.
-pub(super) fn draw(sheet: &Sheet<'_>, picture: &Picture, width: f64, has_lost: bool) -> (Vec<Item>, Rect) {
-    let flow = |wording| flow(entries(sheet, picture, width, has_lost), width, wording);
-    if !sheet.is_wide {
-        return flow(Wording::Short);
-    }
-    let (long, mixed) = (flow(Wording::Long), flow(Wording::LongForFamily));
-    if mixed.1.y < long.1.y { mixed } else { long }
-}
-
-/// Which entries use the long form of their meaning.
-#[derive(Clone, Copy, PartialEq)]
-enum Wording {
-    Long,
-    LongForFamily,
-    Short,
-}
-
-fn flow(entries: Vec<Entry>, width: f64, wording: Wording) -> (Vec<Item>, Rect) {
+pub(super) fn draw(sheet: &Sheet<'_>, picture: &Picture, width: f64) -> (Vec<Item>, Rect) {
     let (mut x, mut y, mut items) = (0.0, ROW, Vec::new());
-    for entry in entries {
-        let is_short =
-            wording == Wording::Short || (wording == Wording::LongForFamily && !entry.class.is_empty());
-        let text = entry.meaning.short.as_ref().filter(|_| is_short).unwrap_or(&entry.meaning.text);
+    for entry in entries(sheet, picture) {
+        let text = entry.meaning.short.as_ref().filter(|_| !sheet.is_wide).unwrap_or(&entry.meaning.text);
         if text.is_empty() {
             continue;
         }
@@ -118,22 +93,17 @@ fn flow(entries: Vec<Entry>, width: f64, wording: Wording) -> (Vec<Item>, Rect) 
             (x, y) = (0.0, y + ROW);
         }
         items.push(entry.item(text, (x, y + ROW / 2.0)));
-        x += needs + if wording == Wording::Long { 14.0 } else { 8.0 };
+        x += needs + if sheet.is_wide { 14.0 } else { 8.0 };
     }
     (items, Rect::new(x, y, width - x, ROW))
 }
 
-/// A narrow key explains lost messages only while there are some.
-pub(super) fn lists_lost(width: f64) -> bool {
-    width >= super::MEDIUM_MIN
-}
-
 pub(super) fn lost(lang: Lang) -> Entry {
-    let meaning = Label::or(word!(lang, "lost message", "丢失的消息"), word!(lang, "lost", "丢失"));
+    let meaning = word!(lang, "lost", "丢失");
     Entry::new("lost", Item::group(lost_arrow(&[(-9.0, 0.0), (11.0, 0.0)])), SYMBOL, meaning)
 }
 
-fn entries(sheet: &Sheet<'_>, picture: &Picture, width: f64, has_lost: bool) -> Vec<Entry> {
+fn entries(sheet: &Sheet<'_>, picture: &Picture) -> Vec<Entry> {
     let lang = sheet.view.lang;
     let mut parts = Vec::new();
     collect(sheet, &picture.root, &mut parts);
@@ -151,26 +121,9 @@ fn entries(sheet: &Sheet<'_>, picture: &Picture, width: f64, has_lost: bool) -> 
         }
     }
     let rule = |tone| Symbol::Pointer(PointerShape::Line, tone);
-    if has(|part| matches!(part, Part::Tally(_)))
-        && picture.key.iter().all(|(known, _)| *known != rule(Tone::Plain))
-    {
-        let meaning = Label::or(word!(lang, "votes needed", "所需票数"), word!(lang, "needed", "所需票数"));
-        entries.push(Entry { class: "needed", ..entry(sheet, &rule(Tone::Plain), &meaning) });
-    }
     if has(|part| matches!(part, Part::Plot(_) | Part::Timeline(..))) {
         entries.push(entry(sheet, &rule(Tone::Leader), &word!(lang, "now", "当前时刻").into()));
     }
-    let message = |class, is_response, meaning| {
-        let mut parts = plain_arrow(&[(-8.0, 0.0), (10.0, 0.0)], Paint::Member);
-        parts.push(disc(Paint::Member, is_response).at((-5.0, 0.0)));
-        Entry::new(class, Item::group(parts), SYMBOL + 2.0, meaning)
-    };
-    entries.push(message("request", false, word!(lang, "request", "请求")));
-    entries.push(message("response", true, word!(lang, "response", "响应")));
-    entries.extend(lists_lost(width).then(|| lost(lang).present(has_lost)));
-    let halo = Rect::around(ORIGIN, 12.0, 9.0).item(3.0).stroke(Paint::Amber, 4.0).opacity(0.45);
-    let step = Entry::new("step", halo, SYMBOL, word!(lang, "this step", "当前步骤"));
-    entries.push(step.present(sheet.marks.has_step));
     entries
 }
 
@@ -244,12 +197,9 @@ fn entry(sheet: &Sheet<'_>, symbol: &Symbol, meaning: &Label) -> Entry {
         }
         Symbol::Worker => tile(14.0).fill(Paint::Raised).stroke(Paint::Ink, 1.3),
         Symbol::Timer => {
-            let (lang, text) = (sheet.view.lang, &meaning.text);
-            let meaning = Label::or(
-                say!(lang, "{text} (shaded)", "{text}（阴影部分）"),
-                word!(lang, "time left", "剩余时间"),
-            );
-            return Entry::new("", Item::group(peers::clock(ORIGIN, 0.7).into()), 12.0, meaning);
+            let mut arc = Path::default();
+            arc.arc(ORIGIN, 5.0, 0.0, 0.7);
+            Item::path(arc).stroke(Paint::Member, 2.5)
         }
         Symbol::Bar(style, tone) => bar(&BarKind::new("", "", *style, *tone), (-half, 0.0), SYMBOL, 12.0),
         Symbol::Arrow { tone, dashed } => {

@@ -4,7 +4,6 @@ use std::ops::Range;
 
 use super::card::{self, Heading, Look};
 use super::rect::{Extent, Rect, within};
-use super::routes::{GUTTER, Stack};
 use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, forms, line, note_font, title_height, whole};
 use super::tiles;
 use crate::kit::picture::{Fill, Label, Lane, Lanes, Pointer, PointerShape, Symbol};
@@ -13,6 +12,8 @@ use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::Path;
 
+/// What a stack of machines adds to the stage's margin, for the messages between them.
+const GUTTER: f64 = 17.0;
 /// With more rows than this, tiles have no text.
 const LABELED_ROWS_MAX: usize = 14;
 /// A narrower machine has its name above its tiles, and a narrower table has no notes.
@@ -170,9 +171,6 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lanes: &Lanes, rect: Rect) {
         (Columns::new(lanes, rect), extent(lanes, rect.width, sheet.is_tight).share(rect.height));
     let (width, mut rect) = (rect.width, rect);
     rect.take_left(gutter(lanes));
-    if gutter(lanes) > 0.0 {
-        sheet.stacks.push(Stack { rect: rect.inset(-1.0, -1.0), is_loose: is_loose(lanes, sheet.is_tight) });
-    }
     let mut rest = rect;
     sheet.title(&mut rest, &lanes.title);
     let labels = lanes.lines.as_ref().map(|_| rest.take_top(LINE));
@@ -257,7 +255,6 @@ fn row(sheet: &mut Sheet<'_>, lanes: &Lanes, lane: &Lane, columns: &Columns, str
         sheet.occupy(strip);
     }
     if lane.address.is_some() && lane.address == sheet.view.acting {
-        sheet.marks.has_step = true;
         sheet.push(strip.inset(-4.0, 0.0).item(6.0).class("step").fill(Paint::Marker));
     }
     let was_down = sheet.is_down;

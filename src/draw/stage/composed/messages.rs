@@ -1,169 +1,275 @@
-//! Draws the messages of a picture: the arrows of its wires, and a dot that travels for each message.
+//! Draws every message of a picture on its path. Where space is short, labels are left out, never messages.
 
 use super::Composed;
-use super::routes::{length, midway, point_at, straight};
-use super::wires::{Branch, Placed, SPARSE_MESSAGES_MAX};
-use crate::Selection;
-use crate::list::{Item, Layer};
-use crate::model::{Fate, Message, Tone};
+use super::pills::{DOT_RADIUS, Pill};
+use super::polyline::{direction, length, midway, moved, prefix};
+use super::rect::within;
+use super::routes::{Route, SIDES};
+use super::sheet::{BOLD, TEXT, line};
+use super::tokens::{HIT_RADIUS, Placed, described, dot, is_selected, pill_body};
+use crate::area::Area;
+use crate::kit::traffic::{Stream, TokenState, Traffic};
+use crate::list::{Anchor, Item, Layer, Shape};
+use crate::model::{Cut, Stage};
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
-use crate::path::{Path, Point, distance};
+use crate::path::Point;
+use crate::sim::{Address, EventId};
 use crate::stage::glyphs::{self, ORIGIN};
-use crate::stage::marks;
 use crate::view::View;
 
-const DOT_RADIUS: f64 = 4.0;
-const HEAD_LENGTH: f64 = 9.0;
-/// How many waypoints approximate a route with bends.
-const WAYPOINTS: u8 = 24;
+/// With more messages or streams than this, they are bare dots.
+const SPARSE_MAX: usize = 60;
+/// The other messages of a larger wave are dots.
+const PILLS_MAX: usize = 9;
+/// The length of the path between machines that the picture leaves out, with its margin.
+pub(super) const OFFSTAGE_WIDTH: f64 = 70.0;
+/// A still picture names this many kinds of message.
+const STILL_PILLS_MAX: usize = 4;
+/// How far from its path a still dot is tried, if it would cover text everywhere on it.
+const NUDGES: [f64; 5] = [0.0, 6.0, 12.0, 20.0, 30.0];
+/// The distance between a stream's dots, and their speed in units per second.
+const STREAM_PITCH: f64 = 46.0;
+const STREAM_SPEED: f64 = 240.0;
+
+/// The drawn messages.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Messages {
+    /// They pass behind the parts.
+    pub arrows: Vec<Item>,
+    pub layer: Layer,
+    /// The labels of a still picture.
+    pub labels: Vec<Area>,
+}
 
 impl Composed {
-    /// The messages may be newer than the frame that was laid out.
-    pub(in crate::stage) fn messages(&self, messages: &[Message], view: &View) -> Layer {
-        let dense = messages.len() > SPARSE_MESSAGES_MAX;
-        let items = if dense { self.crowd(messages, view) } else { self.traffic(messages, view) };
-        Layer { animated: true, dense, ..Layer::new("messages", items) }
-    }
-
-    fn crowd(&self, messages: &[Message], view: &View) -> Vec<Item> {
-        let mut visible = self.visible(messages, view);
-        // A canvas paints consecutive items of one style as a single path.
-        visible.sort_by_key(|Placed { message, .. }| {
-            (message.fate == Fate::Lost, Paint::line(tone(message)), message.answer)
-        });
-        let item = |Placed { message, from, to }| {
-            let selection = Selection::Message(message.id);
-            let is_selected = view.selection == Some(selection);
-            let dot = dot(message, is_selected).motion(flight(message, &straight(from, to)));
-            let dot = dot.key(format!("m{}", message.id.0)).tooltip(tooltip(message));
-            dot.target(selection, &message.description, is_selected)
-        };
-        visible.into_iter().map(item).collect()
-    }
-
-    fn traffic(&self, messages: &[Message], view: &View) -> Vec<Item> {
-        let mut branches: Vec<&Branch> = self.wires.iter().flat_map(|wire| &wire.branches).collect();
-        // The lost branches of a broadcast come first, so that its other branches cover the shared trunk.
-        branches.sort_by_key(|branch| branch.message.fate != Fate::Lost);
-        let arrows = branches.iter().map(|Branch { message, route, .. }| {
-            Item::group(arrow(message, route)).key(format!("a{}", message.id.0)).class("arrow")
-        });
-        let mut items: Vec<Item> = arrows.collect();
-        for branch in branches {
-            let Some(message) = rider(branch, messages) else { continue };
-            let motion = flight(message, &branch.route);
-            let selection = Selection::Message(message.id);
-            let is_selected = view.selection == Some(selection);
-            let dot = dot(message, is_selected).motion(motion);
-            let item = Item::group(vec![focus_ring(&dot), dot.class("disc")]).class(match message.fate {
-                Fate::Flying => "message is-flying",
-                Fate::Lost => "message is-lost",
-                Fate::Held => "message is-held",
-            });
-            let item = item.key(format!("m{}", message.id.0)).tooltip(tooltip(message));
-            // A pill is the larger target, so the message's dot is one only where it has none.
-            let mut pills = self.pills.iter().filter_map(|pill| pill.target.as_ref());
-            let has_pill = pills.any(|target| target.selection == selection);
-            items.push(if has_pill {
-                item
-            } else {
-                item.target(selection, &message.description, is_selected)
-            });
+    pub(super) fn draw_messages(&self, traffic: &Traffic, stage: &Stage, view: &View) -> Messages {
+        let dense = traffic.tokens.len() + traffic.streams.len() > SPARSE_MAX;
+        let mut placed: Vec<Placed<'_>> = Vec::new();
+        for token in &traffic.tokens {
+            let (route, wall) = self.path(token.from, token.to, &stage.cuts);
+            placed.push(Placed { token, length: length(&route).max(1.0), route, wall });
         }
-        items
+        // Labels are on top, and a canvas paints consecutive dots of one style as a single path.
+        placed.sort_by_key(|it| (it.token.label.is_some(), dense && it.token.is_response));
+        let mut drawn = Messages {
+            layer: Layer { animated: true, dense, ..Layer::new("messages", Vec::new()) },
+            ..Messages::default()
+        };
+        for stream in &traffic.streams {
+            let (route, wall) = self.path(stream.from, stream.to, &stage.cuts);
+            drawn.arrows.extend(self.gate_on(&route).filter(|_| wall.is_none()));
+            drawn.layer.items.push(stream_item(stream, &route, wall, dense));
+        }
+        drawn
+            .arrows
+            .extend(placed.iter().filter(|it| it.wall.is_none()).filter_map(|it| self.gate_on(&it.route)));
+        if traffic.shot.is_some() {
+            self.draw_beat(&placed, &mut drawn, stage, view);
+        } else {
+            self.draw_still(&placed, &mut drawn, stage, view);
+        }
+        drawn
+    }
+
+    /// Whether the picture leaves out both ends of a message. It then travels above the key.
+    pub(super) fn has_offstage_traffic(&self, traffic: &Traffic) -> bool {
+        let mut links = traffic
+            .tokens
+            .iter()
+            .map(|it| (it.from, it.to))
+            .chain(traffic.streams.iter().map(|it| (it.from, it.to)));
+        links.any(|(from, to)| self.card_or_row(from).or_else(|| self.card_or_row(to)).is_none())
+    }
+
+    /// The path of a link, and the fraction of it at which it is cut.
+    fn path(&self, from: Address, to: Address, cuts: &[Cut]) -> (Route, Option<f64>) {
+        let is_cut =
+            self.sides.separate(from, to).unwrap_or_else(|| cuts.iter().any(|cut| cut.blocks(from, to)));
+        let offstage = || [24.0, OFFSTAGE_WIDTH].map(|x| (x, self.routes.room().1 + 8.0)).into();
+        let route = self.route(from, to).unwrap_or_else(offstage);
+        let wall = is_cut.then(|| self.wall_on(&route, from, to));
+        (route, wall)
+    }
+
+    fn draw_beat(&self, placed: &[Placed<'_>], drawn: &mut Messages, stage: &Stage, view: &View) {
+        let dense = drawn.layer.dense;
+        let pills = wave_pills(placed);
+        let mut in_front = Vec::new();
+        for it in placed {
+            let pill = pills.iter().find(|(id, _)| *id == it.token.id).map(|(_, pill)| *pill);
+            if !dense || pill.is_some() {
+                drawn.arrows.extend(it.arrow(false));
+            }
+            drawn.layer.items.extend(pill.and_then(|_| self.offstage_name(it)));
+            let item = match pill {
+                _ if it.token.state == TokenState::Landed => {
+                    let named = pill.filter(|_| pills.first().is_some_and(|(id, _)| *id == it.token.id));
+                    drawn.arrows.extend(named.and_then(|pill| self.trail_label(it, pill)));
+                    continue;
+                }
+                Some(pill) => self.moving_pill(it, pill, view),
+                None => dot(it, |body| it.carry(body, &it.route, it.dot_span()), dense, view),
+            };
+            let has_trail = !dense && it.token.state != TokenState::Lost;
+            drawn.layer.items.extend(has_trail.then(|| it.trail(pill)));
+            let has_text = pill.is_some_and(|pill| pill != Pill::default());
+            let items = if has_text { &mut in_front } else { &mut drawn.layer.items };
+            items.push(described(item, it.token, stage, view));
+        }
+        drawn.layer.items.extend(in_front);
+    }
+
+    /// Names the end of a path that the picture leaves out.
+    fn offstage_name(&self, it: &Placed<'_>) -> Option<Item> {
+        let (party, end) = match (self.card_or_row(it.token.from), self.card_or_row(it.token.to)) {
+            (None, Some(_)) => (it.token.from, it.route.first()?),
+            (Some(_), None) => (it.token.to, it.route.last()?),
+            _ => return None,
+        };
+        let name = party.to_string();
+        let card = Area { corner: 5.0, ..Area::rect(ORIGIN, BOLD.width(&name) + 10.0, 18.0) };
+        let center = moved(*end, direction(midway(&it.route, 0.5), *end), 10.0);
+        let parts = vec![
+            card.item().fill(Paint::Soft).stroke(Paint::Edge, 1.0),
+            line(ORIGIN, name, BOLD, Anchor::Middle),
+        ];
+        Some(Item::group(parts).at(self.on_stage(center, card)))
+    }
+
+    /// What has landed stays named until its beat ends, which is all that a reader with reduced motion sees.
+    fn trail_label(&self, it: &Placed<'_>, pill: Pill<'_>) -> Option<Item> {
+        let text = [pill.name, pill.face].join(" ");
+        let area = Area::rect(midway(&it.route, 0.5), TEXT.width(&text), 14.0);
+        let has_room =
+            area.is_within(self.routes.room()) && self.obstacles.iter().all(|other| other.gap(area) > 0.0);
+        let parts = vec![
+            area.item().fill(Paint::Paper),
+            line(area.centre, text.trim(), TEXT, Anchor::Middle).fill(Paint::text(it.tone())),
+        ];
+        has_room.then(|| Item::group(parts).key("trail"))
+    }
+
+    /// The nearest center at which a shape is within the stage.
+    fn on_stage(&self, (x, y): Point, Area { half, .. }: Area) -> Point {
+        let (width, height) = self.routes.room();
+        (within(x, half.0 + 2.0, width - half.0 - 2.0), within(y, half.1 + 1.0, height - half.1 - 1.0))
+    }
+
+    fn moving_pill(&self, it: &Placed<'_>, pill: Pill<'_>, view: &View) -> Item {
+        let path: Route = it.route.iter().map(|point| self.on_stage(*point, pill.area())).collect();
+        Item::group(vec![it.carry(pill_body(it, pill, view), &path, it.span(pill.area()))])
+    }
+
+    /// Each message is a dot on an arrow. One of each kind becomes a pill, where that hides nothing.
+    fn draw_still(&self, placed: &[Placed<'_>], drawn: &mut Messages, stage: &Stage, view: &View) {
+        let Messages { arrows, layer: Layer { items, dense, .. }, labels: pills } = drawn;
+        let mut contents = Vec::new();
+        let mut texts = Vec::new();
+        if !placed.is_empty() && !*dense {
+            self.parts.iter().for_each(|item| collect_contents(item, &mut contents, &mut texts));
+            texts.extend(self.keys.map(|keys| Area::circle(keys.centre, keys.radius)));
+            contents.extend(self.keys.map(|keys| Area::circle(keys.centre, keys.radius + 34.0)));
+            arrows.extend(placed.iter().filter_map(|it| it.arrow(true)));
+        }
+        for it in placed {
+            let is_free = |center: &Point, of: &[Area]| {
+                of.iter().all(|other| other.gap(Area::circle(*center, HIT_RADIUS)) > 0.0)
+            };
+            let on_path = || it.still_places().map(|at| midway(&it.route, at));
+            let mut nearby = NUDGES
+                .into_iter()
+                .flat_map(|by| on_path().flat_map(move |point| SIDES.map(|side| moved(point, side, by))));
+            let is_on_stage = |point: &Point| Area::circle(*point, DOT_RADIUS).is_within(self.size);
+            let center = on_path()
+                .find(|point| is_free(point, &contents))
+                .or_else(|| nearby.find(|point| is_on_stage(point) && is_free(point, &texts)))
+                .unwrap_or_else(|| midway(&it.route, it.dot_span().1));
+            items.push(described(dot(it, |body| body.at(center), *dense, view), it.token, stage, view));
+        }
+        contents
+            .extend(placed.iter().filter_map(|it| Some(Area::circle(midway(&it.route, it.grave()?), 10.0))));
+        let mut named = Vec::new();
+        let selected = placed.iter().filter(|it| is_selected(it.token, view));
+        for it in selected.chain(placed.iter().rev()).take(4 * STILL_PILLS_MAX) {
+            let label = it.token.label.as_ref().filter(|label| !named.contains(label));
+            let Some(label) = label.filter(|_| pills.len() < STILL_PILLS_MAX) else { continue };
+            let mut spots = [0.0, -1.0, 1.0].into_iter().flat_map(|side| {
+                Pill::named(label).into_iter().flat_map(move |pill| {
+                    it.still_places().map(move |at| {
+                        let (x, y) = midway(&it.route, at);
+                        let centre = self.on_stage((x + side * pill.area().half.0, y), pill.area());
+                        (pill, Area { centre, ..pill.area() })
+                    })
+                })
+            });
+            let free =
+                spots.find(|(_, area)| pills.iter().chain(&contents).all(|other| other.gap(*area) >= 2.0));
+            let Some((pill, area)) = free else { continue };
+            let item = described(
+                Item::group(vec![pill_body(it, pill, view).at(area.centre)]),
+                it.token,
+                stage,
+                view,
+            );
+            items.retain(|dot| dot.key != item.key);
+            items.push(item);
+            pills.push(area);
+            named.push(label);
+        }
     }
 }
 
-/// The message whose dot travels on an arrow. If that has arrived since the layout, the latest one like it takes its place.
-fn rider<'a>(branch: &Branch, messages: &'a [Message]) -> Option<&'a Message> {
-    let own = &branch.message;
-    let is_like = |other: &&Message| {
-        (other.from, other.to, &other.kind, other.fate) == (own.from, own.to, &own.kind, own.fate)
-    };
-    messages.iter().filter(is_like).max_by_key(|other| (other.id == own.id, other.id))
+fn stream_item(stream: &Stream, route: &[Point], wall: Option<f64>, dense: bool) -> Item {
+    let way =
+        (length(route) * wall.unwrap_or(1.0) - if stream.obstacle.is_some() { 10.0 } else { 0.0 }).max(1.0);
+    let route = prefix(route, way);
+    let count = if dense { 1 } else { ((way / STREAM_PITCH) as u8).clamp(1, 6) };
+    let period_us = (way.max(2.0 * STREAM_PITCH) / STREAM_SPEED * 1e6) as u64;
+    let dots = (0..count).map(|at| {
+        let motion =
+            Motion::new(Effect::Travel, &route, 0, period_us).looping(f64::from(at) / f64::from(count));
+        Item::circle(ORIGIN, 2.6).fill(Paint::Member).motion(motion)
+    });
+    let cross = stream.obstacle.and(route.last()).filter(|_| !dense).map(|end| glyphs::cross(4.0).at(*end));
+    Item::group(dots.chain(cross).collect()).key(format!("s{}-{}", stream.from, stream.to)).class("stream")
 }
 
-/// The color in the key, except for errors. A kind's own color would read as the meaning that it has in the picture: a green
-/// `Decision` may be an abort.
-pub(super) fn tone(message: &Message) -> Tone {
-    if message.tone == Tone::Bad { Tone::Bad } else { Tone::Member }
-}
-
-pub(super) fn is_client_response(message: &Message) -> bool {
-    message.to.node().is_none() && message.kind == "Answer"
-}
-
-pub(super) fn tooltip(message: &Message) -> String {
-    if is_client_response(message) { message.description.clone() } else { marks::tooltip(message) }
-}
-
-/// A dot stays clear of its sender and of the arrowhead. A held message waits halfway.
-fn flight(message: &Message, route: &[Point]) -> Motion {
-    let Message { sent_us, due_us, fate, .. } = *message;
-    if fate == Fate::Held {
-        return Motion::new(Effect::Travel, &[midway(route, 0.5); 2], sent_us, sent_us);
+/// The pills of the told wave. The one with the longest way comes first and names it. The others show what has room.
+fn wave_pills<'a>(placed: &[Placed<'a>]) -> Vec<(EventId, Pill<'a>)> {
+    let way = |it: &Placed<'_>| it.length * it.wall.unwrap_or(1.0);
+    let labeled = || placed.iter().filter_map(|it| Some((it, it.token.label.as_ref()?)));
+    let Some(named) = labeled().max_by_key(|(it, _)| way(it) as u32) else { return Vec::new() };
+    let others = labeled().filter(|(it, _)| it.token.id != named.0.token.id);
+    let mut taken: Vec<[Area; 2]> = Vec::new();
+    let mut pills = Vec::new();
+    for (it, label) in [named].into_iter().chain(others).take(PILLS_MAX) {
+        let [long, name] = Pill::named(label);
+        let face = Pill { name: "", ..long };
+        let places = |pill: Pill<'_>| {
+            [0.5, 0.8]
+                .map(|at| Area { centre: midway(&it.route, at * it.grave().unwrap_or(1.0)), ..pill.area() })
+        };
+        let fits = |pill: &Pill<'_>| {
+            let is_apart = |other: &[Area; 2]| other.iter().zip(places(*pill)).all(|(a, b)| a.gap(b) > 0.0);
+            *pill != Pill::default()
+                && pill.area().half.0 <= (0.5 * way(it)).max(34.0)
+                && taken.iter().all(is_apart)
+        };
+        let pill = match pills.is_empty() {
+            true => [long, face].into_iter().find(fits).unwrap_or(name),
+            false => [face, name].into_iter().find(fits).unwrap_or_default(),
+        };
+        taken.push(places(pill));
+        pills.push((it.token.id, pill));
     }
-    let start = DOT_RADIUS + 2.0;
-    let way = (length(route) - start - HEAD_LENGTH - DOT_RADIUS - 2.0).max(0.0);
-    let legs = if route.len() > 2 { WAYPOINTS } else { 1 };
-    let points: Vec<Point> =
-        (0..=legs).map(|at| point_at(route, start + way * f64::from(at) / f64::from(legs))).collect();
-    Motion::new(Effect::Travel, &points, sent_us, due_us)
+    pills
 }
 
-/// The dot of a request, or the hollow one of a response.
-pub(super) fn disc(paint: Paint, is_response: bool) -> Item {
-    let circle = Item::circle(ORIGIN, DOT_RADIUS);
-    if is_response { circle.fill(Paint::Paper).stroke(paint, 1.5) } else { circle.fill(paint) }
-}
-
-fn dot(message: &Message, is_selected: bool) -> Item {
-    let dot = match message.fate {
-        Fate::Lost => Item::circle(ORIGIN, 2.5).fill(Paint::Bad),
-        Fate::Held => glyphs::pause(),
-        Fate::Flying => disc(Paint::line(tone(message)), message.answer),
-    };
-    if !is_selected {
-        return dot;
-    }
-    Item::group(vec![Item::circle(ORIGIN, DOT_RADIUS + 4.0).stroke(Paint::Ink, 2.0), dot])
-}
-
-/// An unpainted circle that moves with a dot. It enlarges the hit area, and shows keyboard focus.
-fn focus_ring(dot: &Item) -> Item {
-    Item { motion: dot.motion.clone(), ..Item::circle(ORIGIN, DOT_RADIUS + 6.5).class("ring") }
-}
-
-fn arrow(message: &Message, route: &[Point]) -> Vec<Item> {
-    if message.fate == Fate::Lost {
-        lost_arrow(route)
-    } else {
-        plain_arrow(route, Paint::line(tone(message)))
-    }
-}
-
-pub(super) fn plain_arrow(route: &[Point], paint: Paint) -> Vec<Item> {
-    let line = Item::path(shortened(route, HEAD_LENGTH - 2.0)).stroke(paint, 1.6);
-    std::iter::once(line).chain(arrowhead(route, paint)).collect()
-}
-
-/// It has a cross in place of its head, so that it still shows whom the message was for.
-pub(super) fn lost_arrow(route: &[Point]) -> Vec<Item> {
-    let line = Item::path(shortened(route, 7.0)).stroke(Paint::Bad, 1.2);
-    vec![line, glyphs::cross(4.2).at(point_at(route, length(route) - 7.0))]
-}
-
-/// A route whose last leg ends this much earlier.
-fn shortened(route: &[Point], by: f64) -> Path {
-    let corners = route.split_last().map_or(route, |(_, corners)| corners);
-    Path::through(corners.iter().copied().chain([point_at(route, length(route) - by)]))
-}
-
-pub(super) fn arrowhead(route: &[Point], paint: Paint) -> Option<Item> {
-    let [.., from, tip] = *route else { return None };
-    let length = distance(from, tip).max(0.1);
-    let (x, y) = ((tip.0 - from.0) / length, (tip.1 - from.1) / length);
-    let corner = |side: f64| (tip.0 - HEAD_LENGTH * x - side * y, tip.1 - HEAD_LENGTH * y + side * x);
-    Some(Item::path(Path::through([corner(4.5), tip, corner(-4.5)])).class("head").fill(paint))
+/// Adds text, tiles and queues to `contents`, and the text also to `texts`.
+fn collect_contents(item: &Item, contents: &mut Vec<Area>, texts: &mut Vec<Area>) {
+    item.children().iter().for_each(|child| collect_contents(child, contents, texts));
+    let area = Area::placed(item).filter(|_| item.style.fill.is_some() && item.class != "body");
+    contents.extend(area);
+    texts.extend(area.filter(|_| matches!(item.shape, Shape::Text { .. })));
 }

@@ -3,11 +3,11 @@
 //! Widths are handed down the tree, and each part reports the range of heights that it can use. Text never shrinks: if
 //! the picture is too high, its less important blocks are left out, and after that the stage scrolls.
 
+mod arrows;
 mod card;
+mod changes;
 mod containers;
-mod cuts;
 mod drawn;
-mod fans;
 mod footer;
 mod group;
 mod halves;
@@ -18,27 +18,31 @@ mod partition;
 mod peers;
 mod pills;
 mod plot;
+mod polyline;
 mod rect;
 mod ring;
 mod routes;
 mod sheet;
+mod slots;
 mod small_parts;
-mod surroundings;
 mod tally;
 mod tiles;
 mod timeline;
-mod wires;
+mod tokens;
+mod walls;
 
 pub(crate) use self::tiles::painted;
 use std::mem::take;
 use std::sync::Arc;
 
-use self::cuts::CutLink;
+use self::changes::Changes;
 use self::halves::Halves;
+use self::messages::Messages;
+use self::partition::Sides;
 use self::rect::{Extent, Rect};
-use self::routes::{Routes, Track};
+use self::routes::{Route, Routes};
 use self::sheet::{Machine, Sheet};
-use self::wires::Wire;
+use self::walls::Wall;
 use super::hash_ring::HashRing;
 use crate::area::Area;
 use crate::circle::Circle;
@@ -54,7 +58,7 @@ use crate::view::View;
 /// Stages of at least this width show the wide arrangement.
 const WIDE_MIN: f64 = 900.0;
 const BARELY_WIDE_MAX: f64 = 1_000.0;
-/// Narrower stages show fewer messages and a shorter key.
+/// Narrower stages have a shorter key.
 const MEDIUM_MIN: f64 = 560.0;
 /// Larger stages magnify the picture, so that it is legible on a projector.
 pub(super) const UNSCALED_MAX: Point = (1_366.0, 470.0);
@@ -78,13 +82,12 @@ pub(super) struct Composed {
     open_group: Option<Machine>,
     rows: Vec<(Address, Area)>,
     routes: Routes,
+    obstacles: Vec<Area>,
     zones: Vec<Item>,
-    cuts: Vec<CutLink>,
-    now_us: u64,
-    /// Whether the usual links are drawn. They need an entry in the key.
-    shows_links: bool,
-    wires: Vec<Wire>,
-    pills: Vec<Item>,
+    sides: Sides,
+    walls: Vec<Wall>,
+    messages: Messages,
+    changes: Changes,
     timers: Vec<Item>,
     parts: Vec<Item>,
     key: Vec<Item>,
@@ -135,24 +138,32 @@ impl Composed {
         (width, height): Point,
         previous: Option<Composed>,
     ) -> Composed {
+        let traffic = &frame.annotations.traffic;
+        let view = &View {
+            acting: traffic
+                .shot
+                .as_ref()
+                .map_or(view.acting, |shot| shot.actor.filter(|_| view.highlighted.is_empty())),
+            ..view.clone()
+        };
         let mut sheet = Sheet::new(frame, view, width >= WIDE_MIN);
         // The margins are also the channels through which messages pass a machine.
         let margin = if sheet.is_wide { 24.0 } else { ((width - PHONE_INNER) / 2.0).clamp(11.5, 14.0) };
         let inner = width - 2.0 * margin;
+        let headline = picture.headline.as_ref().filter(|_| view.draws_headline);
+        let top = headline.map_or(0.0, |headline| small_parts::headline(&mut sheet, headline, margin, inner));
+        let height = height - top;
         let Fit { halves, extent, key_height } = fit(&mut sheet, picture, (inner, height));
         let room = (height - key_height - TOP_MARGIN - BOTTOM_MARGIN).max(extent.min);
-        // A narrow footer is soon full, so it gets another row if the picture can spare one.
-        let has_spare_row = view.legend && width < MEDIUM_MIN && room - extent.min >= key::ROW;
-        let (room, key_height) =
-            if has_spare_row { (room - key::ROW, key_height + key::ROW) } else { (room, key_height) };
         let used = room.min(extent.max);
-        let rect = Rect::new(margin, TOP_MARGIN + (room - used) / 2.0, inner, used);
+        let rect = Rect::new(margin, top + TOP_MARGIN + (room - used) / 2.0, inner, used);
         match halves {
             Some(halves) => halves.draw(&mut sheet, rect),
             None => containers::draw(&mut sheet, &picture.root, rect),
         }
-        let key_top = TOP_MARGIN + room + BOTTOM_MARGIN;
-        let (messages, routes) = (&frame.stage.messages, previous.map(|previous| previous.routes));
+        let key_top = top + TOP_MARGIN + room + BOTTOM_MARGIN;
+        let (routes, changes) =
+            previous.filter(|it| it.size.0 == width).map(|it| (it.routes, it.changes)).unzip();
         let mut composed = Composed {
             picture: Arc::clone(picture),
             size: (width, key_top + key_height),
@@ -160,30 +171,28 @@ impl Composed {
             machines: take(&mut sheet.machines),
             open_group: sheet.open_group.take(),
             rows: take(&mut sheet.rows),
-            routes: Routes::new(
-                (width, key_top),
-                take(&mut sheet.obstacles),
-                take(&mut sheet.stacks),
-                routes,
-            ),
+            routes: Routes::new((width, key_top), sheet.obstacles.clone(), routes),
+            obstacles: take(&mut sheet.obstacles),
             zones: take(&mut sheet.zones),
-            cuts: Vec::new(),
-            now_us: frame.stage.now_us,
-            shows_links: true,
-            wires: Vec::new(),
-            pills: Vec::new(),
+            sides: take(&mut sheet.sides),
+            walls: Vec::new(),
+            messages: Messages::default(),
+            changes: Changes::new(take(&mut sheet.tiles), traffic.shot.as_ref(), changes),
             timers: take(&mut sheet.timers),
             parts: take(&mut sheet.items),
             key: Vec::new(),
             scales: take(&mut sheet.scales),
         };
-        composed.cuts = composed.cut_links(&frame.stage, &sheet.sides, view.lang);
-        composed.wires = composed.plan_wires(messages, view);
-        composed.pills = composed.pill_items(view);
+        super::screen_time::retime(&mut composed.timers, traffic);
+        composed.walls = composed.place_walls(&frame.stage, &composed.sides);
+        if composed.walls.iter().any(Wall::is_long) {
+            composed.parts.iter_mut().for_each(card::remove_side_tag);
+            sheet.has_side_tags = false;
+        }
+        composed.messages = composed.draw_messages(traffic, &frame.stage, view);
         if view.legend {
-            let footer = composed.footer(&sheet, inner, has_spare_row);
+            let footer = composed.footer(&sheet, inner);
             composed.size.1 = composed.size.1.max(key_top + footer.height);
-            composed.shows_links = footer.explains_links;
             composed.key = vec![Item::group(footer.items).class("key").at((margin, key_top))];
         }
         composed
@@ -191,6 +200,10 @@ impl Composed {
 
     fn place(&self, address: Address) -> Option<Area> {
         self.machines.iter().find(|machine| machine.addresses.contains(&address)).map(|machine| machine.area)
+    }
+
+    fn card_or_row(&self, address: Address) -> Option<Area> {
+        self.places().find(|(other, _)| *other == address).map(|(_, area)| area)
     }
 
     /// Where a link starts and ends. One that leaves an open group ends at its box, as it does while that is folded.
@@ -204,12 +217,27 @@ impl Composed {
         end(from).zip(end(to))
     }
 
+    /// The path of a link, unless the picture has neither of its ends.
+    fn route(&self, from: Address, to: Address) -> Option<Route> {
+        if let Some((from, to)) = self.ends(from, to) {
+            return Some(self.routes.between(from, to));
+        }
+        match (self.card_or_row(from), self.card_or_row(to)) {
+            (Some(from), Some(to)) => Some(self.routes.between(from, to)),
+            (sender, receiver) => Some(self.routes.offstage(sender.or(receiver)?, sender.is_some())),
+        }
+    }
+
+    pub(super) fn message_layer(&self) -> Layer {
+        self.messages.layer.clone()
+    }
+
     fn usual_links(&self) -> Item {
         let (mut path, mut drawn) = (Path::default(), Vec::new());
         for ends in self.picture.links.iter().filter_map(|(from, to)| self.ends(*from, *to)) {
             if ends.0 != ends.1 && !drawn.contains(&ends) && drawn.len() < LINKS_MAX {
                 drawn.push(ends);
-                path.polyline(self.routes.between(ends.0, ends.1, Track::Inner).points);
+                path.polyline(self.routes.between(ends.0, ends.1));
             }
         }
         Item::path(path).class("mesh").stroke(Paint::Lane, 2.0)
@@ -223,13 +251,11 @@ impl Composed {
             .chain(self.rows.iter().copied())
     }
 
-    /// The layers, back to front. Arrows and dots pass behind the parts, so they never hide a label.
+    /// The layers, back to front. Arrows pass behind the parts, and tokens in front of them.
     pub(super) fn layers(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> Vec<Layer> {
         let (mut layers, mut labels) = match self.keys.zip(circle) {
             Some((keys, circle)) => {
-                let boxes = self.pills.iter().flat_map(Item::children).filter(|item| item.class == "box");
-                let occupied: Vec<Area> =
-                    self.routes.obstacles().iter().copied().chain(boxes.filter_map(Area::placed)).collect();
+                let occupied = [self.obstacles.as_slice(), &self.messages.labels].concat();
                 (keys.layers(circle, &view.known_revisions), keys.labels(circle, view, &occupied))
             }
             None => Default::default(),
@@ -239,22 +265,16 @@ impl Composed {
             let border = Rect::new(0.0, 0.0, self.size.0, self.size.1).inset(1.0, 1.0);
             labels.push(border.item(9.0).key("border").stroke(Paint::Bad, 2.0));
         }
-        let messages = self.messages(&frame.stage.messages, view);
-        let (tags, lines): (Vec<&CutLink>, Vec<&CutLink>) =
-            self.cuts.iter().partition(|cut| cut.tag.is_some());
-        labels.extend(tags.into_iter().map(CutLink::item));
-        let links = self
-            .shows_links
-            .then(|| self.usual_links())
-            .into_iter()
-            .chain(lines.into_iter().map(CutLink::item));
+        labels.extend(self.changes.marks());
+        let messages = self.message_layer();
+        let links = std::iter::once(self.usual_links()).chain(self.walls.iter().map(Wall::item));
         layers.extend([
             Layer::new("zones", self.zones.clone()),
             Layer::new("links", links.collect()),
+            Layer::new("arrows", self.messages.arrows.clone()),
             Layer { animated: true, dense: messages.dense, ..Layer::new("timers", self.timers.clone()) },
-            messages,
             Layer::new("parties", self.parts.clone()),
-            Layer::new("pills", self.pills.clone()),
+            messages,
             Layer::new("labels", labels),
             Layer::new("legend", self.key.clone()),
         ]);

@@ -34,7 +34,7 @@ pub(super) fn side_ink(side: usize) -> Paint {
 }
 
 /// The groups of nodes that reach each other and no other node. Empty if the cuts do not divide the nodes in that way.
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Sides(Vec<Vec<Address>>);
 
 impl Sides {
@@ -67,6 +67,16 @@ impl Sides {
 
     pub(super) fn exist(&self) -> bool {
         !self.0.is_empty()
+    }
+
+    pub(super) fn two(&self) -> Option<[&[Address]; 2]> {
+        if let [first, second] = self.0.as_slice() { Some([first, second]) } else { None }
+    }
+
+    /// Whether two parties are on different sides, if both are on one.
+    pub(super) fn separate(&self, a: Address, b: Address) -> Option<bool> {
+        let side = |address| self.0.iter().position(|side| side.binary_search(&address).is_ok());
+        Some(side(a)? != side(b)?)
     }
 
     /// The name and index of a machine's side. The rest of a cluster from which single nodes are cut off has none.

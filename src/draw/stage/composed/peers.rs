@@ -1,8 +1,8 @@
 //! Equal peers on a ring, in the richest form that leaves room for messages.
 
 use super::card::{self, Look};
+use super::polyline::intersects;
 use super::rect::{Extent, Rect, within};
-use super::routes::intersects;
 use super::sheet::{BOLD, Sheet, TEXT, TITLE, forms, line};
 use crate::area::Area;
 use crate::kit::picture::{Label, Peer, Symbol};
@@ -10,12 +10,12 @@ use crate::list::{Anchor, Item};
 use crate::model::Tone;
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
-use crate::path::{Path, Point};
+use crate::path::Point;
+use crate::stage::marks::perimeter;
 use crate::turn;
 
 /// The space around a peer for its timer.
 const RIM: f64 = 7.0;
-const CLOCK_RADIUS: f64 = 6.0;
 /// With more peers than this, their links fill the ring anyway.
 const LINKED_PEERS_MAX: usize = 7;
 const TAG_LINE: f64 = 14.0;
@@ -58,6 +58,9 @@ pub(super) fn extent(peers: &[Peer], width: f64, is_tight: bool) -> Extent {
 }
 
 fn places(count: usize, form: Form, rect: Rect) -> Vec<Area> {
+    if count == 1 {
+        return vec![Area { centre: rect.center(), half: form.half, corner: form.corner }];
+    }
     let start = if count == 2 { 0.75 } else { 0.0 };
     let units: Vec<Point> =
         (0..count).map(|at| turn::at((0.0, 0.0), 1.0, start + at as f64 / count as f64)).collect();
@@ -91,14 +94,11 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, peers: &[Peer], rect: Rect) {
         if form.half.1 < 15.0 {
             continue;
         }
-        let center = clock_place(*area, rect.center());
-        taken.push(Area::circle(center, CLOCK_RADIUS));
         if let Some(timer) = sheet.party(peer.address).and_then(|party| party.timer) {
-            let [face, rest] = clock(center, 1.0);
             let countdown = Motion::new(Effect::Countdown, &[], timer.set_us, timer.due_us);
+            let arc = Item::path(perimeter(area.grown(2.2))).stroke(Paint::line(peer.tone), 3.0);
             sheet.marks.add(Symbol::Timer);
-            sheet.timers.push(face.key(format!("f{}", peer.address)));
-            sheet.timers.push(rest.key(format!("t{}", peer.address)).class("timer").motion(countdown));
+            sheet.timers.push(arc.key(format!("t{}", peer.address)).class("timer").motion(countdown));
         }
     }
     let centers: Vec<Point> = areas.iter().map(|area| area.centre).collect();
@@ -123,24 +123,6 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, peers: &[Peer], rect: Rect) {
         };
         tag(sheet, (label, tone), area, rect, linked, &mut taken);
     }
-}
-
-/// A clock's face, and the sector of the time that is left.
-pub(super) fn clock(center: Point, left: f64) -> [Item; 2] {
-    let (mut sector, radius) = (Path::default(), CLOCK_RADIUS);
-    sector.arc(center, radius / 2.0, 0.0, left);
-    let face = Item::circle(center, CLOCK_RADIUS).fill(Paint::Raised).stroke(Paint::Member, 1.2);
-    let hands = Path::through([(center.0, center.1 - 4.0), center, (center.0 + 3.0, center.1)]);
-    let face = Item::group(vec![face, Item::path(hands).stroke(Paint::Ink, 1.1)]);
-    [face, Item::path(sector).stroke(Paint::Member, radius).opacity(0.3)]
-}
-
-/// At the corner of a peer that faces away from the middle of the ring, where no messages pass.
-fn clock_place(peer: Area, middle: Point) -> Point {
-    let (x, y) = peer.centre;
-    let (right, down) = (if x < middle.0 - 1.0 { -1.0 } else { 1.0 }, if y < middle.1 { -1.0 } else { 1.0 });
-    let reach = (peer.corner + CLOCK_RADIUS + 1.0) * std::f64::consts::FRAC_1_SQRT_2 - peer.corner;
-    (x + right * (peer.half.0 + reach), y + down * (peer.half.1 + reach))
 }
 
 fn inscribe(sheet: &mut Sheet<'_>, peer: &Peer, area: Area, lines: u8) {

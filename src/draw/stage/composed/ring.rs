@@ -2,8 +2,8 @@
 
 use std::f64::consts::TAU;
 
+use super::arrows::arrowhead;
 use super::card::{self, Look};
-use super::messages::arrowhead;
 use super::rect::{Extent, Rect, within};
 use super::sheet::{BOLD, LINE, Sheet, TEXT, TITLE, line, note_font};
 use super::tiles;
@@ -49,9 +49,10 @@ fn spread(stops: &[RingStop], least: f64) -> Vec<f64> {
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &Ring, rect: Rect) {
     let center = rect.center();
-    let radius = (rect.width / 2.0 - 84.0).min(rect.height / 2.0 - 56.0).max(56.0);
+    let radius =
+        (rect.width / 2.0 - 84.0).min(rect.height / 2.0 - if sheet.is_wide { 64.0 } else { 56.0 }).max(56.0);
     let share = TAU * radius / ring.stops.len().max(1) as f64;
-    let disc = ((share - 6.0) / 2.0).clamp(2.0, 16.0);
+    let disc = ((share - 6.0) / 2.0).clamp(2.0, if sheet.is_wide && radius > 120.0 { 22.0 } else { 16.0 });
     let turns = spread(&ring.stops, (2.0 * disc + 12.0).min(share) / (TAU * radius));
     // An arc that ends at a stop follows it.
     let moved = |position: u16| {

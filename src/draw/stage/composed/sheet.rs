@@ -3,10 +3,9 @@
 use super::drawn::Drawn;
 use super::partition::Sides;
 use super::rect::Rect;
-use super::routes::Stack;
 use crate::area::Area;
 use crate::frame::Frame;
-use crate::kit::picture::{Importance, Label};
+use crate::kit::picture::{Importance, Label, Tile};
 use crate::list::{Anchor, Font, Item};
 use crate::model::{Party, Tone};
 use crate::palette::Paint;
@@ -28,8 +27,6 @@ pub(super) const TITLE_LINE: f64 = 20.0;
 pub(super) struct Machine {
     pub addresses: Vec<Address>,
     pub area: Area,
-    /// Its title as drawn.
-    pub name: Option<String>,
 }
 
 pub(super) struct Sheet<'a> {
@@ -55,7 +52,7 @@ pub(super) struct Sheet<'a> {
     pub rows: Vec<(Address, Area)>,
     /// What messages go around.
     pub obstacles: Vec<Area>,
-    pub stacks: Vec<Stack>,
+    pub tiles: Vec<(Rect, Tile)>,
     pub keys: Option<HashRing>,
     /// The box of the last chart and its plot area, so that a timeline below it can share its time axis.
     pub last_plot: Option<(Rect, Rect)>,
@@ -82,7 +79,7 @@ impl<'a> Sheet<'a> {
             open_group: None,
             rows: Vec::new(),
             obstacles: Vec::new(),
-            stacks: Vec::new(),
+            tiles: Vec::new(),
             keys: None,
             last_plot: None,
             scales: Vec::new(),

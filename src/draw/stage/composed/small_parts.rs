@@ -3,7 +3,7 @@
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, line, whole};
 use super::tiles::glyph;
-use crate::kit::picture::{Figure, Glyph, Label, Queue, Steps, Symbol, Text};
+use crate::kit::picture::{Figure, Glyph, Headline, Label, Queue, Steps, Symbol, Text};
 use crate::kit::tree::{Marker, TreeView};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
@@ -16,6 +16,21 @@ pub(super) const QUEUE: Extent = Extent::new(22.0, 30.0);
 pub(super) const TREE: Extent = Extent::new(100.0, 260.0);
 const TREE_ROW: f64 = 20.0;
 const INDENT: f64 = 14.0;
+
+/// Draws the headline at the top of the stage, and returns its height.
+pub(super) fn headline(sheet: &mut Sheet<'_>, headline: &Headline, left: f64, width: f64) -> f64 {
+    let rect = Rect::new(left, 3.0, width, 28.0);
+    let paint = if headline.tone == Tone::Bad { Paint::Bad } else { Paint::Ink };
+    sheet.write_lines(
+        rect,
+        &headline.label,
+        Paragraph { font: BOLD, paint, ..Paragraph::note(Tone::Plain, Anchor::Start) },
+    );
+    let lines = std::mem::take(&mut sheet.items);
+    sheet.push(Item::group(lines).key("headline").tooltip(&headline.detail));
+    sheet.occupy(rect);
+    rect.height
+}
 
 pub(super) fn text(sheet: &mut Sheet<'_>, text: &Text, rect: Rect) {
     sheet.occupy(rect);

@@ -43,6 +43,7 @@ pub(crate) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
 pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
     let tone = sheet.tone(tile.tone);
     sheet.marks.add_tile(tile, tone);
+    sheet.tiles.push((rect, tile.clone()));
     let tooltip = if tile.hint.is_empty() { &tile.text.text } else { &tile.hint };
     sheet.push(painted(rect.item(4.0).class("tile"), tile.fill, tone).tooltip(tooltip));
     if rect.height < TEXT_HEIGHT_MIN {
@@ -58,7 +59,8 @@ pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
         let (width, paint) =
             (TEXT.width(&tile.corner), if tile.fill == Fill::Solid { ink } else { Paint::Muted });
         let is_beside = whole(&tile.text, TEXT, room.width - width - 5.0).is_some();
-        let is_above = rect.height >= 28.0 && width + 2.0 <= room.width;
+        let is_above =
+            !(is_beside && rect.width >= 100.0) && rect.height >= 28.0 && width + 2.0 <= room.width;
         if is_beside || is_above {
             sheet.push(line((rect.x + 3.0, rect.y + 8.0), &tile.corner, TEXT, Anchor::Start).fill(paint));
             if is_above {

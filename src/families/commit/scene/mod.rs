@@ -3,6 +3,7 @@
 //! What is drawn is the same for both, so all of it works on a `view::View` that does not know which of the two
 //! a node follows.
 
+mod beats;
 mod broken_reasons;
 mod causes;
 mod commands;
@@ -31,6 +32,7 @@ use lamplight_scene::model::{Cell, Field, Outline, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Topic, meaning, say, word};
@@ -317,6 +319,14 @@ impl<V: Staged> Portray for Node<V> {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        beats::cue(message, from, to, lang)
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        beats::outcome(why, who, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

@@ -25,15 +25,15 @@ fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
 fn two_phase_commit_shows_why_it_blocks_or_aborts() {
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/everyone-in-doubt",
-        &["t1.1 is blocked", "another transaction, t1.2, waits for t1.1", "not known here"],
+        &["t1.1 is blocked", "t1.2 waits for t1.1", "Lock(Bad"],
     );
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/no-vote",
-        &["t1.1 aborts", "bank A voted no because", "reply: aborted"],
+        &["t1.1 aborts", "bank A voted no because", "text: \"no\""],
     );
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/abort-told-early",
-        &["Two-phase commit", "Deliberate bug", "heard that bank C aborted"],
+        &["Deliberate bug", "forgot its abort"],
     );
 }
 
@@ -46,7 +46,7 @@ fn three_phase_commit_shows_what_each_side_of_a_partition_decides() {
             "Partition.",
             "reached bank B in time, so it took over as backup coordinator and aborted",
             "The coordinator took silence for a crash and committed",
-            "voted yes; no pre-commit",
+            "in doubt",
         ],
     );
 }
@@ -86,5 +86,5 @@ fn a_received_vote_stays_after_the_timeout() {
     let step = bench.until(&condition, 1, 2_000).unwrap();
     bench.seek(step);
     let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
-    assert!(picture.contains("not voted") && !picture.contains("no longer needed"), "{picture}");
+    assert!(picture.contains("text: \"yes\""), "{picture}");
 }

@@ -1,5 +1,6 @@
 //! The store of consistent hashing, drawn and told.
 
+mod beats;
 mod broken_reasons;
 mod circle;
 pub mod comparison;
@@ -25,6 +26,7 @@ use lamplight_scene::model::{Field, Inspection, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
@@ -147,6 +149,14 @@ impl Portray for Dynamo {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        beats::cue(message, from, to, lang)
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        beats::outcome(why, who, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

@@ -20,7 +20,12 @@ fn assert_shows<P: Portray>(id: &str, facts: &[&str]) {
 fn a_proposer_is_shown_to_adopt_a_reported_value() {
     assert_shows::<Synod>(
         "paxos/survivor",
-        &["Paxos chose “tea”", "had: tea", "n2 proposed “tea” again, as in 1.n1", "highest ballot reported"],
+        &[
+            "“tea” is chosen.",
+            "learned tea",
+            "n2 proposed “tea” again, as in 1.n1",
+            "highest ballot reported",
+        ],
     );
 }
 
@@ -56,20 +61,17 @@ fn a_request_from_before_a_restart_is_attributed_to_its_client() {
         include_str!("../lessons/fresh-ballot.lamp"),
         "c5 was answered",
     );
-    assert!(picture.contains("c1 wants “tea”"), "{picture}");
+    assert!(
+        picture.split("Card {").any(|card| card.contains("client c1") && card.contains("wants “tea”")),
+        "{picture}"
+    );
 }
 
 #[test]
-fn an_acceptor_that_missed_the_prepare_reports_nothing() {
-    let picture = picture_when(
-        lamplight_paxos::PROTOCOLS,
-        include_str!("../lessons/raised-promise.lamp"),
-        "n2 learned coffee",
-    );
-    assert!(
-        picture.split("Vote {").skip(1).find(|vote| vote.contains("\"n3\"")).unwrap().contains("had none"),
-        "{picture}"
-    );
+fn a_value_is_shown_as_chosen_before_any_node_knows_it() {
+    let picture =
+        picture_when(lamplight_paxos::PROTOCOLS, "scenario paxos/survivor", "n1 is down and time >= 50ms");
+    assert!(picture.contains("no running node knows it") && !picture.contains("learned"), "{picture}");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Raft, drawn and told.
 
+mod beats;
 mod broken_reasons;
 mod facts;
 mod followers;
@@ -28,6 +29,7 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -147,6 +149,14 @@ impl Portray for Server {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::of(moment))
+    }
+
+    fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        beats::cue(message, from, to, lang)
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        beats::outcome(why, who, lang)
     }
 
     fn message_gist(message: &Message<Store>, lang: Lang) -> String {

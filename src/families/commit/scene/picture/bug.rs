@@ -1,7 +1,7 @@
 //! Says which rule is broken on purpose.
 
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::Label;
+use lamplight_scene::picture::{Block, Label, Text};
 use lamplight_scene::{Lang, Portray, say, word};
 use serde::Serialize;
 
@@ -25,6 +25,15 @@ pub(crate) fn disclose<P: Portray>(verdict: Verdict, break_rules: &impl Serializ
         reason.short.unwrap_or(reason.text)
     };
     Verdict::new(title, tone, Label::or(text, short))
+}
+
+pub(super) fn line<P: Portray>(break_rules: &impl Serialize, lang: Lang) -> Option<Block> {
+    let rule = first_broken::<P>(break_rules, lang)?;
+    let label = Label::or(
+        say!(lang, "Deliberate bug: {rule}", "故意引入的缺陷：{rule}"),
+        word!(lang, "A deliberate bug is on.", "有故意引入的缺陷。"),
+    );
+    Some(Text::new(label).tone(Tone::Bad).block())
 }
 
 fn first_broken<P: Portray>(break_rules: &impl Serialize, lang: Lang) -> Option<&'static str> {

@@ -1,5 +1,6 @@
 //! Single-decree Paxos, drawn and told.
 
+mod beats;
 mod broken_reasons;
 mod facts;
 pub mod headline;
@@ -19,6 +20,7 @@ use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::trace;
@@ -102,6 +104,14 @@ fn phase_text(node: &Synod, lang: Lang) -> String {
     }
 }
 
+/// The color of a ballot's proposer. It is never green, which means chosen.
+fn ballot_tone(ballot: crate::protocol::Ballot) -> Tone {
+    Tone::Era(match ballot.node.0 % 3 {
+        0 => 0,
+        other => u64::from(other) + 1,
+    })
+}
+
 impl Portray for Synod {
     type Headline = Headline;
 
@@ -136,6 +146,14 @@ impl Portray for Synod {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        Some(beats::cue(message, from, to, lang))
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        beats::outcome(why, who, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

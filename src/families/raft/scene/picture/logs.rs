@@ -1,14 +1,12 @@
 //! The logs, aligned by index and compared with the leader's or candidate's.
 
-use std::cmp::Ordering;
-
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Pointer, PointerShape, Tile};
+use lamplight_scene::picture::{Content, Fill, Label, Lane, Lanes, Pointer, PointerShape, Slot, Slots, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::situation::{Situation, needs_snapshot};
+use super::situation::Situation;
 use super::window::Window;
 use crate::Server;
 use crate::group::{Index, Term};
@@ -20,9 +18,8 @@ const COLUMNS: u64 = 8;
 /// Larger clusters have room for the logs of the paper's Figure 7.
 const LARGE_CLUSTER_COLUMNS: u64 = 12;
 
-pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Lanes {
-    let lang = now.lang;
-    let (shown, others) = select(now, if is_wide { WIDE_ROWS_MAX } else { NARROW_ROWS_MAX });
+/// The indexes that these nodes' logs show.
+pub(super) fn window(now: &Situation<'_>, shown: &[NodeId]) -> Window {
     let ends = shown.iter().filter_map(|id| now.moment.state(*id)).map(|node| node.log().last_index());
     let longest = ends.clone().max().unwrap_or(0);
     // The subject's last entry stays in view even if another log is much longer.
@@ -30,21 +27,54 @@ pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Lanes {
     let columns =
         if now.moment.node_ids().count() > NARROW_ROWS_MAX { LARGE_CLUSTER_COLUMNS } else { COLUMNS };
     let last = longest.min(focus + columns / 2).max(columns);
-    let window = Window::ending_at(last, columns, ends.filter(|end| *end > 0).min());
+    Window::ending_at(last, columns, ends.filter(|end| *end > 0).min())
+}
+
+/// One node's log. Only its last entry is numbered.
+pub(super) fn slots(now: &Situation<'_>, id: NodeId, window: &Window) -> Slots {
+    let Lane { mut tiles, on_disk, .. } = lane(now, id, window);
+    let headers = window.headers();
+    tiles.resize(headers.len(), None);
+    let last = tiles.iter().rposition(Option::is_some);
+    let slot = |(at, (tile, index)): (usize, (Option<Tile>, String))| {
+        let header = match at {
+            _ if last == Some(at) && !index.is_empty() => {
+                Some(Label::or(say!(now.lang, "entry {index}", "条目 {index}"), index))
+            }
+            0 => Some(Label::default()),
+            _ => None,
+        };
+        Slot { header, content: Content::from(tile) }
+    };
+    Slots { on_disk, is_tall: true, ..Slots::new(42, tiles.into_iter().zip(headers).enumerate().map(slot)) }
+}
+
+pub(super) fn table(now: &Situation<'_>, is_wide: bool) -> Lanes {
+    let lang = now.lang;
+    let (shown, others) = select(now, if is_wide { WIDE_ROWS_MAX } else { NARROW_ROWS_MAX });
+    let window = window(now, &shown);
+    let longest = shown
+        .iter()
+        .filter_map(|id| now.moment.state(*id))
+        .map(|node| node.log().last_index())
+        .max()
+        .unwrap_or(0);
+    let focus = now.subject.map_or(longest, |node| node.log().last_index());
+    let digits = window.headers().last().map_or(1, String::len) as u16;
     let mut rows: Vec<Lane> = shown.iter().map(|id| lane(now, *id, &window)).collect();
     if !others.is_empty() {
         rows.push(summary(now, &others));
     }
     Lanes {
         title: Label::default(),
-        axis: word!(lang, "Raft log", "Raft 日志").into(),
+        axis: word!(lang, "log", "日志").into(),
         columns: window.headers(),
         focus: Some(window.columns_through(longest.min(focus + 2)).saturating_sub(1)),
         rows,
         machines: false,
         name_width: 60,
-        tile_width: (7 * last.to_string().len() as u16 + 6).max(24),
-        note_width: 150,
+        tile_width: (7 * digits + 6).max(24),
+        note_width: 0,
         lines: Some(lines(now, &window)),
     }
 }
@@ -65,15 +95,7 @@ fn select(now: &Situation<'_>, rows_max: usize) -> (Vec<NodeId>, Vec<NodeId>) {
 fn summary(now: &Situation<'_>, others: &[NodeId]) -> Lane {
     let (lang, more) = (now.lang, others.len());
     let name = Label::or(say!(lang, "{more} more", "另 {more} 个"), format!("+{more}"));
-    let lane = Lane { rule_above: true, ..Lane::new(None, name, Vec::new()) };
-    let Some(subject) = now.subject else { return lane };
-    let running = others.iter().filter_map(|id| now.moment.cluster.node(*id));
-    let (equal, id) = (running.filter(|node| end(node) == end(subject)).count(), subject.id());
-    lane.note(say!(lang, "{equal} up and equal to {id}", "{equal} 个在线且与 {id} 相同"), Tone::Plain)
-}
-
-fn end(node: &Server) -> (Term, Index) {
-    (node.log().last_term(), node.log().last_index())
+    Lane { rule_above: true, ..Lane::new(None, name, Vec::new()) }
 }
 
 fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
@@ -92,17 +114,13 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
         }
     };
     if subject.is_leader() {
-        let text = match commit {
-            0 => say!(lang, "{id} has committed nothing yet", "{id} 尚未提交任何条目"),
-            _ => say!(lang, "{id} has committed up to entry {commit}", "{id} 已提交至条目 {commit}"),
-        };
-        // The label may stand over a pending entry, so it names the line unless it must tell two leaders apart.
-        let short = if now.rival.is_some_and(Server::is_leader) {
-            say!(lang, "{id}'s commit", "{id} 的提交线")
-        } else {
-            say!(lang, "commit line", "提交线")
-        };
-        draw(commit, Tone::Good, text, short);
+        // A new leader may know of fewer commits than the old one, so the line names whose it is.
+        draw(
+            commit,
+            Tone::Good,
+            say!(lang, "{id}'s commitIndex", "{id} 的 commitIndex"),
+            say!(lang, "{id}'s commit", "{id} 的提交线"),
+        );
     } else {
         let text = say!(lang, "{id}'s log ends here", "{id} 的日志到此为止");
         draw(log.last_index(), Tone::Contender, text, say!(lang, "{id} ends", "{id} 的末尾"));
@@ -136,11 +154,10 @@ fn lane(now: &Situation<'_>, id: NodeId, window: &Window) -> Lane {
     let Some(node) = now.moment.state(id) else { return lane };
     let is_down = now.is_down(id);
     let durable = if is_down { node.log().last_index() } else { durable_index(now, node) };
-    let (note, tone) = note(now, node);
     Lane {
         tiles: window.tiles(|index| tile(now, node, index, is_down)),
         on_disk: window.columns_through(durable),
-        ..lane.note(note, tone)
+        ..lane
     }
 }
 
@@ -167,73 +184,4 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool) -> Opti
     };
     let hint = entry_hint(index, entry.term, &entry.payload, is_committed, now.lang);
     Some(Tile::new(text, fill, tone).hint(hint))
-}
-
-fn note(now: &Situation<'_>, node: &Server) -> (String, Tone) {
-    let lang = now.lang;
-    if node.is_out() {
-        return (say!(lang, "lost disk data", "丢失过磁盘数据"), Tone::Bad);
-    }
-    match now.subject {
-        _ if now.is_down(node.id()) => {
-            (say!(lang, "crashed; log on disk", "已崩溃；日志在磁盘上"), Tone::Plain)
-        }
-        Some(subject) if subject.id() == node.id() => match now.lost_entry() {
-            Some((index, _)) => (say!(lang, "lacks entry {index}", "缺少条目 {index}"), Tone::Bad),
-            None if node.is_leader() => (say!(lang, "the leader", "领导者"), Tone::Leader),
-            None => (say!(lang, "seeks election", "正在竞选"), Tone::Contender),
-        },
-        Some(leader) if leader.is_leader() => against_leader(now, node, leader),
-        Some(candidate) => against_candidate(now, node, candidate),
-        None => (String::new(), Tone::Plain),
-    }
-}
-
-fn against_leader(now: &Situation<'_>, node: &Server, leader: &Server) -> (String, Tone) {
-    let (lang, (term, last), configuration) = (now.lang, end(node), leader.configuration());
-    let behind = leader.log().last_index().saturating_sub(last);
-    if node.is_leader() && node.configuration().is_joint() {
-        let index = node.configuration_index();
-        return (say!(lang, "entry {index} changes voters", "条目 {index}：成员变更"), Tone::Contender);
-    }
-    if conflicts(now, last, term) && last > 0 {
-        return (say!(lang, "conflicts with {}", "与 {} 冲突", leader.id()), now.outdated_tone());
-    }
-    if needs_snapshot(leader, node) {
-        return (say!(lang, "needs a snapshot", "需要快照"), Tone::Contender);
-    }
-    let text = match node.id() {
-        id if !configuration.members().contains(id) => say!(lang, "not a member", "不是成员"),
-        id if !configuration.is_voter(id) => say!(lang, "learner: no vote", "学习者：不投票"),
-        _ if term > leader.term() => say!(lang, "has a later term", "有更晚的任期"),
-        _ if behind == 1 => say!(lang, "1 entry behind", "落后 1 条"),
-        _ if behind > 1 => say!(lang, "{behind} entries behind", "落后 {behind} 条"),
-        _ if durable_index(now, node) < last => {
-            say!(lang, "{} not on disk yet", "{} 条尚未落盘", last - durable_index(now, node))
-        }
-        _ if end(node) == end(leader) => say!(lang, "up to date", "已是最新"),
-        _ => String::new(),
-    };
-    (text, Tone::Plain)
-}
-
-/// The election restriction (Raft §5.4.1), and the node's response if the candidate has it.
-fn against_candidate(now: &Situation<'_>, node: &Server, candidate: &Server) -> (String, Tone) {
-    let (lang, (term, last), (their_term, their_last)) = (now.lang, end(node), end(candidate));
-    let log = match (term.cmp(&their_term), last.cmp(&their_last)) {
-        (Ordering::Greater, _) => word!(lang, "newer", "更新"),
-        (Ordering::Less, _) => word!(lang, "older", "更旧"),
-        (_, Ordering::Greater) => word!(lang, "longer", "更长"),
-        (_, Ordering::Less) => word!(lang, "shorter", "更短"),
-        (_, Ordering::Equal) => word!(lang, "equal", "相同"),
-    };
-    let votes = candidate.votes().unwrap_or_default();
-    let refused = votes.refused.union(now.refusing(candidate));
-    if votes.granted.contains(node.id()) {
-        (say!(lang, "{log} log: granted", "日志{log}：同意"), Tone::Plain)
-    } else if refused.contains(node.id()) && end(node) > end(candidate) {
-        (say!(lang, "{log} log: refused", "日志{log}：拒绝"), Tone::Contender)
-    } else {
-        (say!(lang, "{log} log", "日志{log}"), Tone::Plain)
-    }
 }

@@ -1,7 +1,6 @@
-//! Raft's picture in Watch: the peers on a ring, the tally against the majority, and the aligned logs.
+//! Raft's picture in Watch: each node with its log, and with the tally that it keeps against the majority.
 
 mod bug;
-mod clients;
 mod gist;
 mod logs;
 mod peers;
@@ -10,10 +9,11 @@ mod tally;
 mod verdict;
 mod window;
 
+use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
-use lamplight_scene::{say, word};
+use lamplight_scene::picture::{Block, Fill, Label, Part, Peer, Picture, Symbol, Text};
+use lamplight_scene::word;
 
 pub(super) use self::gist::gist;
 use self::situation::Situation;
@@ -23,52 +23,84 @@ use crate::Server;
 const FREQUENT_SNAPSHOT_ENTRIES: u32 = 100;
 /// On a widget with room for two such columns, the logs are beside the ring instead of below it.
 const NARROW_COLUMN_WIDTH: u16 = 310;
+/// A larger cluster has its logs in a table.
+const FACING_NODES_MAX: u16 = 5;
+const DISC_WIDTH: u16 = 96;
+const CLIENT_WIDTH: u16 = 96;
+/// How far the middle one of three nodes is set back, so that the messages of the others pass it.
+const SETBACK: u16 = 140;
 
 pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     let (now, lang) = (&Situation::of(moment), moment.lang);
-    let ring = Block::from(Part::Peers(peers::all(now)));
-    let (verdict, tone) = verdict::of(now);
-    let verdict = Text::new(verdict).lines(2).tone(tone).bold().block();
-    let bug = bug::line(now).map(Text::block);
-    let has_bug = bug.is_some();
-    let notes = Block::column(std::iter::once(verdict).chain(bug).collect()).gaps(8, 0);
-    let tallies = Block::row(tally::all(now)).gaps(20, 8);
-
-    let machines = Block::row(vec![clients::column(now, true).width(120), ring.clone().weight(5)]);
-    let state = Block::column(vec![notes.clone(), tallies.clone(), logs::lanes(now, true).block()]);
-    let wide = Block::row(vec![machines, state]).gaps(24, 8);
-    let machines = Block::row(vec![clients::column(now, false).width(56), ring]).gaps(4, 8);
-    let mut state = vec![notes.secondary()];
-    // With both the bug and the tallies, a phone's log tiles are too low to show their terms.
-    state.extend((!has_bug).then(|| tallies.aside()));
-    state.push(logs::lanes(now, false).block());
-    let narrow =
-        Block::wrap(NARROW_COLUMN_WIDTH, vec![machines, Block::column(state).gaps(8, 4)]).gaps(16, 4);
-
-    let unknown = Label::or(
-        say!(lang, "not known to be committed", "尚不知是否已提交"),
-        say!(lang, "pending", "待确认"),
-    );
-    let picture = Picture::new(Block::either(wide, narrow))
-        .explain(
-            Symbol::Timer,
-            Label::or(word!(lang, "time to timeout", "距超时的时间"), word!(lang, "timer", "计时器")),
-        )
+    let ring = |clients_width| {
+        Block::row(vec![clients(now).width(clients_width), Part::Peers(peers::all(now)).into()]).gaps(4, 8)
+    };
+    let state = |is_wide| {
+        Block::column(vec![tally::of_contenders(now), logs::table(now, is_wide).block()]).gaps(8, 4)
+    };
+    let wide = match moment.cluster.setup().nodes {
+        2..=FACING_NODES_MAX => facing(now),
+        _ => Block::row(vec![ring(CLIENT_WIDTH), state(true)]).gaps(24, 8),
+    };
+    let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(48), state(false)]).gaps(16, 4);
+    let blocks = bug::line(now).map(Text::block).into_iter().chain([Block::either(wide, narrow)]);
+    let (headline, tone) = verdict::of(now);
+    let picture = Picture::new(Block::column(blocks.collect()).gaps(0, 2))
+        .headline(headline, tone, "")
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Era(1)),
-            word!(lang, "committed; number: term", "已提交；数字：任期"),
+            word!(lang, "committed, by term", "已提交（数字为任期）"),
         )
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), unknown)
-        .explain(
-            Symbol::Tile(Fill::Outlined, now.outdated_tone()),
-            Label::or(
-                word!(lang, "× differs from the leader", "× 与领导者不同"),
-                word!(lang, "× conflict", "× 冲突"),
-            ),
-        )
-        .explain(Symbol::Disk, word!(lang, "on disk", "已落盘"));
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), word!(lang, "pending", "待确认"))
+        .explain(Symbol::Tile(Fill::Outlined, now.outdated_tone()), word!(lang, "× conflict", "× 冲突"))
+        .explain(Symbol::Disk, word!(lang, "on disk", "已落盘"))
+        .explain(Symbol::Timer, word!(lang, "timer", "计时器"));
     if (1..=FREQUENT_SNAPSHOT_ENTRIES).contains(&moment.options().snapshot_every_entries) {
         return picture.explain(Symbol::Sample("S".to_owned()), word!(lang, "compacted", "已压缩"));
     }
     picture
+}
+
+/// They keep to the top and the bottom, where their messages pass the nodes.
+fn clients(now: &Situation<'_>) -> Block {
+    let mut clients = now.moment.client_cards(2);
+    clients.resize(2, Text::new("").lines(3).block());
+    Block::column(clients).gaps(0, 220)
+}
+
+/// Two columns of nodes, counterclockwise from the top left. Their state is outside, and their messages are between them.
+fn facing(now: &Situation<'_>) -> Block {
+    let nodes: Vec<NodeId> = now.moment.node_ids().collect();
+    let window = logs::window(now, &nodes);
+    let space = || Block::from(Part::Space);
+    let parts = |id: NodeId| {
+        let peer = peers::peer(now, id);
+        let remark = Text::new(peer.tag.clone()).tone(peer.tag_tone).block();
+        let below = Block::row(tally::of_node(now, id)).gaps(12, 0);
+        let state =
+            Block::column(vec![remark, logs::slots(now, id, &window).block(), space(), below]).gaps(0, 3);
+        (Block::from(Part::Peers(vec![Peer { tag: Label::default(), ..peer }])).width(DISC_WIDTH), state)
+    };
+    let (left, right) = nodes.split_at(nodes.len() / 2);
+    let left_row = |id: &NodeId| {
+        let (disc, state) = parts(*id);
+        Block::row(vec![state, disc]).gaps(8, 0)
+    };
+    let right_row = |(at, id): (usize, &NodeId)| {
+        let (disc, state) = parts(*id);
+        let row = match (right.len(), at) {
+            (3, 1) => vec![space().width(SETBACK), disc, state],
+            (3, _) => vec![disc, state, space().width(SETBACK)],
+            _ => vec![disc, state],
+        };
+        Block::row(row).gaps(8, 0)
+    };
+    Block::row(vec![
+        Block::column(left.iter().map(left_row).collect()).gaps(0, 40).weight(3),
+        clients(now).width(CLIENT_WIDTH),
+        Block::column(right.iter().rev().enumerate().map(right_row).collect())
+            .gaps(0, if right.len() == 3 { 24 } else { 60 })
+            .weight(4),
+    ])
+    .gaps(70, 0)
 }

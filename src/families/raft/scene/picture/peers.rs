@@ -16,7 +16,7 @@ pub(super) fn all(now: &Situation<'_>) -> Vec<Peer> {
     now.moment.node_ids().map(|id| peer(now, id)).collect()
 }
 
-fn peer(now: &Situation<'_>, id: NodeId) -> Peer {
+pub(super) fn peer(now: &Situation<'_>, id: NodeId) -> Peer {
     let (lang, node) = (now.lang, now.moment.state(id));
     let (role, tone) = node.map_or((Label::default(), Tone::Absent), |node| role(now, node));
     let detail = node.map(Server::term).map(|term| say!(lang, "term {term}", "任期 {term}"));

@@ -1,4 +1,4 @@
-//! The note that says what is going right or wrong. The first rule that applies decides.
+//! The headline, which says what is going right or wrong. The first rule that applies decides.
 
 use lamplight_protocol::key_value::{Command, Outcome};
 use lamplight_protocol::{ClientId, NodeSet, RequestId};
@@ -109,38 +109,9 @@ fn election(now: &Situation<'_>) -> Verdict {
                 count @ 3.. => say!(lang, "{count} candidates", "{count} 个候选人"),
                 _ => say!(lang, "{one} and {other}", "{one} 和 {other} "),
             };
-            say!(
-                lang,
-                "No leader. {who} compete in term {term}, and each node has one vote.",
-                "没有领导者。{who}在任期 {term} 竞争，每个节点只有一票。"
-            )
+            say!(lang, "No leader. {who} compete in term {term}.", "没有领导者。{who}在任期 {term} 竞争。")
         }
-        (Some(node), _) if node.role() == Role::PreCandidate => say!(
-            lang,
-            "No leader. {} asks whether it could win before it starts a new term.",
-            "没有领导者。{} 先询问自己能否当选，再开始新任期。",
-            node.id()
-        ),
-        (Some(node), _) if node.configuration().is_joint() => say!(
-            lang,
-            "No leader. {} needs the votes of a majority of both the old and the new voters.",
-            "没有领导者。{} 需要旧、新配置各自的多数派选票。",
-            node.id()
-        ),
-        (Some(node), _) => {
-            let tally = node.configuration().tally(node.votes().unwrap_or_default().granted);
-            let (id, votes, needed, voters) = (node.id(), tally.count, tally.needed(), tally.voters);
-            say!(
-                lang,
-                "No leader. {id} needs a majority, {needed} of {voters} votes, and has {votes}.",
-                "没有领导者。{id} 需要多数派，即 {voters} 票中的 {needed} 票，现有 {votes} 票。"
-            )
-        }
-        (None, _) => say!(
-            lang,
-            "No leader, so no write can commit. A follower that times out seeks election.",
-            "没有领导者，写入无法提交。超时的跟随者将发起选举。"
-        ),
+        _ => say!(lang, "No leader, so no write can commit.", "没有领导者，写入无法提交。"),
     };
     (text, Tone::Contender)
 }
@@ -409,37 +380,5 @@ fn retry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
 }
 
 fn replication(now: &Situation<'_>, leader: &Server) -> Verdict {
-    let (lang, id, term, last) = (now.lang, leader.id(), leader.term(), leader.log().last_index());
-    let voters = leader.configuration().voters.len();
-    let needed = majority(voters);
-    if leader.commit_index() == last {
-        let text = say!(
-            lang,
-            "{id} leads term {term}, and every entry in its log is committed.",
-            "{id} 领导任期 {term}，它的日志条目均已提交。"
-        );
-        return (text, Tone::Good);
-    }
-    let next = leader.commit_index() + 1;
-    let is_inherited = leader.log().term(next).is_some_and(|of| of < term);
-    let text = if is_inherited && !now.moment.options().break_rules.commit_earlier_term {
-        say!(
-            lang,
-            "{id} leads term {term}. Older entries commit only with an entry of term {term}.",
-            "{id} 领导任期 {term}。较早任期的条目只能随任期 {term} 的条目一起提交。"
-        )
-    } else if leader.is_ready() {
-        say!(
-            lang,
-            "{id} leads term {term}. Entry {last} commits once {needed} of {voters} nodes have stored it.",
-            "{id} 领导任期 {term}。{voters} 个节点中的 {needed} 个保存条目 {last} 后即可提交。"
-        )
-    } else {
-        say!(
-            lang,
-            "{id} is the new leader of term {term}. Entry {last} commits once {needed} of {voters} nodes have stored it.",
-            "{id} 成为任期 {term} 的新领导者。{voters} 个节点中的 {needed} 个保存条目 {last} 后即可提交。"
-        )
-    };
-    (text, Tone::Plain)
+    (say!(now.lang, "{} leads term {}.", "{} 是任期 {} 的领导者。", leader.id(), leader.term()), Tone::Plain)
 }

@@ -47,7 +47,7 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
         verdict.block(if is_separate { 2 } else { 1 }),
     ]);
     let wide = Block::row(vec![left.gaps(0, 14).weight(1), right.weight(3)]).gaps(200, 8);
-    let machines = Block::column(vec![Block::row(banks()).gaps(6, 8), grid(Form::NarrowTable)]).gaps(0, 30);
+    let machines = Block::column(vec![Block::row(banks()).gaps(6, 8), grid(Form::NarrowTable)]).gaps(0, 60);
     let narrow = Block::column(vec![machines, verdict.block(2)]).gaps(0, 6);
     Picture::new(Block::either(wide, narrow))
         .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "chosen", "已选定"))

@@ -1,26 +1,27 @@
-//! The picture of single-decree Paxos: what each node remembers, beside the quorums of the highest ballot.
+//! The picture of single-decree Paxos: what each node remembers, and what each proposer has counted.
 
-mod ballots;
 mod nodes;
 mod notes;
 
 use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Picture};
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
 use lamplight_scene::{Lang, say, word};
 
 use super::held_by_quorum;
 use crate::protocol::synod::{BreakRules, Command, Message, Proposal, Synod};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::{beside_clients, bug_note, clients, in_one_color, quoted, with_key};
+use crate::scene::picture::{bug_note, clients, quoted};
 
-/// On a widget with room for two such columns, the notes and tallies are beside the nodes instead of below them.
-const NARROW_COLUMN_WIDTH: u16 = 300;
+/// The most cards of nodes, including the one that stands for the others.
+const CARDS_MAX: usize = 5;
 
 /// The facts that several parts of the picture need.
 struct Decree<'a> {
     moment: &'a Moment<'a, Synod>,
     lang: Lang,
+    proposers: NodeSet,
     acceptors: NodeSet,
     quorums: Quorums,
     /// The ballots that are remembered or in progress, in ascending order.
@@ -44,6 +45,7 @@ impl<'a> Decree<'a> {
         Decree {
             moment,
             lang: moment.lang,
+            proposers: moment.options().proposers(nodes),
             acceptors: moment.options().acceptors(nodes),
             quorums: moment.options().quorums(nodes),
             ballots,
@@ -72,17 +74,6 @@ impl<'a> Decree<'a> {
         Some((proposal, announced.union(self.acceptors.iter().filter(holds).collect())))
     }
 
-    /// The senders of the matching messages in flight to a ballot's proposer.
-    fn replying(&self, ballot: Ballot, matches: impl Fn(&Message) -> bool) -> NodeSet {
-        let replies =
-            self.moment.in_flight().filter(|(_, to, message)| *to == ballot.node && matches(message));
-        replies.map(|(from, ..)| from).collect()
-    }
-
-    fn promised(&self, id: NodeId) -> Option<Ballot> {
-        self.moment.state(id)?.acceptor().promised
-    }
-
     /// The ballot that a running acceptor has accepted, if its promise is now lower.
     fn forgotten(&self, id: NodeId) -> Option<Ballot> {
         // With this rule broken, it may never have promised the ballot.
@@ -93,47 +84,63 @@ impl<'a> Decree<'a> {
         let (proposal, _) = self.votes().filter(|(_, by)| by.contains(id)).last()?;
         (Some(proposal.ballot) > node.acceptor().promised).then_some(proposal.ballot)
     }
-
-    /// The last proposal that an acceptor accepted below `ballot`, which is what its Promise reports.
-    fn accepted_before(&self, id: NodeId, ballot: Ballot) -> Option<&'a Proposal> {
-        match self.moment.state(id)?.acceptor().accepted.as_ref()? {
-            held if held.ballot < ballot => Some(held),
-            _ => {
-                let earlier =
-                    self.votes().filter(|(proposal, by)| proposal.ballot < ballot && by.contains(id));
-                earlier.last().map(|(proposal, _)| proposal)
-            }
-        }
-    }
 }
 
 pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let (decree, lang) = (Decree::of(moment), moment.lang);
     let wants = |Command::Propose { value }: &Command| say!(lang, "wants {}", "想要 {}", quoted(value));
     let clients = clients(moment.cluster, wants, lang);
-    let nodes = nodes::lanes(&decree);
-    let (verdict, cause) = (notes::verdict(&decree).text().bold(), notes::cause(&decree).text());
-    let adoption = notes::adoption(&decree).text().lines(2);
-    let phases = vec![ballots::phase_1(&decree).block(), ballots::phase_2(&decree).block()];
     let bug = bug_note::<Synod, _>(moment.options().break_rules, BreakRules::break_rule, lang);
-    let mut summary = vec![verdict.clone().block(), cause.clone().block()];
-    summary.extend(bug.clone().map(|bug| bug.text().lines(2).block()));
-    let panel = Block::column(vec![
-        Block::column(summary).gaps(0, 2),
-        Block::row(phases.clone()).gaps(24, 0),
-        adoption.clone().block(),
-        ballots::history(&decree).block().secondary(),
-    ]);
-    let wide = Block::row(vec![
-        beside_clients(clients, nodes.clone().block()).weight(4),
-        panel.gaps(0, 14).weight(3),
-    ]);
-    let reason = bug.map_or(adoption, |bug| bug.text().lines(2));
-    let notes = Block::column(vec![verdict.block(), cause.block(), reason.block()]).gaps(0, 0);
-    let panel = Block::column(vec![notes.secondary(), Block::column(phases).aside()]);
-    let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![in_one_color(nodes).block(), panel]).gaps(36, 0);
-    let (chosen, not_chosen) = (word!(lang, "chosen", "已选定"), word!(lang, "not chosen", "未选定"));
-    with_key(Block::either(wide.gaps(32, 0), narrow), "Paxos", chosen.into(), not_chosen, lang)
+    let bug = bug.map(|bug| Block::either(bug.clone().text().block(), bug.text().lines(2).block()));
+    let stage = Block::either(wide(&decree, clients), narrow(&decree));
+    let headline = notes::headline(&decree);
+    let detail = [notes::cause(&decree), notes::adoption(&decree)]
+        .map(|note| note.label.text)
+        .join(word!(lang, " ", ""));
+    let ballot =
+        Label::or(word!(lang, "ballot: round 1 of n1", "编号：n1 的第 1 轮"), word!(lang, "ballot", "编号"));
+    Picture::new(Block::column(bug.into_iter().chain([stage]).collect()).gaps(0, 2))
+        .headline(headline.label, headline.tone, detail)
+        .explain(Symbol::Tile(Fill::Solid, Tone::Good), word!(lang, "chosen", "已选定"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "not chosen", "未选定"))
+        .explain(Symbol::Sample("1.n1".to_owned()), ballot)
+}
+
+/// The cards of the first two proposers, and those of the other nodes.
+fn cards(decree: &Decree, is_wide: bool) -> [Vec<Block>; 2] {
+    let mut all: Vec<NodeId> = decree.moment.node_ids().collect();
+    all.sort_by_key(|id| !decree.proposers.contains(*id));
+    let rest = if all.len() > CARDS_MAX { all.split_off(CARDS_MAX - 1) } else { Vec::new() };
+    let (main, others) = all.split_at(usize::from(decree.proposers.len()).min(2).min(all.len()));
+    let others = others.iter().map(|id| nodes::card(decree, *id, false));
+    let main = main.iter().map(|id| nodes::card(decree, *id, is_wide)).collect();
+    [main, others.chain((!rest.is_empty()).then(|| nodes::summary(decree, &rest))).collect()]
+}
+
+/// Proposers face each other across the acceptors, below their clients.
+fn wide(decree: &Decree, clients: Vec<Block>) -> Block {
+    let [main, others] = cards(decree, true);
+    let sides = main.len().max(1);
+    let mut columns: Vec<Block> = Vec::new();
+    for (side, card) in main.into_iter().enumerate() {
+        let mut own: Vec<Block> = clients.iter().skip(side).step_by(sides).cloned().collect();
+        own.resize(own.len().max(2), Text::new("").lines(3).block());
+        columns.push(Block::column(vec![Block::row(own).gaps(6, 0), card]).gaps(0, 56).width(280));
+    }
+    // Messages between the proposers pass below the others.
+    let middle = others.into_iter().chain([Text::new("").lines(2).block().aside()]).collect();
+    columns.insert(columns.len().min(1), Block::column(middle).gaps(0, 10).width(240));
+    Block::row(columns).gaps(240, 0)
+}
+
+fn narrow(decree: &Decree) -> Block {
+    let [main, others] = cards(decree, false);
+    let mut main = main.into_iter().map(|card| card.weight(4));
+    let space = || Some(Block::from(Part::Space));
+    let top =
+        if main.len() == 2 { [main.next(), space(), main.next()] } else { [space(), main.next(), space()] };
+    let top = top.into_iter().flatten().collect();
+    Block::column(vec![Block::row(top).gaps(0, 0), Block::row(others).gaps(8, 0)]).gaps(0, 80)
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {

@@ -1,173 +1,173 @@
-//! One row for each node: its promise, the proposal that it accepted, and the value that it learned.
+//! A node's card: its promise and the proposal that it has accepted, above what it counts as a proposer.
 
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Fill, Lane, Lanes, Tile};
+use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Text, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::Decree;
-use crate::protocol::synod::{Command, Phase, Proposal, Synod};
-use crate::scene::picture::{
-    Note, ballot_tone, others_name, quarantined, quoted, reachable, stuck, with_rows,
-};
+use crate::protocol::Ballot;
+use crate::protocol::synod::{Phase, Proposal, Synod};
+use crate::scene::picture::{clipped, others_name};
+use crate::scene::synod::ballot_tone;
 
-pub(super) fn lanes(decree: &Decree) -> Lanes {
-    let (lang, nodes) = (decree.lang, decree.moment.cluster.setup().nodes);
-    let shown = with_rows(nodes, decree.highest().map(|ballot| ballot.node));
-    let mut rows: Vec<Lane> = shown.iter().map(|id| row(decree, id)).collect();
-    let rest = NodeSet::all(nodes).without(shown);
-    rows.extend((!rest.is_empty()).then(|| summary(decree, rest)));
-    let columns = vec![
-        say!(lang, "promised", "已承诺"),
-        say!(lang, "accepted", "已接受"),
-        say!(lang, "learned", "已获知"),
-    ];
-    Lanes {
-        columns,
-        rows,
-        machines: true,
-        name_width: 84,
-        tile_width: 68,
-        note_width: 150,
-        ..Lanes::default()
+/// On a narrower card, the promise is above the accepted proposal.
+const SLOT_WIDTH_MIN: u16 = 57;
+const SLOT_WIDTH: u16 = 130;
+const VOTE_WIDTH: u16 = 58;
+
+/// A small card has only the tally of the current phase.
+pub(super) fn card(decree: &Decree, id: NodeId, is_large: bool) -> Block {
+    let lang = decree.lang;
+    let running = decree.moment.cluster.node(id);
+    let (status, tone) = running.map_or((Label::default(), Tone::Plain), |node| status(decree, node));
+    let mut card = Card::new([Address::Node(id)], id.to_string()).status(status, tone);
+    if decree.acceptors.contains(id) {
+        let slot = |tile, header: &str| {
+            Slots { is_tall: true, ..Slots::new(SLOT_WIDTH, [Content::from(tile).under(header)]) }.block()
+        };
+        let slots = vec![
+            slot(promised(decree, id), word!(lang, "promised", "已承诺")),
+            slot(accepted(decree, id), word!(lang, "accepted", "已接受")),
+        ];
+        card = card.with(Block::wrap(SLOT_WIDTH_MIN, slots).gaps(4, 2));
     }
-}
-
-fn row(decree: &Decree, id: NodeId) -> Lane {
-    let (moment, lang) = (decree.moment, decree.lang);
-    let node = moment.state(id);
-    let is_proposer = moment.options().proposers(moment.cluster.setup().nodes).contains(id);
-    let role = match (is_proposer, decree.acceptors.contains(id)) {
-        (true, _) => word!(lang, "proposer", "提议者"),
-        (false, true) => word!(lang, "acceptor", "接受者"),
-        (false, false) => word!(lang, "learner", "学习者"),
+    if !decree.proposers.contains(id) {
+        return card.block();
+    }
+    let round = running.and_then(|node| Round::of(decree, id, node));
+    let is_in_phase_2 = round.as_ref().is_some_and(|round| round.accepts.is_some());
+    let tally = |title: &str, count: Option<u16>, needed: u16, report: Option<&Proposal>| {
+        let vote = |at: u16| {
+            let ballot = round.as_ref().filter(|_| Some(at) < count)?.ballot;
+            Some(match report.filter(|_| at == 0) {
+                Some(report) => Tile::new(&*report.value, Fill::Filled, ballot_tone(report.ballot)),
+                None => Tile::new("✓", Fill::Filled, ballot_tone(ballot)),
+            })
+        };
+        let votes = Slots::new(VOTE_WIDTH, (0..needed).map(|at| Content::from(vote(at)).into()));
+        Slots { threshold: Some((needed, word!(lang, "quorum", "法定人数").into())), ..votes }.titled(title)
     };
-    let note = node.and_then(|node| note(decree, id, node)).unwrap_or_else(Note::none);
-    Lane::new(
-        Some(Address::Node(id)),
-        id.to_string(),
-        node.map(|node| tiles(decree, id, node)).unwrap_or_default(),
-    )
-    .status(role, Tone::Member)
-    .note(note.label, note.tone)
-}
-
-fn tiles(decree: &Decree, id: NodeId, node: &Synod) -> Vec<Option<Tile>> {
-    let lang = decree.lang;
-    let is = |chosen: Option<&Proposal>, value: &str| chosen.is_some_and(|chosen| *chosen.value == *value);
-    let promised = node.acceptor().promised.map(|ballot| {
-        Tile::new(ballot.to_string(), Fill::Bare, ballot_tone(ballot)).hint(say!(
-            lang,
-            "rejects every ballot below {ballot}",
-            "拒绝低于 {ballot} 的一切提案"
-        ))
-    });
-    let forgotten =
-        || decree.forgotten(id).map(|_| Tile::new(word!(lang, "forgot", "已遗忘"), Fill::Solid, Tone::Bad));
-    let promised = promised.or_else(forgotten);
-    let accepted = node.acceptor().accepted.as_ref().map(|held| {
-        let is_chosen = is(decree.chosen, &held.value) || is(decree.also_chosen, &held.value);
-        Tile::new(
-            &*held.value,
-            if is_chosen { Fill::Filled } else { Fill::Outlined },
-            ballot_tone(held.ballot),
-        )
-        .corner(held.ballot)
-        .hint(word!(lang, "reported in its next Promise", "将在下一个 Promise 中报告"))
-    });
-    let learned = node.chosen().map(|learned| {
-        let is_right = is(decree.chosen, &learned.value) && decree.also_chosen.is_none();
-        Tile::new(
-            &*learned.value,
-            Fill::Filled,
-            if is_right { ballot_tone(learned.ballot) } else { Tone::Bad },
-        )
-    });
-    let nothing = Tile::new("–", Fill::Bare, Tone::Absent);
-    vec![
-        Some(promised.unwrap_or_else(|| nothing.clone())),
-        Some(accepted.unwrap_or_else(|| nothing.clone())),
-        Some(learned.unwrap_or(nothing)),
-    ]
-}
-
-fn note(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
-    let lang = decree.lang;
-    if node.is_out() {
-        return Some(quarantined(lang));
-    }
-    decree.moment.cluster.node(id)?;
-    if let Some(ballot) = decree.forgotten(id) {
-        return Some(Note::or(
-            say!(lang, "forgot its promise for {ballot}", "丢失了对 {ballot} 的承诺"),
-            say!(lang, "forgot {ballot}", "丢失了 {ballot}"),
-            Tone::Bad,
+    if is_large || !is_in_phase_2 {
+        let report = round.as_ref().and_then(|round| round.report);
+        card = card.with(tally(
+            word!(lang, "promises", "收到的承诺"),
+            round.as_ref().map(|round| round.promises),
+            decree.quorums.phase_1,
+            report,
         ));
     }
-    proposer_note(decree, id, node)
+    if is_large || is_in_phase_2 {
+        card = card.with(tally(
+            word!(lang, "votes", "收到的投票"),
+            round.as_ref().and_then(|round| round.accepts),
+            decree.quorums.phase_2,
+            None,
+        ));
+    }
+    card.block()
 }
 
-fn proposer_note(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
-    let lang = decree.lang;
-    let wish = node.proposer().wish.as_deref().map(quoted);
-    let with_wish = |doing: String, tone| match &wish {
-        Some(wish) => Note::or(say!(lang, "wants {wish}; {doing}", "想要 {wish}；{doing}"), doing, tone),
-        None => Note::new(doing, tone),
-    };
-    let reached = reachable(decree.moment.cluster, id, decree.acceptors).len();
-    let stuck = |needed: u16| stuck(reached, needed, lang);
-    Some(match &node.proposer().phase {
-        Phase::Idle => return overruled(decree, id, node),
-        Phase::BackingOff => with_wish(say!(lang, "waits to retry", "等待重试"), Tone::Contender),
-        Phase::Recording { ballot } => {
-            with_wish(say!(lang, "starts {ballot}", "发起 {ballot}"), Tone::Contender)
-        }
-        Phase::Preparing { ballot, .. } => stuck(decree.quorums.phase_1)
-            .unwrap_or_else(|| with_wish(say!(lang, "prepares {ballot}", "准备 {ballot}"), Tone::Contender)),
-        Phase::Proposing { proposal, accepted_by } => stuck(decree.quorums.phase_2).unwrap_or_else(|| {
-            let value = quoted(&proposal.value);
-            let doing = say!(lang, "proposes {value}", "提议 {value}");
-            if wish.as_ref() == Some(&value) {
-                let heard = accepted_by.len();
-                let text =
-                    say!(lang, "{doing}; heard from {heard} so far", "{doing}；目前收到 {heard} 个响应");
-                Note::or(text, doing, Tone::Leader)
-            } else {
-                with_wish(doing, Tone::Leader)
+/// What a proposer knows of its ballot.
+struct Round<'a> {
+    ballot: Ballot,
+    promises: u16,
+    /// The highest proposal that the promises so far have reported.
+    report: Option<&'a Proposal>,
+    /// `None` in phase 1.
+    accepts: Option<u16>,
+}
+
+impl<'a> Round<'a> {
+    fn of(decree: &Decree, id: NodeId, node: &'a Synod) -> Option<Round<'a>> {
+        let in_phase_2 = |ballot, accepts| Round {
+            ballot,
+            promises: decree.quorums.phase_1,
+            report: None,
+            accepts: Some(accepts),
+        };
+        match &node.proposer().phase {
+            Phase::Preparing { ballot, promised_by, highest } => Some(Round {
+                ballot: *ballot,
+                promises: promised_by.len(),
+                report: highest.as_ref(),
+                accepts: None,
+            }),
+            Phase::Proposing { proposal, accepted_by } => {
+                Some(in_phase_2(proposal.ballot, accepted_by.len()))
             }
-        }),
-    })
+            // The winning tally stays.
+            Phase::Idle => node
+                .chosen()
+                .filter(|it| it.ballot.node == id)
+                .map(|it| in_phase_2(it.ballot, decree.quorums.phase_2)),
+            Phase::Recording { .. } | Phase::BackingOff => None,
+        }
+    }
 }
 
-/// A proposer that has learned another value than its client asks for.
-fn overruled(decree: &Decree, id: NodeId, node: &Synod) -> Option<Note> {
-    let learned = &node.chosen()?.value;
-    let (client, value) = decree.moment.cluster.clients().iter().find_map(|client| {
-        let request = client.outstanding.as_ref()?;
-        let Command::Propose { value } = &request.command;
-        (request.asked == id && value != learned).then_some((client.id, value))
-    })?;
-    let (wanted, learned) = (quoted(value), quoted(learned));
-    Some(Note::or(
-        say!(decree.lang, "{client} wants {wanted}, not {learned}", "{client} 想要 {wanted}，而非 {learned}"),
-        say!(decree.lang, "{client} wants {wanted}", "{client} 想要 {wanted}"),
-        Tone::Plain,
-    ))
-}
-
-/// Counts the nodes that have no row of their own.
-fn summary(decree: &Decree, rest: NodeSet) -> Lane {
+fn status(decree: &Decree, node: &Synod) -> (Label, Tone) {
     let lang = decree.lang;
-    let count = |test: fn(&Synod) -> bool| {
-        let count = rest.iter().filter_map(|id| decree.moment.state(id)).filter(|node| test(node)).count();
-        Some(Tile::new(format!("{count}/{}", rest.len()), Fill::Bare, Tone::Plain))
+    let with_value = |verb: &str, value: &str| Label::or(format!("{verb} {}", clipped(value)), verb);
+    let wish = node.proposer().wish.as_deref();
+    match (&node.proposer().phase, node.chosen()) {
+        _ if node.is_out() => (word!(lang, "lost data", "数据丢失").into(), Tone::Bad),
+        (Phase::Proposing { proposal, .. }, _) => {
+            (with_value(word!(lang, "proposes", "提议"), &proposal.value), Tone::Leader)
+        }
+        (Phase::Idle, Some(learned)) => {
+            let is_right = decree.chosen.is_some_and(|chosen| chosen.value == learned.value)
+                && decree.also_chosen.is_none();
+            (
+                with_value(word!(lang, "learned", "已获知"), &learned.value),
+                if is_right { Tone::Good } else { Tone::Bad },
+            )
+        }
+        (Phase::Idle, None) => (Label::default(), Tone::Plain),
+        (Phase::BackingOff, _) => (word!(lang, "backs off", "退避中").into(), Tone::Contender),
+        _ => (
+            wish.map(|wish| with_value(word!(lang, "wants", "想要"), wish)).unwrap_or_default(),
+            Tone::Contender,
+        ),
+    }
+}
+
+fn promised(decree: &Decree, id: NodeId) -> Option<Tile> {
+    let lang = decree.lang;
+    let promised = decree.moment.state(id)?.acceptor().promised;
+    if let Some(ballot) = decree.forgotten(id) {
+        let text = promised.map_or_else(|| say!(lang, "forgot", "已遗忘"), |lower| lower.to_string());
+        return Some(Tile::new(text, Fill::Solid, Tone::Bad).hint(say!(
+            lang,
+            "forgot its promise for {ballot}",
+            "丢失了对 {ballot} 的承诺"
+        )));
+    }
+    let ballot = promised?;
+    let hint = say!(lang, "rejects every ballot below {ballot}", "拒绝低于 {ballot} 的一切提案");
+    Some(Tile::new(ballot.to_string(), Fill::Filled, ballot_tone(ballot)).hint(hint))
+}
+
+fn accepted(decree: &Decree, id: NodeId) -> Option<Tile> {
+    let held = decree.moment.state(id)?.acceptor().accepted.as_ref()?;
+    let is = |chosen: Option<&Proposal>| chosen.is_some_and(|chosen| chosen.value == held.value);
+    let (fill, tone) = match (is(decree.chosen), is(decree.also_chosen)) {
+        (true, _) => (Fill::Solid, Tone::Good),
+        (_, true) => (Fill::Solid, Tone::Bad),
+        _ => (Fill::Outlined, ballot_tone(held.ballot)),
     };
-    let tiles = vec![
-        count(|node| node.acceptor().promised.is_some()),
-        count(|node| node.acceptor().accepted.is_some()),
-        count(|node| node.chosen().is_some()),
-    ];
-    let name = others_name(rest.len().into(), lang);
-    Lane::new(None, name, tiles)
+    let hint =
+        say!(decree.lang, "accepted “{}” in ballot {}", "已接受“{}”，编号 {}", held.value, held.ballot);
+    Some(Tile::new(&*held.value, fill, tone).corner(held.ballot).hint(hint))
+}
+
+/// Counts the nodes that have no card of their own.
+pub(super) fn summary(decree: &Decree, rest: &[NodeId]) -> Block {
+    let states = rest.iter().filter_map(|id| decree.moment.state(*id));
+    let count = states.filter(|node| node.acceptor().accepted.is_some()).count();
+    let card = Card::new(rest.iter().copied().map(Address::Node), others_name(rest.len(), decree.lang));
+    card.style(CardStyle::Supporting)
+        .with(Text::new(say!(decree.lang, "{count} voted", "{count} 个已投票")).lines(2))
+        .block()
 }

@@ -1,53 +1,35 @@
-//! The picture's sentences: what is chosen, what is in the way, and why the proposer uses the value that it does.
+//! The headline and its explanation: what is chosen, what is in the way, and why the proposer uses the value that it does.
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::{say, word};
+use lamplight_scene::say;
 
 use super::Decree;
 use crate::protocol::synod::{Phase, Proposal};
-use crate::scene::picture::{Note, duel_note, names, quorum_note, quoted};
+use crate::scene::picture::{Note, duel_note, quorum_note, quoted};
 
-pub(super) fn verdict(decree: &Decree) -> Note {
+pub(super) fn headline(decree: &Decree) -> Note {
     let lang = decree.lang;
     let Some(chosen) = decree.chosen else {
-        return Note::new(
-            say!(lang, "Paxos has not chosen a value yet.", "Paxos 尚未选定任何值。"),
-            Tone::Plain,
-        );
+        return Note::new(say!(lang, "No value is chosen yet.", "尚未选定任何值。"), Tone::Plain);
     };
-    let (value, ballot) = (quoted(&chosen.value), chosen.ballot);
+    let value = quoted(&chosen.value);
     if let Some(other) = decree.also_chosen.map(|other| quoted(&other.value)) {
-        return Note::or(
-            say!(
-                lang,
-                "Agreement is violated: Paxos chose both {value} and {other}.",
-                "一致性被破坏：Paxos 同时选定了 {value} 和 {other}。"
-            ),
-            say!(lang, "Paxos chose two values.", "Paxos 选定了两个值。"),
+        return Note::new(
+            say!(lang, "Both {value} and {other} are chosen.", "{value}和{other}都被选定了。"),
             Tone::Bad,
         );
     }
-    let by = names(decree.proposal(ballot).map_or(NodeSet::EMPTY, |(_, by)| by), lang);
-    let is_repeated = decree
-        .votes()
-        .any(|(later, by)| later.ballot > ballot && later.value == chosen.value && !by.is_empty());
-    let first = if is_repeated { word!(lang, "first ", "最初") } else { "" };
-    let is_safe =
-        !decree.moment.options().break_rules.any() && decree.quorums.intersect(decree.acceptors.len());
-    Note::or(
-        say!(
+    let mut running = decree.moment.cluster.nodes().iter().flatten();
+    let text = match running.any(|node| node.chosen().is_some_and(|learned| learned.value == chosen.value)) {
+        true => say!(lang, "{value} is chosen.", "{value}已被选定。"),
+        false => say!(
             lang,
-            "Paxos chose {value}: a quorum ({by}) {first}accepted it in ballot {ballot}.",
-            "Paxos 已选定 {value}：法定人数（{by}）{first}在编号 {ballot} 下接受了它。"
+            "{value} is chosen, but no running node knows it.",
+            "{value}已被选定，但运行中的节点都不知道。"
         ),
-        if is_repeated {
-            say!(lang, "Paxos chose {value}, first in {ballot}.", "Paxos 最初在 {ballot} 下选定 {value}。")
-        } else {
-            say!(lang, "Paxos chose {value} in ballot {ballot}.", "Paxos 在编号 {ballot} 下选定 {value}。")
-        },
-        if is_safe { Tone::Good } else { Tone::Plain },
-    )
+    };
+    Note::new(text, Tone::Good)
 }
 
 pub(super) fn cause(decree: &Decree) -> Note {
@@ -69,27 +51,12 @@ pub(super) fn cause(decree: &Decree) -> Note {
         return duel_note(rivals, moment.options().back_off, lang);
     }
     let (needed, all) = (decree.quorums.phase_2, decree.acceptors.len());
-    quorum_note(decree.quorums, all, lang).unwrap_or_else(|| {
-        let short = say!(
-            lang,
-            "Each phase needs {needed} of the {all} acceptors.",
-            "每个阶段需要 {all} 个接受者中的 {needed} 个。"
-        );
-        let proposers = moment.options().proposers(moment.cluster.setup().nodes);
-        if !proposers.without(decree.acceptors).is_empty() {
-            return Note::new(short, Tone::Plain);
-        }
-        let text = say!(lang, "{short} Proposers are acceptors too.", "{short}提议者同时也是接受者。");
-        if all == 1 || all < moment.cluster.setup().nodes {
-            return Note::or(text, short, Tone::Plain);
-        }
-        let short = say!(
-            lang,
-            "All {all} are acceptors; each phase needs {needed}.",
-            "{all} 个节点都是接受者，每阶段需 {needed} 个。"
-        );
-        Note::or(text, short, Tone::Plain)
-    })
+    let usual = say!(
+        lang,
+        "Each phase needs {needed} of the {all} acceptors.",
+        "每个阶段需要 {all} 个接受者中的 {needed} 个。"
+    );
+    quorum_note(decree.quorums, all, lang).unwrap_or(Note::new(usual, Tone::Plain))
 }
 
 /// Why the highest ballot carries its value.

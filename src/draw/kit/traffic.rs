@@ -1,0 +1,138 @@
+//! The messages on a picture: where each one is, and how it moves in screen time.
+
+use serde::{Deserialize, Serialize};
+
+use crate::model::Tone;
+use crate::sim::{Address, EventId};
+
+/// A position on a message's path, from 0 at its sender to [`ARRIVED`].
+pub type Progress = u16;
+
+pub const ARRIVED: Progress = 1_000;
+/// A message that has come no further than this is on its sender's side of any wall.
+pub const HALFWAY: Progress = ARRIVED / 2;
+
+pub(crate) fn fraction(progress: Progress) -> f64 {
+    f64::from(progress) / f64::from(ARRIVED)
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Traffic {
+    pub tokens: Vec<Token>,
+    /// A fast-forward has these in place of tokens.
+    pub streams: Vec<Stream>,
+    /// `None` in a still picture of one step.
+    pub shot: Option<Shot>,
+}
+
+impl Traffic {
+    /// Whether a cross is drawn. Only a still picture shows a loss before it happens.
+    pub fn shows_loss(&self) -> bool {
+        let is_crossed = |token: &Token| {
+            token.obstacle.is_some() && (self.shot.is_none() || token.state == TokenState::Lost)
+        };
+        self.tokens.iter().any(is_crossed) || self.streams.iter().any(|stream| stream.obstacle.is_some())
+    }
+}
+
+/// One message.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Token {
+    pub id: EventId,
+    pub from: Address,
+    pub to: Address,
+    pub is_response: bool,
+    /// A token without a label is a dot.
+    pub label: Option<TokenLabel>,
+    pub travel: Travel,
+    pub state: TokenState,
+    /// What stops it. During a beat, it is set only if that happens within the beat.
+    pub obstacle: Option<Obstacle>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct TokenLabel {
+    /// The message's kind, such as `Prepare`.
+    pub name: String,
+    /// What it carries, such as `entry 3` or `yes`. It may be empty.
+    pub face: String,
+    pub tone: Tone,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum TokenState {
+    Flying,
+    Held,
+    /// Only its trail is left.
+    Landed,
+    Lost,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Obstacle {
+    Wall,
+    CrashedReceiver,
+    /// Random loss, or an intervention.
+    Network,
+}
+
+/// A movement at constant speed between two screen times.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Travel {
+    pub from: Progress,
+    pub to: Progress,
+    pub from_us: u64,
+    pub to_us: u64,
+}
+
+impl Travel {
+    pub fn resting(at: Progress) -> Travel {
+        Travel { from: at, to: at, from_us: 0, to_us: 0 }
+    }
+
+    pub fn at(self, screen_us: u64) -> Progress {
+        if screen_us >= self.to_us {
+            return self.to;
+        }
+        let way = u64::from(self.to.saturating_sub(self.from));
+        let duration_us = self.to_us.saturating_sub(self.from_us).max(1);
+        self.from + (way * screen_us.saturating_sub(self.from_us) / duration_us) as Progress
+    }
+}
+
+/// The recent messages in one direction of a link.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Stream {
+    pub from: Address,
+    pub to: Address,
+    /// What has stopped the latest of them.
+    pub obstacle: Option<Obstacle>,
+}
+
+/// The part of a beat between two changes of state.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Shot {
+    /// Tells the shots of one beat from those of the next.
+    pub beat: u32,
+    pub is_fast_forward: bool,
+    pub caption: Caption,
+    /// The party whose step the caption reports.
+    pub actor: Option<Address>,
+    /// When the shot was taken, and when the next one is due.
+    pub from: Instant,
+    pub to: Instant,
+}
+
+/// A moment on both clocks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Instant {
+    pub screen_us: u64,
+    pub virtual_us: u64,
+}
+
+/// A beat's text, as far as it is true yet.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Caption {
+    pub action: String,
+    pub outcome: String,
+}

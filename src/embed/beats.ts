@@ -1,0 +1,64 @@
+// A figure's clock while it plays in beats. The engine plans them; `src/wire/playback.rs` is the other end.
+
+/** The most real time that one frame accounts for, in ms, so that a tab that has slept does not race ahead. */
+const FRAME_MS_MAX = 100;
+
+/** How far the clock runs past a shot while the next one is on its way. `src/scene/playback/mod.rs` has the same limit. */
+const LAG_US = 100_000;
+
+interface Shot {
+  is_fast_forward: boolean;
+  caption: { action: string; outcome: string };
+  from: { screen_us: number };
+  to: { screen_us: number };
+}
+
+interface Steps {
+  from: number;
+  to: number;
+}
+
+interface Manner {
+  goal?: { end: Steps } | { paragraph: Steps };
+  is_still?: boolean;
+  shows_every_step?: boolean;
+}
+
+interface Engine {
+  advance(request: { manner: Manner; is_fresh: boolean; elapsed_us: number }): Promise<Shot | null>;
+}
+
+export class Beats {
+  /** Undefined while the figure shows one step as a still picture. */
+  shot: Shot | undefined;
+  screenUs = 0;
+  #frameMs: number | undefined;
+
+  /** Whether the engine has something new to show. */
+  get isDue(): boolean {
+    return !this.shot || this.screenUs >= this.shot.to.screen_us;
+  }
+
+  /** Moves the clock to an animation frame. */
+  tick(nowMs: number, speed: number): void {
+    const elapsedUs = 1_000 * speed * Math.min(FRAME_MS_MAX, nowMs - (this.#frameMs ?? nowMs));
+    this.#frameMs = nowMs;
+    if (!this.shot) return;
+    this.screenUs = Math.min(this.screenUs + elapsedUs, this.shot.is_fast_forward ? Infinity : this.shot.to.screen_us + LAG_US);
+  }
+
+  /** Gets the next shot, and returns whether there is one. */
+  async advance(engine: Engine, manner: Manner): Promise<boolean> {
+    const before = this.shot;
+    const askedUs = this.screenUs;
+    const elapsedUs = before ? Math.max(0, Math.ceil(askedUs - before.from.screen_us)) : 0;
+    this.shot = (await engine.advance({ manner, is_fresh: !before, elapsed_us: elapsedUs })) ?? undefined;
+    if (this.shot) this.screenUs += this.shot.from.screen_us - askedUs;
+    return this.shot !== undefined;
+  }
+
+  /** Call this when anything else has moved the cursor or changed the run. */
+  leave(): void {
+    this.shot = undefined;
+  }
+}

@@ -1,0 +1,317 @@
+//! Plays a run in beats, in screen time. See `docs/internals/PLAYBACK.md`.
+
+mod captions;
+mod cue;
+mod log;
+mod plan;
+pub(crate) mod replay;
+mod schedule;
+mod shot;
+pub(crate) mod still;
+mod waves;
+
+use std::ops::Range;
+
+pub use lamplight_draw::kit::traffic;
+use serde::Deserialize;
+
+pub use self::captions::reading_us;
+pub use self::cue::{Cue, Parties};
+pub use self::log::Log;
+use self::plan::{Plan, Topic};
+use self::schedule::{Schedule, Start};
+use self::traffic::Progress;
+use self::waves::Rank;
+use crate::sim::EventId;
+use crate::sorted::SortedMap;
+use crate::{Lang, Workbench};
+
+/// How many steps are planned at a time, without a goal and with one.
+const WINDOW_STEPS: u32 = 1_000;
+const GOAL_STEPS_MAX: u32 = 6_000;
+/// How often a fast-forward shows a new state.
+const FAST_FORWARD_SHOT_US: u64 = 100_000;
+/// How far the clock may run ahead of the state if every step is shown.
+const LAG_US: u64 = 100_000;
+/// How much longer a scenario's point stays.
+const POINT_US: u64 = 2_500_000;
+/// How long a beat stays at least if it is shown as one picture.
+const STILL_US: u64 = 2_000_000;
+
+/// A step that playback is planned toward.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[allow(missing_docs, reason = "the fields are cursor positions")]
+pub enum Goal {
+    /// A scenario's point. Playback goes on after it.
+    Point(u32),
+    /// The end of a figure.
+    End { from: u32, to: u32 },
+    /// A lesson's next paragraph, which must not keep its reader waiting.
+    Paragraph { from: u32, to: u32 },
+}
+
+impl Goal {
+    fn steps(self) -> Range<u32> {
+        match self {
+            Goal::Point(to) => 0..to,
+            Goal::End { from, to } | Goal::Paragraph { from, to } => from..to,
+        }
+    }
+}
+
+/// How a run is played.
+#[derive(Clone, Copy, PartialEq, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct Manner {
+    /// Where it is heading.
+    pub goal: Option<Goal>,
+    /// Shows each beat as one picture, for readers who prefer reduced motion.
+    pub is_still: bool,
+    /// Moves the cursor by at most one step at a time, even if that takes longer than planned.
+    pub shows_every_step: bool,
+    /// The language of the captions.
+    #[serde(skip)]
+    pub lang: Lang,
+}
+
+/// What [`Playback::advance`] has done.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Advance {
+    /// Only the clock has moved.
+    Motion,
+    /// The frame must be drawn again.
+    NewShot,
+    /// The run has no more steps, or the goal is reached.
+    Over,
+}
+
+/// Moves a workbench's cursor beat by beat.
+#[derive(Default)]
+pub struct Playback {
+    manner: Manner,
+    plan: Option<Plan>,
+    schedule: Option<Schedule>,
+    /// How many of the plan's events have happened.
+    done: usize,
+    /// It never runs backward, so a frame that is replaced late holds its last state.
+    screen_us: u64,
+    shot_us: u64,
+    beats_played: u32,
+    /// Where the tokens were when the reader intervened.
+    interrupted: Option<SortedMap<EventId, Progress>>,
+}
+
+impl Playback {
+    /// A different manner takes effect from the cursor.
+    pub fn set_manner(&mut self, manner: Manner) {
+        if std::mem::replace(&mut self.manner, manner) != manner {
+            self.reset();
+        }
+    }
+
+    /// Returns to the still picture of the step at the cursor.
+    pub fn reset(&mut self) {
+        self.plan = None;
+        self.schedule = None;
+        self.interrupted = None;
+    }
+
+    /// Plans again after an intervention, and tells that first. The tokens go on from where they are.
+    pub fn interrupt(&mut self, manner: Manner) {
+        let positions = self.positions();
+        self.reset();
+        self.manner = manner;
+        self.interrupted = Some(positions);
+    }
+
+    /// The clock of the tokens' motions.
+    pub fn screen_us(&self) -> u64 {
+        self.screen_us
+    }
+
+    /// Whether the current beat skips ahead.
+    pub fn is_fast_forward(&self) -> bool {
+        self.schedule.as_ref().is_some_and(|schedule| schedule.beat.topic == Topic::FastForward)
+    }
+
+    /// Whether the plan has nothing more to tell.
+    pub fn is_idle(&self) -> bool {
+        self.is_fast_forward()
+            && self.current().is_some_and(|(plan, schedule)| schedule.events.end == plan.log.events.len())
+    }
+
+    /// Whether the current beat has stopped moving.
+    pub fn is_settled(&self) -> bool {
+        self.schedule.as_ref().is_none_or(|it| self.screen_us >= it.settled_us && self.done == it.events.end)
+    }
+
+    /// The screen time before which [`Playback::advance`] changes nothing but the clock.
+    pub fn next_shot_us(&self) -> u64 {
+        let Some(schedule) = &self.schedule else { return self.screen_us };
+        let skips = self.is_fast_forward() && !self.manner.shows_every_step;
+        let earliest_us = if skips { (self.shot_us + FAST_FORWARD_SHOT_US).min(schedule.end_us) } else { 0 };
+        schedule.time_after(self.done + 1).max(earliest_us)
+    }
+
+    /// Lets screen time pass.
+    pub fn advance(&mut self, bench: &mut dyn Workbench, elapsed_us: u64) -> Advance {
+        self.follow(bench);
+        let due_us = self.next_shot_us();
+        self.screen_us = self.screen_us.saturating_add(elapsed_us);
+        match &self.schedule {
+            Some(_) if self.screen_us < due_us => Advance::Motion,
+            Some(schedule) if self.done < schedule.events.end => {
+                let done = if self.manner.shows_every_step {
+                    self.done + 1
+                } else {
+                    schedule.events_by(self.screen_us)
+                };
+                // A slow machine must not cost the reader the time to read.
+                if self.manner.shows_every_step && !self.is_fast_forward() {
+                    self.screen_us = self.screen_us.min(due_us + LAG_US);
+                }
+                self.move_to(bench, done)
+            }
+            _ => self.next_beat(bench),
+        }
+    }
+
+    /// Completes the current beat at once.
+    pub fn settle(&mut self, bench: &mut dyn Workbench) -> Advance {
+        let Some(schedule) = &self.schedule else { return Advance::Motion };
+        self.screen_us = self.screen_us.max(schedule.settled_us);
+        self.move_to(bench, schedule.events.end)
+    }
+
+    /// Starts the next beat without waiting for the current one to be read.
+    pub fn next_beat(&mut self, bench: &mut dyn Workbench) -> Advance {
+        self.follow(bench);
+        let cursor = bench.cursor();
+        if matches!(self.manner.goal, Some(Goal::End { to, .. } | Goal::Paragraph { to, .. }) if cursor >= to)
+        {
+            return Advance::Over;
+        }
+        let interrupted = self.interrupted.take();
+        let is_interrupted = interrupted.is_some();
+        let mut positions = interrupted.unwrap_or_else(|| self.positions());
+        if self.schedule.is_none() {
+            for message in bench.traffic() {
+                positions.entry(message.id).or_insert(still::position(
+                    message.sent_us,
+                    message.due_us,
+                    bench.now_us(),
+                ));
+            }
+        }
+        if self.plan.as_ref().is_none_or(|plan| self.done >= plan.log.events.len()) {
+            self.plan_around(bench, cursor);
+        }
+        let opens_with_fault =
+            self.plan.as_ref().and_then(|plan| plan.log.events.first()).is_some_and(log::Event::is_fault);
+        let is_late = is_interrupted && opens_with_fault && self.done == 1;
+        self.begin(
+            bench,
+            Start { event: self.done - usize::from(is_late), positions, is_late, ..Start::default() },
+        )
+    }
+
+    /// Shows the end of the previous beat that tells something.
+    pub fn previous_beat(&mut self, bench: &mut dyn Workbench) {
+        self.follow(bench);
+        let cursor = bench.cursor();
+        let mut limit = self.schedule.as_ref().map(|schedule| schedule.events.start);
+        if limit.is_none() {
+            self.plan_around(bench, cursor.saturating_sub(1));
+            limit = self.plan.as_ref().map(|plan| plan.log.events_until(cursor).saturating_sub(1));
+        }
+        let from = self.plan.as_ref().map_or(0, |plan| plan.log.from);
+        let mut start = self.start_of_last_told(limit.unwrap_or(0));
+        if start.is_none() && from > 0 {
+            self.plan_around(bench, from - 1);
+            start = self.plan.as_ref().and_then(|plan| self.start_of_last_told(plan.log.events_until(from)));
+        }
+        if let Some(event) = start {
+            // A lower number tells the picture that its previous frame is not this beat's past.
+            self.beats_played = self.beats_played.saturating_sub(2);
+            self.done = event;
+            self.begin(bench, Start { event, ..Start::default() });
+            self.settle(bench);
+        } else {
+            self.reset();
+            bench.seek(from);
+        }
+    }
+
+    /// The first event of the last told beat that is over after this many events.
+    fn start_of_last_told(&self, events: usize) -> Option<usize> {
+        let beats = &self.plan.as_ref()?.beats;
+        let told = beats.iter().rposition(|beat| beat.end <= events && beat.topic != Topic::FastForward)?;
+        Some(beats.get(..told)?.last().map_or(0, |before| before.end))
+    }
+
+    fn current(&self) -> Option<(&Plan, &Schedule)> {
+        self.plan.as_ref().zip(self.schedule.as_ref())
+    }
+
+    fn is_at(&self, cursor: u32) -> bool {
+        self.plan.as_ref().is_some_and(|plan| plan.log.cursor_after(self.done) == cursor)
+    }
+
+    /// Drops the plan if something else has moved the cursor.
+    fn follow(&mut self, bench: &dyn Workbench) {
+        if self.plan.is_some() && !self.is_at(bench.cursor()) {
+            self.reset();
+        }
+    }
+
+    fn positions(&self) -> SortedMap<EventId, Progress> {
+        let tokens = self.schedule.iter().flat_map(|schedule| &schedule.tokens);
+        let sent = tokens.filter(|(flight, _)| flight.is_sent_before(self.done));
+        sent.map(|(_, token)| (token.id, token.travel.at(self.screen_us))).collect()
+    }
+
+    /// Plans the window that holds the step after a cursor position. Its bounds do not depend on where playback began, so
+    /// stepping forward and backward finds the same beats.
+    fn plan_around(&mut self, bench: &dyn Workbench, cursor: u32) {
+        let goal = self.manner.goal.map(Goal::steps).unwrap_or_default();
+        let anchors = [goal.start, goal.end, bench.intervention_before(cursor).unwrap_or(0)];
+        let anchor = anchors.into_iter().filter(|anchor| *anchor <= cursor).max().unwrap_or(0);
+        let (size, limit) =
+            if cursor < goal.end { (GOAL_STEPS_MAX, goal.end) } else { (WINDOW_STEPS, u32::MAX) };
+        let from = cursor - (cursor - anchor) % size;
+        self.schedule = None;
+        self.plan = bench.playback_log(from..from.saturating_add(size).min(limit), cursor).map(|log| {
+            self.done = log.events_until(cursor);
+            let goal = self.manner.goal.filter(|_| cursor < goal.end);
+            Plan::new(log, goal)
+        });
+    }
+
+    fn begin(&mut self, bench: &mut dyn Workbench, start: Start) -> Advance {
+        let Some(plan) = &self.plan else { return Advance::Over };
+        let Some(beat) = plan.beats.iter().find(|beat| beat.end > start.event) else { return Advance::Over };
+        let mut schedule =
+            Schedule::new(plan, *beat, &Start { screen_us: self.screen_us, lang: self.manner.lang, ..start });
+        if self.manner.is_still {
+            schedule.end_us = schedule.settled_us + schedule.reading_us().max(STILL_US);
+        }
+        if beat.rank == Rank::Goal && matches!(self.manner.goal, Some(Goal::Point(_))) {
+            schedule.end_us += POINT_US;
+        }
+        self.schedule = Some(schedule);
+        self.beats_played = self.beats_played.wrapping_add(1);
+        if self.manner.is_still { self.settle(bench) } else { self.move_to(bench, self.done) }
+    }
+
+    fn move_to(&mut self, bench: &mut dyn Workbench, done: usize) -> Advance {
+        self.done = done;
+        self.shot_us = self.screen_us;
+        let cursor = self.plan.as_ref().map_or(bench.cursor(), |plan| plan.log.cursor_after(done));
+        if cursor == bench.cursor() || bench.seek(cursor) == cursor {
+            Advance::NewShot
+        } else {
+            Advance::Over
+        }
+    }
+}

@@ -1,0 +1,182 @@
+//! Cuts a log into beats. A beat is a contiguous range of events, so nothing is ever reordered.
+
+use super::Goal;
+use super::log::{Event, EventKind, Log};
+use super::schedule::{self, Schedule, Start};
+use super::waves::{Rank, Waves};
+
+/// A longer gap between two told beats is a fast-forward. A shorter one opens the second beat.
+const GAP_MAX: usize = 12;
+/// A beat does not wait this much virtual time for the next message of its wave.
+const STRAGGLER_US: u64 = 25_000;
+/// How long the way to a scenario's point or a figure's end may take, and that to a lesson's next paragraph.
+const STORY_US: u64 = 54_000_000;
+const PARAGRAPH_US: u64 = 10_000_000;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Topic {
+    Wave(usize),
+    Faults,
+    /// One step without a message, such as a timeout.
+    Step,
+    FastForward,
+}
+
+/// It starts where the previous one ends.
+#[derive(Clone, Copy)]
+pub(super) struct Beat {
+    pub topic: Topic,
+    /// The first event of its topic.
+    pub first: usize,
+    /// The event after its last.
+    pub end: usize,
+    pub rank: Rank,
+}
+
+pub(super) struct Plan {
+    pub log: Log,
+    pub waves: Waves,
+    pub beats: Vec<Beat>,
+}
+
+impl Plan {
+    /// With a goal, the log ends there or on the way to it.
+    pub(super) fn new(log: Log, goal: Option<Goal>) -> Plan {
+        let opening = if matches!(goal, Some(Goal::Point(_))) { opening(&log) } else { 0 };
+        let mut plan = Plan { waves: Waves::of(&log, goal.is_some(), opening), log, beats: Vec::new() };
+        let mut told = plan.told_beats();
+        if let Some(goal) = goal {
+            plan.shorten(
+                &mut told,
+                if matches!(goal, Goal::Paragraph { .. }) { PARAGRAPH_US } else { STORY_US },
+            );
+        }
+        let fast_forward = |first, end| Beat { topic: Topic::FastForward, first, end, rank: Rank::Untold };
+        let mut start = 0;
+        for beat in told {
+            plan.beats.extend((beat.first - start > GAP_MAX).then(|| fast_forward(start, beat.first)));
+            plan.beats.push(beat);
+            start = beat.end;
+        }
+        plan.beats
+            .extend((start < plan.log.events.len()).then(|| fast_forward(start, plan.log.events.len())));
+        plan
+    }
+
+    fn told_beats(&mut self) -> Vec<Beat> {
+        let mut beats = Vec::new();
+        let mut first = 0;
+        while let Some(event) = self.log.events.get(first) {
+            if self.rank(first) == Rank::Untold {
+                first += 1;
+                continue;
+            }
+            let (topic, end) = match self.wave_at(first) {
+                Some(wave) => (Topic::Wave(wave), self.end_of_wave(wave, first)),
+                None if event.is_fault() => {
+                    let is_alike =
+                        |other: &&Event| (other.kind, other.virtual_us) == (event.kind, event.virtual_us);
+                    (Topic::Faults, first + self.log.events.iter().skip(first).take_while(is_alike).count())
+                }
+                None => (Topic::Step, first + 1),
+            };
+            let rank = (first..end).map(|at| self.waves.rank(at)).fold(self.rank(first), Rank::max);
+            // Its stragglers are told again only if they matter by themselves.
+            if let Some(wave) = self.wave_at(first).and_then(|wave| self.waves.all.get_mut(wave)) {
+                wave.rank = Rank::Untold;
+            }
+            beats.push(Beat { topic, first, end, rank });
+            first = end;
+        }
+        beats
+    }
+
+    fn wave_at(&self, event: usize) -> Option<usize> {
+        self.waves.of_flight(self.log.events.get(event)?.flight?)
+    }
+
+    fn rank(&self, event: usize) -> Rank {
+        let wave = self.wave_at(event).and_then(|wave| self.waves.all.get(wave));
+        self.waves.rank(event).max(wave.map(|wave| wave.rank).unwrap_or_default())
+    }
+
+    /// A beat ends when its wave has landed and been handled, or before something else that must be told.
+    fn end_of_wave(&self, wave: usize, first: usize) -> usize {
+        let patience = GAP_MAX + self.waves.all.get(wave).map_or(0, |wave| wave.size);
+        let mut end = first + 1;
+        let mut has_passed_other = false;
+        for (at, event) in self.log.events.iter().enumerate().skip(end) {
+            if at - end > patience || event.virtual_us > self.log.virtual_us_after(end) + STRAGGLER_US {
+                break;
+            }
+            if self.waves.of_event(&self.log, at) == Some(wave)
+                && (event.flight.is_some() || !has_passed_other)
+            {
+                end = at + 1;
+                has_passed_other = false;
+                continue;
+            }
+            let other = self.wave_at(at).and_then(|other| self.waves.all.get(other));
+            let is_consequence =
+                other.is_some_and(|other| other.parent == Some(wave) && other.rank != Rank::Untold);
+            if is_consequence || self.rank(at) >= Rank::Milestone {
+                break;
+            }
+            has_passed_other |= self.rank(at) != Rank::Untold;
+        }
+        // A loss becomes part of the run only with the next step. Until then, an intervention could undo it.
+        let last_step = self.log.events.iter().enumerate().skip(end - 1).find(|(_, event)| event.is_step());
+        let sealed = last_step
+            .map(|(at, _)| at + 1)
+            .filter(|sealed| (end..*sealed).all(|at| self.rank(at) == Rank::Untold));
+        sealed.unwrap_or(end)
+    }
+
+    /// Leaves out the least important beats until the rest fit into the time.
+    fn shorten(&self, beats: &mut Vec<Beat>, budget_us: u64) {
+        // Wording a beat replays a step, so those that cannot fit are ruled out before that.
+        while beats.len() as u64 * schedule::HOP_US > budget_us {
+            beats.remove(least_important(beats));
+        }
+        let duration_us =
+            |beat: &Beat| Schedule::new(self, *beat, &Start { event: beat.first, ..Start::default() }).end_us;
+        let mut durations_us: Vec<u64> = beats.iter().map(duration_us).collect();
+        while beats.len() > 1 {
+            let starts = std::iter::once(0).chain(beats.iter().map(|beat| beat.end));
+            let gaps_us = starts.zip(beats.iter()).map(|(start, beat)| match beat.first - start {
+                events @ ..=GAP_MAX => events as u64 * schedule::TYPICAL_UNTOLD_US,
+                _ => schedule::fast_forward_us(&self.log, start..beat.first),
+            });
+            if gaps_us.chain(durations_us.iter().copied()).sum::<u64>() <= budget_us {
+                return;
+            }
+            let least = least_important(beats);
+            beats.remove(least);
+            durations_us.remove(least);
+        }
+    }
+}
+
+/// Of equals, the earliest goes first. But the first waves of a run show how the protocol normally works.
+fn least_important(beats: &[Beat]) -> usize {
+    let order = |(at, beat): &(usize, &Beat)| {
+        (beat.rank, if beat.rank == Rank::New { beats.len() - at } else { *at })
+    };
+    beats.iter().enumerate().min_by_key(order).map_or(0, |(at, _)| at)
+}
+
+/// Where a scenario's story starts: at the request that is pending at the first fault, or else at the last one before it.
+fn opening(log: &Log) -> usize {
+    if log.shows_load || log.from_us > 0 {
+        return 0;
+    }
+    let Some(fault) = log.events.iter().position(|event| event.is_fault() && event.virtual_us > 0) else {
+        return 0;
+    };
+    let early = || log.events.iter().enumerate().take(fault);
+    let mut requests = early().filter(|(_, event)| event.kind == EventKind::Ask);
+    let is_pending = |(at, request): &(usize, &Event)| {
+        !early().skip(*at).any(|(_, event)| event.kind == EventKind::Arrival && event.party == request.party)
+    };
+    requests.clone().find(is_pending).or_else(|| requests.next_back()).map_or(fault, |(at, _)| at)
+}

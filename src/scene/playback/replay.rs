@@ -1,0 +1,284 @@
+//! Replays a stretch of a run into a [`Log`].
+
+use std::ops::Range;
+
+use lamplight_draw::kit::traffic::{Obstacle, Progress, TokenLabel};
+
+use super::log::{Event, EventKind, Flight, Log, Narrator};
+use super::{Parties, captions, still};
+use crate::detail::Detail;
+use crate::flow::heartbeats::Heartbeats;
+use crate::names::{self, Names, Roles};
+use crate::sim::cluster::body_code;
+use crate::sim::recording::happening_code;
+use crate::sim::step::{self, Body, Envelope, Loss};
+use crate::sim::{Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Watcher};
+use crate::sorted::SortedMap;
+use crate::{Lang, Portray, stage, telling};
+
+/// A log ends early once it has this many messages.
+const FLIGHTS_MAX: usize = 50_000;
+const AT_RECEIVER: Progress = 800;
+
+/// Steps that are not recorded yet are run on a copy.
+pub(crate) fn log<P: Portray>(recording: &Recording<P>, steps: Range<u32>, at_least: u32) -> Log {
+    let mut recording = recording.fork(steps.end);
+    // At a limit the run ends, and the steps up to there still play.
+    let _ = recording.record_until(u64::MAX, steps.end.saturating_sub(recording.steps()));
+    let mut cluster = recording.at(steps.start);
+    let from_us = cluster.now_us();
+    let mut replay = Replay {
+        recording: &recording,
+        heartbeats: Heartbeats::of(&recording),
+        events: Vec::new(),
+        flights: Vec::new(),
+        envelopes: Vec::new(),
+        notes: SortedMap::new(),
+        step_events: SortedMap::new(),
+        in_flight: SortedMap::new(),
+        losses: Vec::new(),
+        next_id: EventId(0),
+        has_resumed: false,
+    };
+    replay.scan(&cluster);
+    for step in steps.start..recording.steps() {
+        recording.run_on(&mut cluster, step + 1, &mut replay);
+        replay.scan(&cluster);
+        if replay.flights.len() > FLIGHTS_MAX && step >= at_least {
+            break;
+        }
+    }
+    let Replay { events, flights, envelopes, notes, .. } = replay;
+    let narrator = Box::new(Words { recording, envelopes, notes });
+    Log { from: steps.start, from_us, events, flights, shows_load: P::SHOWS_LOAD, narrator }
+}
+
+struct Replay<'a, P: Portray> {
+    recording: &'a Recording<P>,
+    heartbeats: Heartbeats,
+    events: Vec<Event>,
+    flights: Vec<Flight>,
+    /// One for each flight.
+    envelopes: Vec<Envelope<P>>,
+    notes: SortedMap<usize, Note<P>>,
+    /// The event of each step.
+    step_events: SortedMap<u32, usize>,
+    in_flight: SortedMap<EventId, InFlight>,
+    /// The losses since the last step.
+    losses: Vec<Loss>,
+    next_id: EventId,
+    has_resumed: bool,
+}
+
+/// A message as it was after the last step.
+#[derive(Clone, Copy)]
+struct InFlight {
+    flight: usize,
+    due_us: u64,
+    obstacle: Obstacle,
+    is_receiver_paused: bool,
+}
+
+struct Note<P: Portray> {
+    step: u32,
+    reason: Option<P::Reason>,
+}
+
+impl<P: Portray> Replay<'_, P> {
+    /// Reads the queue, because duplicates and a paused node's backlog enter it without being sent.
+    fn scan(&mut self, cluster: &Cluster<P>) {
+        let has_fault = self.events.last().is_some_and(Event::is_fault);
+        for entry in cluster.queue().iter() {
+            let step::Event::Message(envelope) = &entry.event else { continue };
+            let flight = match entry.id >= self.next_id {
+                true => Some(self.add_flight(entry.id, envelope)),
+                false => has_fault.then(|| self.in_flight.get(&entry.id)).flatten().map(|known| known.flight),
+            };
+            let Some(flight) = flight else { continue };
+            let is_receiver_paused =
+                envelope.to.node().and_then(|node| cluster.host(node)).is_some_and(|host| host.paused);
+            let obstacle = still::obstacle(cluster, envelope);
+            self.in_flight
+                .insert(entry.id, InFlight { flight, due_us: entry.due_us, obstacle, is_receiver_paused });
+        }
+        self.next_id = cluster.queue().next_id();
+    }
+
+    fn add_flight(&mut self, id: EventId, envelope: &Envelope<P>) -> usize {
+        let Envelope { from, to, .. } = *envelope;
+        let setup = self.recording.head().setup();
+        let group = |party: Address| P::replica_group(party.node()?, setup.nodes, &setup.options);
+        let kind = body_code(&envelope.body);
+        let is_response = stage::face(&envelope.body).0.answer;
+        let follows_heartbeat = || {
+            self.recording.info(envelope.cause).is_some_and(|cause| self.heartbeats.is_periodic(cause.kind))
+        };
+        let is_routine = self.heartbeats.is_periodic(kind)
+            || (is_response && to.node().is_some() && follows_heartbeat())
+            || (group(from).is_some() && group(from) == group(to));
+        let sent = self.events.len().checked_sub(1);
+        let start = if self.has_resumed { AT_RECEIVER } else { 0 };
+        self.flights.push(Flight {
+            id,
+            from,
+            to,
+            kind,
+            is_response,
+            is_routine,
+            sent,
+            end: None,
+            obstacle: None,
+            start,
+        });
+        self.envelopes.push(envelope.clone());
+        self.flights.len() - 1
+    }
+
+    /// Ends a flight with the event that is added next.
+    fn end_flight(&mut self, id: EventId, is_lost: bool) -> Option<usize> {
+        let known = self.in_flight.remove(&id)?;
+        let flight = self.flights.get_mut(known.flight)?;
+        flight.end = Some(self.events.len());
+        flight.obstacle = is_lost.then_some(known.obstacle);
+        Some(known.flight)
+    }
+
+    fn add_between_steps(&mut self, kind: EventKind, id: EventId, cursor: u32, virtual_us: u64) {
+        let flight = self.end_flight(id, kind == EventKind::Loss);
+        let virtual_us = self.events.last().map_or(0, |last| last.virtual_us).max(virtual_us);
+        self.events.push(Event {
+            kind,
+            cursor,
+            virtual_us,
+            party: None,
+            flight,
+            cause: None,
+            is_stop: false,
+            weight: 0,
+        });
+    }
+}
+
+impl<P: Portray> Watcher<P> for Replay<'_, P> {
+    fn lost(&mut self, loss: &Loss) {
+        self.losses.push(*loss);
+    }
+
+    fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
+        let kind = kind_of(step.happening);
+        let mut dropped = Vec::new();
+        for loss in std::mem::take(&mut self.losses) {
+            if matches!(kind, EventKind::Fault(_)) && loss.time_us == step.time_us {
+                dropped.push(loss.event);
+            } else {
+                self.add_between_steps(EventKind::Loss, loss.event, step.index, loss.time_us);
+            }
+        }
+        let is_gone = |id: &EventId| !dropped.contains(id) && cluster.queue().get(*id).is_none();
+        let parked = self.in_flight.iter().filter(|(id, it)| it.is_receiver_paused && is_gone(id));
+        for (id, due_us) in parked.map(|(id, it)| (*id, it.due_us)).collect::<Vec<_>>() {
+            self.add_between_steps(EventKind::Backlog, id, step.index, due_us.min(step.time_us));
+        }
+        for id in dropped {
+            if let Some(flight) = self.end_flight(id, true).and_then(|at| self.flights.get_mut(at)) {
+                flight.obstacle = Some(Obstacle::Network);
+            }
+        }
+        let flight =
+            step.event.filter(|_| kind == EventKind::Arrival).and_then(|id| self.end_flight(id, false));
+        let reason = telling::leading_effect(step.effects).map(|effect| effect.why);
+        self.has_resumed =
+            matches!(step.happening, Happening::Intervention { act: Intervention::Resume { .. }, .. });
+        let event = Event {
+            kind,
+            cursor: step.index + 1,
+            virtual_us: step.time_us,
+            party: step.party,
+            flight,
+            cause: step.cause.and_then(|cause| self.step_events.get(&cause).copied()),
+            is_stop: self.recording.info(step.index).is_some_and(|info| info.flags.is_worth_a_stop()),
+            weight: reason.map_or(0, |why| P::reason_weight(&why)),
+        };
+        self.notes.insert(self.events.len(), Note { step: step.index, reason });
+        self.step_events.insert(step.index, self.events.len());
+        self.events.push(event);
+    }
+}
+
+fn kind_of<P: Portray>(happening: &Happening<P>) -> EventKind {
+    match happening {
+        Happening::Boot => EventKind::Boot,
+        Happening::Input { kind: InputKind::Timer(timer), .. } => EventKind::Timer(*timer),
+        Happening::Input { kind: InputKind::Synced, .. } => EventKind::Sync,
+        Happening::Ask { .. } => EventKind::Ask,
+        Happening::Intervention { act: Intervention::Command { .. }, .. } => EventKind::Command,
+        Happening::Input { kind: InputKind::Operation, .. }
+        | Happening::Intervention { .. }
+        | Happening::NotPossible { .. } => EventKind::Fault(happening_code(happening)),
+        Happening::Input { .. } | Happening::Answered { .. } | Happening::Ignored { .. } => {
+            EventKind::Arrival
+        }
+    }
+}
+
+struct Words<P: Portray> {
+    recording: Recording<P>,
+    envelopes: Vec<Envelope<P>>,
+    notes: SortedMap<usize, Note<P>>,
+}
+
+impl<P: Portray> Words<P> {
+    fn names(&self, lang: Lang) -> Roles<'_, P> {
+        Roles::in_cluster(self.recording.head().setup(), lang)
+    }
+}
+
+impl<P: Portray> Narrator for Words<P> {
+    fn label(&self, flight: usize, lang: Lang) -> Option<TokenLabel> {
+        Some(still::label(self.envelopes.get(flight)?, &self.names(lang)))
+    }
+
+    fn action(&self, flights: &[usize], lang: Lang) -> Option<String> {
+        let envelopes = || flights.iter().filter_map(|flight| self.envelopes.get(*flight));
+        let text = self.write(lang, &|names| {
+            let from = Parties::new(envelopes().map(|envelope| envelope.from).collect(), names);
+            let to = Parties::new(envelopes().map(|envelope| envelope.to).collect(), names);
+            let mut texts = envelopes().map(|envelope| match &envelope.body {
+                Body::Peer(message) => P::cue(message, &from, &to, lang).map(|cue| cue.action),
+                Body::Request { command, .. } => {
+                    Some(captions::request(&from, &to, &P::command_text(command), lang))
+                }
+                Body::Answer { answer, .. } => {
+                    Some(captions::response(&from, &to, &P::named_answer(answer, names), lang))
+                }
+            });
+            let first = texts.next().flatten();
+            if texts.all(|text| text == first) { first.unwrap_or_default() } else { String::new() }
+        });
+        Some(text).filter(|text| !text.is_empty())
+    }
+
+    fn outcome(&self, event: usize, parties: &[Address], lang: Lang) -> Option<String> {
+        let why = self.notes.get(&event)?.reason?;
+        let write = |names: &dyn Names| {
+            P::outcome(&why, &Parties::new(parties.to_vec(), names), lang).unwrap_or_default()
+        };
+        Some(self.write(lang, &write)).filter(|text| !text.is_empty())
+    }
+
+    fn sentence(&self, event: usize, lang: Lang) -> String {
+        let names = self.names(lang);
+        match self.notes.get(&event).and_then(|note| Detail::of(&self.recording, note.step)) {
+            Some(Detail { happening: Happening::Intervention { act, .. }, .. }) => {
+                telling::named_act::<P>(&act, &names)
+            }
+            // The headline reports a violation.
+            Some(detail) => telling::named_sentence(&Detail { violation: None, ..detail }, &names).text,
+            None => String::new(),
+        }
+    }
+
+    fn write(&self, lang: Lang, write: &dyn Fn(&dyn Names) -> String) -> String {
+        names::sentence(&self.names(lang), write)
+    }
+}

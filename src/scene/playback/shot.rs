@@ -1,0 +1,102 @@
+//! What a frame shows of the current beat.
+
+use std::sync::Arc;
+
+use super::Playback;
+use super::captions::Line;
+use super::log::{Flight, Log};
+use super::traffic::{Caption, Instant, Shot, Stream, Token, TokenState, Traffic};
+use crate::draw::Frame;
+use crate::model::Fate;
+use crate::sorted::SortedMap;
+
+/// How long a stream outlasts its last message, so that periodic traffic looks steady.
+const STREAM_US: u64 = 600_000;
+
+impl Playback {
+    /// The virtual time that is shown, while a beat is.
+    pub fn virtual_us(&self) -> Option<u64> {
+        self.instant(self.screen_us).map(|now| now.virtual_us)
+    }
+
+    /// The virtual clock runs evenly between two events, and stands still while a beat is read.
+    fn instant(&self, screen_us: u64) -> Option<Instant> {
+        let (plan, schedule) = self.current()?;
+        let next = (self.done + 1).min(schedule.events.end);
+        let from_us = plan.log.virtual_us_after(self.done);
+        let way_us = plan.log.virtual_us_after(next).saturating_sub(from_us);
+        let since_us = schedule.time_after(self.done);
+        let share = screen_us.saturating_sub(since_us) as f64
+            / schedule.time_after(next).saturating_sub(since_us).max(1) as f64;
+        Some(Instant { screen_us, virtual_us: from_us + (way_us as f64 * share.min(1.0)) as u64 })
+    }
+
+    /// The current beat's text and clocks.
+    pub fn shot(&self) -> Option<Shot> {
+        let schedule = self.schedule.as_ref()?;
+        let shown = |line: &Line| if line.after <= self.done { line.text.clone() } else { String::new() };
+        Some(Shot {
+            beat: self.beats_played,
+            is_fast_forward: self.is_fast_forward(),
+            caption: Caption { action: shown(&schedule.action), outcome: shown(&schedule.outcome) },
+            actor: schedule.outcome.actor.filter(|_| schedule.outcome.after <= self.done),
+            from: self.instant(self.screen_us)?,
+            to: self.instant(self.next_shot_us().max(self.screen_us))?,
+        })
+    }
+
+    /// The current beat's messages.
+    pub fn traffic(&self) -> Option<Traffic> {
+        let (plan, schedule) = self.current()?;
+        let token = |(flight, token): &(Flight, Token)| {
+            let state = match token.obstacle {
+                _ if !flight.is_sent_before(self.done) => return None,
+                _ if !flight.ends_before(self.done) => TokenState::Flying,
+                Some(_) => TokenState::Lost,
+                None => token.label.as_ref().map(|_| TokenState::Landed)?,
+            };
+            Some(Token { state, ..token.clone() })
+        };
+        let recent =
+            schedule.events_by(schedule.time_after(self.done).saturating_sub(STREAM_US)).min(self.done);
+        let streams = if self.is_fast_forward() { streams(&plan.log, recent, self.done) } else { Vec::new() };
+        Some(Traffic {
+            tokens: schedule.tokens.iter().filter_map(token).collect(),
+            streams,
+            shot: self.shot(),
+        })
+    }
+
+    /// Replaces the still tokens in the frame of a cursor position with those of the current beat.
+    pub fn animate(&self, frame: &mut Frame, cursor: u32) {
+        let Some(mut traffic) = self.traffic().filter(|_| self.is_at(cursor)) else { return };
+        if self.manner.is_still && self.is_fast_forward() {
+            traffic = Traffic { shot: traffic.shot, ..Traffic::clone(&frame.annotations.traffic) };
+        }
+        for held in frame.stage.messages.iter().filter(|message| message.fate == Fate::Held) {
+            traffic
+                .tokens
+                .iter_mut()
+                .filter(|token| token.id == held.id)
+                .for_each(|token| token.state = TokenState::Held);
+        }
+        frame.annotations.traffic = Arc::new(traffic);
+    }
+}
+
+fn streams(log: &Log, recent: usize, done: usize) -> Vec<Stream> {
+    let mut links = SortedMap::new();
+    for flight in
+        log.flights.iter().take_while(|it| it.is_sent_before(done)).filter(|it| !it.ends_before(recent))
+    {
+        let stream = links.entry((flight.from, flight.to)).or_insert(Stream {
+            from: flight.from,
+            to: flight.to,
+            obstacle: None,
+        });
+        if flight.ends_before(done) {
+            stream.obstacle = flight.obstacle;
+        }
+    }
+    links.values().copied().collect()
+}

@@ -1,0 +1,109 @@
+//! The tokens of one step while no beat plays.
+
+use lamplight_draw::kit::traffic::{Obstacle, Progress, Token, TokenLabel, TokenState, Traffic, Travel};
+
+use super::Parties;
+use crate::model::Tone;
+use crate::names::{Names, Roles, phrase};
+use crate::sim::cluster::kind_code;
+use crate::sim::queue::Entry;
+use crate::sim::step::{Body, Envelope, Event};
+use crate::sim::{Cluster, Happening, Intervention, Recording};
+use crate::stage::face;
+use crate::{Lang, Portray, word};
+
+/// With more messages in flight than this, none has a label.
+const LABELS_MAX: usize = 60;
+
+/// Where a message rests: clear of its sender, and on that side of any wall.
+pub(super) fn position(sent_us: u64, due_us: u64, now_us: u64) -> Progress {
+    let flight_us = due_us.saturating_sub(sent_us).max(1);
+    330 + (160 * now_us.saturating_sub(sent_us).min(flight_us) / flight_us) as Progress
+}
+
+pub(crate) fn traffic<P: Portray>(
+    cluster: &Cluster<P>,
+    recording: Option<&Recording<P>>,
+    lang: Lang,
+) -> Traffic {
+    let names = Roles::in_cluster(cluster.setup(), lang);
+    let mut messages = cluster.queue().iter().filter(|entry| matches!(entry.event, Event::Message(_)));
+    let has_labels = messages.nth(LABELS_MAX).is_none();
+    let token = |entry: &Entry<Event<P>>| {
+        let Event::Message(envelope) = &entry.event else { return None };
+        Some(Token {
+            id: entry.id,
+            from: envelope.from,
+            to: envelope.to,
+            is_response: face(&envelope.body).0.answer,
+            label: has_labels.then(|| label(envelope, &names)),
+            travel: Travel::resting(position(envelope.sent_us, entry.due_us, cluster.now_us())),
+            state: if entry.held { TokenState::Held } else { TokenState::Flying },
+            obstacle: (!entry.held && cluster.would_lose(entry.id, envelope))
+                .then(|| obstacle(cluster, envelope)),
+        })
+    };
+    let mut tokens: Vec<Token> = cluster.queue().iter().filter_map(token).collect();
+    sort(&mut tokens);
+    // It is no longer in flight, but the reader must see which one it was.
+    let dropped = recording.and_then(|recording| token(&dropped(recording, cluster.steps())?));
+    tokens.extend(dropped.map(|token| Token {
+        state: TokenState::Lost,
+        obstacle: Some(Obstacle::Network),
+        ..token
+    }));
+    Traffic { tokens, ..Traffic::default() }
+}
+
+/// It is not generic, so that it is compiled once.
+fn sort(tokens: &mut [Token]) {
+    tokens.sort_unstable_by_key(|token| token.id);
+}
+
+/// What stops a message, given that it is lost.
+pub(super) fn obstacle<P: Portray>(cluster: &Cluster<P>, envelope: &Envelope<P>) -> Obstacle {
+    if !cluster.network().is_open(envelope.from, envelope.to) {
+        Obstacle::Wall
+    } else if envelope.to.node().is_some_and(|node| cluster.node(node).is_none()) {
+        Obstacle::CrashedReceiver
+    } else {
+        Obstacle::Network
+    }
+}
+
+pub(super) fn label<P: Portray>(envelope: &Envelope<P>, names: &dyn Names) -> TokenLabel {
+    let lang = names.lang();
+    let plain = |name: &str, face| TokenLabel { name: name.to_owned(), face, tone: Tone::Plain };
+    match &envelope.body {
+        Body::Request { command, .. } => plain(word!(lang, "Request", "请求"), P::command_text(command)),
+        Body::Answer { answer, .. } => {
+            plain(word!(lang, "Response", "响应"), phrase(names, &|names| P::named_answer(answer, names)))
+        }
+        Body::Peer(message) => {
+            let [from, to] = [envelope.from, envelope.to].map(|party| Parties::new(vec![party], names));
+            // A kind's own color would read as its meaning in the picture, yet a green `Decision` may be an abort.
+            let usual = if face(&envelope.body).0.tone == Tone::Bad { Tone::Bad } else { Tone::Member };
+            let cue = P::cue(message, &from, &to, lang);
+            TokenLabel {
+                // Some released kinds are identifiers, such as `still_following`.
+                name: P::message_kind_name(message).replace('_', " "),
+                tone: cue.as_ref().map_or(usual, |cue| cue.tone),
+                face: cue.and_then(|cue| cue.face).unwrap_or_else(|| P::message_gist(message, lang)),
+            }
+        }
+    }
+}
+
+/// The message that an intervention drops in the step before this cursor position.
+fn dropped<P: Portray>(recording: &Recording<P>, cursor: u32) -> Option<Entry<Event<P>>> {
+    // Replaying is slow, so other steps are ruled out first.
+    let step = recording.info(cursor.checked_sub(1)?).filter(|step| step.kind == kind_code::INTERVENTION)?;
+    recording.losses_from(step.time_us).find(|loss| loss.time_us == step.time_us)?;
+    let before = recording.at(step.index);
+    match crate::detail::Detail::next(recording, &mut before.clone())?.happening {
+        Happening::Intervention { act: Intervention::Drop { event }, .. } => {
+            before.queue().get(event).cloned()
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,193 @@
+//! Groups messages into waves, and ranks what is worth telling.
+//!
+//! A wave is all messages of one kind that one step, one wave, or overlapping timers of one name have caused.
+
+use super::log::{Event, EventKind, Log};
+use super::traffic::Obstacle;
+use crate::sorted::SortedMap;
+
+/// How many waves that lead to a milestone are told with it.
+const MILESTONE_CHAIN_MAX: usize = 3;
+/// Under load, this many waves show the way of a request, however long the run is.
+const FIRST_REQUEST_WAVES: usize = 4;
+
+/// Why something is told. If time is short, the lowest ranks are left out first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(super) enum Rank {
+    #[default]
+    Untold,
+    /// The first of its kind since the last intervention.
+    New,
+    LeadsToMilestone,
+    Lost,
+    Milestone,
+    LeadsToGoal,
+    Fault,
+    Goal,
+}
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Wave {
+    pub parent: Option<usize>,
+    pub size: usize,
+    pub rank: Rank,
+    /// The last event at which one of its messages ends.
+    last: usize,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Origin {
+    BeforeLog,
+    Wave(usize),
+    Timer(u8),
+    Event(usize),
+}
+
+pub(super) struct Waves {
+    pub all: Vec<Wave>,
+    of_flight: Vec<usize>,
+    /// The ranks that events have regardless of their waves.
+    ranks: Vec<Rank>,
+}
+
+impl Waves {
+    /// With `has_goal`, the log's last event is the one to arrive at. Kinds count as new from the event `opening`.
+    pub(super) fn of(log: &Log, has_goal: bool, opening: usize) -> Waves {
+        let mut waves =
+            Waves { all: Vec::new(), of_flight: Vec::new(), ranks: vec![Rank::Untold; log.events.len()] };
+        waves.group(log);
+        waves.rank_events(log, opening);
+        if let Some(goal) = log.events.len().checked_sub(1).filter(|_| has_goal) {
+            waves.rank_chain(log, goal, Rank::LeadsToGoal);
+            waves.raise_event(goal, Rank::Goal);
+        }
+        waves
+    }
+
+    pub(super) fn of_flight(&self, flight: usize) -> Option<usize> {
+        self.of_flight.get(flight).copied()
+    }
+
+    /// The wave of the message that ends in an event, or whose handling the event completes.
+    pub(super) fn of_event(&self, log: &Log, event: usize) -> Option<usize> {
+        self.of_flight(log.events.get(log.root(event))?.flight?)
+    }
+
+    pub(super) fn rank(&self, event: usize) -> Rank {
+        self.ranks.get(event).copied().unwrap_or_default()
+    }
+
+    fn group(&mut self, log: &Log) {
+        let mut open: SortedMap<(Origin, u8), usize> = SortedMap::new();
+        for flight in &log.flights {
+            let root = flight.sent.map(|sent| log.root(sent));
+            let parent = root.and_then(|root| self.of_event(log, root));
+            let origin = match (parent, root.and_then(|root| log.events.get(root))) {
+                (Some(parent), _) => Origin::Wave(parent),
+                (_, Some(Event { kind: EventKind::Timer(timer), .. })) if !log.shows_load => {
+                    Origin::Timer(*timer)
+                }
+                _ => root.map_or(Origin::BeforeLog, Origin::Event),
+            };
+            let is_open = |wave: &usize| {
+                !matches!(origin, Origin::Timer(_))
+                    || self.all.get(*wave).is_some_and(|wave| flight.is_sent_before(wave.last))
+            };
+            let at = open.get(&(origin, flight.kind)).copied().filter(is_open).unwrap_or(self.all.len());
+            if at == self.all.len() {
+                self.all.push(Wave { parent, ..Wave::default() });
+                open.insert((origin, flight.kind), at);
+            }
+            if let Some(wave) = self.all.get_mut(at) {
+                wave.size += 1;
+                wave.last = wave.last.max(flight.end.or(flight.sent.map(|sent| sent + 1)).unwrap_or(0));
+            }
+            self.of_flight.push(at);
+        }
+    }
+
+    fn rank_events(&mut self, log: &Log, opening: usize) {
+        let mut seen: Vec<(EventKind, Option<u8>)> = Vec::new();
+        let mut commanded = Vec::new();
+        for (at, event) in log.events.iter().enumerate() {
+            let is_intervention = event.is_fault() || event.kind == EventKind::Command;
+            if event.is_fault() {
+                // A fault at the very start is part of the setup.
+                self.raise_event(at, if event.virtual_us > 0 { Rank::Fault } else { Rank::Lost });
+            }
+            commanded.extend(event.party.filter(|_| event.kind == EventKind::Command));
+            // Under load, playback follows the first request and then streams.
+            if is_intervention && !log.shows_load {
+                seen.clear();
+            }
+            if at < opening || is_intervention || event.kind == EventKind::Boot {
+                continue;
+            }
+            if event.is_stop {
+                self.raise_event(at, Rank::Milestone);
+                self.raise_wave(log, at, Rank::LeadsToMilestone);
+                if !log.shows_load {
+                    self.rank_chain(log, at, Rank::LeadsToMilestone);
+                }
+            }
+            let Some(flight) = event.flight.and_then(|flight| log.flights.get(flight)) else { continue };
+            let is_lost = event.kind != EventKind::Arrival;
+            let parent = self.of_event(log, at).and_then(|wave| self.all.get(self.all.get(wave)?.parent?));
+            let is_orphan = flight.is_response && parent.is_some_and(|parent| parent.rank == Rank::Untold);
+            if (flight.is_routine && (!is_lost || flight.is_response)) || (is_orphan && !is_lost) {
+                continue;
+            }
+            // Someone has chosen this request, unlike one of the workload.
+            if !log.shows_load && commanded.contains(&flight.from) {
+                commanded.retain(|client| *client != flight.from);
+                self.raise_wave(log, at, Rank::Milestone);
+            }
+            // One loss shows that a crashed node hears nothing.
+            let kind = (flight.obstacle != Some(Obstacle::CrashedReceiver)).then_some(flight.kind);
+            if seen.contains(&(event.kind, kind)) || (log.shows_load && log.from_us > 0) {
+                continue;
+            }
+            seen.push((event.kind, kind));
+            let is_first_request = log.shows_load && seen.len() <= FIRST_REQUEST_WAVES;
+            self.raise_wave(log, at, if is_first_request { Rank::LeadsToGoal } else { Rank::New });
+            if is_lost {
+                self.raise_event(at, Rank::Lost);
+            }
+        }
+    }
+
+    /// Follows an event's causes back to a request or a repeated kind. Only a goal's chain passes timers and heartbeats.
+    fn rank_chain(&mut self, log: &Log, last: usize, rank: Rank) {
+        let mut kinds = Vec::new();
+        let mut next = Some(last);
+        while let Some((at, event)) = next.and_then(|at| Some((at, log.events.get(at)?))) {
+            let flight = event.flight.and_then(|flight| log.flights.get(flight));
+            let is_remote = matches!(event.kind, EventKind::Timer(_))
+                || flight.is_some_and(|flight| flight.is_routine)
+                || kinds.len() >= MILESTONE_CHAIN_MAX;
+            if event.kind == EventKind::Ask || (is_remote && rank != Rank::LeadsToGoal) {
+                return;
+            }
+            if let Some(flight) = flight {
+                if kinds.contains(&flight.kind) {
+                    return;
+                }
+                kinds.push(flight.kind);
+                self.raise_wave(log, at, rank);
+            }
+            next = event.cause;
+        }
+    }
+
+    fn raise_event(&mut self, event: usize, rank: Rank) {
+        if let Some(known) = self.ranks.get_mut(event) {
+            *known = rank.max(*known);
+        }
+    }
+
+    fn raise_wave(&mut self, log: &Log, event: usize, rank: Rank) {
+        if let Some(wave) = self.of_event(log, event).and_then(|wave| self.all.get_mut(wave)) {
+            wave.rank = rank.max(wave.rank);
+        }
+    }
+}

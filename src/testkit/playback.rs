@@ -1,0 +1,171 @@
+//! Plays every scenario in beats on a controlled clock, and checks what a reader sees against the run itself.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+use lamplight_scene::draw::{DisplayList, Frame};
+use lamplight_scene::playback::traffic::{Shot, TokenState, Traffic};
+use lamplight_scene::playback::{Advance, Goal, Manner, Playback, reading_us};
+use lamplight_scene::{Action, Lang, Portray, Workbench};
+use lamplight_sim::EventId;
+use lamplight_sim::random::Stream;
+
+use crate::open;
+use crate::pictures::random_action;
+
+const POINT_US_MAX: u64 = 60_000_000;
+const TOLD_HOP_US: std::ops::RangeInclusive<u64> = 1_000_000..=1_500_000;
+const STEPS_MAX: u32 = 6_000;
+const INTERVENTIONS: u32 = 4;
+/// How many steps are played after each intervention, at most.
+const AFTERMATH_STEPS: u64 = 80;
+
+/// Writes each scenario's captions to `folder`, so that a person can read them.
+pub fn check<P: Portray>(folder: &str) {
+    let mut transcript = String::new();
+    let mut late = Vec::new();
+    for (seed, (id, point)) in (0..).zip(P::POINTS) {
+        let mut bench = open::<P>(id);
+        let condition = bench.condition(point).unwrap();
+        let point = bench.until(&condition, 1, STEPS_MAX).unwrap();
+        let mut viewer = Viewer {
+            bench,
+            playback: Playback::default(),
+            place: (*id).to_owned(),
+            transcript: String::new(),
+        };
+        for lang in [Lang::En, Lang::Zh] {
+            viewer.bench.seek(0);
+            viewer.playback = Playback::default();
+            viewer.playback.set_manner(Manner { goal: Some(Goal::Point(point)), lang, ..Manner::default() });
+            viewer.watch_until(point);
+            let seconds = viewer.playback.screen_us() as f64 / 1e6;
+            writeln!(transcript, "# {id}: {seconds:.0} s\n{}", std::mem::take(&mut viewer.transcript))
+                .unwrap();
+            late.extend(
+                (viewer.playback.screen_us() > POINT_US_MAX).then(|| format!("{id}: {seconds:.0} s")),
+            );
+        }
+        viewer.intervene_at_random(&mut Stream::new(seed, 70));
+    }
+    std::fs::write(format!("{folder}/beats-{}.txt", P::NAME), transcript).unwrap();
+    assert!(late.is_empty(), "these reach their points too late: {late:?}");
+}
+
+/// The messages in flight that a still picture does not draw.
+pub(crate) fn undrawn(frame: &Frame, list: &DisplayList) -> Vec<String> {
+    let drawn: Vec<_> = list.items().filter_map(|item| Some(item.target.as_ref()?.selection)).collect();
+    let missing =
+        frame.stage.messages.iter().filter(|it| !drawn.contains(&lamplight_scene::Selection::Message(it.id)));
+    missing.map(|message| format!("{} is not drawn", message.kind)).collect()
+}
+
+struct Viewer {
+    bench: Box<dyn Workbench>,
+    playback: Playback,
+    place: String,
+    transcript: String,
+}
+
+impl Viewer {
+    fn intervene_at_random(&mut self, stream: &mut Stream) {
+        for _ in 0..INTERVENTIONS {
+            let action = match (self.bench.traffic().last().map(|message| message.id), stream.between(0, 7)) {
+                (Some(event), 0) => Action::Drop { event },
+                (Some(event), 1) => Action::Duplicate { event, after_us: 3_000 },
+                (Some(event), 2) => Action::Hold { event },
+                _ => random_action(&*self.bench, stream),
+            };
+            if self.bench.act(action.clone(), Lang::En).is_ok() {
+                write!(self.place, ", {action:?} at {}", self.bench.cursor()).unwrap();
+                let to = self.bench.cursor() + stream.between(1, AFTERMATH_STEPS) as u32;
+                self.playback.interrupt(Manner {
+                    goal: Some(Goal::End { from: 0, to: to + 20 }),
+                    ..Manner::default()
+                });
+                self.watch_until(to);
+            }
+        }
+    }
+
+    fn watch_until(&mut self, last: u32) {
+        let mut previous: Option<Shot> = None;
+        let mut positions: BTreeMap<EventId, u16> = BTreeMap::new();
+        let mut read_us = 0;
+        while self.bench.cursor() < last {
+            let before = self.bench.cursor();
+            let wait_us = self.playback.next_shot_us().saturating_sub(self.playback.screen_us());
+            if self.playback.advance(&mut *self.bench, wait_us) == Advance::Over {
+                return assert_eq!(self.bench.seek(before + 1), before, "{}: stops early", self.place);
+            }
+            let traffic = self.playback.traffic().unwrap();
+            let shot = traffic.shot.clone().unwrap();
+            let cursor = self.bench.cursor();
+            let now_us = shot.from.screen_us;
+            let place = format!("{}, step {cursor}", self.place);
+            assert!(
+                cursor >= before && (shot.is_fast_forward || cursor <= before + 1),
+                "{place}: after {before}"
+            );
+            assert!(shot.from.virtual_us >= self.bench.now_us(), "{place}: the state is ahead of the clock");
+            self.check_messages(&traffic, &place);
+
+            for token in &traffic.tokens {
+                let position = token.travel.at(now_us);
+                assert_eq!(
+                    *positions.get(&token.id).unwrap_or(&position),
+                    position,
+                    "{place}: {token:?} jumps"
+                );
+            }
+            positions =
+                traffic.tokens.iter().map(|token| (token.id, token.travel.at(shot.to.screen_us))).collect();
+
+            let known = previous.filter(|it| it.beat == shot.beat).map(|it| it.caption);
+            assert!(known.is_some() || now_us >= read_us, "{place}: the caption before is cut short");
+            let known = known.unwrap_or_default();
+            for (old, new) in [(&known.action, &shot.caption.action), (&known.outcome, &shot.caption.outcome)]
+            {
+                if old != new {
+                    assert_eq!(old, "", "{place}: a caption changes");
+                    read_us = read_us.max(now_us) + reading_us(new);
+                    writeln!(self.transcript, "{:5.1} {cursor:4} {new}", now_us as f64 / 1e6).unwrap();
+                }
+            }
+            previous = Some(shot);
+        }
+    }
+
+    fn check_messages(&self, traffic: &Traffic, place: &str) {
+        let in_flight = self.bench.traffic();
+        let shot = traffic.shot.as_ref().unwrap();
+        for message in &in_flight {
+            let ends = (message.from, message.to);
+            let is_drawn =
+                traffic.tokens.iter().any(|token| token.id == message.id && (token.from, token.to) == ends)
+                    || traffic.streams.iter().any(|stream| (stream.from, stream.to) == ends);
+            // A message that is lost, or reaches a paused node, ends between two steps.
+            let has_ended = || {
+                let is_paused =
+                    self.bench.stage(Lang::En).parties.iter().any(|it| it.address == message.to && it.paused);
+                message.due_us <= shot.from.virtual_us
+                    && (is_paused || message.fate == lamplight_scene::model::Fate::Lost)
+            };
+            assert!(is_drawn || has_ended(), "{place}: {message:?} is not drawn");
+        }
+        for token in &traffic.tokens {
+            let travel = token.travel;
+            if token.state == TokenState::Flying {
+                assert!(
+                    in_flight.iter().any(|message| message.id == token.id),
+                    "{place}: {token:?} is not in flight"
+                );
+            } else {
+                assert!(travel.to_us <= shot.from.screen_us, "{place}: {token:?} has ended on its way");
+            }
+            if token.state == TokenState::Landed {
+                assert!(TOLD_HOP_US.contains(&(travel.to_us - travel.from_us)), "{place}: {token:?}");
+            }
+        }
+    }
+}

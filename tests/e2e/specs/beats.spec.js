@@ -1,0 +1,68 @@
+// Playback in Watch: beats, tokens, walls and the menus on the stage.
+
+import { chooseItem, expect, expectNoAxeViolations, openPage, settled, stepBy, stepNow, test } from "../support/lamplight.js";
+
+test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 } });
+
+const caption = (page) => page.locator(".caption p");
+const node = (page, name) => page.locator(`.stage [data-key=${name}]`);
+
+test("Next plays one beat and stops, and the period moves by one step", async ({ page }) => {
+  await openPage(page, "./#paxos/survivor");
+  for (const text of ["n1 starts ballot 1.n1", "n1 asks for promises"]) {
+    await page.keyboard.press("ArrowRight");
+    await expect(caption(page)).toContainText(text);
+    await settled(page);
+  }
+  await expect(page.locator(".stage-frame .changed")).toHaveCount(4);
+  await page.keyboard.press("ArrowLeft");
+  await expect(caption(page)).toContainText("n1 starts ballot 1.n1");
+  const before = await stepNow(page);
+  await stepBy(page, ".");
+  expect(await stepNow(page)).toBe(before + 1);
+  await expect(page.locator(".caption .beat")).toHaveCount(0);
+});
+
+test("a click pauses and opens a menu, and the fault plays at once", async ({ page }) => {
+  await openPage(page, "./#raft/leader-crash?step=60");
+  await page.locator(".play").click();
+  await expect(page.locator(".caption .beat")).toBeAttached();
+  await node(page, "n2").click();
+  await expect(page.locator(".play")).toHaveAccessibleName("Play");
+  await expect(page.getByRole("menuitem")).toHaveText(["Crash", "Isolate from other nodes", "Send a command …", "Details"]);
+  await chooseItem(page, "Crash", "key");
+  await expect(page.locator(".stage [data-key=n2]")).toHaveClass(/is-down/);
+  await expect(page.locator(".play")).toHaveAccessibleName("Pause");
+});
+
+test.describe("with reduced motion", () => {
+  test.use({ reducedMotion: "reduce" });
+
+  test("blocked 2PC shows its three lost votes", async ({ page }) => {
+    await openPage(page, "./#two-phase-commit/everyone-in-doubt?step=32");
+    await expect(page.locator(".stage").getByRole("option", { name: /vote.*will be lost/i })).toHaveCount(3);
+    await expectNoAxeViolations(page);
+    await expect(async () => {
+      await page.keyboard.press("ArrowRight");
+      await settled(page);
+      expect(await caption(page).textContent()).toContain("vote yes");
+    }).toPass({ intervals: [0], timeout: 60_000 });
+    await expect(page.locator(".message.is-lost", { hasText: "yes" })).toHaveCount(3);
+    await expectNoAxeViolations(page);
+  });
+
+  test("a line becomes a wall, and a click removes it", async ({ page }) => {
+    await openPage(page, "./#raft/leader-crash?step=60");
+    const top = await node(page, "n1").boundingBox();
+    const x = top.x + top.width + 30;
+    await page.mouse.move(x, top.y - 30);
+    await page.mouse.down();
+    await page.mouse.move(x, top.y + 320, { steps: 4 });
+    await page.mouse.up();
+    const wall = page.locator(".link.is-cut .wall");
+    await expect(wall).toHaveCount(1);
+    const box = await wall.boundingBox();
+    await page.mouse.click(box.x + box.width / 2, box.y + 10);
+    await expect(wall).toHaveCount(0);
+  });
+});
