@@ -70,8 +70,9 @@ fn a_crash_does_not_undo_a_finished_leave() {
 }
 
 #[test]
-fn all_waiting_clients_are_counted() {
-    let picture =
-        picture_when(lamplight_hashing::PROTOCOLS, "scenario consistent-hashing/hot-key", "step >= 37");
-    assert!(picture.contains("4 × get user:2"), "{picture}");
+fn a_write_counts_its_responses_toward_the_quorum() {
+    let script = "scenario consistent-hashing/replica-down";
+    let picture = picture_when(lamplight_hashing::PROTOCOLS, script, "n5.keys >= 1");
+    assert!(picture.contains("n4 writes cart") && picture.contains("threshold: Some((2,"), "{picture}");
+    assert!(picture.contains("✓ n4") && !picture.contains("✓ n5"), "n5's response is yet to arrive");
 }

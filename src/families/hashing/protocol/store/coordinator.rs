@@ -59,7 +59,7 @@ impl Slot {
     /// otherwise it knows less than the one it stands in for. And an owner counts only if it is one as it sees the ring
     /// itself: one that has given its range up, or has not got it yet, may know less, too, and what is written to it no
     /// read looks for there.
-    fn counts(&self, is_read: bool) -> bool {
+    pub(crate) fn counts(&self, is_read: bool) -> bool {
         match &self.answer {
             Some(siblings) if self.is_stand_in() => !is_read || !siblings.is_empty(),
             Some(_) => self.is_owner,
@@ -409,7 +409,7 @@ impl Dynamo {
     }
 
     /// How many answers count, and how many are needed.
-    pub(super) fn quorum(&self, request: &Request, options: &Options) -> (u16, u16) {
+    pub(crate) fn quorum(&self, request: &Request, options: &Options) -> (u16, u16) {
         let is_read = matches!(request.work, Work::Read { .. });
         let have = request.slots.iter().filter(|slot| slot.counts(is_read)).count() as u16;
         (have, if is_read { options.read_quorum } else { self.disks_needed(request, options) })

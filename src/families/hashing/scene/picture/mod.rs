@@ -27,6 +27,10 @@ use crate::protocol::store::{Dynamo, Place, Rule, key_name};
 const NAMED_KEYS_MAX: usize = 6;
 /// The least width of each half of a widget.
 const HALF_MIN: u16 = 300;
+const CLIENTS_MAX: usize = 3;
+const CLIENT_WIDTH: u16 = 96;
+/// The room for messages beside the nodes of a wide stage.
+const CORRIDOR: u16 = 110;
 
 pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
     let picture = of_setup(moment);
@@ -66,10 +70,13 @@ fn of_setup(moment: &Moment<'_, Dynamo>) -> Picture {
     walk::picture(moment, &keys.map(|key| Place::of(&key)).collect::<Vec<_>>())
 }
 
-/// Side by side by weight on a wide stage, in equal halves in a widget, and stacked on a phone.
-fn beside(left: Block, right: Block, wide_gap: u16) -> Block {
-    let halves = vec![left, right];
-    Block::either(Block::row(halves.clone()).gaps(wide_gap, 4), Block::wrap(HALF_MIN, halves).gaps(12, 4))
+/// Side by side in a widget, and stacked on a phone.
+fn halves(left: Block, right: Block) -> Block {
+    Block::wrap(HALF_MIN, vec![left, right]).gaps(12, 4)
+}
+
+fn clients(moment: &Moment<'_, Dynamo>) -> Block {
+    Block::column(moment.client_cards(CLIENTS_MAX)).gaps(0, 36).width(CLIENT_WIDTH)
 }
 
 /// The first distinct keys that the scenario's commands name.
@@ -91,31 +98,22 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
     let (lang, nothing) = (moment.lang, Placed::default());
     let placed = moment.circle.map_or(&nothing, |circle| &circle.placed);
     let is_ring = has_ranges(moment.options().algorithm);
-    let keys = if is_ring { Part::Keys.into() } else { buckets::block(moment, placed) };
+    let keys: Block = if is_ring { Part::Keys.into() } else { buckets::block(moment, placed) };
     let shares = shares::of_keys(moment, placed);
-    let mut picture = Picture::new(beside(keys.weight(2), shares.weight(3), 120));
+    let corridor = Block::from(Part::Space).width(CORRIDOR);
+    let wide = vec![keys.clone().weight(4), clients(moment), corridor, shares.clone().weight(5)];
+    let mut picture = Picture::new(Block::either(Block::row(wide).gaps(8, 4), halves(keys, shares)));
     if is_ring {
-        let meaning = Label::or(
-            word!(lang, "a key; each arc is a range of one node", "一个键；每段弧是一个节点的区间"),
-            word!(lang, "a key", "一个键"),
-        );
         // A crowded ring draws its virtual nodes as ticks.
-        let point = Label::or(
-            word!(lang, "or tick: a node's position", "或刻度：节点的位置"),
+        picture = picture.explain(Symbol::Glyph(Glyph::Dot, Tone::Plain), word!(lang, "key", "键")).explain(
+            Symbol::Glyph(Glyph::HollowDot, Tone::Plain),
             word!(lang, "or tick: node", "或刻度：节点"),
         );
-        picture = picture
-            .explain(Symbol::Glyph(Glyph::Dot, Tone::Plain), meaning)
-            .explain(Symbol::Glyph(Glyph::HollowDot, Tone::Plain), point);
     }
-    let kept = match is_ring {
-        true => word!(lang, "keys that stay; color: node", "不迁移的键；颜色表示节点"),
-        false => word!(lang, "keys that stay", "不迁移的键"),
-    };
     picture
         .explain(
             Symbol::Tile(Fill::Filled, shares::kept_tone(moment, NodeId(0))),
-            Label::or(kept, word!(lang, "stay", "不迁移")),
+            word!(lang, "kept", "不迁移"),
         )
         .explain(Symbol::Tile(Fill::Solid, shares::MOVED), word!(lang, "moved here", "已迁入"))
         .explain(Symbol::Tile(Fill::Outlined, shares::MOVED), word!(lang, "yet to arrive", "尚未到达"))

@@ -8,7 +8,7 @@ use lamplight_scene::circle::{Placed, ratio_text};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{
-    Block, Card, CardStyle, Fill, Label, Lane, Lanes, Pointer, PointerShape, Text, Tile,
+    Block, Card, CardStyle, Fill, Label, Lane, Lanes, Part, Pointer, PointerShape, Text, Tile,
 };
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
@@ -22,6 +22,8 @@ const COLUMNS: usize = 18;
 const CARDS_MAX: u16 = 6;
 const WIDE_ROWS_MAX: usize = 12;
 const NARROW_ROWS_MAX: usize = 5;
+/// The room for messages beside the rows.
+const NARROW_CORRIDOR: u16 = 36;
 
 /// The keys of which a node is the primary, before and after the membership change.
 #[derive(Clone, Copy, Default)]
@@ -190,26 +192,14 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
             let (ratio, weight) = (ratio_text(after, keys, members), options.weight(id));
             let text = if placed.has_change() {
                 let (gained, given_up) = (after - share.kept, share.given_up);
-                match (gained, given_up) {
-                    (0, 0) => say!(lang, "unchanged", "不变"),
-                    (0, _) => say!(lang, "gives up {given_up}", "让出 {given_up} 个"),
-                    (_, 0) => say!(lang, "takes {gained}", "接管 {gained} 个"),
-                    _ => say!(
-                        lang,
-                        "gives up {given_up}, takes {gained}",
-                        "让出 {given_up} 个，接管 {gained} 个"
-                    ),
-                }
+                let changes = [('+', gained), ('−', given_up)].into_iter().filter(|(_, count)| *count > 0);
+                changes.map(|(sign, count)| format!("{sign}{count}")).collect::<Vec<_>>().join(" ")
             } else if options.weights.is_empty() {
-                say!(lang, "{ratio} × the mean", "平均值的 {ratio} 倍")
+                format!("{ratio} ×")
             } else {
                 let all: usize = placed.members.then.iter().map(|id| options.weight(*id) as usize).sum();
                 let expected = mean(keys * weight as usize, all).unwrap_or(0);
-                say!(
-                    lang,
-                    "weight {weight}: about {expected} intended",
-                    "权重 {weight}：预期约 {expected} 个"
-                )
+                say!(lang, "weight {weight}: ≈{expected}", "权重 {weight}：约 {expected} 个")
             };
             (Label::or(text, ""), Tone::Plain)
         });
@@ -266,33 +256,19 @@ fn availability(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Text {
 fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
     let (options, lang, keys) = (moment.options(), moment.lang, placed.keys.len());
     let counted = match options.replicas {
-        1 => say!(lang, "{keys} keys by node", "{keys} 个键按节点计"),
-        _ => say!(lang, "{keys} keys by first replica", "{keys} 个键按第一个副本计"),
-    };
-    let counted = match has_ranges(options.algorithm) {
-        true => say!(lang, "Hash ring: {counted}", "哈希环：{counted}"),
-        false => counted,
-    };
-    // The counts start from the initial members, however many changes have followed.
-    let (initial, then) = (&placed.members.before, &placed.members.then);
-    let changes = initial.iter().chain(then).filter(|id| initial.contains(id) != then.contains(id)).count();
-    let scale = match placed.has_change() {
-        true if changes > 1 => {
-            say!(lang, ", initial → new (≈{unit} per tile)", "，初始 → 最新（每格约 {unit} 个）")
-        }
-        true => say!(lang, ", before → after (≈{unit} per tile)", "，变更前 → 后（每格约 {unit} 个）"),
-        false => say!(lang, " (≈{unit} per tile)", "（每格约 {unit} 个）"),
+        1 => say!(lang, "{keys} keys, ≈{unit} per tile", "{keys} 个键，每格约 {unit} 个"),
+        _ => say!(
+            lang,
+            "{keys} keys by primary, ≈{unit} per tile",
+            "{keys} 个键按第一个副本计，每格约 {unit} 个"
+        ),
     };
     match options.settings().virtual_nodes {
         Some(count) => Label::or(
-            say!(lang, "{counted}{scale} · virtual nodes: {count}", "{counted}{scale} · 虚拟节点：{count}"),
-            say!(lang, "Hash ring: {keys} keys, ≈{unit} per tile", "哈希环：{keys} 个键，每格约 {unit} 个"),
+            say!(lang, "{counted} · virtual nodes: {count}", "{counted} · 虚拟节点：{count}"),
+            counted,
         ),
-        None if has_ranges(options.algorithm) => Label::or(format!("{counted}{scale}"), counted),
-        None => Label::or(
-            format!("{counted}{scale}"),
-            say!(lang, "{counted} (≈{unit} per tile)", "{counted}（每格约 {unit}）"),
-        ),
+        None => counted.into(),
     }
 }
 
@@ -300,7 +276,7 @@ fn empty() -> Lanes {
     Lanes {
         columns: vec![String::new(); COLUMNS],
         focus: Some(0),
-        name_width: 128,
+        name_width: 110,
         tile_width: 11,
         note_width: 190,
         ..Lanes::default()
@@ -340,7 +316,8 @@ fn narrow(moment: &Moment<'_, Dynamo>, mut lanes: Lanes) -> Block {
     // The nodes appear nowhere else in this arrangement.
     lanes.rows.iter_mut().for_each(|row| row.is_selectable = row.address.is_some());
     let lanes = Lanes { name_width: 104, tile_width: 7, ..lanes };
-    Block::column(vec![lanes.block(), remark.unwrap_or_else(|| Text::new("")).block()]).gaps(0, 2)
+    let table = Block::row(vec![Block::from(Part::Space).width(NARROW_CORRIDOR), lanes.block()]).gaps(0, 0);
+    Block::column(vec![table, remark.unwrap_or_else(|| Text::new("")).block()]).gaps(0, 2)
 }
 
 /// Says that unequal shares are intended, if they are.

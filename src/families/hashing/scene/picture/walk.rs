@@ -9,9 +9,8 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::copies::{self, Copies, value};
-use super::{beside, requests, shares};
+use super::{CLIENTS_MAX, clients, halves, requests, shares};
 use crate::protocol::store::{Dynamo, Place, Version};
-use crate::scene::circle::has_ranges;
 
 const STOPS_MAX: usize = 7;
 
@@ -37,28 +36,23 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
     } else {
         walk.versions()
     };
-    let mut side = vec![walk.rules(), details.aside()];
-    side.extend(requests::clients(moment, place).map(Block::secondary));
-    let root = beside(walk.ring().block().weight(5), Block::column(side).gaps(12, 8).weight(4), 24);
-    let order = if has_ranges(options.algorithm) {
-        word!(lang, "clockwise from the key to its replicas", "从键出发，顺时针找到副本节点")
-    } else {
-        word!(lang, "the key's preference list, in order", "该键的偏好列表，依次排列")
-    };
+    let side = vec![walk.rules(), requests::tally(&walk), details.aside()];
+    let side = Block::column(side).gaps(12, 8).weight(4);
+    let ring = walk.ring().block().weight(5);
+    let wide = Block::row(vec![clients(moment), ring.clone(), side.clone()]).gaps(24, 4);
+    let cards = Block::row(moment.client_cards(CLIENTS_MAX)).gaps(8, 0).secondary();
+    let root = Block::either(wide, halves(ring, Block::column(vec![cards, side]).gaps(0, 6)));
     let picture = Picture::new(root)
         .explain(
             Symbol::Arrow { tone: Tone::Member, dashed: false },
-            Label::or(order, word!(lang, "to the replicas", "找到副本节点")),
+            word!(lang, "replica order", "副本顺序"),
         )
-        .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "latest value", "最新的值"))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "stale value", "过时的值"));
+        .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "latest", "最新"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "stale", "过时"));
     if !options.sloppy_quorum || walk.shows_load {
         return picture;
     }
-    picture.explain(
-        Symbol::Arrow { tone: Tone::Contender, dashed: true },
-        word!(lang, "hint to hand over", "待移交"),
-    )
+    picture.explain(Symbol::Arrow { tone: Tone::Contender, dashed: true }, word!(lang, "hint", "待移交"))
 }
 
 pub(super) struct Walk<'a> {
@@ -89,10 +83,7 @@ impl Walk<'_> {
             address: None,
             name: self.place.key.to_string(),
             tone: Tone::Plain,
-            caption: Label::or(
-                word!(lang, "this key hashes here", "该键哈希到这里"),
-                word!(lang, "key", "键"),
-            ),
+            caption: word!(lang, "key", "键").into(),
             tiles: Vec::new(),
         };
         let mut stops = vec![key];
@@ -139,9 +130,7 @@ impl Walk<'_> {
                 ),
                 Tone::Contender,
             ),
-            (None, None) if self.members.contains(&node) => {
-                (Label::or(word!(lang, "not a replica", "不是副本节点"), ""), Tone::Plain)
-            }
+            (None, None) if self.members.contains(&node) => (Label::default(), Tone::Plain),
             (None, None) => (Label::or(word!(lang, "not a member", "不是成员"), ""), Tone::Absent),
         };
         let tile = |text: &str| Tile::new(text, Fill::Filled, copies.tone(node));
@@ -151,7 +140,7 @@ impl Walk<'_> {
             }
             Some(siblings) => siblings.iter().map(|version| tile(&self.name(version))).collect(),
             None if rank.is_some() && copies.is_behind(node) => {
-                vec![Tile::new(word!(lang, "missing", "缺失"), Fill::Outlined, Tone::Bad)]
+                vec![Tile::new(word!(lang, "missing", "缺失"), Fill::Outlined, Tone::Absent)]
             }
             None => Vec::new(),
         };
