@@ -1,5 +1,6 @@
 //! How the queue is drawn and narrated.
 
+mod beats;
 mod facts;
 mod messages;
 mod picture;
@@ -16,6 +17,7 @@ use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
@@ -200,6 +202,14 @@ impl Portray for Queue {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn cue(message: &Message, from: &Parties, _to: &Parties, lang: Lang) -> Option<Cue> {
+        beats::cue(message, from, lang)
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        beats::outcome(why, who, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

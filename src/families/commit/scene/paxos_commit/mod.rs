@@ -1,5 +1,6 @@
 //! How Paxos Commit is drawn and narrated.
 
+mod beats;
 mod facts;
 mod headline;
 mod inspector;
@@ -18,6 +19,7 @@ use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, say, word};
@@ -93,6 +95,14 @@ impl Portray for PaxosCommit {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        beats::cue(message, from, to, lang)
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        beats::outcome(why, who, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

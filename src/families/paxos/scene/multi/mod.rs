@@ -1,5 +1,6 @@
 //! Multi-Paxos, drawn and told.
 
+mod beats;
 mod broken_reasons;
 mod facts;
 pub mod headline;
@@ -17,6 +18,7 @@ use lamplight_scene::model::{Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, key_value, trace};
@@ -98,6 +100,14 @@ impl Portray for MultiPaxos {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        beats::cue(message, from, to, lang)
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        beats::outcome(why, who, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

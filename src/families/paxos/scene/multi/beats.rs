@@ -1,0 +1,94 @@
+//! The short sentences of playback.
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::playback::{Cue, Parties};
+use lamplight_scene::{Lang, say};
+
+use crate::protocol::multi::{Message, Reason as R};
+
+pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+    let s = from.s();
+    let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
+    Some(Cue::new(match message {
+        Message::Canvass { .. } => say!(lang, "{from} ask{s} who would promise.", "{from} 探询谁愿意承诺。"),
+        Message::WouldPromise { ballot } => {
+            say!(lang, "{from} would promise ballot {ballot}.", "{from} 愿意承诺 {ballot}。")
+        }
+        Message::Prepare { ballot, .. } => say!(
+            lang,
+            "{from} request{s} promises for ballot {ballot}.",
+            "{from} 请求对编号 {ballot} 的承诺。"
+        ),
+        Message::Promise { ballot, .. } => {
+            say!(lang, "{from} promise{s} ballot {ballot}.", "{from} 承诺编号 {ballot}。")
+        }
+        Message::Accept { slot, .. } => {
+            say!(lang, "{from} propose{s} a value for slot {slot}.", "{from} 为槽位 {slot} 提议一个值。")
+        }
+        Message::Accepted { slot, .. } => {
+            say!(lang, "{from} acknowledge{s} slot {slot}'s proposal.", "{from} 确认槽位 {slot} 的提案。")
+        }
+        Message::Refused { ballot, .. } => {
+            return refusal(say!(lang, "{from} reject{s} ballot {ballot}.", "{from} 拒绝编号 {ballot}。"));
+        }
+        Message::Decision { slot, .. } => {
+            say!(lang, "{from} announce{s} slot {slot}'s value.", "{from} 宣布槽位 {slot} 的值。")
+        }
+        Message::Heartbeat { .. } => say!(lang, "{from} send{s} a heartbeat.", "{from} 发送心跳。"),
+        Message::StillFollowing { .. } => say!(lang, "{from} still follow{s} {to}.", "{from} 仍跟随 {to}。"),
+        Message::CatchUp { .. } => {
+            say!(lang, "{from} request{s} missing slots.", "{from} 请求补发缺少的槽位。")
+        }
+        Message::Decisions { .. } => {
+            say!(lang, "{from} send{s} values for missing slots.", "{from} 补发所缺槽位的值。")
+        }
+        Message::Snapshot { .. } => say!(lang, "{from} send{s} a snapshot chunk.", "{from} 发送快照分块。"),
+        Message::SnapshotMore { .. } => return None,
+    }))
+}
+
+pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
+    let s = who.s();
+    Some(match *why {
+        R::Canvassed { .. } => say!(lang, "{who} start{s} a pre-election.", "{who} 发起预选。"),
+        R::LeaderIsHeard { leader, .. } => {
+            say!(lang, "{who} keep{s} {leader} as leader.", "{who} 仍认 {leader} 为领导者。")
+        }
+        // The narration explains a reused ballot.
+        R::BallotBegun { above: Some(above), .. } if !above.is_real() => return None,
+        R::BallotBegun { ballot, .. } => {
+            say!(lang, "{who} start{s} ballot {ballot}.", "{who} 选用编号 {ballot}。")
+        }
+        R::Leads { ballot, .. } => {
+            say!(lang, "{who} lead{s} with ballot {ballot}.", "{who} 以编号 {ballot} 成为领导者。")
+        }
+        R::Preempted { ballot, by } => {
+            say!(lang, "Ballot {by} preempts {ballot}.", "编号 {by} 抢占了 {ballot}。")
+        }
+        R::Unheard { .. } => {
+            say!(lang, "Without a quorum, {who} step{s} down.", "响应不足法定人数，{who} 退位。")
+        }
+        R::Refused { .. } => say!(lang, "{who} promised a higher ballot.", "{who} 已承诺更高的编号。"),
+        R::PromiseForgotten { .. } => {
+            say!(lang, "{who} wrongly forget{s} a promise.", "{who} 错误地忘记了承诺。")
+        }
+        R::Proposed { slot, .. } => say!(lang, "{who} assign{s} slot {slot}.", "{who} 分配槽位 {slot}。"),
+        R::TakenOver { slot, .. } => {
+            say!(lang, "{who} adopt{s} slot {slot}'s reported value.", "{who} 沿用槽位 {slot} 报告的值。")
+        }
+        R::GapFilled { slot, .. } => {
+            say!(lang, "{who} propose{s} no-op for slot {slot}.", "{who} 为槽位 {slot} 提议空操作。")
+        }
+        R::Accepted { .. } => say!(lang, "{who} accept{s} the proposal.", "{who} 接受提案。"),
+        // With a broken rule, it may not really be chosen.
+        R::Chosen { slot, .. } => {
+            say!(lang, "{who} declare{s} slot {slot} chosen.", "{who} 宣布槽位 {slot} 已选定。")
+        }
+        R::ChosenHeard { slot } => {
+            say!(lang, "{who} learn{s} slot {slot}'s value.", "{who} 得知槽位 {slot} 的值。")
+        }
+        R::SnapshotInstalled { .. } => say!(lang, "{who} install{s} the snapshot.", "{who} 安装快照。"),
+        R::NotLeader { .. } => say!(lang, "Only a leader serves clients.", "只有领导者处理请求。"),
+        _ => return None,
+    })
+}

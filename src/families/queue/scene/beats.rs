@@ -1,0 +1,92 @@
+//! The short sentences of playback.
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::playback::{Cue, Parties};
+use lamplight_scene::{Lang, say};
+
+use crate::protocol::{Error, Fetched, Message, Reason as R};
+
+pub(super) fn cue(message: &Message, from: &Parties, lang: Lang) -> Option<Cue> {
+    let s = from.s();
+    let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
+    Some(Cue::new(match message {
+        Message::Produce(produce) => {
+            say!(lang, "{from} send{s} record {}.", "{from} 发送记录 {}。", produce.item)
+        }
+        Message::ProduceResponse(produce, Ok(_)) => {
+            say!(lang, "{from} acknowledge{s} record {}.", "{from} 确认记录 {}。", produce.item)
+        }
+        Message::ProduceResponse(produce, _) => {
+            return refusal(say!(
+                lang,
+                "{from} report{s} an error for {}.",
+                "{from} 对记录 {} 返回错误。",
+                produce.item
+            ));
+        }
+        // This fetch asks for an offset instead of records.
+        Message::Fetch(fetch) if fetch.consumer.is_some_and(|consumer| consumer.wants_latest) => return None,
+        Message::Fetch(_) => say!(lang, "{from} request{s} more records.", "{from} 请求后续记录。"),
+        Message::FetchResponse(_, Fetched::Records(entries, _)) if !entries.is_empty() => {
+            say!(lang, "{from} send{s} the requested records.", "{from} 发送所请求的记录。")
+        }
+        Message::FetchResponse(_, Fetched::Records(..) | Fetched::Latest(..)) => {
+            say!(lang, "{from} report{s} the high watermark.", "{from} 告知高水位。")
+        }
+        Message::FetchResponse(_, Fetched::Diverged(..)) => {
+            return refusal(say!(lang, "{from} report{s} log divergence.", "{from} 报告日志有分歧。"));
+        }
+        Message::FetchResponse(_, Fetched::Refused(_)) => {
+            return refusal(say!(lang, "{from} refuse{s} the fetch.", "{from} 拒绝拉取。"));
+        }
+        Message::BrokerRegistration(_) => say!(lang, "{from} ask{s} to register.", "{from} 请求注册。"),
+        Message::AlterPartition(_) => say!(lang, "{from} ask{s} to change the ISR.", "{from} 请求变更 ISR。"),
+        Message::MetadataRequest => {
+            say!(lang, "{from} ask{s} which brokers lead.", "{from} 询问当前的领导者。")
+        }
+        Message::Metadata(_) => {
+            say!(lang, "{from} send{s} the cluster's metadata.", "{from} 发送集群元数据。")
+        }
+        Message::JoinGroup(..) => say!(lang, "{from} ask{s} to join the group.", "{from} 请求加入消费者组。"),
+        Message::OffsetCommit(commit) => {
+            say!(lang, "{from} ask{s} to commit offset {}.", "{from} 请求提交位移 {}。", commit.offset)
+        }
+        _ => return None,
+    }))
+}
+
+pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
+    let s = who.s();
+    Some(match *why {
+        R::Leads { partition, .. } => {
+            say!(lang, "{who} now lead{s} p{partition}.", "{who} 成为 p{partition} 的领导者。")
+        }
+        R::Appends { item, .. } => say!(lang, "{who} append{s} record {item}.", "{who} 追加记录 {item}。"),
+        R::Copies { .. } => say!(lang, "{who} append{s} the records.", "{who} 追加这些记录。"),
+        R::Commits { partition, high_watermark: mark } => say!(
+            lang,
+            "p{partition}'s high watermark advances to {mark}.",
+            "p{partition} 的高水位推进到 {mark}。"
+        ),
+        R::Deduplicates { item, .. } => {
+            say!(lang, "{who} skip{s} the duplicate {item}.", "{who} 跳过重复的 {item}。")
+        }
+        R::Refuses { error: Error::NotEnoughReplicas, .. } => {
+            say!(lang, "{who} refuse{s}: ISR too small.", "ISR 太小，{who} 拒绝请求。")
+        }
+        R::Refuses { error: Error::OutOfOrderSequence, .. } => {
+            say!(lang, "{who} refuse{s} an out-of-order record.", "{who} 拒绝乱序的记录。")
+        }
+        R::FindsNoLeader { partition } => {
+            say!(lang, "No replica may lead p{partition}.", "p{partition} 没有可以当选的副本。")
+        }
+        R::Rebalances { .. } => {
+            say!(lang, "{who} assign{s} the group's partitions.", "{who} 为消费者组分配分区。")
+        }
+        R::Processes { item, .. } => say!(lang, "{who} finished processing {item}.", "{who} 处理完 {item}。"),
+        R::RefusesOffset { .. } => {
+            say!(lang, "{who} refuse{s} a stale offset commit.", "{who} 拒绝已失效的位移提交。")
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,76 @@
+//! The short sentences of playback.
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::playback::{Cue, Parties};
+use lamplight_scene::{Lang, say};
+
+use crate::protocol::{Kind, Message, Reason as R, State};
+
+pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+    let s = from.s();
+    let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
+    Some(Cue::new(match message.kind {
+        Kind::Heartbeat => say!(lang, "{from} send{s} a heartbeat.", "{from} 发送心跳。"),
+        Kind::Ping(_) => say!(lang, "{from} probe{s} {to}.", "{from} 探测 {to}。"),
+        Kind::PingReq(_, target) => {
+            say!(lang, "{from} ask{s} for help probing {target}.", "{from} 请求代为探测 {target}。")
+        }
+        // The sender is the target or a helper.
+        Kind::Ack(_) => say!(lang, "{from} acknowledge{s} the probe.", "{from} 确认这次探测。"),
+        Kind::Nack(_) => {
+            return refusal(say!(lang, "{from} report{s} no Ack either.", "{from} 报告也没有收到 Ack。"));
+        }
+        Kind::Gossip => say!(lang, "{from} gossip{s} membership updates.", "{from} 传播成员更新。"),
+        Kind::PushPull => {
+            say!(lang, "{from} ask{s} to exchange membership lists.", "{from} 请求交换成员列表。")
+        }
+        Kind::PushPullResponse => {
+            say!(lang, "{from} return{s} a membership list.", "{from} 回复自己的成员列表。")
+        }
+    }))
+}
+
+pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
+    let s = who.s();
+    Some(match *why {
+        R::TimesOut { peer, phi: None, .. } => {
+            say!(lang, "{who} time{s} out, marking {peer} dead.", "{who} 等待超时，将 {peer} 记为死亡。")
+        }
+        R::HearsAgain(peer) => {
+            say!(lang, "{who} mark{s} {peer} alive again.", "{who} 重新将 {peer} 记为存活。")
+        }
+        R::Acked { target, helper: None } => {
+            say!(lang, "The probe of {target} succeeds.", "对 {target} 的探测成功。")
+        }
+        R::Acked { target, helper: Some(helper) } => {
+            say!(lang, "{helper}'s Ack counts for {target}.", "{helper} 的 Ack 算作 {target} 的响应。")
+        }
+        R::AsksHelpers { target, .. } => {
+            say!(lang, "{who} got no Ack from {target}.", "{who} 没有收到 {target} 的 Ack。")
+        }
+        R::Suspects(target) => {
+            say!(lang, "The probe fails: {who} suspect{s} {target}.", "探测失败，{who} 怀疑 {target}。")
+        }
+        R::Condemns(target) => say!(
+            lang,
+            "{who} mark{s} {target} dead without suspicion.",
+            "{who} 不经怀疑就将 {target} 记为死亡。"
+        ),
+        R::Declares(suspect) => {
+            say!(lang, "{who} declare{s} suspect {suspect} dead.", "怀疑超时，{who} 宣告 {suspect} 死亡。")
+        }
+        R::Refutes(incarnation) => say!(
+            lang,
+            "{who} announce{s}: alive in incarnation {incarnation}.",
+            "{who} 宣布以 incarnation {incarnation} 存活。"
+        ),
+        R::Learns { member, belief } => match belief.state {
+            State::Alive => say!(lang, "{who} mark{s} {member} alive.", "{who} 将 {member} 记为存活。"),
+            State::Suspect => say!(lang, "{who} now suspect{s} {member}.", "{who} 开始怀疑 {member}。"),
+            State::Dead => say!(lang, "{who} mark{s} {member} dead.", "{who} 将 {member} 记为死亡。"),
+            State::Left => say!(lang, "{who} learn{s} that {member} left.", "{who} 得知 {member} 已退出。"),
+        },
+        R::Leaves => say!(lang, "{who} leave{s} the group.", "{who} 退出成员组。"),
+        _ => return None,
+    })
+}
