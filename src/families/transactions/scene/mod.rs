@@ -1,5 +1,6 @@
 //! How the transactional store is drawn and narrated.
 
+mod beats;
 mod commands;
 mod executions;
 mod facts;
@@ -19,6 +20,7 @@ use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, say, word};
@@ -173,6 +175,14 @@ impl Portray for Transactions {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn cue(message: &Message, from: &Parties, _to: &Parties, lang: Lang) -> Option<Cue> {
+        beats::cue(message, from, lang)
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        beats::outcome(why, who, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {
