@@ -3,7 +3,9 @@
 import { html } from "../embed/dom.ts";
 import { type View, readRun, say } from "./page.ts";
 import { showProperties } from "./properties.ts";
-import { showTools } from "./tools.ts";
+import { showRules, showTools } from "./tools.ts";
+
+const VIEWS: Record<string, (host: HTMLElement) => View> = { properties: showProperties, rules: showRules, tools: showTools };
 
 /** A lab has no checker module: its own panel runs its checks. */
 function showLabNotice(host: HTMLElement): View {
@@ -14,7 +16,7 @@ function showLabNotice(host: HTMLElement): View {
 
 export function mount(host: HTMLElement): View {
   const isLab = () => readRun(host).protocol === "lab";
-  const show = () => (isLab() ? showLabNotice : host.getAttribute("view") === "properties" ? showProperties : showTools)(host);
+  const show = () => (isLab() ? showLabNotice : VIEWS[host.getAttribute("view") ?? "tools"])(host);
   let [wasLab, view] = [isLab(), show()];
   return {
     update() {

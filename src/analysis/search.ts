@@ -19,12 +19,14 @@ export class Search implements Tool {
   /** Opens a script in the editor. */
   onEdit: (script: string) => void = () => {};
   readonly #job: Job;
+  readonly #isRulesOnly: boolean;
   readonly #finish = button(say("Stop shrinking", "停止缩减"), () => this.#stopShrinking());
   #link = "";
   /** Resolves to whether the form could be built. */
   #ready?: Promise<boolean>;
 
-  constructor(protocol: string) {
+  constructor(protocol: string, { isRulesOnly = false } = {}) {
+    this.#isRulesOnly = isRulesOnly;
     this.#job = new Job(Module.checker(protocol), say("Find a counterexample", "寻找反例"));
     this.#finish.hidden = true;
   }
@@ -95,6 +97,13 @@ export class Search implements Tool {
       if (method.value === "own") return this.#search([{ ...own, story: false }]);
       return this.#search(own.condition ? [{ ...own, stepsMax: OWN_SETUP_STEPS }, varied] : [own]);
     };
+    if (this.#isRulesOnly) {
+      const purpose = rules.length
+        ? say("Choose a rule, and Lamplight searches for a run that fails without it.", "选择一条规则，Lamplight 会搜索缺少它就会出错的运行。")
+        : say("This protocol has no rules that can be broken.", "这个协议没有可破坏的规则。");
+      job.submit.after(this.#finish);
+      return this.element.replaceChildren(html("form", { onsubmit }, hint(purpose), list.element, job.controls), job.result);
+    }
     job.submit.after(button(say("Shrink this run", "缩减这次运行"), () => this.shrink()), this.#finish);
     const intro = say(
       "Break a rule to see what it prevents, or enter a condition. Lamplight searches for a run that gets there, and shrinks it.",

@@ -18,12 +18,26 @@ export interface Tool {
 let kept: { key: string; tools: [Search, ScriptEditor, AcrossSeeds] } | undefined;
 let selected = 0;
 let wantsShrink = false;
+let scriptToEdit: string | undefined;
 
 /** Opens the dialog on its first tab. `shrink` also starts to shrink the workbench's run. */
 export function openSearch(shrink: boolean) {
   selected = 0;
   wantsShrink = shrink;
   openDialog();
+}
+
+/** The Break a rule dialog. Its search ends when it closes. */
+export function showRules(host: HTMLElement): View {
+  const search = new Search(readRun(host).protocol, { isRulesOnly: true });
+  search.onEdit = (script) => {
+    scriptToEdit = script;
+    openDialog();
+  };
+  const update = () => search.show(readRun(host));
+  host.replaceChildren(search.element);
+  update();
+  return { update, close: () => search.dispose() };
 }
 
 export function showTools(host: HTMLElement): View {
@@ -68,6 +82,8 @@ export function showTools(host: HTMLElement): View {
   requestAnimationFrame(() => host.contains(document.activeElement) || tabs[selected].focus());
   if (wantsShrink) tools[0].shrink();
   wantsShrink = false;
+  if (scriptToEdit) tools[0].onEdit(scriptToEdit);
+  scriptToEdit = undefined;
 
   return {
     update() {

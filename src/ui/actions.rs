@@ -144,6 +144,7 @@ fn more_items(mode: Mode, lang: Lang) -> Vec<Item> {
         return items;
     }
     items.extend([
+        dialog(word!(lang, "Break a rule …", "破坏规则……"), Dialog::Rules),
         dialog(word!(lang, "Cluster setup …", "集群配置……"), Dialog::Setup).apart(),
         dialog(word!(lang, "Conditions …", "环境……"), Dialog::Conditions),
         dialog(word!(lang, "Seed …", "种子……"), Dialog::Seed),

@@ -15,7 +15,7 @@ use crate::wire::Facts;
 /// The event that carries a request.
 pub(crate) const EVENT: &str = "lamplight-request";
 
-/// The element that shows one view of the tools: `properties` or `tools`.
+/// The element that shows one view of the tools: `properties`, `rules` or `tools`.
 pub(crate) fn element(view: &'static str, lang: Lang, facts: &Facts, link: &str, figures: Figures) -> Html {
     html! {
         <lamplight-analysis {view} lang={lang.tag()} protocol={facts.protocol.clone()} scenario={facts.scenario.clone()}

@@ -138,6 +138,8 @@ pub enum Dialog {
     Experiment,
     /// The counterexample search, the script editor and distributions across seeds.
     Analysis,
+    /// The search, reduced to choosing the rules to break.
+    Rules,
     /// The seed.
     Seed,
     /// How many nodes, and the options of the protocol.

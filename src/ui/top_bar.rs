@@ -106,9 +106,8 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             <span class="spacer"></span>
             { mode_switch(props) }
             if props.mode == Mode::Watch {
-                <button type="button" class="boxed watch-analyze" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Analysis))}
-                    title={word!(lang, "Break a rule, write a script, compare settings or run a chaos experiment (a)", "破坏规则、编写脚本、比较设置或运行混沌实验（a）")}>
-                    { word!(lang, "Analyze", "分析") }
+                <button type="button" class="boxed break-rule" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Rules))}>
+                    { word!(lang, "Break a rule", "破坏规则") }
                 </button>
             }
             if let Some(href) = lesson {

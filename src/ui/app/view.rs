@@ -379,6 +379,9 @@ impl Page {
                 wrong={self.wrong.clone()} {refusal} /> }
             }
             Some(Dialog::Experiment) => html! { <ExperimentDialog {ui} target={known.experiment.clone()} /> },
+            Some(Dialog::Rules) => html! {
+                <DialogFrame key="rules" ui={ui.clone()} title={word!(lang, "Break a rule", "破坏规则")}>{ self.analysis("rules") }</DialogFrame>
+            },
             Some(Dialog::Analysis) => html! {
                 <DialogFrame ui={ui.clone()} title={word!(lang, "Analyze", "分析")}>
                     <div class="to-dialogs">

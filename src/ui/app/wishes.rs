@@ -122,7 +122,7 @@ impl Page {
                 self.dialog = Some(dialog);
                 let Some(run) = self.run.clone() else { return true };
                 self.shot.refresh_branches(&run).await;
-                if matches!(dialog, Dialog::Share | Dialog::Analysis | Dialog::History) {
+                if matches!(dialog, Dialog::Share | Dialog::Analysis | Dialog::Rules | Dialog::History) {
                     self.command(Command::Pause).await;
                     self.save().await;
                     self.keep_link(&run).await;

@@ -35,6 +35,20 @@ test("a click pauses and opens a menu, and the fault plays at once", async ({ pa
   await expect(page.locator(".play")).toHaveAccessibleName("Pause");
 });
 
+test("Break a rule finds a failing run, whose script opens in Analyze", async ({ page }) => {
+  await openPage(page, "./#two-phase-commit/abort-told-early");
+  await page.getByRole("button", { name: "Break a rule" }).press("Enter");
+  const dialog = page.getByRole("dialog", { name: "Break a rule" });
+  await dialog.getByRole("checkbox").first().check();
+  await expect(dialog.getByRole("combobox")).toHaveCount(0);
+  await dialog.getByRole("button", { name: "Find a counterexample" }).click();
+  await expect(dialog.locator(".verdict")).toContainText("Violated", { timeout: 90_000 });
+  await expectNoAxeViolations(page, "dialog");
+  await dialog.getByText("This run as a script").click();
+  await dialog.getByRole("button", { name: /^Edit/ }).click();
+  await expect(page.getByRole("dialog", { name: "Analyze" }).locator("textarea")).toHaveValue(/break/);
+});
+
 test.describe("with reduced motion", () => {
   test.use({ reducedMotion: "reduce" });
 
