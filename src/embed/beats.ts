@@ -24,8 +24,11 @@ interface Manner {
   shows_every_step?: boolean;
 }
 
+/** A symbol keeps the method out of the public API of `Cluster`. */
+const ADVANCE = Symbol.for("lamplight.advance");
+
 interface Engine {
-  advance(request: { manner: Manner; is_fresh: boolean; elapsed_us: number }): Promise<Shot | null>;
+  [ADVANCE](request: { manner: Manner; is_fresh: boolean; elapsed_us: number }): Promise<Shot | null>;
 }
 
 export class Beats {
@@ -52,7 +55,7 @@ export class Beats {
     const before = this.shot;
     const askedUs = this.screenUs;
     const elapsedUs = before ? Math.max(0, Math.ceil(askedUs - before.from.screen_us)) : 0;
-    this.shot = (await engine.advance({ manner, is_fresh: !before, elapsed_us: elapsedUs })) ?? undefined;
+    this.shot = (await engine[ADVANCE]({ manner, is_fresh: !before, elapsed_us: elapsedUs })) ?? undefined;
     if (this.shot) this.screenUs += this.shot.from.screen_us - askedUs;
     return this.shot !== undefined;
   }

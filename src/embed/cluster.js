@@ -241,7 +241,7 @@ export class Cluster {
   }
 
   /** @internal Plays beats, and returns the current shot. `src/wire/playback.rs` defines the request. */
-  async advance(request) {
+  async [Symbol.for("lamplight.advance")](request) {
     const { step, shot } = JSON.parse(await this.#ask("advance", JSON.stringify(request), this.#lang));
     if (step !== this.#figure.place.step) await this.#changed();
     return shot;

@@ -438,7 +438,7 @@ fn an_exported_stage_has_the_picture_its_key_and_its_true_size() {
     let Saved { text, size } = now(remote.export(Export::Stage, 1_000_000, Lang::En)).unwrap();
     let (width, height) = size.unwrap();
     assert!(text.contains(&format!(r#"viewBox="0 0 {width} {height}""#)), "{width} by {height}");
-    for part in [">Raft log<", ">on disk<", ">Step 100, at "] {
+    for part in [">committed, by term<", ">leader<", ">on disk<", ">Step 100, at "] {
         assert!(text.contains(part), "{part}");
     }
 }
