@@ -103,6 +103,14 @@ fn faults(log: &Log, beat: Beat, lang: Lang) -> String {
     let sentence = |event| log.narrator.sentence(event, lang);
     log.narrator.write(lang, &|names| {
         let who = Parties::new(events.iter().filter_map(|event| event.party).collect(), names);
+        let cuts: Option<Vec<_>> = (beat.first..beat.end).map(|event| log.narrator.cut(event)).collect();
+        if let Some(cuts @ [(first, _), _, ..]) = cuts.as_deref() {
+            let [from, to] = Parties::ends(cuts.to_vec(), names);
+            return match cuts.iter().all(|(other, _)| other == first) || to.either(true, false) {
+                true => say!(lang, "{from} can no longer reach {to}.", "{from} 无法再发送给 {to}。"),
+                false => say!(lang, "Several links are cut.", "多条链路被切断。"),
+            };
+        }
         match events {
             [] | [_] => sentence(beat.first),
             [Event { kind: EventKind::Fault(kind_code::CRASH), .. }, ..] => {
@@ -136,8 +144,7 @@ fn action(log: &Log, beat: Beat, told: &[usize], lang: Lang) -> Option<Line> {
         || log.events.get(after..beat.first)?.iter().any(strikes_sender);
     let text = log.narrator.action(&indexes, lang).filter(|_| !is_old).unwrap_or_else(|| {
         log.narrator.write(lang, &|names| {
-            let from = Parties::new(flights.iter().map(|flight| flight.from).collect(), names);
-            let to = Parties::new(flights.iter().map(|flight| flight.to).collect(), names);
+            let [from, to] = Parties::ends(flights.iter().map(|it| (it.from, it.to)).collect(), names);
             let s = from.s();
             match is_old {
                 true => {
@@ -169,8 +176,9 @@ fn outcome(plan: &Plan, beat: Beat, wave: usize, lang: Lang) -> Option<Line> {
         };
         let count = lost().count();
         // That a broadcast misses a crashed node goes without saying.
-        if steps().next().is_some() && lost().all(|flight| flight.obstacle == Some(Obstacle::CrashedReceiver))
-        {
+        let arrivals = || steps().filter_map(|(_, event)| log.flights.get(event.flight?));
+        let is_broadcast = |flight: &Flight| arrivals().any(|other| other.from == flight.from);
+        if lost().all(|flight| flight.obstacle == Some(Obstacle::CrashedReceiver) && is_broadcast(flight)) {
             return None;
         }
         let text = log.narrator.write(lang, &|names| {

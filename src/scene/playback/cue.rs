@@ -67,6 +67,17 @@ impl Parties {
         Parties { text, is_one: count == 1 && !is_plural }
     }
 
+    /// The senders and the receivers of some messages. Two lists that overlap would not say who sends to whom.
+    pub(super) fn ends(links: Vec<(Address, Address)>, names: &dyn Names) -> [Parties; 2] {
+        let (from, to): (Vec<Address>, Vec<Address>) = links.into_iter().unzip();
+        let overlap = from.iter().any(|party| to.contains(party));
+        let [from, mut to] = [from, to].map(|parties| Parties::new(parties, names));
+        if overlap && !from.is_one && !to.is_one {
+            to.text = as_name(&say!(names.lang(), "peers", "其他节点"));
+        }
+        [from, to]
+    }
+
     /// The ending of an English verb that has them as its subject.
     pub fn s(&self) -> &'static str {
         self.either("s", "")

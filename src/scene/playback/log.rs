@@ -129,6 +129,8 @@ pub(super) trait Narrator {
 
     /// A step's own narration.
     fn sentence(&self, event: usize, lang: Lang) -> String;
+    /// The sender and the receiver of the link that an event cuts.
+    fn cut(&self, event: usize) -> Option<(Address, Address)>;
 
     /// Writes a sentence with the names of the run's parties.
     fn write(&self, lang: Lang, write: &dyn Fn(&dyn crate::names::Names) -> String) -> String;

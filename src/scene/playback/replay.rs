@@ -82,6 +82,7 @@ struct InFlight {
 struct Note<P: Portray> {
     step: u32,
     reason: Option<P::Reason>,
+    cut: Option<(Address, Address)>,
 }
 
 impl<P: Portray> Replay<'_, P> {
@@ -199,7 +200,11 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
             is_stop: self.recording.info(step.index).is_some_and(|info| info.flags.is_worth_a_stop()),
             weight: reason.map_or(0, |why| P::reason_weight(&why)),
         };
-        self.notes.insert(self.events.len(), Note { step: step.index, reason });
+        let cut = match step.happening {
+            Happening::Intervention { act: Intervention::Cut { from, to, .. }, .. } => Some((*from, *to)),
+            _ => None,
+        };
+        self.notes.insert(self.events.len(), Note { step: step.index, reason, cut });
         self.step_events.insert(step.index, self.events.len());
         self.events.push(event);
     }
@@ -241,8 +246,7 @@ impl<P: Portray> Narrator for Words<P> {
     fn action(&self, flights: &[usize], lang: Lang) -> Option<String> {
         let envelopes = || flights.iter().filter_map(|flight| self.envelopes.get(*flight));
         let text = self.write(lang, &|names| {
-            let from = Parties::new(envelopes().map(|envelope| envelope.from).collect(), names);
-            let to = Parties::new(envelopes().map(|envelope| envelope.to).collect(), names);
+            let [from, to] = Parties::ends(envelopes().map(|it| (it.from, it.to)).collect(), names);
             let mut texts = envelopes().map(|envelope| match &envelope.body {
                 Body::Peer(message) => P::cue(message, &from, &to, lang).map(|cue| cue.action),
                 Body::Request { command, .. } => {
@@ -276,6 +280,10 @@ impl<P: Portray> Narrator for Words<P> {
             Some(detail) => telling::named_sentence(&Detail { violation: None, ..detail }, &names).text,
             None => String::new(),
         }
+    }
+
+    fn cut(&self, event: usize) -> Option<(Address, Address)> {
+        self.notes.get(&event)?.cut
     }
 
     fn write(&self, lang: Lang, write: &dyn Fn(&dyn Names) -> String) -> String {

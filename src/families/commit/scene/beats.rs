@@ -95,11 +95,7 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
             say!(lang, "{who} decide{s} to commit.", "{who} 决定提交。")
         }
         Reason::CommitsAfterPreCommit { .. } => {
-            say!(
-                lang,
-                "{who} take{s} silence for a crash, and commit{s}.",
-                "{who} 把无响应当作崩溃，决定提交。"
-            )
+            say!(lang, "Taking silence for a crash, {who} will commit.", "{who} 把无响应当作崩溃，决定提交。")
         }
         Reason::LearnsDecision { outcome: Outcome::Commit, .. } => {
             say!(lang, "{who} commit{s}.", "{who} 提交。")

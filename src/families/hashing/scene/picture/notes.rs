@@ -19,7 +19,7 @@ impl Walk<'_> {
         let Options { replicas, read_quorum, write_quorum, .. } = *options;
         let quorums = format!("N = {replicas}, W = {write_quorum}, R = {read_quorum}");
         let (guarantee, tone) = self.guarantee();
-        let mut texts = vec![Text::new(Label::or(format!("{quorums} · {guarantee}"), quorums)).tone(tone)];
+        let mut texts = vec![Text::new(Label::or(format!("{quorums} ({guarantee})"), quorums)).tone(tone)];
         let hidden = self.moment.cluster.nodes().len() - self.order.len();
         texts.extend((hidden > 0).then(|| {
             Text::new(say!(

@@ -11,7 +11,20 @@ use crate::scene::picture::{Note, duel_note, quorum_note, quoted};
 pub(super) fn headline(decree: &Decree) -> Note {
     let lang = decree.lang;
     let Some(chosen) = decree.chosen else {
-        return Note::new(say!(lang, "No value is chosen yet.", "尚未选定任何值。"), Tone::Plain);
+        let is_syncing = |id: NodeId| {
+            let accepted = decree.moment.cluster.node(id).and_then(|node| node.acceptor().accepted.as_ref());
+            accepted
+                .is_some_and(|it| decree.proposal(it.ballot).is_none_or(|(_, voters)| !voters.contains(id)))
+        };
+        let text = match decree.acceptors.iter().any(is_syncing) {
+            true => say!(
+                lang,
+                "No value is chosen yet. A vote counts once on disk.",
+                "尚未选定任何值。投票落盘后才算数。"
+            ),
+            false => say!(lang, "No value is chosen yet.", "尚未选定任何值。"),
+        };
+        return Note::new(text, Tone::Plain);
     };
     let value = quoted(&chosen.value);
     if let Some(other) = decree.also_chosen.map(|other| quoted(&other.value)) {
