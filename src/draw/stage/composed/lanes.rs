@@ -123,7 +123,7 @@ impl Columns {
                 .max(1.0);
         let count =
             lanes.rows.iter().map(|lane| lane.tiles.len()).fold(lanes.columns.len(), usize::max).max(1);
-        let least = if is_dense(lanes) { 3.0 } else { f64::from(lanes.tile_width.max(8)) + TILE_GAP };
+        let least = if is_dense(lanes) { 3.0 } else { f64::from(lanes.tile_width.max(4)) + TILE_GAP };
         // The tiles give way to the gutter rather than fold.
         let least = least * room / (room + gutter(lanes));
         let least = if SQUEEZE * least * count as f64 <= room { SQUEEZE * least } else { least };

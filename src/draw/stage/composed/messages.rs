@@ -141,8 +141,10 @@ impl Composed {
     fn trail_label(&self, it: &Placed<'_>, pill: Pill<'_>) -> Option<Item> {
         let text = [pill.name, pill.face].join(" ");
         let area = Area::rect(midway(&it.route, 0.5), TEXT.width(&text), 14.0);
-        let has_room =
-            area.is_within(self.routes.room()) && self.obstacles.iter().all(|other| other.gap(area) > 0.0);
+        let has_ends = self.card_or_row(it.token.from).and(self.card_or_row(it.token.to)).is_some();
+        let has_room = has_ends
+            && area.is_within(self.routes.room())
+            && self.obstacles.iter().all(|other| other.gap(area) > 0.0);
         let parts = vec![
             area.item().fill(Paint::Paper),
             line(area.centre, text.trim(), TEXT, Anchor::Middle).fill(Paint::text(it.tone())),
@@ -191,7 +193,12 @@ impl Composed {
             .extend(placed.iter().filter_map(|it| Some(Area::circle(midway(&it.route, it.grave()?), 10.0))));
         let mut named = Vec::new();
         let selected = placed.iter().filter(|it| is_selected(it.token, view));
-        for it in selected.chain(placed.iter().rev()).take(4 * STILL_PILLS_MAX) {
+        // What happens inside a folded group is a detail.
+        let between_cards = placed
+            .iter()
+            .rev()
+            .filter(|it| self.ends(it.token.from, it.token.to).is_none_or(|(from, to)| from != to));
+        for it in selected.chain(between_cards).take(4 * STILL_PILLS_MAX) {
             let label = it.token.label.as_ref().filter(|label| !named.contains(label));
             let Some(label) = label.filter(|_| pills.len() < STILL_PILLS_MAX) else { continue };
             let mut spots = [0.0, -1.0, 1.0].into_iter().flat_map(|side| {

@@ -85,7 +85,9 @@ impl Routes {
         let stubs = SIDES.map(|side| {
             let start = side_port(machine, side, machine.centre);
             let stub = vec![start, self.inside(moved(start, side, 1.5 * LENGTH_MIN))];
-            (HIDDEN_COST * self.hidden(&stub) - length(&stub), stub)
+            // Other messages use the middle of the stage.
+            let outward = distance(midway(&stub, 1.0), (self.room.0 / 2.0, self.room.1 / 2.0));
+            (HIDDEN_COST * self.hidden(&stub) - length(&stub) - outward / 100.0, stub)
         });
         let mut line = cheapest(stubs.into());
         if !is_outgoing {

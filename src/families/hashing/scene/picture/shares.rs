@@ -238,12 +238,8 @@ fn availability(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Text {
     let is_booting = cluster.steps() < cluster.setup().nodes.into();
     match uncopied {
         _ if total == 0 || is_booting => Text::new(""),
-        0 => Text::new(say!(
-            lang,
-            "Every key of a crashed node has a copy on a running node",
-            "崩溃节点的每个键在运行中的节点上都有副本"
-        ))
-        .tone(Tone::Good),
+        0 => Text::new(say!(lang, "Crashed nodes' keys have live copies", "崩溃节点的键都有可用副本"))
+            .tone(Tone::Good),
         _ => Text::new(say!(
             lang,
             "Keys without a copy on a running node: {uncopied}",
@@ -315,7 +311,7 @@ fn narrow(moment: &Moment<'_, Dynamo>, mut lanes: Lanes) -> Block {
     shorten(moment, &mut lanes, NARROW_ROWS_MAX - usize::from(moment.options().break_rules.any()));
     // The nodes appear nowhere else in this arrangement.
     lanes.rows.iter_mut().for_each(|row| row.is_selectable = row.address.is_some());
-    let lanes = Lanes { name_width: 104, tile_width: 7, ..lanes };
+    let lanes = Lanes { name_width: 104, tile_width: 4, ..lanes };
     let table = Block::row(vec![Block::from(Part::Space).width(NARROW_CORRIDOR), lanes.block()]).gaps(0, 0);
     Block::column(vec![table, remark.unwrap_or_else(|| Text::new("")).block()]).gaps(0, 2)
 }
