@@ -4,6 +4,7 @@ use super::Goal;
 use super::log::{Event, EventKind, Log};
 use super::schedule::{self, Schedule, Start};
 use super::waves::{Rank, Waves};
+use crate::sim::cluster::kind_code;
 
 /// A longer gap between two told beats is a fast-forward. A shorter one opens the second beat.
 const GAP_MAX: usize = 12;
@@ -174,6 +175,12 @@ fn opening(log: &Log) -> usize {
         return 0;
     };
     let early = || log.events.iter().enumerate().take(fault);
+    // The workload is only the background of an operation such as a join.
+    let is_operation =
+        log.events.get(fault).is_some_and(|it| it.kind == EventKind::Fault(kind_code::OPERATION));
+    if is_operation && early().all(|(_, event)| event.kind != EventKind::Command) {
+        return fault;
+    }
     let mut requests = early().filter(|(_, event)| event.kind == EventKind::Ask);
     let is_pending = |(at, request): &(usize, &Event)| {
         !early().skip(*at).any(|(_, event)| event.kind == EventKind::Arrival && event.party == request.party)

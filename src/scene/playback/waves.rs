@@ -10,6 +10,8 @@ use crate::sorted::SortedMap;
 const MILESTONE_CHAIN_MAX: usize = 3;
 /// Under load, this many waves show the way of a request, however long the run is.
 const FIRST_REQUEST_WAVES: usize = 4;
+/// A message that takes longer is new even if its kind is not, because much has happened since it was sent.
+const SLOW_US: u64 = 100_000;
 
 /// Why something is told. If time is short, the lowest ranks are left out first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -107,7 +109,7 @@ impl Waves {
     }
 
     fn rank_events(&mut self, log: &Log, opening: usize) {
-        let mut seen: Vec<(EventKind, Option<u8>)> = Vec::new();
+        let mut seen: Vec<(EventKind, Option<u8>, bool)> = Vec::new();
         let mut commanded = Vec::new();
         for (at, event) in log.events.iter().enumerate() {
             let is_intervention = event.is_fault() || event.kind == EventKind::Command;
@@ -144,10 +146,15 @@ impl Waves {
             }
             // One loss shows that a crashed node hears nothing.
             let kind = (flight.obstacle != Some(Obstacle::CrashedReceiver)).then_some(flight.kind);
-            if seen.contains(&(event.kind, kind)) || (log.shows_load && log.from_us > 0) {
+            let is_slow = !is_lost
+                && !log.shows_load
+                && flight
+                    .sent
+                    .is_some_and(|sent| event.virtual_us > log.virtual_us_after(sent + 1) + SLOW_US);
+            if seen.contains(&(event.kind, kind, is_slow)) || (log.shows_load && log.from_us > 0) {
                 continue;
             }
-            seen.push((event.kind, kind));
+            seen.push((event.kind, kind, is_slow));
             let is_first_request = log.shows_load && seen.len() <= FIRST_REQUEST_WAVES;
             self.raise_wave(log, at, if is_first_request { Rank::LeadsToGoal } else { Rank::New });
             if is_lost {
