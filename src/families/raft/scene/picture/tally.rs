@@ -106,7 +106,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     let lacks = |id: &NodeId| now.moment.state(*id).is_some_and(|it| it.log().last_index() < index);
     Count {
         lost: yes.iter().filter(lacks).collect(),
-        ..of(&say!(lang, "copies of #{index}", "条目 {index} 的副本"), Tone::Good, yes)
+        ..of(&say!(lang, "#{index} stored", "条目 {index} 的副本"), Tone::Good, yes)
     }
 }
 
