@@ -18,8 +18,6 @@ pub(crate) struct History {
     /// The latest incident since a transaction last began, or began to commit.
     pub incident: Option<Incident>,
     pub first_violation: Option<Violation>,
-    /// The latest transaction that CheckTxnStatus rolled back, and the node that sent it.
-    expired: Option<(Timestamp, NodeId)>,
 }
 
 /// A step in which a shard refused a request, resolved a lock, deleted records or undid a rollback.
@@ -31,12 +29,6 @@ pub(crate) struct Incident {
 }
 
 impl History {
-    /// The node that rolled this transaction back after its time was up, if it is the latest such transaction.
-    #[cfg(feature = "scene")]
-    pub(crate) fn rolled_back_by(&self, start_ts: Timestamp) -> Option<NodeId> {
-        self.expired.filter(|(expired, _)| *expired == start_ts).map(|(_, resolver)| resolver)
-    }
-
     /// The oracle's clock, as a gateway estimates it from the latest timestamp.
     #[cfg(feature = "scene")]
     pub(crate) fn clock_us(&self, now_us: u64) -> u64 {
@@ -85,11 +77,6 @@ impl History {
                 (EffectBody::Send { .. }, Reason::IssuesTimestamp { ts }) => self.sent_ts = ts,
                 (EffectBody::Send { to, .. }, why) if is_incident(why) => {
                     self.incident = Some(Incident { why, group, caller: *to });
-                    if let Reason::Executes { request, has_changed: true, .. } = why
-                        && matches!(request.action, Action::CheckTxnStatus { .. })
-                    {
-                        self.expired = Some((request.start_ts, *to));
-                    }
                 }
                 (EffectBody::Send { to, .. }, why @ Reason::Executes { request, has_changed: true, .. }) => {
                     // A secondary key may still be locked after a rollback. The primary key only if a rule is broken.

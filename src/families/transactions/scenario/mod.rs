@@ -21,15 +21,15 @@ impl Presets for Transactions {
     ];
 
     const POINTS: &'static [(&'static str, &'static str)] = &[
-        ("transactions/transfer", "cluster.alice = 70"),
-        ("transactions/crash-before-commit", "any node.rollback_records >= 1"),
+        ("transactions/transfer", "cluster.bob = 130"),
+        ("transactions/crash-before-commit", "gateway 2.phase = read-only"),
         ("transactions/crash-after-commit", "cluster.bob = 130"),
         ("transactions/leader-crash", "gateway 1 committed"),
         ("transactions/late-prewrite", "any node.rollback_records >= 1 and sends KeyResponse to gateway 1"),
         ("transactions/write-conflict", "gateway 2 aborted"),
         ("transactions/write-skew", "cluster.write_skews >= 1"),
         ("transactions/serializable", "gateway 2 aborted"),
-        ("transactions/move", "cluster.alice_shard = 2"),
+        ("transactions/move", "gateway 1 committed"),
         ("transactions/rebalance", "cluster.epoch = 2"),
         ("transactions/garbage-collection", "gateway 2 aborted"),
         ("transactions/bank", "any node.commit_records >= 2"),

@@ -1,22 +1,26 @@
 //! The short sentences of playback.
 
+use lamplight_protocol::Participant;
 use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
 
+use super::names;
 use crate::protocol::{AbortCause, Action, KeyRequest, KeyResponse as K, Message as M, Mutation};
-use crate::protocol::{Reason as R, Request, Response, TxnStatus};
+use crate::protocol::{Reason as R, Request, Response, Transactions, TxnStatus};
 
 pub(super) fn cue(message: &M, from: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
+    // Two replicas' names would leave no room for the outcome.
+    let shards = from.either(say!(lang, "{from}", "{from} "), say!(lang, "The shards", "各分片"));
     let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
     Some(Cue::new(match *message {
         M::Request { request: Request::Key(KeyRequest { start_ts: ts, action, .. }), .. } => match action {
             Action::Get => {
-                say!(lang, "{from} ask{s} to read T{ts}'s snapshot.", "{from} 请求读取 T{ts} 的快照。")
+                say!(lang, "{from} request{s} T{ts}'s snapshot.", "{from} 请求读取 T{ts} 的快照。")
             }
             Action::Prewrite { .. } => {
-                say!(lang, "Prewrite: {from} request{s} locks for T{ts}.", "预写：{from} 为 T{ts} 请求加锁。")
+                say!(lang, "{from} send{s} T{ts}'s prewrite.", "{from} 发送 T{ts} 的预写。")
             }
             Action::Commit { .. } => {
                 say!(lang, "{from} send{s} T{ts}'s commit.", "{from} 发送 T{ts} 的提交请求。")
@@ -32,6 +36,9 @@ pub(super) fn cue(message: &M, from: &Parties, lang: Lang) -> Option<Cue> {
         M::Request { ref request, .. } => match request {
             Request::Timestamp => say!(lang, "{from} request{s} a timestamp.", "{from} 申请时间戳。"),
             Request::Routes => say!(lang, "{from} ask{s} where keys are stored.", "{from} 查询键的路由。"),
+            Request::Place { .. } => {
+                say!(lang, "{from} ask{s} PD to reassign slots.", "{from} 请求重新分配槽位。")
+            }
             Request::Freeze { .. } => {
                 say!(lang, "{from} ask{s} to freeze moving slots.", "{from} 要求冻结待迁移的槽位。")
             }
@@ -46,41 +53,56 @@ pub(super) fn cue(message: &M, from: &Parties, lang: Lang) -> Option<Cue> {
         M::Response { response: Response::Timestamp { ts, .. }, .. } => {
             say!(lang, "{from} issue{s} timestamp {ts}.", "{from} 分配时间戳 {ts}。")
         }
+        M::Response { response: Response::Frozen(_), .. } => {
+            say!(lang, "{shards} send{s} the frozen data.", "{shards}交出冻结的数据。")
+        }
         M::Response { response: Response::Key(response), .. } => match response {
-            K::Value { .. } => say!(lang, "{from} return{s} the read's result.", "{from} 返回读取结果。"),
-            K::Prewritten => say!(lang, "{from} acknowledge{s} the prewrite.", "{from} 确认预写。"),
+            K::Value { .. } => say!(lang, "{shards} return{s} data.", "{shards}返回数据。"),
+            K::Prewritten => say!(lang, "{shards} acknowledge{s} the prewrite.", "{shards}确认预写。"),
             K::Status(TxnStatus::Committed { .. }) => {
-                say!(lang, "{from} report{s} a commit.", "{from} 报告已提交。")
+                say!(lang, "{shards} report{s} a commit.", "{shards}报告已提交。")
             }
             K::Status(TxnStatus::RolledBack) => {
-                say!(lang, "{from} report{s} a rollback.", "{from} 报告已回滚。")
+                say!(lang, "{shards} report{s} a rollback.", "{shards}报告已回滚。")
+            }
+            K::Status(TxnStatus::Pending) => {
+                say!(lang, "{shards} report{s} no decision.", "{shards}报告尚无定论。")
             }
             K::Locked(_) => {
-                return refusal(say!(
-                    lang,
-                    "{from} report{s} another transaction's lock.",
-                    "{from} 报告键已被锁住。"
-                ));
+                return refusal(say!(lang, "{shards} report{s} a lock.", "{shards}报告键已加锁。"));
             }
-            K::WriteConflict { .. } => {
-                return refusal(say!(lang, "{from} report{s} a write conflict.", "{from} 报告写冲突。"));
+            K::WriteConflict { .. } | K::TooOld { .. } | K::WrongShard => {
+                return refusal(say!(lang, "{shards} refuse{s}.", "{shards}拒绝请求。"));
             }
             _ => return None,
         },
+        M::Raft(_) => {
+            let followers = from.either("A follower", "Followers");
+            match names::message_kind(Transactions::message_kind(message)) {
+                "AppendEntries" | "Heartbeat" => {
+                    say!(lang, "{from} contact{s} Raft followers.", "{from} 联系跟随者。")
+                }
+                "AppendEntriesResponse" => say!(lang, "{followers} respond{s}.", "跟随者响应。"),
+                _ => return None,
+            }
+        }
         _ => return None,
     }))
 }
 
-/// A rollback or a handover keeps its narration, which gives the cause or the broken rule.
+/// A rollback or a freeze keeps its narration, which gives the cause or the broken rule.
 pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
     Some(match *why {
         R::Opens { start_ts, .. } => say!(lang, "{who} open{s} T{start_ts}.", "{who} 开启 T{start_ts}。"),
         R::Reads { start_ts: ts, .. } => {
-            say!(lang, "T{ts} will read at timestamp {ts}.", "T{ts} 将读取时间戳 {ts} 的快照。")
+            say!(lang, "T{ts} reads its snapshot.", "T{ts} 开始读取快照。")
         }
         R::Prewrites { start_ts: ts, primary, read_locks: 0, .. } => {
             say!(lang, "T{ts} prewrites, with primary key {primary}.", "T{ts} 以 {primary} 为主键预写。")
+        }
+        R::Prewrites { start_ts: ts, .. } => {
+            say!(lang, "T{ts} also prewrites what it read.", "T{ts} 连读过的键也预写。")
         }
         R::ReportsCommit { start_ts: ts, .. } => {
             say!(lang, "{who} learn{s} that T{ts} committed.", "{who} 得知 T{ts} 已提交。")
@@ -90,6 +112,9 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         }
         R::Aborts { start_ts: Some(ts), cause: AbortCause::WriteConflict { key }, .. } => {
             say!(lang, "T{ts} aborts: write conflict on {key}.", "T{ts} 因 {key} 写冲突而中止。")
+        }
+        R::Aborts { start_ts: Some(ts), cause: AbortCause::TooOld, .. } => {
+            say!(lang, "T{ts} aborts: its snapshot is too old.", "T{ts} 因快照过旧而中止。")
         }
         R::Executes { request: KeyRequest { key, start_ts: ts, action }, response, has_changed } => {
             match (action, response) {
@@ -103,6 +128,14 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
                 (_, K::Status(TxnStatus::Pending)) => {
                     say!(lang, "T{ts} is still undecided.", "T{ts} 尚未决定。")
                 }
+                (_, K::WriteConflict { .. }) => {
+                    say!(lang, "T{ts} meets a newer commit on {key}.", "T{ts} 在 {key} 上遇到更新的提交。")
+                }
+                (_, K::TooOld { safe_point }) => say!(
+                    lang,
+                    "T{ts} is too old for safe point {safe_point}.",
+                    "安全点已到 {safe_point}，T{ts} 被拒绝。"
+                ),
                 (_, K::Locked(lock)) => say!(
                     lang,
                     "T{}'s lock on {key} blocks T{ts}.",
@@ -111,6 +144,14 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
                 ),
                 _ => return None,
             }
+        }
+        R::Installs { keys, locks, .. } => {
+            let keys = names::key_count(keys.into(), lang);
+            let locks = names::lock_count(locks.into(), lang);
+            say!(lang, "{who} install{s} {keys} and {locks}.", "{who} 收下 {keys}、{locks}。")
+        }
+        R::Collects { deleted, .. } => {
+            say!(lang, "{who} delete{s} {}.", "{who} 删除 {}。", names::record_count(deleted as usize, lang))
         }
         R::Publishes(_) => say!(lang, "PD publishes the new routes.", "PD 发布新的路由。"),
         _ => return None,

@@ -32,13 +32,14 @@ fn text(list: &DisplayList) -> String {
     list.items().map(of).collect()
 }
 
-/// Advances to the next step whose picture has all these texts.
+/// Advances to the next step whose picture has all these texts. A line break joins texts that are drawn in a row.
 #[track_caller]
 fn advance_to(bench: &mut dyn Workbench, facts: &[&str]) {
     for step in bench.cursor()..STEPS_MAX {
         bench.seek(step);
         let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
-        if facts.iter().all(|fact| picture.contains(fact)) {
+        let words = text(&drawn(bench, None));
+        if facts.iter().all(|fact| picture.contains(fact) || words.contains(fact)) {
             return;
         }
     }
@@ -56,14 +57,9 @@ fn a_transfer_locks_both_keys_and_commits_its_primary_first() {
     assert_tells(
         "transfer",
         &[
-            &[
-                "T1: transfer 30 from alice to bob",
-                "T1: 70, primary",
-                "T1: 130, see alice",
-                "T1 is undecided",
-            ],
-            &["70 @2", "T1: 130, see alice", "T1 is committed at its primary"],
-            &["70 @2", "130 @2", "No key is locked"],
+            &["alice\n100→70\nbob\n100→130", "primary\nT1: 70", "→ alice\nT1: 130", "T1 is undecided"],
+            &["70 @2", "→ alice\nT1: 130", "T1 is committed at alice"],
+            &["70 @2", "130 @2", "no key is locked"],
         ],
     );
 }
@@ -73,16 +69,16 @@ fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
     assert_tells(
         "crash-after-commit",
         &[
-            &["crashed while it ran T1", "still locked: bob"],
-            &["130 @2", "gateway 2 committed T1's lock on bob"],
+            &["still locks bob", "gateway 1\ncrashed"],
+            &["130 @2", "T1's lock on bob was committed by gateway 2"],
         ],
     );
     assert_tells(
         "crash-before-commit",
         &[
-            &["No gateway runs T1", "blocked by T1", "once it expires"],
-            &["T1: 70, primary · expired", "T1: 130, see alice · expired", "Its time is up"],
-            &["T1 ×", "holds no lock now"],
+            &["No gateway runs T1", "blocked by T1", "its locks remain"],
+            &["primary · expired\nT1: 70", "→ alice · expired\nT1: 130", "a reader may abort it"],
+            &["alice\n100 @0\nT1 ×", "bob\n100 @0\nT1 ×", "lock on bob was rolled back"],
         ],
     );
 }
@@ -106,8 +102,14 @@ fn a_row_marks_the_records_that_it_leaves_out() {
 
 #[test]
 fn refusals_and_write_skew_are_named() {
-    assert_tells("late-prewrite", &[&["T1 ×", "so gateway 2 rolled it back"]]);
-    assert_tells("write-skew", &[&["Write skew: T1 wrote alice and T2 wrote bob", "alice + bob = -100"]]);
+    assert_tells(
+        "late-prewrite",
+        &[&["T1 ×", "so gateway 2 rolled it back"], &["refused T1's late prewrite"]],
+    );
+    assert_tells(
+        "write-skew",
+        &[&["Write skew by T1 and T2", "alice\n100→-50", "bob\n100→-50", "alice + bob = -100"]],
+    );
 }
 
 fn picture_of(script: &str, condition: &str) -> String {
@@ -120,10 +122,10 @@ fn a_read_that_misses_a_committed_lock_is_a_violation_at_once() {
     for condition in ["violated", "c2.result = \"40 130\""] {
         let picture = picture_of(script, condition);
         assert!(
-            picture.contains("T6 read bob = 130, but its snapshot has 160, committed at 5."),
+            picture.contains("T6 read bob = 130, but its snapshot has bob = 160 (commit timestamp 5)."),
             "{picture}"
         );
-        assert!(picture.contains("T4: 160, see alice"), "{picture}");
+        assert!(picture.contains("T4: 160") && picture.contains("→ alice"), "{picture}");
     }
 }
 
@@ -140,8 +142,8 @@ fn a_commit_that_a_read_has_missed_is_a_violation_at_the_primary() {
     let read = picture_of(script, "c2.result = 100");
     assert!(read.contains("T1 is undecided"), "{read}");
     let committed = picture_of(script, "cluster.alice = 70");
-    assert!(committed.contains("T3 read bob = 100, but its snapshot has 130"), "{committed}");
-    assert!(committed.contains("T1: 130, see alice"), "{committed}");
+    assert!(committed.contains("T3 read bob = 100, but its snapshot has bob = 130"), "{committed}");
+    assert!(committed.contains("T1: 130") && committed.contains("→ alice"), "{committed}");
 }
 
 #[test]
@@ -165,7 +167,7 @@ fn a_verdict_gives_way_to_what_happens_next() {
         assert!(!picture_of(script, after).contains(verdict), "{script}");
     }
     let late = picture_of(include_str!("../lessons/late-no-record.lamp"), "cluster.locked has alice");
-    assert!(late.contains("T1 was rolled back, yet its late prewrite locked its primary, alice."), "{late}");
+    assert!(late.contains("T1 was rolled back, yet its late prewrite locked alice."), "{late}");
     let grown = picture_of(include_str!("../lessons/grow.lamp"), "cluster.carol = 130");
     assert!(grown.contains("PD moved dave to shard 3."), "{grown}");
 }
@@ -175,9 +177,9 @@ fn a_key_moves_with_its_lock() {
     assert_tells(
         "move",
         &[
-            &["T1 lock, frozen", "arriving from shard 1"],
-            &["old copy", "T1: 70, primary", "so T1 can finish there"],
-            &["moved to shard 2", "70 @2", "No key is locked"],
+            &["T1: 70\nfrozen", "alice\narriving"],
+            &["old copy", "primary\nT1: 70", "T1's lock on alice is now in shard 2"],
+            &["alice\n→ shard 2", "70 @2", "no key is locked"],
         ],
     );
 }
@@ -221,7 +223,9 @@ fn selecting_a_replica_opens_its_shard() {
         assert!(targets(&open).contains(&leader) && targets(&open).contains(&SHARD_1B));
         let words = text(&open);
         assert!(
-            ["shard 1c", "follower", "AppendEntries", "alice"].iter().all(|word| words.contains(word)),
+            ["shard 1c", "leader, term 1", "follower", "AppendEntries", "alice"]
+                .iter()
+                .all(|word| words.contains(word)),
             "{words}"
         );
         assert!(!words.contains("shard 2a"), "{words}");

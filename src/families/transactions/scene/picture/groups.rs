@@ -2,6 +2,7 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_raft::group::{Group, Role};
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Card, Label, Part, Text};
 use lamplight_scene::{say, word};
@@ -16,22 +17,24 @@ const CHANNEL: u16 = 32;
 
 pub(super) struct Replicas<'a> {
     store: &'a Store<'a>,
+    pub id: GroupId,
     members: Vec<NodeId>,
 }
 
 impl<'a> Replicas<'a> {
     pub(super) fn of(store: &'a Store<'a>, group: GroupId) -> Replicas<'a> {
         let members = store.options().members(group, store.moment.cluster.setup().nodes);
-        Replicas { store, members: members.map(NodeId).collect() }
+        Replicas { store, id: group, members: members.map(NodeId).collect() }
     }
 
     /// The group's box, with its health as the status.
-    pub(super) fn card(&self, title: impl Into<Label>) -> Card {
+    pub(super) fn card(&self) -> Card {
+        let title = self.store.group_name(self.id);
         let (status, tone) = self.trouble().unwrap_or_else(|| (self.summary(), Tone::Plain));
         let card = Card::new(self.members.iter().copied().map(Address::Node), title).status(status, tone);
         let replicas = self.members.iter().map(|id| self.replica(*id).block()).collect();
         let members =
-            Block::column(vec![Part::Space.into(), Block::wrap(REPLICA_WIDTH_MIN, replicas).gaps(6, 6)]);
+            Block::column(vec![Part::Space.into(), Block::wrap(REPLICA_WIDTH_MIN, replicas).gaps(6, 24)]);
         match self.leader().or(self.members.first().copied()) {
             Some(first) => card.opens(Address::Node(first), members.gaps(0, CHANNEL)),
             None => card,
@@ -39,10 +42,9 @@ impl<'a> Replicas<'a> {
     }
 
     /// What is wrong with the group, if anything.
-    pub(super) fn trouble(&self) -> Option<(Label, Tone)> {
-        let (lang, cluster) = (self.store.lang, self.store.moment.cluster);
-        let has_run = |id: &NodeId| cluster.host(*id).is_some_and(|host| host.life > 0);
-        if cluster.now_us() == 0 && !self.members.iter().all(has_run) {
+    fn trouble(&self) -> Option<(Label, Tone)> {
+        let lang = self.store.lang;
+        if self.is_starting() {
             return Some((word!(lang, "starting", "正在启动").into(), Tone::Plain));
         }
         let faults: Vec<(NodeId, &str)> =
@@ -50,13 +52,13 @@ impl<'a> Replicas<'a> {
         let list = self
             .store
             .list(faults.iter().map(|(id, fault)| format!("{} {fault}", self.store.node_name(*id))));
-        let (count, size) = (faults.len(), self.members.len());
+        let count = faults.len();
+        let size = self.members.len();
         let fault = match faults.first() {
             Some((_, first)) if faults.iter().all(|(_, other)| other == first) => *first,
             _ => word!(lang, "faulty", "故障"),
         };
         let brief = say!(lang, "{count} of {size} {fault}", "{count}/{size} {fault}");
-        let has_majority = self.members.iter().any(|id| self.reaches_majority(*id));
         let (state, tone) = match self.leader() {
             Some(_) if faults.is_empty() => return None,
             Some(leader) => {
@@ -64,32 +66,30 @@ impl<'a> Replicas<'a> {
                     say!(lang, "{list} · leader: {}", "{list} · 领导者：{}", self.store.node_name(leader));
                 return Some((Label::or(text, brief), Tone::Contender));
             }
-            None if has_majority => (word!(lang, "no leader", "尚无领导者"), Tone::Contender),
+            None if self.has_majority() => (word!(lang, "no leader", "尚无领导者"), Tone::Contender),
             None => (word!(lang, "no majority", "不足多数"), Tone::Bad),
         };
         let label = match faults.is_empty() {
             true => state.into(),
-            false => Label::or(
-                format!("{state} · {list}"),
-                say!(lang, "{state} · {count} {fault}", "{state} · {count} 个{fault}"),
-            ),
+            false => Label::or(format!("{state} · {list}"), state),
         };
         Some((label, tone))
     }
 
-    pub(super) fn has_leader(&self) -> bool {
-        self.leader().is_some()
+    pub(super) fn is_starting(&self) -> bool {
+        let cluster = self.store.moment.cluster;
+        let has_run = |id: &NodeId| cluster.host(*id).is_some_and(|host| host.life > 0);
+        cluster.now_us() == 0 && !self.members.iter().all(has_run)
+    }
+
+    pub(super) fn has_majority(&self) -> bool {
+        self.members.iter().any(|id| self.reaches_majority(*id))
     }
 
     fn summary(&self) -> Label {
-        let (lang, size) = (self.store.lang, self.members.len());
-        match size {
-            1 => say!(lang, "1 replica", "1 个副本").into(),
-            _ => Label::or(
-                say!(lang, "{size} Raft replicas: click to open", "{size} 个 Raft 副本，点击展开"),
-                say!(lang, "{size} Raft replicas", "{size} 个 Raft 副本"),
-            ),
-        }
+        let size = self.members.len();
+        let s = plural(size);
+        say!(self.store.lang, "{size} replica{s}", "{size} 个副本").into()
     }
 
     fn raft(&self, id: NodeId) -> Option<&'a Group<Machine>> {
@@ -115,7 +115,7 @@ impl<'a> Replicas<'a> {
     }
 
     /// The leader of the latest term, if it can commit.
-    fn leader(&self) -> Option<NodeId> {
+    pub(super) fn leader(&self) -> Option<NodeId> {
         let leaders = self
             .members
             .iter()

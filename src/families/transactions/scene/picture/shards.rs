@@ -3,69 +3,34 @@
 use std::cmp::Reverse;
 
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Tile};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Tile};
+use lamplight_scene::{say, word};
+use lamplight_sim::Intervention;
 
 use super::groups::Replicas;
 use super::store::{Store, is_version, latest_version};
 use super::{Room, harm};
-use crate::protocol::{GroupId, Key, Lock, Mutation, Row, ShardId, Slot, Write};
+use crate::protocol::{GroupId, Key, Lock, Operation, Row, ShardId, Slot, Write};
 
 /// With more keys, the last row counts those that are left out.
 const ROWS_MAX: usize = 5;
+const TILE_WIDTH: u16 = 130;
+const PADLOCK_WIDTH: u16 = 18;
 
-/// A key's row, in the table of records and in that of locks.
-struct KeyRow {
-    records: Lane,
-    lock: Option<Tile>,
-}
-
-/// With `is_even`, all shards have the same number of rows.
-pub(super) fn cards(store: &Store<'_>, room: Room, is_even: bool) -> Vec<Block> {
+/// Shards have the same number of rows, so that keys arrive in free ones.
+/// A phone has no room for that with three full shards.
+pub(super) fn cards(store: &Store<'_>, room: Room) -> Vec<Block> {
     let shards: Vec<_> = store.options().shard_ids().map(|id| (id, rows(store, id, room))).collect();
+    let is_even = room == Room::Wide || shards.len() <= 2 || store.options().spare_shards > 0;
     let count = shards.iter().map(|(_, rows)| rows.len()).max().filter(|_| is_even).unwrap_or(0);
-    let card = |(id, mut rows): (ShardId, Vec<KeyRow>)| {
-        rows.resize_with(count.max(rows.len()), || KeyRow::note(None));
-        let card = Replicas::of(store, GroupId::Shard(id)).card(store.shard_name(id));
-        card.with(table(rows, room, store.lang)).block()
+    let card = |(id, mut rows): (ShardId, Vec<Block>)| {
+        rows.resize_with(count.max(rows.len()), || Slots::default().titled("").block());
+        Replicas::of(store, GroupId::Shard(id)).card().with(Block::column(rows).gaps(0, 3)).block()
     };
     shards.into_iter().map(card).collect()
 }
 
-impl Room {
-    fn records(self) -> usize {
-        if self == Room::Wide { 3 } else { 2 }
-    }
-}
-
-impl KeyRow {
-    fn note(text: Option<String>) -> KeyRow {
-        KeyRow { records: Lane::new(None, "", Vec::new()), lock: text.map(|text| remark(text, Tone::Absent)) }
-    }
-}
-
-fn remark(text: impl Into<Label>, tone: Tone) -> Tile {
-    Tile::new(text, Fill::Bare, tone)
-}
-
-/// The tiles of one table are equally wide, so locks have their own.
-fn table(rows: Vec<KeyRow>, room: Room, lang: Lang) -> Block {
-    let (records, locks) =
-        rows.into_iter().map(|row| (row.records, Lane::new(None, "", vec![row.lock]))).unzip();
-    let mut records = Lanes { rows: records, name_width: 54, tile_width: 56, ..Lanes::default() };
-    let mut locks = Lanes { rows: locks, tile_width: 106, ..Lanes::default() };
-    records.columns = vec![String::new(); room.records()];
-    if room == Room::Wide {
-        records.columns = ["", word!(lang, "older", "较早"), word!(lang, "last record", "最新记录")]
-            .map(str::to_owned)
-            .into();
-        (records.axis, records.name_width) = (word!(lang, "key", "键").into(), 56);
-        (locks.columns, locks.tile_width) = (vec![say!(lang, "lock", "锁")], 134);
-    }
-    Block::row(vec![records.block().weight(3), locks.block().weight(2)]).gaps(4, 0)
-}
-
-fn rows(store: &Store<'_>, id: ShardId, room: Room) -> Vec<KeyRow> {
+fn rows(store: &Store<'_>, id: ShardId, room: Room) -> Vec<Block> {
     let mut keys = keys(store, id);
     let hidden = if keys.len() > ROWS_MAX { keys.len() + 1 - ROWS_MAX } else { 0 };
     if hidden > 0 {
@@ -73,20 +38,17 @@ fn rows(store: &Store<'_>, id: ShardId, room: Room) -> Vec<KeyRow> {
         ranked.sort_by_key(|key| {
             let row = store.shard(id).and_then(|shard| shard.row(*key));
             let activity = row.map(|row| (row.lock.is_some(), row.writes.last().map(|write| write.ts())));
-            Reverse((harm::mark(store, *key).is_some(), activity))
+            Reverse((harm::affects(store, *key), activity))
         });
         ranked.truncate(ROWS_MAX - 1);
         keys.retain(|key| ranked.contains(key));
     }
-    let note = match keys.is_empty() {
-        true => Some(say!(store.lang, "no keys", "没有键")),
-        false => (hidden > 0).then(|| say!(store.lang, "{hidden} more keys", "另有 {hidden} 个键")),
-    };
+    let note = (hidden > 0).then(|| say!(store.lang, "{hidden} more keys", "另有 {hidden} 个键"));
     let rows = keys.into_iter().map(|key| key_row(store, id, key, room));
-    rows.chain(note.map(|note| KeyRow::note(Some(note)))).collect()
+    rows.chain(note.map(|note| Slots::default().titled(note).block())).collect()
 }
 
-/// The accounts that began here keep their rows, so that a move shifts nothing. Other keys follow.
+/// The accounts that began here keep their rows, and a scripted move has its row early, so that it shifts nothing.
 fn keys(store: &Store<'_>, id: ShardId) -> Vec<Key> {
     let routes = &store.initial_routes;
     let mut keys: Vec<Key> =
@@ -96,85 +58,85 @@ fn keys(store: &Store<'_>, id: ShardId) -> Vec<Key> {
     let incoming =
         store.rows().map(|(key, _)| key).filter(|key| incoming.is_some_and(|it| it.slots.holds(*key)));
     let stored = store.shard(id).into_iter().flat_map(|shard| shard.rows().map(|(key, _)| key));
-    let mut others: Vec<Key> = stored.chain(incoming).filter(|key| !keys.contains(key)).collect();
+    let scripted = store.moment.cluster.setup().script.iter().filter_map(|it| match it.act {
+        Intervention::Operation { operation: Operation::Move { key, shard }, .. } if shard == id => Some(key),
+        _ => None,
+    });
+    let mut others: Vec<Key> =
+        stored.chain(incoming).chain(scripted).filter(|key| !keys.contains(key)).collect();
     others.sort();
     others.dedup();
     keys.extend(others);
     keys
 }
 
-fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> KeyRow {
-    let (lang, shard, mark) = (store.lang, store.shard(id), harm::mark(store, key));
-    let row = shard.and_then(|shard| shard.row(key));
-    let is_served = shard.is_some_and(|shard| shard.serving.holds(key));
-    let latest_tone = match () {
-        () if mark.is_some() => Tone::Bad,
-        () if is_served => Tone::Good,
+/// The lock follows the records, so that it turns into the next one in place.
+fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> Block {
+    let lang = store.lang;
+    let Some((shard, row)) = store.shard(id).and_then(|shard| Some((shard, shard.row(key)?))) else {
+        return absent_row(store, id, key).block();
+    };
+    let is_served = shard.serving.holds(key);
+    let tone = |usual| match () {
+        () if harm::affects(store, key) => Tone::Bad,
+        () if is_served => usual,
         () => Tone::Absent,
     };
-    let shown = row.map_or_else(Vec::new, |row| recent(row, room.records()));
-    let latest = row.and_then(latest_version);
-    let tile =
-        |write: &Write| record(*write, if Some(*write) == latest { latest_tone } else { Tone::Plain }, lang);
-    let blanks = std::iter::repeat_n(None, room.records().saturating_sub(shown.len()));
-    let name = match row.is_some_and(|row| row.writes.len() > shown.len()) {
-        true => Label::or(format!("{key}…"), key.as_str()),
-        false => key.as_str().into(),
-    };
-    let records = Lane::new(None, name, blanks.chain(shown.iter().map(tile).map(Some)).collect());
-    let place = (!is_served).then(|| whereabouts(store, id, key));
-    let lock = match (row.and_then(|row| row.lock), place, mark) {
-        (Some(_), Some(place), _) if store.server(key).is_some() => remark(place, Tone::Contender),
-        (Some(lock), Some(_), _) => {
-            let text = say!(lang, "T{} lock, frozen", "T{} 的锁已冻结", lock.start_ts);
-            Tile { text: text.into(), ..lock_tile(key, lock, Tone::Absent, lang) }
-        }
-        (Some(lock), None, None) if store.has_expired(lock) => {
-            let tile = lock_tile(key, lock, Tone::Contender, lang);
-            let brief = tile.text.short.as_deref().unwrap_or_default();
-            let text = Label::or(
-                say!(lang, "{brief} · expired", "{brief} · 已过期"),
-                say!(lang, "T{} lock, expired", "T{} 的锁已过期", lock.start_ts),
-            );
-            Tile { text, ..tile }
-        }
-        (Some(lock), None, _) => lock_tile(key, lock, mark.map_or(Tone::Contender, |_| Tone::Bad), lang),
-        (None, Some(place), _) => remark(place, Tone::Contender),
-        (None, None, Some(mark)) => remark(mark, Tone::Bad),
-        (None, None, None) => remark(word!(lang, "no lock", "未加锁"), Tone::Absent),
-    };
-    KeyRow { records, lock: Some(lock) }
+    let places = if room == Room::Wide { 3 } else { 2 };
+    let shown = recent(row, places - usize::from(row.lock.is_some()));
+    let tiles = shown.iter().map(|write| {
+        record(
+            store,
+            *write,
+            if Some(*write) == latest_version(row) { tone(Tone::Good) } else { Tone::Plain },
+        )
+    });
+    let mut slots = Slots::new(TILE_WIDTH, tiles.map(|tile| Content::Tile(tile).into()));
+    // The first place has the key's name above it.
+    slots.slots.resize(shown.len().max(1), Content::Empty.into());
+    let mut padlock = Content::Nothing;
+    if let Some(lock) = row.lock {
+        let tile = lock_tile(store, lock, tone(Tone::Contender));
+        padlock = Content::Lock(tile.tone, tile.hint.clone());
+        let role = if key == lock.primary {
+            say!(lang, "primary", "主键")
+        } else {
+            format!("→ {}", lock.primary)
+        };
+        let expired = word!(lang, "expired", "已过期");
+        let header = if store.has_expired(lock) {
+            Label::or(format!("{role} · {expired}"), expired)
+        } else {
+            role.into()
+        };
+        slots.slots.push(Content::Tile(tile).under(header));
+    }
+    slots.slots.resize(places, Content::Empty.into());
+    if !is_served && let Some(last) = slots.slots.last_mut() {
+        last.header = Some(match store.server(key) {
+            Some(_) => word!(lang, "old copy", "旧副本").into(),
+            None => word!(lang, "frozen", "已冻结").into(),
+        });
+    }
+    let more = if row.writes.len() > shown.len() { "…" } else { "" };
+    let name = Label::or(format!("{key}{more}"), format!("{:.4}…", key.as_str()));
+    let padlock = Slots::new(PADLOCK_WIDTH, [padlock.under("")]).block().width(PADLOCK_WIDTH);
+    Block::row(vec![slots.titled(name).block(), padlock]).gaps(2, 0)
 }
 
-/// Why a shard does not serve a key that it has a row for.
-fn whereabouts(store: &Store<'_>, id: ShardId, key: Key) -> Label {
-    let lang = store.lang;
-    let incoming = store
-        .directory()
-        .and_then(|directory| directory.moving())
-        .filter(|it| it.to == id && it.slots.holds(key));
-    match (store.shard(id), incoming, store.server(key)) {
-        (None, ..) => word!(lang, "not loaded yet", "尚未加载").into(),
-        (Some(shard), _, Some(_)) if shard.frozen.holds(key) => Label::or(
-            word!(lang, "old copy, to be deleted", "旧副本，即将删除"),
-            word!(lang, "old copy", "旧副本"),
-        ),
-        (Some(shard), ..) if shard.frozen.holds(key) => {
-            Label::or(word!(lang, "frozen for a move", "因迁移而冻结"), word!(lang, "frozen", "已冻结"))
+/// The place of a key that is about to arrive, or has left.
+fn absent_row(store: &Store<'_>, id: ShardId, key: Key) -> Slots {
+    let moving = store.directory().and_then(|directory| directory.moving());
+    let began_here = store.initial_routes.owner(Slot::of(key)) == id;
+    let text = match store.server(key) {
+        _ if moving.is_some_and(|it| it.to == id && it.slots.holds(key)) => {
+            say!(store.lang, "arriving", "正在迁入")
         }
-        (_, Some(current), _) => {
-            let from = store.shard_name(current.from);
-            Label::or(
-                say!(lang, "arriving from {from}", "正从{from} 迁入"),
-                word!(lang, "arriving", "正在迁入"),
-            )
-        }
-        (_, None, Some(server)) => {
-            let to = store.shard_name(server);
-            Label::or(say!(lang, "moved to {to}", "已迁至{to}"), say!(lang, "now in {to}", "已迁至{to}"))
-        }
-        (_, None, None) => word!(lang, "moved away", "已迁出").into(),
-    }
+        Some(server) if began_here && server != id => format!("→ {}", store.shard_name(server)),
+        _ if began_here => return Slots::new(56, [Content::Empty.under(key.as_str())]),
+        _ => return Slots::default().titled(""),
+    };
+    Slots::new(90, [Content::Tile(Tile::new(text, Fill::Bare, Tone::Contender)).under(key.as_str())])
 }
 
 /// The latest records. Rollback records never displace the key's value.
@@ -189,13 +151,12 @@ fn recent(row: &Row, count: usize) -> Vec<Write> {
     shown
 }
 
-fn record(write: Write, tone: Tone, lang: Lang) -> Tile {
+fn record(store: &Store<'_>, write: Write, tone: Tone) -> Tile {
+    let lang = store.lang;
     let start_ts = write.start_ts();
     let Write::Commit { commit_ts, mutation, .. } = write else {
-        let text = Label::or(
-            say!(lang, "T{start_ts} × rolled back", "T{start_ts} × 已回滚"),
-            format!("T{start_ts} ×"),
-        );
+        let text =
+            Label::or(say!(lang, "T{start_ts} × rollback", "T{start_ts} × 已回滚"), format!("T{start_ts} ×"));
         let hint = say!(
             lang,
             "Rollback record: T{start_ts} can never lock this key again.",
@@ -203,11 +164,7 @@ fn record(write: Write, tone: Tone, lang: Lang) -> Tile {
         );
         return Tile::new(text, Fill::Filled, Tone::Plain).hint(hint);
     };
-    let value = match mutation {
-        Mutation::Put(value) => value.to_string(),
-        Mutation::Delete => say!(lang, "none", "空值"),
-        Mutation::Lock => say!(lang, "read", "已读"),
-    };
+    let value = store.mutation(mutation);
     let hint = match commit_ts {
         0 => say!(lang, "The initial value: {value}", "初始值：{value}"),
         _ => say!(
@@ -219,26 +176,12 @@ fn record(write: Write, tone: Tone, lang: Lang) -> Tile {
     Tile::new(Label::or(format!("{value} @{commit_ts}"), value), Fill::Filled, tone).hint(hint)
 }
 
-fn lock_tile(key: Key, Lock { start_ts, primary, mutation, .. }: Lock, tone: Tone, lang: Lang) -> Tile {
-    let (verb, value) = match mutation {
-        Mutation::Put(value) => (say!(lang, "writes {value}", "写入 {value}"), value.to_string()),
-        Mutation::Delete => (say!(lang, "deletes", "删除"), say!(lang, "none", "空值")),
-        Mutation::Lock => (say!(lang, "only read it", "只读取"), say!(lang, "read", "已读")),
-    };
-    let text = match key == primary {
-        true => Label::or(
-            say!(lang, "T{start_ts} {verb} · primary lock", "T{start_ts} {verb} · 主锁"),
-            say!(lang, "T{start_ts}: {value}, primary", "T{start_ts}：{value}，主键"),
-        ),
-        false => Label::or(
-            say!(lang, "T{start_ts} {verb} · primary: {primary}", "T{start_ts} {verb} · 主键：{primary}"),
-            say!(lang, "T{start_ts}: {value}, see {primary}", "T{start_ts}：{value}，见 {primary}"),
-        ),
-    };
+fn lock_tile(store: &Store<'_>, Lock { start_ts: ts, primary, mutation, .. }: Lock, tone: Tone) -> Tile {
+    let value = store.mutation(mutation);
     let hint = say!(
-        lang,
-        "Lock: T{start_ts} {verb}. The record at its primary key, {primary}, decides whether it commits.",
-        "锁：T{start_ts} {verb}。是否提交由其主键 {primary} 上的记录决定。"
+        store.lang,
+        "T{ts}'s lock. The record at its primary key, {primary}, decides whether it commits.",
+        "T{ts} 的锁。是否提交由其主键 {primary} 上的记录决定。"
     );
-    Tile::new(text, Fill::Outlined, tone).hint(hint)
+    Tile::new(Label::or(format!("T{ts}: {value}"), value), Fill::Outlined, tone).hint(hint)
 }

@@ -6,8 +6,8 @@ use lamplight_scene::{Lang, say};
 
 use crate::protocol::history::History;
 use crate::protocol::{
-    Command, Directory, GroupId, Key, Lock, Machine, Mutation, Options, Routes, Row, Shard, ShardId, Slots,
-    Timestamp, Transactions, Write, WriteSkew,
+    Directory, GroupId, Key, Lock, Machine, Mutation, Options, Routes, Row, Shard, ShardId, Slots, Timestamp,
+    Transactions, Write, WriteSkew,
 };
 use crate::scene::facts::has_logged_commit;
 use crate::scene::names;
@@ -23,7 +23,7 @@ pub(super) struct Store<'a> {
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Fate {
     Locked,
-    Committed(Timestamp),
+    Committed,
     RolledBack,
     /// The key has neither its lock nor its record.
     Missing,
@@ -31,8 +31,8 @@ pub(super) enum Fate {
 
 impl<'a> Store<'a> {
     pub(super) fn of(moment: &'a Moment<'a, Transactions>) -> Store<'a> {
-        let (history, initial_routes) =
-            (&moment.cluster.monitor().history, moment.options().initial_routes());
+        let history = &moment.cluster.monitor().history;
+        let initial_routes = moment.options().initial_routes();
         Store { moment, history, initial_routes, lang: moment.lang }
     }
 
@@ -77,7 +77,7 @@ impl<'a> Store<'a> {
     pub(super) fn fate(&self, lock: Lock) -> Fate {
         let Some(row) = self.row(lock.primary) else { return Fate::Missing };
         match row.writes.iter().rfind(|write| write.start_ts() == lock.start_ts) {
-            Some(Write::Commit { commit_ts, .. }) => Fate::Committed(*commit_ts),
+            Some(Write::Commit { .. }) => Fate::Committed,
             Some(Write::Rollback { .. }) => Fate::RolledBack,
             None if row.lock.is_some_and(|own| own.start_ts == lock.start_ts) => Fate::Locked,
             None => Fate::Missing,
@@ -93,23 +93,6 @@ impl<'a> Store<'a> {
     /// The shard in which a running replica has logged the Commit of the lock's primary key, and has yet to apply it.
     pub(super) fn logged_commit(&self, lock: Lock) -> Option<ShardId> {
         self.server(lock.primary).filter(|shard| has_logged_commit(self.moment.cluster, *shard, lock))
-    }
-
-    /// The smallest other key that has a commit record of this transaction.
-    pub(super) fn committed_elsewhere(&self, start_ts: Timestamp, key: Key) -> Option<Key> {
-        let is_its_commit = |write: &Write| is_version(write) && write.start_ts() == start_ts;
-        let committed =
-            self.rows().filter(|(other, row)| *other != key && row.writes.iter().any(is_its_commit));
-        committed.map(|(other, _)| other).min()
-    }
-
-    /// Whether a gateway still knows this transaction, as a withdrawal.
-    pub(super) fn is_withdrawal(&self, start_ts: Timestamp) -> bool {
-        let gateways =
-            (0..self.options().gateways).filter_map(|id| self.moment.cluster.node(NodeId(id))?.gateway());
-        gateways
-            .flat_map(|gateway| gateway.transactions.values())
-            .any(|it| it.start_ts() == Some(start_ts) && matches!(it.command, Command::Withdraw { .. }))
     }
 
     /// Whether a gateway that is up still works on a transaction.
@@ -157,6 +140,14 @@ impl<'a> Store<'a> {
 
     pub(super) fn list(&self, items: impl Iterator<Item = impl ToString>) -> String {
         names::list(items, self.lang)
+    }
+
+    pub(super) fn mutation(&self, mutation: Mutation) -> String {
+        match mutation {
+            Mutation::Put(value) => value.to_string(),
+            Mutation::Delete => self.value(None),
+            Mutation::Lock => say!(self.lang, "read", "已读"),
+        }
     }
 
     pub(super) fn value(&self, value: Option<i64>) -> String {
