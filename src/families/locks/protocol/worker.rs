@@ -85,6 +85,12 @@ impl Worker {
         self.jobs.len()
     }
 
+    /// How many Redis servers it knows to have granted its current attempt.
+    #[cfg(feature = "scene")]
+    pub(crate) fn grants(&self) -> usize {
+        if let Lock::Redis(client) = &self.lock { client.grants() } else { 0 }
+    }
+
     pub(super) fn handle(&mut self, input: Input<Locks>, cx: &mut Context) {
         match (input, self.phase) {
             (Input::Request { client, request, command }, _) => {

@@ -28,8 +28,8 @@ impl Presets for Locks {
         ("locks/redlock-clock-jump", "violated"),
         ("locks/redlock-fenced", "cluster.rejections = 1"),
         ("locks/etcd-failover", "n3.counter = 1"),
-        ("locks/herd", "cluster.wakeups >= 4"),
-        ("locks/herd-queue", "cluster.wakeups >= 1"),
+        ("locks/herd", "cluster.wakeups >= 4 and any node believes"),
+        ("locks/herd-queue", "cluster.wakeups >= 1 and any node believes"),
         ("locks/zookeeper", "n2 believes"),
     ];
 

@@ -3,6 +3,7 @@
 use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
+use lamplight_zab::protocol as zab;
 
 use crate::protocol::etcd::Call;
 use crate::protocol::redis::{Command, Reply};
@@ -39,6 +40,9 @@ pub(super) fn cue(message: &Message, from: &Parties, lang: Lang) -> Option<Cue> 
         Message::RedisReply(_, Reply::Ok) => {
             say!(lang, "{from} grant{s} the lock request.", "{from} 同意加锁。")
         }
+        Message::RedisReply(..) | Message::EtcdReply(..) => {
+            say!(lang, "{from} respond{s}.", "{from} 返回响应。")
+        }
         Message::Replicate(_) => say!(lang, "{from} send{s} keys for replication.", "{from} 把键发给副本。"),
         Message::Etcd(_, Call::Grant, _) => say!(lang, "{from} request{s} a lease.", "{from} 申请租约。"),
         Message::Etcd(_, Call::Enqueue, _) => {
@@ -50,6 +54,20 @@ pub(super) fn cue(message: &Message, from: &Parties, lang: Lang) -> Option<Cue> 
         Message::Etcd(_, Call::Revoke, _) => {
             say!(lang, "{from} ask{s} to revoke the lease.", "{from} 请求撤销租约。")
         }
+        Message::Zab(zab::Message::Notification(_)) => {
+            say!(lang, "{from} vote{s} for a leader.", "{from} 投票选举领导者。")
+        }
+        Message::Zab(zab::Message::Client(segment)) => match segment.message()? {
+            zab::ClientPacket::Connect { .. } => {
+                say!(lang, "{from} ask{s} to connect.", "{from} 请求建立连接。")
+            }
+            zab::ClientPacket::Response { .. } => say!(lang, "{from} respond{s}.", "{from} 返回响应。"),
+            zab::ClientPacket::Expired => {
+                say!(lang, "{from} report{s} the expiry.", "{from} 告知会话已过期。")
+            }
+            zab::ClientPacket::Event(_) => say!(lang, "{from} fire{s} a watch.", "{from} 发出监听通知。"),
+            _ => return None,
+        },
         Message::Watch(_) => say!(lang, "{from} ask{s} to watch for deletion.", "{from} 请求监听键的删除。"),
         Message::Deleted(_) => say!(lang, "{from} report{s} a deleted key.", "{from} 通知键已删除。"),
         _ => return None,
@@ -73,6 +91,14 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Deletes { worker, owner } if worker == owner => {
             say!(lang, "{who} delete{s} the lock's key.", "{who} 删除锁的键。")
         }
+        R::Overwrites { .. } => say!(lang, "{who} overwrite{s} the owner's key.", "{who} 覆盖了持有者的键。"),
+        R::Stores { value, .. } => say!(lang, "{who} store{s} {value}.", "{who} 存入 {value}。"),
+        R::Notifies { waiters: 1 } => say!(lang, "One watch fires.", "触发了一个监听。"),
+        R::Notifies { waiters } => say!(lang, "{waiters} watches fire.", "触发了 {waiters} 个监听。"),
+        R::Zab(zab::Reason::ExpiresSession(_)) => {
+            say!(lang, "{who} expire{s} a silent session.", "{who} 判定失联的会话过期。")
+        }
+        R::WakesUp => say!(lang, "{who} wake{s} up.", "{who} 被唤醒。"),
         R::KeyExpires { .. } => say!(lang, "{who}'s clock expires the lock.", "按 {who} 的时钟，锁已过期。"),
         R::Promoted { owner: None } => {
             say!(lang, "{who} become{s} primary, without locks.", "{who} 成为主节点，其中没有锁。")
@@ -82,6 +108,9 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             "{who} reject{s} token {token}, below {highest}.",
             "{who} 已见过令牌 {highest}，拒绝 {token}。"
         ),
+        R::Rejects { token, .. } => {
+            say!(lang, "{who} reject{s} reused token {token}.", "令牌 {token} 重复，被拒绝。")
+        }
         _ => return None,
     })
 }

@@ -10,7 +10,8 @@ fn picture_at_point<P: Portray>(id: &str) -> String {
     let condition = bench.condition(point).unwrap();
     let step = bench.until(&condition, 1, 2_000).unwrap();
     bench.seek(step);
-    format!("{:?}", bench.frame(Lang::En).annotations.picture)
+    let frame = bench.frame(Lang::En);
+    format!("{} {:?}", frame.stage.headline, frame.annotations.picture)
 }
 
 #[track_caller]
@@ -26,17 +27,19 @@ fn a_pause_loses_an_update_unless_the_storage_checks_tokens() {
     assert_states::<Locks>(
         "locks/gc-pause",
         &[
-            "Lost update: worker 1 overwrote worker 2",
+            "The counter has lost 1 update.",
+            "worker 1's increment wrote 1",
+            "overwrote",
             "counter = 1, should be 2",
-            "accepts any write",
+            "no checks",
             "expired",
         ],
     );
     assert_states::<Locks>(
         "locks/gc-pause-fenced",
-        &["Fencing stopped worker 1: its token 1 is older than 2", "The fencing token of this grant"],
+        &["Fencing stopped worker 1: token 1 is older than 2", "The fencing token of this grant"],
     );
-    assert!(!picture_at_point::<Locks>("locks/gc-pause-fenced").contains("Lost update"));
+    assert!(!picture_at_point::<Locks>("locks/gc-pause-fenced").contains("overwrote"));
 }
 
 #[test]
@@ -44,7 +47,9 @@ fn the_worker_whose_key_was_overwritten_is_shown_as_the_victim() {
     assert_states::<Locks>(
         "locks/check-then-set",
         &[
-            "Lost update: worker 1 overwrote worker 2",
+            "worker 1's increment wrote 1",
+            "overwrote",
+            "2 workers believe they hold the lock.",
             "unaware that worker 1 stole its lock",
             "holds a stolen lock",
         ],
@@ -62,5 +67,8 @@ fn a_lease_that_ends_during_a_pause_is_shown_as_expired() {
 fn a_key_that_a_clock_jump_expires_is_not_held() {
     let picture =
         picture_when(lamplight_locks::PROTOCOLS, include_str!("../lessons/redlock.lamp"), "step >= 36");
-    assert!(picture.contains("key expired") && picture.contains("worker 1 has expired"), "{picture}");
+    assert!(
+        picture.contains("key expired") && picture.contains("Worker 1 is unaware that its lock has expired"),
+        "{picture}"
+    );
 }

@@ -45,6 +45,11 @@ impl Client {
         Client { primary: NodeId(cx.servers().start), request, attempt: None }
     }
 
+    #[cfg(feature = "scene")]
+    pub(crate) fn grants(&self) -> usize {
+        self.attempt.as_ref().map_or(0, |attempt| attempt.granted.iter().count())
+    }
+
     pub(crate) fn acquire(&mut self, owner: Owner, highest_token: u64, cx: &mut Context) {
         let is_redlock = cx.options.service == Service::Redlock;
         let servers = if is_redlock { cx.servers() } else { self.primary.0..self.primary.0 + 1 };

@@ -1,6 +1,7 @@
 //! Why the lock service stopped listing a worker as the owner.
 
 use lamplight_protocol::NodeId;
+use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::history::{Event, History, Period, State};
 use crate::protocol::{Options, Rule};
@@ -16,6 +17,43 @@ pub(super) enum Loss {
 }
 
 impl Loss {
+    pub(super) fn word(self, lang: Lang) -> &'static str {
+        match self {
+            Loss::Expired => word!(lang, "expired", "已过期"),
+            Loss::Overwritten(_) => word!(lang, "stolen", "被抢走"),
+            Loss::ReleasedEarly => word!(lang, "unlocked", "已解锁"),
+            Loss::Other => word!(lang, "lock lost", "锁丢失"),
+        }
+    }
+
+    /// About a worker that is still in its critical section.
+    pub(super) fn sentence(self, worker: NodeId, lang: Lang) -> String {
+        let n = worker.0 + 1;
+        match self {
+            Loss::Expired => say!(
+                lang,
+                "Worker {n} is unaware that its lock has expired.",
+                "工作节点 {n} 不知道自己的锁已过期。"
+            ),
+            Loss::Overwritten(other) => say!(
+                lang,
+                "Worker {n} is unaware that worker {} stole its lock.",
+                "工作节点 {n} 不知道锁已被工作节点 {} 抢走。",
+                other.0 + 1
+            ),
+            Loss::ReleasedEarly => say!(
+                lang,
+                "Worker {n} has unlocked before finishing its work.",
+                "工作节点 {n} 还没做完就解锁了。"
+            ),
+            Loss::Other => say!(
+                lang,
+                "Worker {n} wrongly believes it holds the lock.",
+                "工作节点 {n} 误以为自己持有锁。"
+            ),
+        }
+    }
+
     /// How a period of holding the lock ended.
     pub(super) fn of(held: &Period, history: &History, options: &Options) -> Loss {
         let rules = &options.break_rules;
@@ -37,7 +75,8 @@ impl Loss {
     pub(super) fn latest(worker: NodeId, history: &History, options: &Options) -> Option<Loss> {
         let last =
             |state| history.closed.iter().rfind(|period| period.worker == worker && period.state == state);
-        let (held, requested) = (last(State::Holds)?, last(State::Requested)?);
+        let held = last(State::Holds)?;
+        let requested = last(State::Requested)?;
         (held.from_us >= requested.from_us).then(|| Loss::of(held, history, options))
     }
 }

@@ -1,0 +1,104 @@
+//! The most important fact about the lock.
+
+use lamplight_protocol::NodeId;
+use lamplight_scene::lang::plural;
+use lamplight_scene::model::Tone;
+use lamplight_scene::say;
+
+use super::{Moment, workers};
+use crate::protocol::Locks;
+use crate::protocol::history::{Event, State};
+use crate::protocol::worker::Worker;
+
+pub(super) fn headline(moment: &Moment) -> (String, Tone) {
+    let lang = moment.lang;
+    let monitor = moment.cluster.monitor();
+    let access = last_access(moment);
+    if let count @ 2.. = monitor.believers.len() {
+        let text = match access {
+            Some((_, Event::Rejected { .. })) => say!(
+                lang,
+                "{count} workers claim the lock, but fencing stopped one.",
+                "{count} 个工作节点都自认持锁，防护令牌拦下了一个。"
+            ),
+            _ => {
+                say!(lang, "{count} workers believe they hold the lock.", "{count} 个工作节点都自认持有锁。")
+            }
+        };
+        return (text, Tone::Bad);
+    }
+    if let Some((worker, Event::Rejected { token, highest })) = access {
+        let n = worker.0 + 1;
+        let text = match token < highest {
+            true => say!(
+                lang,
+                "Fencing stopped worker {n}: token {token} is older than {highest}.",
+                "工作节点 {n} 被拦下：令牌 {token} 比 {highest} 旧。"
+            ),
+            false => say!(
+                lang,
+                "Fencing stopped worker {n}: token {token} was issued twice.",
+                "工作节点 {n} 被拦下：令牌 {token} 签发了两次。"
+            ),
+        };
+        return (text, Tone::Good);
+    }
+    if let lost @ 1.. = monitor.lost_updates {
+        let s = plural(lost);
+        return (
+            say!(lang, "The counter has lost {lost} update{s}.", "计数器丢失了 {lost} 次更新。"),
+            Tone::Bad,
+        );
+    }
+    match monitor.believers.first().and_then(|id| Some(workers::loss(moment, id)?.sentence(id, lang))) {
+        Some(text) => (text, Tone::Bad),
+        None => (ownership(moment), Tone::Plain),
+    }
+}
+
+/// The storage's last write or rejection, unless a critical section has begun since.
+fn last_access(moment: &Moment) -> Option<(NodeId, Event)> {
+    let history = &moment.cluster.monitor().history;
+    let &(at_us, worker, event) = history
+        .events
+        .iter()
+        .rfind(|(.., event)| matches!(event, Event::Stored { .. } | Event::Rejected { .. }))?;
+    let mut periods = history.closed.iter().chain(&history.open);
+    periods
+        .all(|period| period.state != State::Believes || period.from_us <= at_us)
+        .then_some((worker, event))
+}
+
+fn ownership(moment: &Moment) -> String {
+    let lang = moment.lang;
+    let monitor = moment.cluster.monitor();
+    let Some(holder) = monitor.holder else {
+        return say!(lang, "No worker holds the lock.", "没有工作节点持有锁。");
+    };
+    let n = holder.0 + 1;
+    let worker = moment.cluster.node(holder).and_then(Locks::worker);
+    let held = monitor.history.open.iter().find(|period| period.state == State::Holds);
+    let events =
+        monitor.history.events.iter().filter(|(at_us, ..)| held.is_some_and(|held| held.from_us <= *at_us));
+    let woken = events.clone().filter(|(.., event)| *event == Event::Woken).count();
+    if worker.is_none() || events.clone().any(|(_, id, event)| *id == holder && *event == Event::Crashed) {
+        say!(lang, "Worker {n} crashed and left its lock behind.", "工作节点 {n} 崩溃后，它的锁还留着。")
+    } else if !worker.is_some_and(|worker| worker.believes() || worker.is_waiting()) {
+        say!(
+            lang,
+            "Worker {n} has stopped working, but still owns the lock.",
+            "工作节点 {n} 已不再工作，但锁仍属于它。"
+        )
+    } else if woken > 0 && moment.options().workers > 2 {
+        let s = plural(woken);
+        say!(
+            lang,
+            "Worker {n} has the lock, after {woken} wake-up{s}.",
+            "锁交给了工作节点 {n}，唤醒了 {woken} 次。"
+        )
+    } else if worker.is_some_and(Worker::believes) {
+        say!(lang, "Only worker {n} holds the lock.", "只有工作节点 {n} 持有锁。")
+    } else {
+        say!(lang, "The lock is granted to worker {n}.", "锁已授予工作节点 {n}。")
+    }
+}
