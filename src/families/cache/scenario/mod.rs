@@ -19,7 +19,7 @@ impl Presets for Cache {
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("cache/calm", "c1 was answered and cluster.hit_percent >= 70"),
         ("cache/no-invalidation", "c1.answered = 2 and cluster.stale_reads = 2"),
-        ("cache/ttl", "c1.answered = 2 and cluster.stale_reads = 1"),
+        ("cache/ttl", "c1.answered = 2 and cluster.stale_reads = 1 and n3.k1_version = 2"),
         ("cache/delete-then-write", "c1.answered = 2 and cluster.stale_reads = 1"),
         ("cache/write-then-delete", "c1.answered = 2 and cluster.stale_reads = 0"),
         ("cache/stale-set", "c1.answered = 2 and cluster.stale_reads = 1"),

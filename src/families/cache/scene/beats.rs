@@ -44,6 +44,7 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
             say!(lang, "{from} respond{s} with {key} {row}.", "{from} 返回 {key} {row}。")
         }
         M::Scan(_) => say!(lang, "{from} request{s} rows to warm up.", "{from} 请求数据以预热。"),
+        M::Rows(..) => say!(lang, "{from} return{s} the rows.", "{from} 返回预热所需的数据。"),
         M::Invalidate(..) => {
             say!(lang, "{from} announce{s} which keys have changed.", "{from} 为变更的键发送失效通知。")
         }

@@ -91,7 +91,7 @@ pub(super) const FACTS: &[FactOf<Cache>] = &[
 ];
 
 /// Proportional to the number of events in the last second that has been sampled.
-fn recent(meter: &Meter, monitor: &CacheMonitor) -> i64 {
+pub(super) fn recent(meter: &Meter, monitor: &CacheMonitor) -> i64 {
     let now_us = monitor.statistics.now_us;
     meter
         .rate

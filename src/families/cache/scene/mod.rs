@@ -1,15 +1,5 @@
 //! How the cache is drawn and narrated.
 
-/// A label with a short form, each in both languages.
-macro_rules! label {
-    ($lang:expr, $en:literal, $zh:literal, $short_en:literal, $short_zh:literal) => {
-        lamplight_scene::picture::Label::or(
-            lamplight_scene::say!($lang, $en, $zh),
-            lamplight_scene::say!($lang, $short_en, $short_zh),
-        )
-    };
-}
-
 mod beats;
 mod entries;
 mod facts;

@@ -23,20 +23,23 @@ fn assert_says(scenario: &str, present: &[&str], absent: &str) {
 
 #[test]
 fn a_stale_entry_is_marked_beside_the_databases_row() {
-    assert_says("cache/stale-set", &["0 (v1) stale", "42 (v2)", "set v1", "A slow reader"], "No stale entry");
-    assert_says("cache/stale-set-leases", &["No stale entry", "refuses v1"], "0 (v1) stale");
+    assert_says(
+        "cache/stale-set",
+        &["0 (v1) stale", "42 (v2)", "set v1", "A slow reader"],
+        "nothing is stale",
+    );
+    assert_says("cache/stale-set-leases", &["nothing is stale", "refuses v1"], "0 (v1) stale");
 }
 
 #[test]
 fn a_stampede_counts_the_reads_that_the_database_has_not_served_yet() {
-    let present =
-        ["Database reads: 15 received, 0 served.", "12 queries wait for the same key", "k1 expired"];
-    assert_says("cache/stampede", &present, "No query rejected");
+    let present = ["Database reads: 15 received, 0 served.", "12 queries wait for the same key", "expired"];
+    assert_says("cache/stampede", &present, "up to date");
 }
 
 #[test]
-fn a_narrow_caption_keeps_leases_beside_jitter() {
-    assert_says("cache/ttl-jitter", &["jittered · leases\""], "jittered\"");
+fn leases_are_named_beside_jitter() {
+    assert_says("cache/ttl-jitter", &["TTL jitter · leases"], "overflowed");
 }
 
 #[test]

@@ -2,8 +2,8 @@
 
 mod apps;
 mod caches;
-mod captions;
 mod database;
+mod headline;
 mod plots;
 mod timeline;
 
@@ -11,85 +11,108 @@ use std::ops::Range;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Fill, Glyph, Label, Lane, Lanes, Part, Picture, Symbol};
-use lamplight_scene::word;
+use lamplight_scene::picture::{Block, Fill, Glyph, Label, Picture, Symbol, Text};
+use lamplight_scene::{Lang, word};
 
 use super::load::has_load;
+use super::messages::row_text;
 use super::roles;
 use crate::protocol::history::{Holding, holding};
-use crate::protocol::{Cache, Key};
+use crate::protocol::{Cache, Key, Mode, Placement, Row};
 
 type Moment<'a> = lamplight_scene::moment::Moment<'a, Cache>;
 
+const SLOT_WIDTH: u16 = 104;
+
 pub(super) fn picture(moment: &Moment) -> Picture {
-    let (lang, is_loaded) = (moment.lang, has_load(moment.cluster));
-    let stage = if is_loaded { under_load(moment) } else { story(moment) };
-    let settings = captions::settings(moment).centered().block();
-    // Only this line says how keys are placed, which decides what the ejection of a node costs.
-    let settings = if moment.options().eject_us > 0 { settings } else { settings.aside() };
-    let column = vec![stage, captions::verdict(moment, is_loaded).bold().centered().block(), settings];
-    let mut picture = Picture::new(Block::column(column).gaps(0, 2));
-    if !is_loaded {
-        let meaning = word!(lang, "version of the value", "值的版本");
-        picture = picture
-            .explain(Symbol::Sample("vN".to_owned()), Label::or(meaning, word!(lang, "version", "版本")));
-        picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "current", "最新"));
+    let (headline, tone) = headline::headline(moment);
+    let picture = if has_load(moment.cluster) { under_load(moment) } else { story(moment) };
+    picture.headline(headline, tone, "")
+}
+
+/// A few requests, each of which matters.
+fn story(moment: &Moment) -> Picture {
+    let keys = keys(moment, moment.options().keys.min(3).into());
+    let apps = apps::cards(moment);
+    let stores = vec![caches::with_rows(moment, &keys), database::with_rows(moment, &keys)];
+    let stack = |cards| Block::column(cards).gaps(0, 150).width(232);
+    let mut tiers = vec![stack(moment.client_cards(2)).gaps(0, 170).width(110), stack(apps.clone())];
+    if moment.options().mode == Mode::CacheAside {
+        tiers.push(stack(stores.clone()));
     } else {
-        picture = picture
-            .explain(
-                Symbol::Glyph(Glyph::Dot, Tone::Member),
-                Label::or(word!(lang, "read query", "读查询"), word!(lang, "read", "读取")),
-            )
-            .explain(
-                Symbol::Glyph(Glyph::Diamond, Tone::Contender),
-                Label::or(word!(lang, "write query", "写查询"), word!(lang, "write", "写入")),
-            )
-            .explain(Symbol::Worker, Label::or(word!(lang, "service slot", "处理槽位"), ""))
-            .explain(
-                Symbol::Glyph(Glyph::Speck, Tone::Plain),
-                Label::or(word!(lang, "room in the queue", "队列空位"), word!(lang, "room", "空位")),
-            );
+        tiers.extend(stores.iter().map(|store| store.clone().width(232)));
+    }
+    let row =
+        |cards: Vec<Block>| Block::row(cards.into_iter().map(|card| card.width(232)).collect()).gaps(56, 0);
+    let narrow = Block::column(vec![row(apps), row(stores)]).gaps(0, 150);
+    let machines = Block::either(Block::row(tiers).gaps(230, 0), narrow);
+    Picture::new(Block::column(vec![machines, timeline::block(moment).secondary()]))
+}
+
+fn under_load(moment: &Moment) -> Picture {
+    let lang = moment.lang;
+    let apps = apps::cards(moment);
+    let caches = |boxes| match has_hot_key(moment) {
+        true => vec![caches::with_rows(moment, &keys(moment, 1))],
+        false => caches::summaries(moment, boxes),
+    };
+    let database = database::with_queue(moment);
+    let strategy = Text::new(strategy(moment)).centered().block();
+    let [first, second] = plots::all(moment);
+
+    let stores = Block::column(vec![Block::column(caches(16)).gaps(0, 6), database.clone()]).gaps(0, 70);
+    let machines = Block::row(vec![Block::column(apps.clone()).gaps(0, 70).width(110), stores.width(290)]);
+    let charts = Block::column(vec![first.clone(), second.secondary()]);
+    let wide = Block::row(vec![machines.gaps(220, 0), charts]).gaps(32, 0);
+
+    // The apps talk to every store, so no store may be behind another.
+    let apps = Block::row(apps.into_iter().map(|app| app.width(130)).collect());
+    let rows = match cache_ids(moment).len() {
+        ..=2 => vec![apps, Block::row(vec![Block::row(caches(8)).gaps(3, 0), database]).gaps(6, 0)],
+        _ => vec![Block::row(caches(0)).gaps(2, 0), apps, Block::row(vec![database.width(290)])],
+    };
+    let narrow = Block::column(vec![Block::column(rows).gaps(0, 130), first.secondary()]);
+
+    let mut column = vec![Block::either(wide, narrow)];
+    column.extend((!has_hot_key(moment)).then(|| strategy.aside()));
+    let mut picture = Picture::new(Block::column(column).gaps(0, 2))
+        .explain(Symbol::Glyph(Glyph::Dot, Tone::Member), word!(lang, "read", "读取"))
+        .explain(Symbol::Glyph(Glyph::Diamond, Tone::Contender), word!(lang, "write", "写入"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "cached", "已缓存"))
+        .explain(Symbol::Tile(Fill::Solid, Tone::Bad), word!(lang, "stale", "陈旧"));
+    if moment.options().eject_us > 0 {
+        picture = picture.explain(Symbol::Tile(Fill::Outlined, Tone::Bad), word!(lang, "stray", "错位"));
     }
     picture
 }
 
-/// A few requests, each of which matters.
-fn story(moment: &Moment) -> Block {
-    let keys = keys(moment, moment.options().keys.min(3).into());
-    let sign = caches::comparison(moment, &keys).width(20);
-    let stores =
-        Block::row(vec![caches::with_rows(moment, &keys), sign, database::with_rows(moment, &keys).block()]);
-    let apps = apps::cards(moment, false);
-    let space = || Block::from(Part::Space);
-    let centered = |left, middle: Block| {
-        Block::row(vec![space(), left, space(), middle.weight(6), space().weight(2)]).gaps(0, 0)
+/// The two most unusual options.
+fn strategy(moment: &Moment) -> Label {
+    let lang = moment.lang;
+    let options = moment.options();
+    let placement = match options.placement {
+        Placement::Ring => word!(lang, "hash ring", "哈希环"),
+        Placement::Modulo => word!(lang, "modulo", "取模"),
     };
-    let clients = apps::clients(moment).unwrap_or_else(space);
-    let top = centered(clients.width(116), Block::row(apps.clone()).gaps(120, 0));
-    let machines = Block::either(
-        Block::column(vec![top, centered(space().width(116), stores.clone().gaps(50, 0))]).gaps(0, 48),
-        Block::column(vec![Block::row(apps), stores.gaps(2, 0)]).gaps(0, 36),
-    );
-    let history = Block::either(timeline::block(moment, true), timeline::block(moment, false));
-    Block::column(vec![machines, history.secondary()])
+    let all = [
+        (options.mode == Mode::WriteThrough, word!(lang, "write-through", "同步写穿")),
+        (options.mode == Mode::WriteBehind, word!(lang, "write-behind", "异步回写")),
+        (options.eject_us > 0, placement),
+        (options.negative_caching, word!(lang, "negative caching", "缓存空值")),
+        (options.ttl_jitter_percent > 0, word!(lang, "TTL jitter", "TTL 抖动")),
+        (options.single_flight, word!(lang, "single flight", "请求合并")),
+        (options.leases && options.mode == Mode::CacheAside, word!(lang, "leases", "租约")),
+    ];
+    let set = Vec::from_iter(all.into_iter().filter_map(|(is_set, name)| is_set.then_some(name)).take(2));
+    Label::or(set.join(" · "), set.first().copied().unwrap_or_default())
 }
 
-fn under_load(moment: &Moment) -> Block {
-    let has_hot_key = cache_ids(moment).len() == 1 && moment.options().keys == 1;
-    let keys = keys(moment, has_hot_key.into());
-    let caches = if has_hot_key { caches::with_rows(moment, &keys) } else { caches::summaries(moment) };
-    // The applications talk to both stores, so no message has to pass another machine.
-    let machines = |is_wide, gap_x, gap_y| {
-        let stores = vec![caches.clone().weight(6), database::with_queue(moment, is_wide).weight(5)];
-        Block::column(vec![Block::row(apps::cards(moment, true)), Block::row(stores).gaps(gap_x, 0)])
-            .gaps(0, gap_y)
-    };
-    let [first, second] = plots::all(moment);
-    let charts = Block::column(vec![first.clone(), second.secondary()]);
-    Block::either(
-        Block::row(vec![machines(true, 36, 64).weight(6), charts.weight(5)]).gaps(32, 0),
-        Block::column(vec![machines(false, 8, 30), first.secondary()]).gaps(0, 4),
-    )
+fn has_hot_key(moment: &Moment) -> bool {
+    cache_ids(moment).len() == 1 && moment.options().keys == 1
+}
+
+fn row_label(row: Row, lang: Lang) -> Label {
+    Label::or(row_text(row, lang), if row.exists() { row.to_string() } else { "–".to_owned() })
 }
 
 fn name(moment: &Moment, node: NodeId) -> String {
@@ -117,11 +140,6 @@ fn keys(moment: &Moment, count: usize) -> Vec<Key> {
     let mut keys: Vec<_> = [followed].into_iter().chain(others).take(count).collect();
     keys.sort_unstable();
     keys
-}
-
-/// A row of one tile for each key.
-fn table(rows: Vec<Lane>) -> Lanes {
-    Lanes { columns: vec![String::new()], rows, name_width: 34, tile_width: 88, ..Lanes::default() }
 }
 
 /// Splits nodes into at most `cards` groups: the first ones alone, and the rest together.

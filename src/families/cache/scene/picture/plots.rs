@@ -3,14 +3,14 @@
 use lamplight_protocol::load::Distribution;
 use lamplight_scene::chart::{Chart, Series};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Label, Plot, Threshold};
+use lamplight_scene::picture::{Block, Plot, Threshold};
 use lamplight_scene::{say, word};
 use lamplight_sim::Intervention;
 
 use super::{Moment, database, name};
+use crate::protocol::Operation;
 use crate::protocol::history::Outage;
 use crate::protocol::statistics::{INTERVAL_US, Meter};
-use crate::protocol::{Operation, Role};
 use crate::scene::load::{WINDOW_US, samples};
 
 type Points = Vec<(u64, Option<i64>)>;
@@ -18,7 +18,8 @@ type Points = Vec<(u64, Option<i64>)>;
 /// A burst must show before its interval ends. So the last point is a sliding window: the open interval, and the share
 /// of the previous one that completes it.
 fn rates(meter: &Meter, now_us: u64) -> Points {
-    let (mut points, elapsed_us) = (samples(&meter.rate, now_us), now_us % INTERVAL_US);
+    let mut points = samples(&meter.rate, now_us);
+    let elapsed_us = now_us % INTERVAL_US;
     if elapsed_us > 0 {
         let [previous, open] =
             [now_us, now_us + INTERVAL_US].map(|at_us| meter.rate.latest(at_us).unwrap_or(0));
@@ -27,8 +28,9 @@ fn rates(meter: &Meter, now_us: u64) -> Points {
     points
 }
 
-fn plot(moment: &Moment, title: &str, subtitle: Label, series: Vec<Series>) -> Plot {
-    let (lang, now_us) = (moment.lang, moment.cluster.now_us());
+fn plot(moment: &Moment, title: &str, series: Vec<Series>) -> Plot {
+    let lang = moment.lang;
+    let now_us = moment.cluster.now_us();
     let period = |&Outage { node, from_us, to_us }: &Outage| {
         let text = say!(lang, "{} down", "{} 宕机", name(moment, node));
         (from_us, to_us.unwrap_or(now_us), Tone::Bad, text)
@@ -38,7 +40,7 @@ fn plot(moment: &Moment, title: &str, subtitle: Label, series: Vec<Series>) -> P
     let mut chart = Chart::new(title, now_us, window_us, series);
     let periods = moment.cluster.monitor().history.outages.iter().map(period);
     chart.periods = periods.filter(|(_, to_us, ..)| *to_us >= chart.from_us).collect();
-    Plot { subtitle, ..Plot::new(chart) }
+    Plot::new(chart)
 }
 
 /// Whether the scenario is about slow reads. Otherwise their chart would mislead, since it omits those that are stuck.
@@ -50,31 +52,22 @@ fn is_about_latency(moment: &Moment) -> bool {
 
 /// The chart of reads, and that of either the database's queue or latency. The first is the one that a narrow stage keeps.
 pub(super) fn all(moment: &Moment) -> [Block; 2] {
-    let (lang, now_us, options) = (moment.lang, moment.cluster.now_us(), moment.options());
+    let lang = moment.lang;
+    let now_us = moment.cluster.now_us();
+    let options = moment.options();
     let statistics = &moment.cluster.monitor().statistics;
     let station = database::running(moment).map(|database| &database.station);
 
     let series = vec![
+        Series::new(word!(lang, "apps", "应用发起"), Tone::Plain, rates(&statistics.reads_begun, now_us))
+            .dashed(),
         Series::new(
-            word!(lang, "begun at apps", "应用发起"),
-            Tone::Plain,
-            rates(&statistics.reads_begun, now_us),
-        )
-        .dashed(),
-        Series::new(
-            word!(lang, "at database", "到达数据库"),
+            word!(lang, "database", "到达数据库"),
             Tone::Member,
             rates(&statistics.database_reads, now_us),
         ),
     ];
-    let subtitle = label!(
-        lang,
-        "250 ms average; a miss reaches the database later",
-        "250 ms 平均值；未命中的读取稍后才到达数据库",
-        "over the last 250 ms",
-        "最近 250 ms"
-    );
-    let mut reads = plot(moment, word!(lang, "Reads per second", "每秒读取数"), subtitle, series);
+    let mut reads = plot(moment, word!(lang, "Reads", "读取"), series);
     reads.unit = "/s".to_owned();
     let query_us =
         options.query_us * u64::from(station.map_or(100, |station| station.slowdown_percent())) / 100;
@@ -85,7 +78,7 @@ pub(super) fn all(moment: &Moment) -> [Block; 2] {
     let mut lengths = samples(&statistics.queue, now_us);
     lengths.push((now_us, Some(station.map_or(0, |station| station.queue().len() as i64))));
     let series = vec![Series::new(word!(lang, "waiting", "排队"), Tone::Member, lengths)];
-    let mut queue = plot(moment, word!(lang, "Database queue", "数据库队列"), Label::default(), series);
+    let mut queue = plot(moment, word!(lang, "Database queue", "数据库队列"), series);
     let label = say!(lang, "full at", "上限");
     queue.thresholds.push(Threshold { value: options.queue_capacity.into(), label, tone: Tone::Bad });
 
@@ -101,11 +94,7 @@ pub(super) fn all(moment: &Moment) -> [Block; 2] {
             samples(&statistics.read_p99, now_us),
         ),
     ];
-    let apps = moment.cluster.nodes().iter().flatten();
-    let waiting: usize =
-        apps.map(|node| if let Role::App(app) = &node.role { app.in_flight() } else { 0 }).sum();
-    let subtitle = Label::or(say!(lang, "omits {waiting} in progress", "不含尚未完成的 {waiting} 个"), "");
-    let title = word!(lang, "Latency of answered reads", "已完成读取的延迟");
-    let latency = Plot { unit: " ms".to_owned(), ..plot(moment, title, subtitle, series) };
+    let title = word!(lang, "Response time", "响应时间");
+    let latency = Plot { unit: " ms".to_owned(), ..plot(moment, title, series) };
     [latency.block(), reads.block()]
 }

@@ -10,7 +10,8 @@ use crate::protocol::Mode;
 use crate::protocol::history::{Event, Holding, Outcome};
 use crate::scene::load::WINDOW_US;
 
-const WINDOW_US_MIN: u64 = 300_000;
+/// The axis grows in steps, so that marks keep their places.
+const STEP_US: u64 = 300_000;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Place {
@@ -47,7 +48,8 @@ fn describe(event: Event, committed: u32, lang: Lang) -> (Place, String, Tone) {
 
 /// The holdings that the options can produce.
 fn kinds(moment: &Moment) -> Vec<(Holding, BarKind)> {
-    let (lang, options) = (moment.lang, moment.options());
+    let lang = moment.lang;
+    let options = moment.options();
     let kind = |holding, label, style, tone| (holding, BarKind::new(label, label, style, tone));
     let mut kinds = vec![
         kind(Holding::Current, word!(lang, "current", "最新"), BarStyle::Outlined, Tone::Good),
@@ -61,18 +63,12 @@ fn kinds(moment: &Moment) -> Vec<(Holding, BarKind)> {
     kinds
 }
 
-/// On a wide stage, marks stand between the rows, so each below the first row says whose it is.
-fn attributed(text: String, place: Place, lang: Lang) -> String {
-    match place {
-        Place::Database => text,
-        Place::Cache => say!(lang, "cache: {text}", "缓存：{text}"),
-        Place::Apps => say!(lang, "app: {text}", "应用：{text}"),
-    }
-}
-
-pub(super) fn block(moment: &Moment, is_wide: bool) -> Block {
-    let (lang, now_us, monitor) = (moment.lang, moment.cluster.now_us(), moment.cluster.monitor());
-    let (history, kinds) = (&monitor.history, kinds(moment));
+pub(super) fn block(moment: &Moment) -> Block {
+    let lang = moment.lang;
+    let now_us = moment.cluster.now_us();
+    let monitor = moment.cluster.monitor();
+    let history = &monitor.history;
+    let kinds = kinds(moment);
     let from_us = history.since_us.max(now_us.saturating_sub(WINDOW_US));
     let row = |place, name: &str| {
         let mut row = TimelineRow::default();
@@ -82,15 +78,17 @@ pub(super) fn block(moment: &Moment, is_wide: bool) -> Block {
             if let Event::Committed(row) = event {
                 committed = row.version;
             }
-            // A narrow row has little room, and with cache-aside the commit already marks a write.
+            // With cache-aside, the commit already marks a write.
             let is_implied = matches!(event, Event::Finished(Outcome::Wrote(_)))
                 && moment.options().mode == Mode::CacheAside;
-            if is_implied && !is_wide {
+            if is_implied {
                 continue;
             }
             let (at, text, tone) = describe(event, committed, lang);
-            let text = if is_wide { attributed(text, at, lang) } else { text };
-            row.marks.extend((at == place).then(|| TimelineMark::new(at_us, text.clone(), text, tone)));
+            // A label would cover the bar that shows how long the read took.
+            let is_read = matches!(event, Event::Finished(Outcome::Read { is_stale: false, .. }));
+            let label = if is_read { String::new() } else { text.clone() };
+            row.marks.extend((at == place).then(|| TimelineMark::new(at_us, label, text, tone)));
         }
         row
     };
@@ -125,11 +123,12 @@ pub(super) fn block(moment: &Moment, is_wide: bool) -> Block {
     }));
     let mut timeline = Timeline::default();
     // The space after the present is for the text of the latest marks.
-    timeline.to_us = from_us + (now_us.saturating_sub(from_us) * 9 / 8).max(WINDOW_US_MIN);
+    timeline.to_us = from_us + (now_us.saturating_sub(from_us) * 9 / 8).max(1).next_multiple_of(STEP_US);
     timeline.from_us = from_us;
     timeline.kinds = kinds.into_iter().map(|(_, kind)| kind).collect();
     let reading = word!(lang, "reading", "读取中");
     timeline.kinds.push(BarKind::new(reading, reading, BarStyle::Solid, Tone::Member));
     timeline.rows = vec![database, cache, apps];
-    Part::Timeline(say!(lang, "{} over time", "{} 随时间的变化", history.key).into(), timeline).into()
+    let title = if moment.options().keys > 1 { history.key.to_string() } else { String::new() };
+    Part::Timeline(title.into(), timeline).into()
 }
