@@ -98,7 +98,7 @@ impl Options {
     }
 
     /// Whether these bricks of one set are enough for an operation.
-    pub(super) fn is_quorum(&self, bricks: NodeSet) -> bool {
+    pub(crate) fn is_quorum(&self, bricks: NodeSet) -> bool {
         match bricks.first() {
             None => false,
             Some(first) => !self.quorum || bricks.len() >= 2 || self.replica == 2 && self.place(first) == 0,

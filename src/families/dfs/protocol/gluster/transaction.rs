@@ -35,7 +35,7 @@ pub(crate) struct Transaction {
     set: NodeSet,
     /// The current phase, the bricks that have yet to respond, and whether it has been repeated.
     pub(crate) fop: Fop,
-    awaited: NodeSet,
+    pub(crate) awaited: NodeSet,
     is_repeated: bool,
     /// The bricks that have not failed, with their latest copies. `grants` has their locks.
     view: Vec<(NodeId, FileCopy)>,

@@ -23,10 +23,13 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
             say!(lang, "{from} request{s} locks one by one.", "{from} 逐个 brick 请求锁。")
         }
         M::Fop(_, Fop::PreOp) => {
-            say!(lang, "Pre-op: {from} request{s} a dirty mark.", "pre-op：{from} 要求把文件标记为脏。")
+            say!(lang, "{from} send{s} the pre-op.", "{from} 发送 pre-op。")
         }
         M::Fop(_, Fop::Write(_)) => {
-            say!(lang, "{from} send{s} the file's contents.", "{from} 发送文件内容。")
+            say!(lang, "{from} send{s} the data.", "{from} 发送文件内容。")
+        }
+        M::Fop(_, Fop::PostOp { healed, .. }) if !healed.is_empty() => {
+            say!(lang, "Post-op: {from} clear{s} the blame.", "post-op：{from} 清除待修复标记。")
         }
         M::Fop(_, Fop::PostOp { blame, .. }) if blame.is_empty() => {
             say!(lang, "Post-op: {from} blame{s} no brick.", "post-op：{from} 不标记任何 brick 待修复。")
@@ -38,7 +41,7 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
             say!(lang, "{from} ask{s} to unlock {}.", "{from} 请求释放 {} 的锁。", header.file)
         }
         M::Reply(_, kind, Some(_)) if kind == Fop::Lookup.kind() => {
-            say!(lang, "{from} return{s} the changelog.", "{from} 返回变更日志。")
+            say!(lang, "{from} respond{s}.", "{from} 返回变更日志。")
         }
         M::Reply(_, kind, Some(_)) if kind == Fop::Read.kind() => {
             say!(lang, "{from} return{s} the file's contents.", "{from} 返回文件内容。")
@@ -46,7 +49,7 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
         M::Reply(_, kind, Some(_)) if kind == Fop::Lock.kind() || kind == Fop::BlockingLock.kind() => {
             say!(lang, "{from} grant{s} the lock.", "{from} 授予锁。")
         }
-        M::Reply(.., Some(_)) => say!(lang, "{from} acknowledge{s} the operation.", "{from} 确认该操作。"),
+        M::Reply(.., Some(_)) => say!(lang, "{from} acknowledge{s}.", "{from} 确认该操作。"),
         M::Reply(_, kind, None) if kind == Fop::Lock.kind() => {
             return refusal(say!(lang, "{from} refuse{s} the lock.", "{from} 拒绝加锁。"));
         }
@@ -56,7 +59,7 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
     }))
 }
 
-/// Blame and the start of a heal keep their narration, which names the bricks.
+/// Blame keeps its narration, which names the bricks.
 pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
     Some(match *why {
@@ -65,7 +68,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::SkipsData(_) => say!(lang, "The arbiter stores no data.", "仲裁 brick 不存储数据。"),
         R::QueuesLock(..) => say!(lang, "{who} queue{s} the lock request.", "{who} 把加锁请求排入队列。"),
         R::Releases(file) => say!(lang, "{who} unlock{s} {file}.", "{who} 释放 {file} 的锁。"),
-        R::Written { .. } => say!(lang, "{who} acknowledge{s} the write.", "{who} 确认写入。"),
+        R::Written { .. } => say!(lang, "The write succeeds.", "写入成功。"),
         R::Returns(_, content) => say!(lang, "{who} return{s} “{}”.", "{who} 返回“{}”。", content.text),
         R::Fails(file, Error::NoQuorum) => {
             say!(lang, "No quorum: access to {file} fails.", "brick 太少，无法访问 {file}。")
@@ -74,7 +77,10 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             say!(lang, "No source: access to {file} fails.", "没有可达的源，无法访问 {file}。")
         }
         R::Fails(file, Error::SplitBrain) => {
-            say!(lang, "Split brain: access to {file} fails.", "脑裂，无法访问 {file}。")
+            say!(lang, "Split brain makes {file} unusable.", "脑裂，无法访问 {file}。")
+        }
+        R::Heals { file, .. } => {
+            say!(lang, "Self-heal copies {file} from a source.", "自愈进程从源复制 {file}。")
         }
         R::Healed(file) => say!(lang, "The heal of {file} ends.", "对 {file} 的修复结束。"),
         _ => return None,

@@ -37,6 +37,25 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
         M::Response(_, Response::Later(_)) => {
             return refusal(say!(lang, "{from} ask{s} {to} to retry later.", "{from} 要求 {to} 稍后重试。"));
         }
+        M::Response(_, Response::Refused(_)) => {
+            return refusal(say!(lang, "{from} refuse{s}.", "{from} 拒绝请求。"));
+        }
+        M::Response(_, Response::Done) => say!(lang, "{from} report{s} success.", "{from} 返回成功。"),
+        M::Response(_, Response::Stamp(stamp)) => {
+            say!(lang, "{from} issue{s} stamp {stamp}.", "{from} 分配世代戳 {stamp}。")
+        }
+        M::Response(_, Response::DataNode(_)) => {
+            say!(lang, "{from} name{s} a replacement.", "{from} 指定替补节点。")
+        }
+        M::Call(_, Call::RecoverLease) => {
+            say!(lang, "{from} request{s} lease recovery.", "{from} 请求租约恢复。")
+        }
+        M::RenewLease(_) => say!(lang, "{from} renew{s} the lease.", "{from} 续租。"),
+        M::CopyReplica(_) => {
+            say!(lang, "{from} ask{s} {to} to copy its replica.", "{from} 要求 {to} 复制副本。")
+        }
+        M::ReplicaInfo(..) => say!(lang, "{from} respond{s}.", "{from} 报告副本状态。"),
+        M::ReplicaUpdated(_) => say!(lang, "{from} acknowledge{s} the length.", "{from} 确认该长度。"),
         M::Downstream(_, Stage::Packet { .. }) => {
             say!(lang, "{from} send{s} bytes to {to}.", "{from} 向 {to} 发送数据。")
         }
@@ -48,7 +67,7 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
         }
         M::Ack(.., None) => say!(lang, "{from} acknowledge{s} to {to}.", "{from} 向 {to} 确认。"),
         M::Ack(..) => {
-            return refusal(say!(lang, "{from} report{s} a pipeline failure.", "{from} 报告流水线故障。"));
+            return refusal(say!(lang, "{from} report{s} a failure.", "{from} 报告流水线故障。"));
         }
         M::ReadBlock(_, Block { id, .. }) => {
             say!(lang, "{from} request{s} {id} from {to}.", "{from} 向 {to} 请求 {id}。")
@@ -56,21 +75,23 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
         M::BlockData(_, Some(_)) => {
             say!(lang, "{from} return{s} the block's bytes.", "{from} 返回块的数据。")
         }
+        M::Heartbeat(_) => say!(lang, "{from} send{s} a heartbeat.", "{from} 发送心跳。"),
+        M::Commands(..) => say!(lang, "{from} respond{s} with commands.", "{from} 下达命令。"),
         M::BadBlock(..) => say!(lang, "{from} report{s} a corrupt replica.", "{from} 报告副本损坏。"),
         M::BlockReport(..) => {
             say!(lang, "{from} list{s} all stored replicas.", "{from} 报告所存的全部副本。")
         }
         M::IncrementalReport(..) => {
-            say!(lang, "{from} report{s} a replica change.", "{from} 报告副本的变化。")
+            say!(lang, "{from} report{s} a change.", "{from} 报告副本的变化。")
         }
         M::Transfer(_) | M::PartialReplica(..) => {
-            say!(lang, "{from} send{s} {to} a copy.", "{from} 向 {to} 发送副本。")
+            say!(lang, "{from} send{s} a copy.", "{from} 发送副本。")
         }
         M::InitRecovery(_) => {
             say!(lang, "{from} ask{s} for the replicas' lengths.", "{from} 询问各副本的长度。")
         }
         M::UpdateReplica(_) | M::CommitSync(_) => {
-            say!(lang, "{from} announce{s} the block's final length.", "{from} 告知块的最终长度。")
+            say!(lang, "{from} announce{s} the final length.", "{from} 告知块的最终长度。")
         }
         _ => return None,
     }))
@@ -87,16 +108,10 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             say!(lang, "{who} write{s} and call{s} fsync.", "{who} 写入并调用 fsync。")
         }
         R::Receives { .. } => say!(lang, "{who} write{s} without fsync.", "{who} 写入，不调用 fsync。"),
-        R::Acknowledged { block: Block { id, length, .. }, synced: true, .. } => say!(
-            lang,
-            "Acknowledged as synced: {id}, length {length}.",
-            "收到落盘确认：{id}，长度 {length}。"
-        ),
-        R::Acknowledged { block: Block { id, length, .. }, .. } => say!(
-            lang,
-            "Acknowledged as received: {id}, length {length}.",
-            "收到接收确认：{id}，长度 {length}。"
-        ),
+        R::Acknowledged { synced: true, .. } => {
+            say!(lang, "The bytes count as synced.", "这些字节被视为已落盘。")
+        }
+        R::Acknowledged { .. } => say!(lang, "The bytes count as received.", "这些字节被视为已送达。"),
         R::UpdatesPipeline(Block { id, stamp, .. }, _) => {
             say!(lang, "{who} log{s} stamp {stamp} for {id}.", "{who} 记录 {id} 的世代戳 {stamp}。")
         }
@@ -119,6 +134,10 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             say!(lang, "{who} delete{s} {id} (stamp {stamp}).", "{who} 删除 {id}（世代戳 {stamp}）。")
         }
         R::DetectsCorruption(..) => say!(lang, "The replica fails its checksum.", "副本的校验和不符。"),
+        R::RecordsReport(_) => say!(lang, "{who} update{s} its locations.", "{who} 更新块的位置。"),
+        R::Rots(id) => {
+            say!(lang, "A bit of {id} silently flips on {who}.", "{who} 上的 {id} 有一位悄然翻转。")
+        }
         R::LeavesSafeMode { .. } => say!(lang, "{who} leave{s} safe mode.", "{who} 退出安全模式。"),
         _ => return None,
     })

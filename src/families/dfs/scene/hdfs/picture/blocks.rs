@@ -4,11 +4,12 @@ use std::cmp::Reverse;
 
 use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
+use lamplight_scene::picture::{Block, Slots};
 
 use super::Moment;
 use crate::protocol::hdfs::{BlockId, Chunk, Hdfs, NAME_NODE, Replica};
 
-pub(super) const ROWS: usize = 2;
+pub(super) const SHOWN_MAX: usize = 2;
 
 pub(super) struct Shown {
     pub(super) id: BlockId,
@@ -18,10 +19,14 @@ pub(super) struct Shown {
     /// It also counts acknowledged bytes that the namespace has dropped.
     pub(super) expected: usize,
     /// The good replicas that the NameNode knows, if it is running and the block is complete.
-    pub(super) holders: Option<usize>,
+    pub(super) holders: Option<Vec<NodeId>>,
 }
 
 impl Shown {
+    pub(super) fn count(&self) -> Option<usize> {
+        self.holders.as_ref().map(Vec::len)
+    }
+
     pub(super) fn is_stale(&self, replica: &Replica) -> bool {
         self.stamp.is_some_and(|stamp| replica.stamp < stamp)
     }
@@ -45,11 +50,17 @@ pub(super) fn replica<'a>(moment: &'a Moment, node: NodeId, id: BlockId) -> Opti
     Some(&moment.state(node)?.data_node()?.stored.get(&id)?.replica)
 }
 
-pub(super) fn replicas<'a>(moment: &'a Moment, id: BlockId) -> Vec<&'a Replica> {
+fn replicas<'a>(moment: &'a Moment, id: BlockId) -> Vec<&'a Replica> {
     moment.node_ids().filter_map(|node| replica(moment, node, id)).collect()
 }
 
 impl Blocks {
+    /// A place for each block side by side, so that a second block does not make a card higher.
+    pub(super) fn row(&self, place: impl Fn(Option<&Shown>) -> Slots) -> Block {
+        Block::row((0..self.shown.len().max(1)).map(|at| place(self.shown.get(at)).block()).collect())
+            .gaps(10, 0)
+    }
+
     pub(super) fn of(moment: &Moment) -> Blocks {
         let name_node = moment.state(NAME_NODE).and_then(Hdfs::name_node);
         let running = moment.cluster.node(NAME_NODE).and_then(Hdfs::name_node);
@@ -68,7 +79,7 @@ impl Blocks {
                 stamp: entry.map(|(block, _)| block.stamp),
                 acknowledged: moment.cluster.monitor().acknowledged(id).into(),
                 expected: moment.cluster.monitor().expected(id).into(),
-                holders: running.zip(complete).map(|(node, (block, _))| node.holders(block).len()),
+                holders: running.zip(complete).map(|(node, (block, _))| node.holders(block)),
             }
         };
         let mut shown: Vec<_> = ids.iter().map(describe).collect();
@@ -76,11 +87,11 @@ impl Blocks {
             let is_bad = |replica: &Replica| {
                 block.is_stale(replica) || block.lacks(replica) > 0 || !Chunk::are_intact(&replica.chunks)
             };
-            let is_sparse = block.holders.is_some_and(|count| count < moment.options().replication.into());
+            let is_sparse = block.count().is_some_and(|count| count < moment.options().replication.into());
             let is_troubled = is_sparse || replicas(moment, block.id).into_iter().any(is_bad);
-            Reverse((block.stamp.is_some(), block.holders == Some(0), is_troubled, block.id))
+            Reverse((block.stamp.is_some(), block.count() == Some(0), is_troubled, block.id))
         });
-        shown.truncate(ROWS);
+        shown.truncate(SHOWN_MAX);
         shown.sort_by_key(|block| block.id);
         let is_in_safe_mode = running.is_some_and(|node| node.safe_mode.is_some());
         Blocks { omitted: ids.len() - shown.len(), shown, is_in_safe_mode }

@@ -1,0 +1,179 @@
+//! The most important fact about the file system: harm, then what blocks writes, then the state of a block.
+
+use lamplight_scene::lang::plural;
+use lamplight_scene::model::Tone;
+use lamplight_scene::{say, word};
+
+use super::blocks::{Blocks, Shown, replica};
+use super::{Moment, data_nodes, writers};
+use crate::protocol::hdfs::block::Lease;
+use crate::protocol::hdfs::{Chunk, Hdfs, NAME_NODE, ReplicaState};
+
+pub(super) fn headline(moment: &Moment, blocks: &Blocks) -> (String, Tone) {
+    let harm = loss(moment)
+        .or_else(|| wrong_read(moment))
+        .or_else(|| blocks.shown.iter().find_map(|block| damage(moment, blocks, block)));
+    if let Some(text) = harm {
+        return (text, Tone::Bad);
+    }
+    // An open block comes first, and then the one with the fewest replicas.
+    let known = blocks.shown.iter().filter(|block| block.stamp.is_some());
+    let text = obstacle(moment, blocks)
+        .or_else(|| known.min_by_key(|block| block.count()).map(|block| progress(moment, block)))
+        .unwrap_or_else(|| say!(moment.lang, "The file system has no blocks.", "文件系统中没有数据块。"));
+    (text, Tone::Plain)
+}
+
+fn loss(moment: &Moment) -> Option<String> {
+    let lang = moment.lang;
+    let monitor = moment.cluster.monitor();
+    let lost = monitor.lost();
+    let unsynced = monitor.unsynced();
+    let s = plural(if lost > 0 { lost } else { unsynced });
+    Some(match (lost, unsynced) {
+        (0, 0) => return None,
+        (0, _) => say!(
+            lang,
+            "HDFS acknowledged {unsynced} byte{s} without fsync.",
+            "{unsynced} 个字节未经 fsync 就被确认。"
+        ),
+        (_, 0) if monitor.lost_unsynced() >= lost && monitor.has_crash_loss() => {
+            say!(
+                lang,
+                "A crash lost {lost} byte{s} that hflush had acknowledged.",
+                "崩溃丢失了 hflush 已确认的 {lost} 个字节。"
+            )
+        }
+        (_, 0) => say!(lang, "HDFS has lost {lost} acknowledged byte{s}.", "丢失了 {lost} 个已确认的字节。"),
+        _ => say!(
+            lang,
+            "HDFS lost {lost} byte{s}, and acknowledged {unsynced} without fsync.",
+            "已丢失 {lost} 个字节；{unsynced} 个字节未经 fsync 就被确认。"
+        ),
+    })
+}
+
+fn wrong_read(moment: &Moment) -> Option<String> {
+    let monitor = moment.cluster.monitor();
+    let reader = writers::ids(moment).find(|node| writers::is_wrong_read(moment, *node))?;
+    Some(match monitor.short_source.filter(|_| monitor.short_readers.contains(reader)) {
+        Some(source) => say!(
+            moment.lang,
+            "DataNode {} returned too few bytes.",
+            "从 DataNode {} 读到的字节不全。",
+            data_nodes(moment, [source], "")
+        ),
+        None => say!(moment.lang, "A read returned corrupt data.", "读取返回了损坏的数据。"),
+    })
+}
+
+fn damage(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<String> {
+    let lang = moment.lang;
+    let id = block.id;
+    if block.count() == Some(0) && !blocks.is_in_safe_mode {
+        return Some(say!(
+            lang,
+            "Block {id} is missing, with no known replica.",
+            "块 {id} 缺失，没有已知的副本。"
+        ));
+    }
+    moment.node_ids().find_map(|node| {
+        let replica = replica(moment, node, id)?;
+        let problem = if Chunk::are_intact(&replica.chunks) {
+            (block.lacks(replica) > 0).then_some(word!(
+                lang,
+                "lacks acknowledged bytes",
+                "缺少已确认的字节"
+            ))?
+        } else {
+            word!(lang, "is corrupt", "已损坏")
+        };
+        Some(say!(
+            lang,
+            "DataNode {}'s replica of {id} {problem}.",
+            "DataNode {} 上 {id} 的副本{problem}。",
+            data_nodes(moment, [node], "")
+        ))
+    })
+}
+
+fn obstacle(moment: &Moment, blocks: &Blocks) -> Option<String> {
+    let lang = moment.lang;
+    let Some(name_node) = moment.cluster.node(NAME_NODE).and_then(Hdfs::name_node) else {
+        return Some(say!(
+            lang,
+            "Without the NameNode, no file can be opened.",
+            "NameNode 不可用，无法打开文件。"
+        ));
+    };
+    if blocks.is_in_safe_mode {
+        return Some(say!(
+            lang,
+            "In safe mode, the NameNode allows no changes.",
+            "NameNode 处于安全模式，不允许修改。"
+        ));
+    }
+    name_node.files.iter().find_map(|(file, inode)| match inode.lease {
+        Lease::Recovering(_) => {
+            Some(say!(lang, "Recovery must decide where “{file}” ends.", "恢复过程需要确定 {file} 的长度。"))
+        }
+        Lease::Held(node, _) if moment.cluster.node(node).is_none() => {
+            Some(say!(lang, "A crashed writer still holds the lease.", "已崩溃的写入者仍持有租约。"))
+        }
+        _ => None,
+    })
+}
+
+fn progress(moment: &Moment, block: &Shown) -> String {
+    let lang = moment.lang;
+    let id = block.id;
+    let running = moment.node_ids().filter(|node| moment.cluster.node(*node).is_some());
+    let held = running.filter_map(|node| Some((node, replica(moment, node, id)?)));
+    if let Some((node, _)) = held.clone().find(|(_, replica)| block.is_stale(replica)) {
+        return say!(
+            lang,
+            "Its old stamp marks DataNode {}'s replica as stale.",
+            "DataNode {} 的副本世代戳较旧，已经过时。",
+            data_nodes(moment, [node], "")
+        );
+    }
+    let files =
+        moment.state(NAME_NODE).and_then(Hdfs::name_node).into_iter().flat_map(|node| node.files.values());
+    if let Some(node) =
+        files.flat_map(|inode| &inode.pipeline).find(|node| moment.cluster.node(**node).is_none())
+    {
+        return say!(
+            lang,
+            "DataNode {} is down, which breaks the pipeline.",
+            "DataNode {} 宕机，流水线中断。",
+            data_nodes(moment, [*node], "")
+        );
+    }
+    let bytes = block.acknowledged;
+    let s = plural(bytes);
+    let wanted = usize::from(moment.options().replication);
+    let live = held.filter(|(_, replica)| replica.state == ReplicaState::Finalized).count();
+    match block.count() {
+        None => say!(
+            lang,
+            "Block {id} is open, with {bytes} byte{s} acknowledged.",
+            "块 {id} 尚未写完，已确认 {bytes} 个字节。"
+        ),
+        Some(known) if known > live => say!(
+            lang,
+            "The NameNode still counts unavailable replicas of {id}.",
+            "NameNode 尚未发现 {id} 有副本不可用。"
+        ),
+        Some(_) if live < wanted => say!(
+            lang,
+            "Block {id} has only {live} of {wanted} replicas.",
+            "块 {id} 应有 {wanted} 个副本，现在只有 {live} 个。"
+        ),
+        Some(known) if known < wanted => say!(
+            lang,
+            "The NameNode knows {known} of {id}'s {live} replicas.",
+            "{id} 有 {live} 个副本，NameNode 只知道 {known} 个。"
+        ),
+        Some(_) => say!(lang, "Block {id} is complete and fully replicated.", "块 {id} 已写完，副本齐全。"),
+    }
+}
