@@ -46,6 +46,15 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Picks { in_panic: true, .. } => {
             say!(lang, "Panic mode: {who} ignore{s} health.", "{who} 处于恐慌模式，不考虑健康状态。")
         }
+        R::Reports { succeeded, failed, span_us, .. } => {
+            let seconds = (span_us + 500_000) / 1_000_000;
+            say!(
+                lang,
+                "Requests in {seconds} s: {succeeded} succeeded, {failed} failed.",
+                "{seconds} 秒内 {succeeded} 个请求成功，{failed} 个失败。"
+            )
+        }
+        R::Fails { .. } => say!(lang, "The request fails.", "请求失败。"),
         R::Cancels { .. } => say!(lang, "The first result wins.", "采用最先返回的结果。"),
         R::BacksOff { failure: Failure::Timeout, .. } => {
             say!(lang, "Timeout: {who} will retry.", "尝试超时，{who} 将重试。")

@@ -18,9 +18,9 @@ fn a_retry_storm_shows_its_trigger_and_why_it_lasts() {
     let picture = picture("balancing/retry-storm", "time >= 12s and cluster.goodput = 0");
     let facts = [
         "raised load",
-        "The spike is over, but retries go on",
-        "Queue waits exceed the timeout",
-        "100% fail",
+        "The spike is over, but retries waste most work",
+        "mean wait",
+        "100% of recent requests failed",
     ];
     for fact in facts {
         assert!(picture.contains(fact), "{fact}");
@@ -38,7 +38,11 @@ fn a_crashed_server_is_shown_as_skipped_only_once_the_balancer_knows() {
 #[test]
 fn herding_is_charted_as_uneven_queues() {
     let picture = picture("balancing/herding", "time >= 6s");
-    for fact in ["Stale load reports, uneven queues", "picked server 5", "last load report: 0"] {
+    for fact in [
+        "Stale reports have piled up requests at server 5",
+        "longest",
+        r#"Solid, tone: Plain, hint: "server 5 reported 0"#,
+    ] {
         assert!(picture.contains(fact), "{fact}");
     }
 }
@@ -54,11 +58,11 @@ fn the_scrubber_labels_the_spike_and_has_no_gaps() {
 }
 
 #[test]
-fn traffic_from_before_a_fault_is_labeled_as_such() {
+fn traffic_from_before_a_fault_is_not_blamed_on_it() {
     let [early, late] =
         ["sends Error from n3", "time >= 4100ms"].map(|it| picture("balancing/black-hole", it));
-    assert!(early.contains("before this fault") && !early.contains("faulty, yet"));
-    assert!(late.contains("faulty, yet"));
+    assert!(early.contains("Server 1 is failing.") && !early.contains("yet gets"));
+    assert!(late.contains("Server 1 is failing, and"));
 }
 
 #[test]
@@ -66,7 +70,7 @@ fn a_failure_is_reported_before_its_second_ends() {
     for condition in ["sends Failure", "cluster.failed = 1"] {
         let picture = picture("balancing/outlier-ejection", condition);
         assert!(
-            picture.contains("some fail") && !picture.contains("No failure in the last 2 s"),
+            picture.contains("A request has just failed") && !picture.contains("Requests succeed"),
             "{condition}"
         );
     }
@@ -81,5 +85,8 @@ fn load_below_capacity_is_not_called_a_spike() {
 #[test]
 fn a_slow_server_is_not_called_faulty() {
     let picture = picture("balancing/slow-server", "time >= 5s");
-    assert!(picture.contains("slow, yet") && !picture.contains("faulty"), "{picture}");
+    assert!(
+        picture.contains("slow, yet") && !picture.contains("faulty") && !picture.contains("failing"),
+        "{picture}"
+    );
 }

@@ -1,20 +1,18 @@
 //! The picture in Watch: clients, balancers and servers, beside charts of rates and latency.
 
 mod balancers;
-mod bug;
-mod key;
+mod headline;
 mod plots;
 mod servers;
 
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Card, Figure, Label, Picture, Plot, Text};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::picture::{Block, Card, Content, Label, Part, Picture, Plot, Slots, Symbol};
+use lamplight_scene::{Lang, word};
 use lamplight_sim::{Address, Cluster};
 
-use crate::protocol::metrics::SECOND_US;
-use crate::protocol::{Balancing, Message, Options, Outcome, SOURCE, Settings, Summary};
+use crate::protocol::{Balancing, Options, SOURCE, Settings, Summary};
 use crate::scene::roles;
 
 /// What all parts of the picture read.
@@ -22,7 +20,6 @@ struct View<'a> {
     cluster: &'a Cluster<Balancing>,
     options: &'a Options,
     recent: Summary,
-    is_failure_in_flight: bool,
     /// The settings of the first balancer that is up.
     settings: Settings,
     lang: Lang,
@@ -41,63 +38,27 @@ impl View<'_> {
         roles::name(node, self.options, self.lang)
     }
 
-    /// Rates are unknown until a whole second has passed.
-    fn rate(&self, per_second: u32) -> String {
-        if self.cluster.now_us() < SECOND_US { "–".to_owned() } else { per_second.to_string() }
-    }
-
-    /// Whether a request has failed in the current second, which `recent` does not cover yet.
-    fn has_new_failure(&self) -> bool {
-        let failures = &self.cluster.monitor().metrics().failures;
-        self.is_failure_in_flight || failures.latest(self.cluster.now_us() + SECOND_US) > Some(0)
-    }
-
     fn is_running(&self, node: NodeId) -> bool {
         self.cluster.node(node).is_some() && self.cluster.host(node).is_some_and(|host| !host.paused)
     }
 }
 
-/// A duration without trailing zeros, to a tenth of its unit.
-fn duration(us: u64) -> String {
-    let (tenths, unit) = if us < 1_000_000 { (us / 100, "ms") } else { (us / 100_000, "s") };
-    format!("{} {unit}", tenths as f64 / 10.0)
-}
-
 /// The source, together with the simulator's clients that have sent a request.
-fn clients(view: &View, is_wide: bool) -> Card {
-    let (lang, offered) = (view.lang, view.rate(view.recent.offered));
+fn clients(view: &View) -> Block {
+    let metrics = view.cluster.monitor().metrics();
     let senders = (0..).zip(view.cluster.clients()).filter(|(_, client)| client.issued > 0);
     let addresses =
         [Address::Node(SOURCE)].into_iter().chain(senders.map(|(at, _)| Address::Client(ClientId(at))));
-    let outcome = match view.recent.success_percent {
-        None => Text::new(""),
-        Some(100) if view.has_new_failure() => {
-            Text::new(word!(lang, "some fail", "出现失败")).tone(Tone::Bad)
-        }
-        Some(100) if servers::is_any_backed_up(view) => Text::new(Label::or(
-            word!(lang, "waits are long", "等待很久"),
-            word!(lang, "long waits", "等待很久"),
-        ))
-        .tone(Tone::Bad),
-        Some(100) => Text::new(word!(lang, "none fail", "没有失败")).tone(Tone::Good),
-        Some(percent) => Text::new(say!(lang, "{}% fail", "{}% 失败", 100 - percent)).tone(Tone::Bad),
-    };
+    let rate = view.cluster.node(SOURCE).map_or(0, |source| source.settings.rate);
     let is_skewed = view.options.zipf_keys && view.options.keys > 1;
-    let mut card = Card::new(addresses, view.name(SOURCE));
-    if is_wide {
-        card = card.with(Figure::new(&offered, "", Tone::Member)).with(Text::new(word!(
-            lang,
-            "requests/s",
-            "请求/秒"
-        )));
-    } else if !is_skewed {
-        let rate = Label::or(say!(lang, "{offered} requests/s", "{offered} 请求/秒"), format!("{offered}/s"));
-        card = card.status(rate, Tone::Plain);
-    }
-    if is_skewed {
-        card = card.with(Text::new(word!(lang, "key 0 is hot", "键 0 是热点")).tone(Tone::Leader));
-    }
-    card.with(outcome.bold())
+    let status =
+        if is_skewed { word!(view.lang, "hot key", "热点键").to_owned() } else { format!("{rate}/s") };
+    let outcomes = [
+        Content::Number(metrics.succeeded as i64).under(word!(view.lang, "ok", "成功")),
+        Content::Number(metrics.failed as i64).under(word!(view.lang, "failed", "失败")),
+    ];
+    let card = Card::new(addresses, view.name(SOURCE)).status(status, Tone::Plain);
+    card.with(Slots::new(60, outcomes)).block()
 }
 
 fn view(cluster: &Cluster<Balancing>, lang: Lang) -> View<'_> {
@@ -105,7 +66,7 @@ fn view(cluster: &Cluster<Balancing>, lang: Lang) -> View<'_> {
     let balancer = options.balancers().find_map(|node| cluster.node(NodeId(node)));
     let settings = balancer.map_or_else(|| Settings::of(options), |node| node.settings);
     let recent = cluster.monitor().metrics().summary(cluster.now_us());
-    View { cluster, options, recent, is_failure_in_flight: false, settings, lang }
+    View { cluster, options, recent, settings, lang }
 }
 
 pub(super) fn fault_periods(cluster: &Cluster<Balancing>, lang: Lang) -> Vec<(u64, u64, Tone, String)> {
@@ -113,10 +74,7 @@ pub(super) fn fault_periods(cluster: &Cluster<Balancing>, lang: Lang) -> Vec<(u6
 }
 
 pub(super) fn picture(moment: &Moment<'_, Balancing>) -> Picture {
-    let is_failure_in_flight =
-        moment.in_flight().any(|(.., message)| matches!(message, Message::Response(_, Outcome::Failed(_))));
-    let view = &View { is_failure_in_flight, ..view(moment.cluster, moment.lang) };
-
+    let view = &view(moment.cluster, moment.lang);
     let [first, second] = plots::plots(view);
     let mut picture = Picture::new(Block::either(wide(view, first.clone(), second), narrow(view, first)));
     for balancer in view.balancers() {
@@ -124,24 +82,55 @@ pub(super) fn picture(moment: &Moment<'_, Balancing>) -> Picture {
         let balancer = Address::Node(balancer);
         picture = picture.link(Address::Node(SOURCE), [balancer]).link(balancer, servers);
     }
-    key::explain(view, picture)
+    Picture { headline: Some(headline::headline(view, moment)), ..explain(view, picture) }
+}
+
+fn explain(view: &View, mut picture: Picture) -> Picture {
+    let lang = view.lang;
+    let has_hedges = view.options.hedge_us > 0;
+    // Retries can outlast the setting that allowed them.
+    let has_retries = view.settings.retries > 0 || view.cluster.monitor().metrics().retries > 0;
+    let marks = [
+        (true, Tone::Member, word!(lang, "request", "请求")),
+        (has_retries, Tone::Contender, word!(lang, "retry", "重试")),
+        (has_hedges, Tone::Leader, word!(lang, "hedge", "对冲")),
+        (has_hedges, Tone::Bad, word!(lang, "abandoned", "已放弃")),
+        (!has_hedges, Tone::Bad, word!(lang, "timed out", "已超时")),
+    ];
+    for (_, tone, meaning) in marks.into_iter().filter(|(is_needed, ..)| *is_needed) {
+        picture = picture.explain(Symbol::Glyph(servers::glyph(tone), tone), meaning);
+    }
+    picture.explain(Symbol::Worker, Label::or(word!(lang, "serving", "处理中"), ""))
+}
+
+/// Room for messages. Unlike a gap, it grows with the stage.
+fn corridor(weight: u8) -> Block {
+    Block::from(Part::Space).weight(weight)
 }
 
 fn wide(view: &View, first: Plot, second: Plot) -> Block {
-    let behind = Block::row(vec![balancers::wide(view).width(164), servers::wide(view)]).gaps(92, 0);
-    let machines = Block::row(vec![clients(view, true).block().width(100), behind]).gaps(40, 0);
-    let charts = bug::line(view).into_iter().chain([first.block(), second.block().secondary()]);
-    Block::wrap(620, vec![machines, Block::column(charts.collect())]).gaps(28, 12)
+    let machines = Block::row(vec![
+        clients(view).width(104),
+        corridor(4),
+        balancers::wide(view).width(156),
+        corridor(4),
+        Block::column(servers::cards(view, true)).gaps(0, 6).weight(9),
+    ]);
+    let charts = Block::column(vec![first.block(), second.block().secondary()]);
+    Block::row(vec![machines.gaps(0, 0).weight(2), charts]).gaps(20, 0)
 }
 
-fn narrow(view: &View, mut plot: Plot) -> Block {
-    let front = vec![clients(view, false).block().weight(2), balancers::narrow(view).block().weight(3)];
-    let machines = Block::column(vec![Block::row(front).gaps(20, 0), servers::narrow(view)]).gaps(0, 24);
-    let mut column: Vec<Block> = [machines].into_iter().chain(bug::line(view)).collect();
-    // The chart's title is the finding, which must stay where a second row of servers displaces the chart.
-    if !servers::fit_one_row(view) {
-        column.push(Text::new(std::mem::take(&mut plot.title)).bold().block());
-    }
-    column.push(plot.block().secondary());
-    Block::column(column).gaps(0, 4)
+fn narrow(view: &View, plot: Plot) -> Block {
+    let balancers = balancers::shared(view, false);
+    let servers = servers::cards(view, false);
+    let machines = if servers::fit_one_row(view) {
+        let front = Block::row(vec![clients(view).weight(10), corridor(6), balancers.weight(15)]);
+        Block::column(vec![front.gaps(0, 0), Block::row(servers).gaps(6, 0)]).gaps(0, 100)
+    } else {
+        // Messages to a second row would cross the first.
+        let front = Block::column(vec![clients(view), balancers]).gaps(0, 60);
+        Block::row(vec![front.weight(14), corridor(6), Block::column(servers).gaps(0, 4).weight(11)])
+            .gaps(0, 0)
+    };
+    Block::column(vec![machines, plot.block().secondary()]).gaps(0, 4)
 }
