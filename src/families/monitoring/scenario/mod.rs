@@ -12,7 +12,7 @@ impl Presets for Monitoring {
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("monitoring/scrape", "cluster.seen_rate >= 25"),
         ("monitoring/negative-rate", "violated"),
-        ("monitoring/counter-reset", "cluster.counter_resets = 1"),
+        ("monitoring/counter-reset", "time >= 11s and cluster.counter_resets = 1"),
         ("monitoring/partition-hole", "c1 was answered and cluster.pages = 0"),
         ("monitoring/partition-up", "cluster.pages = 1"),
         ("monitoring/late-alert", "cluster.pages = 1"),

@@ -1,5 +1,6 @@
 //! The short sentences of playback.
 
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
@@ -19,13 +20,13 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
                 "{from} 返回错误 {status}。"
             ));
         }
-        M::Scrape(_) => say!(lang, "{from} request{s} metrics: a scrape.", "{from} 发起指标抓取。"),
+        M::Scrape(_) => say!(lang, "{from} scrape{s} {to}.", "{from} 抓取 {to} 的指标。"),
         M::Metrics(..) => say!(lang, "{from} return{s} metrics.", "{from} 返回指标。"),
         M::Alerts(_, ref firing) if firing.is_empty() => {
             say!(lang, "{from} report{s} that no alert is firing.", "{from} 报告没有触发的告警。")
         }
         M::Alerts(..) => {
-            say!(lang, "{from} send{s} firing alerts to {to}.", "{from} 向 {to} 发送触发中的告警。")
+            say!(lang, "{from} send{s} firing alerts to {to}.", "{from} 发出告警。")
         }
         M::Bulk(_) => say!(lang, "{from} ship{s} logs for indexing.", "{from} 向 {to} 发送日志。"),
         M::BulkAck(_) => say!(lang, "{from} acknowledge{s} the log lines.", "{from} 确认这批日志。"),
@@ -53,7 +54,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Fires { name } => say!(lang, "{name} starts firing.", "{name} 触发。"),
         R::Resolves { name } => say!(lang, "{name} stops firing.", "{name} 解除。"),
         R::Pages { name } => {
-            say!(lang, "{name} pages the on-call engineer.", "向值班工程师发出 {name} 告警通知。")
+            say!(lang, "{name} pages the on-call engineer.", "值班工程师收到 {name} 通知。")
         }
         R::Expires => say!(lang, "The alerts expire without renewal.", "告警未获续期而过期。"),
         R::WatchdogPages => say!(
@@ -61,6 +62,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             "The watchdog pages about Prometheus's silence.",
             "看门狗等待 Prometheus 超时，发出告警通知。"
         ),
+        R::Finds { hits } => say!(lang, "It finds {hits} hit{}.", "找到 {hits} 条结果{:.0}。", plural(hits)),
         R::Indexes { .. } => say!(lang, "{who} add{s} the lines.", "{who} 存入这批日志。"),
         R::Duplicates { .. } => say!(lang, "{who} store{s} duplicate lines.", "{who} 存入了重复的日志。"),
         R::Deduplicates { .. } => {

@@ -127,7 +127,7 @@ impl Portray for Monitoring {
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
-        Some(picture::picture(moment.cluster, moment.lang))
+        Some(picture::picture(moment))
     }
 
     fn fault_periods(cluster: &Cluster<Self>, lang: Lang) -> Option<Vec<(u64, u64, Tone, String)>> {

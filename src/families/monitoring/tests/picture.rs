@@ -18,7 +18,12 @@ fn frame(scenario: &str, condition: &str) -> Frame {
 fn a_crashed_prometheus_is_not_shown_at_work() {
     let frame = frame("monitoring/watchdog", "cluster.pages = 1");
     let picture = format!("{:?}", frame.annotations.picture);
-    for fact in ["Prometheus down", "3 servers slow", "HighLatency: unknown", "paged: Prometheus is silent"] {
+    for fact in [
+        "Prometheus down",
+        "3 servers slow",
+        r#""HighLatency", short: Some("alert") }), content: Empty"#,
+        "Prometheus is silent, so the watchdog paged",
+    ] {
         assert!(picture.contains(fact), "{fact}");
     }
     assert!(!format!("{frame:?}").contains("\"no alert\""));
@@ -28,7 +33,7 @@ fn a_crashed_prometheus_is_not_shown_at_work() {
 fn lost_log_lines_are_shown_with_their_cause() {
     let picture =
         format!("{:?}", frame("monitoring/logs-lost", "cluster.logs_lost >= 1").annotations.picture);
-    for fact in ["Lines lost before reaching the index", "in memory", "log index down", "server 1 down"] {
+    for fact in ["lines got lost before reaching the index", "in memory", "log index down", "server 1 down"] {
         assert!(picture.contains(fact), "{fact}");
     }
 }
@@ -36,6 +41,6 @@ fn lost_log_lines_are_shown_with_their_cause() {
 #[test]
 fn a_lost_buffer_is_reported_before_its_server_restarts() {
     let picture = format!("{:?}", frame("monitoring/logs-lost", "step >= 488").annotations.picture);
-    assert!(picture.contains("Unindexed lines in a lost buffer: 21"), "{picture}");
-    assert!(!picture.contains("No line was lost"));
+    assert!(picture.contains("A crash wiped 21 unindexed lines"), "{picture}");
+    assert!(!picture.contains("has not lost"));
 }

@@ -1,7 +1,6 @@
 //! The picture in Watch: the servers and the machines that watch them, beside what happened and what was seen of it.
 
-mod bug;
-mod finding;
+mod headline;
 mod plot;
 mod servers;
 mod timeline;
@@ -9,14 +8,14 @@ mod watchers;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Glyph, Label, Picture, Symbol};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Glyph, Part, Picture, Symbol};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::{Address, Cluster};
 
 use super::charts::WINDOW_US;
 use super::roles;
 use crate::protocol::history::{History, Seen};
-use crate::protocol::metrics::decimal;
 use crate::protocol::options::FIRST_SERVER;
 use crate::protocol::{INDEX, Monitoring, Options, PAGER, PROMETHEUS, SOURCE};
 
@@ -75,12 +74,9 @@ impl View<'_> {
     }
 }
 
-fn duration(us: u64) -> String {
-    format!("{} s", decimal(us as i64))
-}
-
 fn view(cluster: &Cluster<Monitoring>, lang: Lang) -> View<'_> {
-    let (options, history) = (&cluster.setup().options, &cluster.monitor().history);
+    let options = &cluster.setup().options;
+    let history = &cluster.monitor().history;
     let subject = match history.thresholds {
         _ if options.logs && options.alerts.is_empty() => Subject::Logs,
         [_, Some(_)] => Subject::Latency,
@@ -97,43 +93,48 @@ pub(super) fn fault_periods(cluster: &Cluster<Monitoring>, lang: Lang) -> Vec<(u
     plot::faults(&View { from_us: 0, ..view(cluster, lang) }, |_| true)
 }
 
-pub(super) fn picture(cluster: &Cluster<Monitoring>, lang: Lang) -> Picture {
-    let view = &view(cluster, lang);
-
-    let picture = Picture::new(Block::either(wide(view), narrow(view)))
+pub(super) fn picture(moment: &Moment<'_, Monitoring>) -> Picture {
+    let lang = moment.lang;
+    let view = &view(moment.cluster, lang);
+    let (text, tone) = headline::headline(view);
+    let picture = Picture::new(Block::either(wide(view, moment), narrow(view, moment)))
+        .headline(text, tone, headline::delay(view).unwrap_or_default())
         .link(Address::Node(SOURCE), view.servers().map(Address::Node))
         .link(view.watcher(), view.servers().map(Address::Node))
         .link(Address::Node(PROMETHEUS), [Address::Node(PAGER)]);
     if view.subject != Subject::Logs {
         return picture;
     }
-    let meaning = word!(lang, "buffered log line, not yet acknowledged", "缓冲的日志行，尚未确认");
-    picture
-        .explain(
-            Symbol::Glyph(Glyph::Dot, Tone::Member),
-            Label::or(meaning, word!(lang, "buffered line", "缓冲的日志行")),
-        )
-        .explain(Symbol::Glyph(Glyph::Speck, Tone::Plain), word!(lang, "free", "空位"))
+    let meaning = if view.options.log_spool {
+        word!(lang, "line on disk", "磁盘中的日志")
+    } else {
+        word!(lang, "line in memory", "内存中的日志")
+    };
+    picture.explain(Symbol::Glyph(Glyph::Dot, Tone::Member), meaning)
 }
 
-fn verdict(view: &View) -> Block {
-    let cause = (view.subject != Subject::Logs).then(|| finding::cause(view).block().secondary());
-    let lines = bug::line(view).into_iter().chain([finding::finding(view).block()]).chain(cause);
-    Block::column(lines.collect()).gaps(0, 0)
+/// Room for messages. Unlike a gap, it grows with the stage.
+fn corridor(weight: u8) -> Block {
+    Block::from(Part::Space).weight(weight)
 }
 
-fn wide(view: &View) -> Block {
-    let behind = Block::row(vec![servers::wide(view).width(136), watchers::wide(view)]).gaps(70, 0);
-    let machines =
-        Block::row(vec![Block::column(servers::clients(view, true)).width(104), behind]).gaps(40, 0);
-    let mut charts = vec![verdict(view), plot::plot(view, false).block()];
+fn wide(view: &View, moment: &Moment<'_, Monitoring>) -> Block {
+    let machines = Block::row(vec![
+        servers::clients(view, true).width(74),
+        corridor(1),
+        servers::column(view, moment, true).width(132),
+        corridor(1),
+        watchers::column(view, true).width(224),
+    ]);
+    let mut charts = vec![plot::plot(view, false).block()];
     charts.extend((view.subject != Subject::Logs).then(|| timeline::timeline(view).secondary()));
-    Block::wrap(620, vec![machines, Block::column(charts)]).gaps(28, 12)
+    Block::row(vec![machines.gaps(0, 0).weight(5), Block::column(charts).weight(3)]).gaps(20, 0)
 }
 
-/// The clients give way to the chart.
-fn narrow(view: &View) -> Block {
-    let clients = Block::row(servers::clients(view, false)).aside();
-    let machines = Block::column(vec![clients, servers::narrow(view), watchers::narrow(view)]).gaps(0, 24);
-    Block::column(vec![machines, verdict(view), plot::plot(view, true).block().secondary()]).gaps(0, 4)
+/// Requests and scrapes share one corridor, which leaves the height to the chart.
+fn narrow(view: &View, moment: &Moment<'_, Monitoring>) -> Block {
+    let others = Block::column(vec![servers::clients(view, false), watchers::column(view, false)]).gaps(0, 4);
+    let machines =
+        Block::row(vec![servers::column(view, moment, false).weight(12), corridor(7), others.weight(20)]);
+    Block::column(vec![machines.gaps(0, 0), plot::plot(view, true).block().secondary()]).gaps(0, 4)
 }

@@ -23,7 +23,9 @@ const NARROW_LABEL_WIDTH: usize = 28;
 
 /// The faults of some nodes on the time axis. Servers that had the same fault at the same time share a period.
 pub(super) fn faults(view: &View, includes: fn(NodeId) -> bool) -> Vec<(u64, u64, Tone, String)> {
-    let (lang, episodes, now_us) = (view.lang, &view.history.episodes, view.cluster.now_us());
+    let lang = view.lang;
+    let episodes = &view.history.episodes;
+    let now_us = view.cluster.now_us();
     let all = episodes.finished.iter().copied().chain(episodes.open.iter().map(|episode| (*episode, now_us)));
     let all = all.filter(|(episode, _)| includes(episode.node));
     let mut groups: Vec<(Episode, u64, usize)> = Vec::new();
@@ -61,9 +63,7 @@ fn share_labels(view: &View, periods: &mut Vec<(u64, u64, Tone, String)>, room: 
         if let Some((start_us, end_us, _, label)) = labeled.filter(|_| tone == Tone::Absent)
             && from_us < (*end_us).min(*start_us + width(label) as u64 * character_us)
         {
-            let both = Some(say!(view.lang, "{label}, then {text}", "{label}，随后 {text}"))
-                .filter(|both| from_us > *start_us && width(both) <= room)
-                .unwrap_or_else(|| say!(view.lang, "{label}, {text}", "{label}，{text}"));
+            let both = say!(view.lang, "{label}, {text}", "{label}，{text}");
             if width(&both) > room {
                 continue;
             }
@@ -95,7 +95,7 @@ fn compared(
 ) -> Plot {
     let points = view.seen().map(|seen| (seen.at_us, scaled(read(seen), unit)));
     series.push(Series::new("Prometheus", Tone::Contender, points));
-    let label = say!(view.lang, "alert at", "告警阈值");
+    let label = say!(view.lang, "threshold", "告警阈值");
     let threshold = scaled(threshold, unit).map(|value| Threshold { value, label, tone: Tone::Bad });
     let chart = Chart::new("", view.cluster.now_us(), WINDOW_US, series);
     Plot { thresholds: threshold.into_iter().collect(), ..Plot::new(chart) }
@@ -106,37 +106,33 @@ fn range(query: &str) -> Option<&str> {
     Some(query.split_once('[')?.1.split_once(']')?.0).filter(|range| range.len() <= 8)
 }
 
-fn subtitle(view: &View, query: &str, what: &str) -> Label {
-    let text = |range| {
-        say!(
-            view.lang,
-            "Prometheus shows the {what} of the last {range}",
-            "Prometheus 显示最近 {range} 的{what}"
-        )
-    };
-    let short = |range| say!(view.lang, "Prometheus: last {range}", "Prometheus：最近 {range}");
-    Label::or(range(query).map(text).unwrap_or_default(), range(query).map(short).unwrap_or_default())
+fn subtitle(query: &str, what: &str) -> Label {
+    range(query).map(|range| format!("Prometheus: {range} {what}")).unwrap_or_default().into()
 }
 
 fn traffic(view: &View) -> Plot {
-    let (lang, history, [threshold, _]) = (view.lang, view.history, view.history.thresholds);
+    let lang = view.lang;
+    let history = view.history;
+    let [threshold, _] = view.history.thresholds;
     let series = vec![real(view, word!(lang, "real", "实际"), Tone::Member, &history.responses, 1)];
     let mut plot = compared(view, series, |Seen { values: [rate, _], .. }| *rate, threshold, 100_000);
     plot.chart.decimals = 1;
     let query = &view.options.traffic_query;
     let what =
         if query.contains("rate(") { word!(lang, "rate", "速率") } else { word!(lang, "value", "值") };
-    let subtitle = subtitle(view, query, what);
-    Plot { title: word!(lang, "Responses per second", "每秒响应数").into(), subtitle, ..plot }
+    let subtitle = subtitle(query, what);
+    Plot { title: word!(lang, "Responses/s", "每秒响应数").into(), subtitle, ..plot }
 }
 
 fn latency(view: &View) -> Plot {
-    let (lang, history, [_, threshold]) = (view.lang, view.history, view.history.thresholds);
+    let lang = view.lang;
+    let history = view.history;
+    let [_, threshold] = view.history.thresholds;
     let mut series = Vec::new();
     if charts::shows_tail(view.options, history) {
         series.push(real(
             view,
-            word!(lang, "real 1 s max", "实际每秒最大"),
+            word!(lang, "real max", "实际最大"),
             Tone::Leader,
             &history.max_latency_us,
             1_000,
@@ -144,7 +140,7 @@ fn latency(view: &View) -> Plot {
     }
     series.push(real(
         view,
-        word!(lang, "real 1 s mean", "实际每秒平均"),
+        word!(lang, "real mean", "实际平均"),
         Tone::Member,
         &history.mean_latency_us,
         1_000,
@@ -158,20 +154,22 @@ fn latency(view: &View) -> Plot {
         _ => word!(lang, "value", "值"),
     };
     Plot {
-        title: word!(lang, "Latency", "延迟").into(),
-        subtitle: subtitle(view, query, what),
-        unit: " ms".to_owned(),
+        title: word!(lang, "Latency, ms", "延迟（ms）").into(),
+        subtitle: subtitle(query, what),
         ..compared(view, series, |Seen { values: [_, latency], .. }| *latency, threshold, 1_000)
     }
 }
 
 /// The truth behind an arbitrary expression is unknown, but a ratio by status code can be compared with the rejections.
 fn rule(view: &View) -> Plot {
-    let (lang, history, now_us) = (view.lang, view.history, view.cluster.now_us());
+    let lang = view.lang;
+    let history = view.history;
+    let now_us = view.cluster.now_us();
     let measure = history.measure.as_deref();
     let rule =
         view.options.alerts.iter().find(|rule| Some(Name::new(&rule.alert)) == measure.map(|it| it.name));
-    let (title, threshold) = (rule.map_or("", |rule| &rule.alert).into(), measure.map(|it| it.threshold));
+    let title = rule.map_or("", |rule| &rule.alert).into();
+    let threshold = measure.map(|it| it.threshold);
     if !rule.is_some_and(|rule| rule.expr.contains("code=~\"5") && rule.expr.contains(") / ")) {
         let mut plot = compared(view, Vec::new(), |seen| seen.measured, threshold, 10_000);
         plot.chart.decimals = 2;
@@ -191,7 +189,8 @@ fn rule(view: &View) -> Plot {
 }
 
 fn logs(view: &View) -> Plot {
-    let (lang, ledger) = (view.lang, &view.cluster.monitor().ledger);
+    let lang = view.lang;
+    let ledger = &view.cluster.monitor().ledger;
     let mut written = real(view, word!(lang, "written", "已产生"), Tone::Member, &ledger.written_gauge, 1);
     let mut stored = real(view, word!(lang, "stored", "已存储"), Tone::Good, &ledger.indexed_gauge, 1);
     stored.dashed = false;
@@ -199,7 +198,7 @@ fn logs(view: &View) -> Plot {
     let now_us = view.cluster.now_us();
     written.points.push((now_us, Some(ledger.written as i64)));
     stored.points.push((now_us, ledger.indexed_gauge.latest(now_us + INTERVAL_US)));
-    let title = word!(lang, "Log lines so far", "累计日志行数");
+    let title = word!(lang, "Log lines", "累计日志行数");
     Plot::new(Chart::new(title, now_us, WINDOW_US, vec![written, stored]))
 }
 
@@ -227,11 +226,6 @@ pub(super) fn plot(view: &View, shows_alerts: bool) -> Plot {
     plot.chart.periods.sort_by_key(|(from_us, ..)| *from_us);
     let room = if shows_alerts { NARROW_LABEL_WIDTH } else { 2 * NARROW_LABEL_WIDTH };
     share_labels(view, &mut plot.chart.periods, room);
-    let lacks_value = |it: &Series| matches!(it.points.last(), Some((_, None)));
-    if view.subject != Subject::Logs && plot.chart.series.last().is_some_and(lacks_value) {
-        plot.subtitle =
-            Label::or(word!(view.lang, "Prometheus has no value now", "Prometheus 当前没有数值"), "");
-    }
     plot.chart.to_us = view.to_us;
     plot
 }

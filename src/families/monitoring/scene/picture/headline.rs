@@ -1,41 +1,61 @@
 //! How what monitoring reports differs from what happened on the time axis, and why.
 
 use lamplight_protocol::gauges::Gauge;
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::Text;
 use lamplight_scene::say;
 
-use super::{Subject, View, bug, timeline};
+use super::{Subject, View};
 use crate::protocol::alerts::State;
 use crate::protocol::history::Seen;
-use crate::protocol::{PAGER, PROMETHEUS, Role};
+use crate::protocol::options::FIRST_SERVER;
+use crate::protocol::{INDEX, PAGER, PROMETHEUS, Role};
 use crate::scene::charts;
 
 fn logs(view: &View) -> (String, Tone) {
-    let (lang, ledger) = (view.lang, &view.cluster.monitor().ledger);
+    let lang = view.lang;
+    let ledger = &view.cluster.monitor().ledger;
     // The ledger counts these as lost only once their server restarts. A batch in flight can still save some.
     let wiped = ledger.in_transit.iter().filter(|(server, ..)| view.cluster.node(*server).is_none()).count();
-    match (ledger.lost, ledger.duplicates) {
-        (0, 0) if wiped > 0 && !view.options.log_spool => (
-            say!(lang, "Unindexed lines in a lost buffer: {wiped}", "丢失的缓冲中有 {wiped} 行尚未存入索引"),
-            Tone::Bad,
+    let text = match (ledger.lost, ledger.duplicates) {
+        (0, 0) if wiped > 0 && !view.options.log_spool => say!(
+            lang,
+            "A crash wiped {wiped} unindexed line{}",
+            "崩溃清掉了 {wiped} 行尚未存入索引的日志{:.0}",
+            plural(wiped as u64)
         ),
-        (0, 0) => (
-            say!(lang, "No line was lost in shipping or stored twice", "没有日志在采集中丢失或重复存储"),
-            Tone::Good,
-        ),
-        (lost, 0) => (
-            say!(lang, "Lines lost before reaching the index: {lost}", "{lost} 行日志在到达索引前丢失"),
-            Tone::Bad,
-        ),
-        (0, copies) => {
-            (say!(lang, "Extra copies of resent lines: {copies}", "重发造成 {copies} 行重复日志"), Tone::Bad)
+        (0, 0) if !view.is_running(INDEX) && view.cluster.now_us() > 0 => {
+            return (
+                say!(lang, "The index is not running, so new lines must wait", "索引未运行，新日志只能等待"),
+                Tone::Plain,
+            );
         }
-        (lost, copies) => (
-            say!(lang, "Lines lost: {lost}. Duplicates: {copies}", "丢失 {lost} 行，重复 {copies} 行"),
-            Tone::Bad,
+        (0, 0) => {
+            return (
+                say!(lang, "Shipping has not lost or duplicated a line", "日志采集没有丢失，也没有重复"),
+                Tone::Plain,
+            );
+        }
+        (lost, 0) => say!(
+            lang,
+            "{lost} line{} got lost before reaching the index",
+            "{lost} 行日志在到达索引前丢失{:.0}",
+            plural(lost)
         ),
-    }
+        (0, copies) => say!(
+            lang,
+            "The index has stored {copies} duplicate line{}",
+            "索引存入了 {copies} 行重复日志{:.0}",
+            plural(copies)
+        ),
+        (lost, copies) => say!(
+            lang,
+            "Shipping lost {lost} line{} and duplicated {copies}",
+            "日志丢失 {lost} 行，重复 {copies} 行{:.0}",
+            plural(lost)
+        ),
+    };
+    (text, Tone::Bad)
 }
 
 /// The ends of the seconds in which a real latency was above the alert's threshold.
@@ -66,20 +86,26 @@ fn paged(view: &View, at_us: u64) -> (String, Tone) {
         _ if view.history.seen.last().is_some_and(|seen| seen.failed > Some(0))
             && view.servers().all(|node| view.is_running(node)) =>
         {
-            say!(lang, "Paged. Scrapes fail, but the servers run", "已呼叫。抓取失败，但服务器仍在运行")
+            say!(
+                lang,
+                "The engineer was paged; running servers cannot be scraped",
+                "已通知工程师：服务器在运行，却抓取不到"
+            )
         }
         Some(seconds) => {
-            say!(lang, "Paged {seconds} s after the fault began", "故障开始 {seconds} 秒后发出呼叫")
+            say!(lang, "The page came {seconds} s after the fault began", "故障开始 {seconds} 秒后发出通知")
         }
-        None if view.history.pages == 1 => say!(lang, "The alert caused a single page", "告警只引起一次呼叫"),
-        None => say!(lang, "The on-call engineer was paged", "已呼叫值班工程师"),
+        None if view.history.pages == 1 => say!(lang, "The alert caused a single page", "告警只引起一次通知"),
+        None => say!(lang, "The on-call engineer was paged", "已通知值班工程师"),
     };
     (text, Tone::Plain)
 }
 
 fn metrics(view: &View) -> (String, Tone) {
-    let (lang, history) = (view.lang, view.history);
-    let (pages, last) = (view.pages().count(), history.seen.last().copied().unwrap_or_default());
+    let lang = view.lang;
+    let history = view.history;
+    let pages = view.pages().count();
+    let last = history.seen.last().copied().unwrap_or_default();
     let has_alerted = view.seen().any(|seen| seen.state != State::Inactive);
     let [rate, _] = last.values;
     if !view.is_running(PROMETHEUS) && view.cluster.now_us() > 0 {
@@ -87,17 +113,25 @@ fn metrics(view: &View) -> (String, Tone) {
         let pager = view.cluster.node(PAGER).map(|node| &node.role);
         if matches!(pager, Some(Role::Pager(pager)) if pager.misses_prometheus) {
             (
-                say!(lang, "Prometheus is silent: the watchdog paged", "Prometheus 没有消息，看门狗已呼叫"),
+                say!(
+                    lang,
+                    "Prometheus is silent, so the watchdog paged",
+                    "Prometheus 没有消息，看门狗已发出通知"
+                ),
                 Tone::Plain,
             )
         } else if history.paged_us.back().copied() > since_us {
             (
-                say!(lang, "Prometheus is silent, and a page went out", "Prometheus 没有消息，已发出呼叫"),
+                say!(lang, "Prometheus is silent, and a page went out", "Prometheus 没有消息，已发出通知"),
                 Tone::Plain,
             )
         } else {
             (
-                say!(lang, "Prometheus is silent, but nobody is paged", "Prometheus 没有消息，却无人被呼叫"),
+                say!(
+                    lang,
+                    "Prometheus is silent, but nobody is paged",
+                    "Prometheus 没有消息，却无人收到通知"
+                ),
                 Tone::Bad,
             )
         }
@@ -108,7 +142,14 @@ fn metrics(view: &View) -> (String, Tone) {
     } else if pages > 1 {
         let span_us = view.pages().max().unwrap_or_default() - view.pages().min().unwrap_or_default();
         let within_s = span_us.div_ceil(1_000_000).max(1);
-        (say!(lang, "Paged {pages} times within {within_s} s", "{within_s} 秒内呼叫了 {pages} 次"), Tone::Bad)
+        (
+            say!(
+                lang,
+                "The engineer was paged {pages} times in {within_s} s",
+                "{within_s} 秒内通知了 {pages} 次"
+            ),
+            Tone::Bad,
+        )
     } else if let Some(at_us) =
         view.pages().last().filter(|_| history.paged_us.len() == 1 || last.state == State::Firing)
     {
@@ -116,42 +157,56 @@ fn metrics(view: &View) -> (String, Tone) {
     } else if last.state == State::Firing {
         (say!(lang, "An alert is firing", "有告警正在触发"), Tone::Bad)
     } else if last.state == State::Pending {
-        (say!(lang, "An alert is pending, and does not page yet", "告警处于待定状态，尚不呼叫"), Tone::Leader)
+        (say!(lang, "An alert is pending, and does not page yet", "告警处于待定状态，尚不通知"), Tone::Leader)
     } else if has_missed_latency(view) {
-        let text = if timeline::failed(view)
-            .all(|(from_us, to_us)| timeline::is_network_fault(view, from_us, to_us))
-        {
-            say!(lang, "A network fault hid the high latency", "网络故障掩盖了高延迟")
-        } else {
-            say!(lang, "Failed scrapes hid the high latency", "抓取失败掩盖了高延迟")
-        };
-        (text, Tone::Bad)
+        (say!(lang, "Failed scrapes hid the high latency", "抓取失败掩盖了高延迟"), Tone::Bad)
     } else if last.failed > Some(0) {
         (say!(lang, "Scrapes fail, so data is missing", "抓取失败，数据缺失"), Tone::Bad)
     } else if !has_alerted
         && charts::shows_tail(view.options, history)
         && !too_slow(view, &history.max_latency_us).is_empty()
     {
-        (say!(lang, "Some requests were too slow, yet no alert", "部分请求过慢，却没有告警"), Tone::Bad)
+        (say!(lang, "Some requests were too slow, yet no alert fired", "部分请求过慢，却没有告警"), Tone::Bad)
     } else if history.counter_resets > 0 {
         (
             say!(lang, "A counter was reset; rate() allows for it", "计数器曾被重置，rate() 会予以修正"),
             Tone::Good,
         )
+    } else if let Some(server) = history.episodes.open.iter().find(|it| it.node.0 >= FIRST_SERVER) {
+        let name = view.name(server.node);
+        (
+            say!(lang, "No alert is firing, although {name} has a fault", "{name} 有故障，却没有告警触发"),
+            Tone::Plain,
+        )
+    } else if last.failed.is_none() {
+        (say!(lang, "Prometheus is waiting for samples", "Prometheus 正在等待样本"), Tone::Plain)
+    } else if view.subject == Subject::Traffic
+        && let Some(rate) = rate.filter(|it| *it < charts::MILLIONTHS_MAX)
+    {
+        let rate = (rate + 500_000) / 1_000_000;
+        (
+            say!(
+                lang,
+                "Prometheus estimates the traffic at {rate} per second",
+                "Prometheus 估算的流量为每秒 {rate} 个"
+            ),
+            Tone::Plain,
+        )
     } else {
-        (say!(lang, "Prometheus's view and reality", "Prometheus 所见与实际情况"), Tone::Plain)
+        (
+            say!(lang, "The last scrapes succeeded, and no alert is firing", "上次抓取成功，没有告警触发"),
+            Tone::Plain,
+        )
     }
 }
 
-pub(super) fn finding(view: &View) -> Text {
+pub(super) fn headline(view: &View) -> (String, Tone) {
     let (text, tone) = if view.subject == Subject::Logs { logs(view) } else { metrics(view) };
-    // A broken rule may be violated in a way that this line does not cover.
-    let is_doubtful = tone == Tone::Good && bug::line(view).is_some();
-    Text::new(text).tone(if is_doubtful { Tone::Plain } else { tone }).bold()
+    (say!(view.lang, "{text}.", "{text}。"), tone)
 }
 
 /// What the time from the oldest fault that still lasts to the only page was spent on.
-fn delay(view: &View) -> Option<String> {
+pub(super) fn delay(view: &View) -> Option<String> {
     let began_us = view.history.episodes.open.iter().map(|it| it.from_us).min()?;
     let paged_us = view.pages().last().filter(|_| view.history.pages == 1)?;
     let noticed_us =
@@ -162,19 +217,7 @@ fn delay(view: &View) -> Option<String> {
     let pending = seconds(paged_us.checked_sub(began_us)?).checked_sub(noticing).filter(|it| *it > 0)?;
     Some(say!(
         view.lang,
-        "{noticing} s to notice, then the alert waited {pending} s",
-        "{noticing} 秒后才发现，告警又等了 {pending} 秒"
+        "Prometheus took {noticing} s to notice, and then the alert waited {pending} s.",
+        "{noticing} 秒后才发现，告警又等了 {pending} 秒。"
     ))
-}
-
-/// The cause of the finding, where the chart does not show it.
-pub(super) fn cause(view: &View) -> Text {
-    let lang = view.lang;
-    Text::new(if !view.is_running(PROMETHEUS) && view.cluster.now_us() > 0 {
-        say!(lang, "No alerting rule can report a fault now", "现在没有告警规则能报告故障")
-    } else if has_missed_latency(view) {
-        say!(lang, "Prometheus could not reach the servers then", "当时 Prometheus 联系不上服务器")
-    } else {
-        delay(view).unwrap_or_default()
-    })
 }
