@@ -171,11 +171,6 @@ impl Options {
         self.auto_offset_reset == Some(OffsetReset::Earliest) && self.delivery == Delivery::AtLeastOnce
     }
 
-    #[cfg(feature = "scene")]
-    pub(crate) fn first_broken_rule(&self) -> Option<&'static lamplight_protocol::RuleName> {
-        Rule::NAMES.get(usize::from(self.break_rules.broken().iter().next()?))
-    }
-
     /// The brokers that hold a partition, the preferred leader first.
     pub fn replicas(&self, partition: u8) -> impl Iterator<Item = NodeId> + use<> {
         let brokers = self.brokers.max(1);

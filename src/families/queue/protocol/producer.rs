@@ -17,8 +17,8 @@ const BUFFER_MAX: usize = 32;
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Producer {
     pub uplink: Uplink,
-    id: u64,
-    serial: u32,
+    pub id: u64,
+    pub serial: u32,
     buffers: Vec<Buffer>,
     /// Each client's latest request, and its answer once there is one.
     sessions: Vec<(ClientId, RequestId, Option<Answer>)>,
@@ -71,12 +71,6 @@ impl Producer {
     pub(crate) fn unacknowledged(&self) -> impl Iterator<Item = Item> {
         let records = self.buffers.iter().flat_map(|buffer| &buffer.records);
         records.filter(|record| record.outcome.is_none()).map(|record| record.item)
-    }
-
-    /// How many of its first records are all acknowledged, or with `acks=0`, sent.
-    #[cfg(feature = "scene")]
-    pub(crate) fn settled(&self) -> u32 {
-        self.unacknowledged().map(|item| item.serial).min().unwrap_or(self.serial)
     }
 
     pub(super) fn handle(&mut self, input: Input<Queue>, cx: &mut Context) {

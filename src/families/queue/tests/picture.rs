@@ -11,16 +11,21 @@ fn picture_at_point(id: &str) -> String {
     let condition = bench.condition(point).unwrap();
     let step = bench.until(&condition, 1, 1_000).unwrap();
     bench.seek(step);
-    format!("{:?}", bench.frame(Lang::En).annotations.picture.unwrap().root)
+    format!("{:?}", bench.frame(Lang::En).annotations.picture.unwrap())
 }
 
 #[test]
 fn a_failure_is_named_and_its_fix_is_free_of_it() {
     for (shows, lacks, note) in [
-        ("acks-1", "acks-all", "lost: “A”"),
-        ("retry-duplicates", "retry-deduplicated", "duplicate: “A”"),
-        ("commit-first", "commit-last", "“B” skipped"),
-        ("kip-279", "kip-279-fixed", "diverges from the leader"),
+        ("acks-1", "acks-all", "Record A is lost"),
+        ("acks-1", "acks-all", "A×"),
+        ("retry-duplicates", "retry-deduplicated", "Record A is duplicated"),
+        ("commit-first", "commit-last", "Record B is skipped"),
+        ("commit-first", "commit-last", "B×0"),
+        ("commit-last", "commit-first", "A×2"),
+        ("retry-reorders", "retry-in-order", "Record A is out of order"),
+        ("truncation-missed", "truncation-detected", "record B is skipped"),
+        ("kip-279", "kip-279-fixed", "diverged"),
     ] {
         assert!(picture_at_point(&format!("queue/{shows}")).contains(note), "{shows} lacks “{note}”");
         assert!(!picture_at_point(&format!("queue/{lacks}")).contains(note), "{lacks} has “{note}”");

@@ -3,19 +3,24 @@
 use std::ops::Range;
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::model::Tone;
+use lamplight_protocol::chunked::Chunked;
+use lamplight_scene::Lang;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Label, Text};
-use lamplight_scene::{Lang, say};
-use lamplight_sim::Cluster;
+use lamplight_sim::{Cluster, Intervention};
 
 use crate::protocol::broker::Replica;
 use crate::protocol::metadata::Partition;
+use crate::protocol::{Append, Command, Entry, Item, Options, Queue};
+use crate::scene::ribbons;
 
-use crate::protocol::{Append, Item, Options, Queue};
-use crate::scene::{ribbons, roles};
+const COLUMNS_MIN: u64 = 4;
+const COLUMNS_MAX: u64 = 6;
 
-const COLUMNS: u64 = 6;
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Misplacement {
+    Duplicate,
+    Late,
+}
 
 pub(super) struct Shown<'a> {
     pub cluster: &'a Cluster<Queue>,
@@ -26,11 +31,13 @@ pub(super) struct Shown<'a> {
     pub state: Partition,
     replicas: Vec<(NodeId, Replica)>,
     start: u64,
+    /// The end of the longest log.
+    end: u64,
     columns: u64,
 }
 
 /// The first partition with an anomaly, or else without a leader, or else with records.
-fn most_relevant(cluster: &Cluster<Queue>) -> u8 {
+pub(super) fn most_relevant(cluster: &Cluster<Queue>) -> u8 {
     let monitor = cluster.monitor();
     let ranked = (0..).zip(&monitor.partitions).map(|(number, (ledger, deliveries))| {
         let is_sound = ledger.lost_items().next().is_none()
@@ -40,19 +47,37 @@ fn most_relevant(cluster: &Cluster<Queue>) -> u8 {
     ranked.min().map_or(0, |(.., number)| number)
 }
 
+/// It depends only on the setup, so that the logs keep their size during a run.
+fn columns(cluster: &Cluster<Queue>) -> u64 {
+    let sent = cluster.setup().script.iter().map(|scripted| match scripted.act {
+        Intervention::Command { command: Command::Send { count, .. }, .. } => u64::from(count),
+        _ => 0,
+    });
+    if sent.sum::<u64>() > COLUMNS_MIN { COLUMNS_MAX } else { COLUMNS_MIN }
+}
+
 impl<'a> Shown<'a> {
-    pub(super) fn new(moment: &Moment<'a, Queue>) -> Shown<'a> {
-        let (cluster, lang) = (moment.cluster, moment.lang);
-        let (options, number) = (&cluster.setup().options, most_relevant(cluster));
+    pub(super) fn new(moment: &Moment<'a, Queue>, number: u8) -> Shown<'a> {
+        let cluster = moment.cluster;
+        let options = &cluster.setup().options;
+        let columns = columns(cluster);
         let replica = |node| Some((node, ribbons::replica(cluster, node, number)?));
         let replicas: Vec<_> = options.replicas(number).filter_map(replica).collect();
         let end = replicas.iter().map(|(_, replica)| replica.log.end()).max().unwrap_or(0);
         // The window moves half its width at a time, so that tiles mostly stay in place.
-        let start = end.saturating_sub(COLUMNS).next_multiple_of(COLUMNS / 2);
+        let start = end.saturating_sub(columns).next_multiple_of(columns / 2);
         let state = cluster.monitor().metadata.partition(number);
-        // Short logs get fewer columns, so that the notes are next to the records.
-        let columns = if end <= COLUMNS / 2 { COLUMNS / 2 } else { COLUMNS };
-        Shown { cluster, options, lang, number, state, replicas, start, columns }
+        Shown { cluster, options, lang: moment.lang, number, state, replicas, start, end, columns }
+    }
+
+    /// A label that names the partition if there are several.
+    pub(super) fn qualified(&self, label: &str) -> String {
+        if self.options.partitions > 1 { format!("p{} {label}", self.number) } else { label.to_owned() }
+    }
+
+    /// The column that all logs keep in view where not all fit.
+    pub(super) fn focus(&self) -> u16 {
+        self.columns_before(self.end).saturating_sub(2)
     }
 
     pub(super) fn offsets(&self) -> Range<u64> {
@@ -84,46 +109,31 @@ impl<'a> Shown<'a> {
         partition.into_iter().flat_map(|(ledger, _)| ledger.lost_items())
     }
 
-    /// Where leaders had put the records that are lost.
-    pub(super) fn lost_places(&self) -> impl Iterator<Item = Append> {
-        let partition = self.cluster.monitor().partitions.get(usize::from(self.number));
-        let appends = partition.into_iter().flat_map(|(ledger, _)| ledger.appends.iter().copied());
-        appends.filter(|append| self.lost().any(|item| item == append.item))
+    /// The lost record that a broker had appended at this offset as leader.
+    pub(super) fn lost_at(&self, broker: NodeId, offset: u64) -> Option<Item> {
+        let (ledger, _) = self.cluster.monitor().partitions.get(usize::from(self.number))?;
+        self.lost().find(|&item| ledger.appends.contains(&Append { broker, offset, item }))
     }
 
-    /// Whether some broker shows a copy of a record that the leader has lost.
-    pub(super) fn shows_lost_record(&self) -> bool {
-        let holds = |replica: &Replica, item| {
-            self.offsets().any(|offset| replica.log.get(offset).is_some_and(|entry| entry.item == item))
-        };
-        self.lost().next().is_some_and(|item| self.replicas.iter().any(|(_, replica)| holds(replica, item)))
+    pub(super) fn committed(&self) -> Option<&Chunked<Entry>> {
+        self.cluster.monitor().partitions.get(usize::from(self.number)).map(|(ledger, _)| &ledger.committed)
     }
 
-    /// One line about a partition that is not shown.
-    pub(super) fn summary(&self, number: u8) -> Text {
-        let (monitor, lang) = (self.cluster.monitor(), self.lang);
-        let Some(leader) = monitor.metadata.partition(number).leader.map(roles::broker) else {
-            return Text::new(say!(lang, "p{number} has no leader", "p{number} 没有领导者")).tone(Tone::Bad);
-        };
-        let (committed, lost) = monitor
-            .partitions
-            .get(usize::from(number))
-            .map_or((0, 0), |(ledger, _)| (ledger.committed.end(), ledger.lost_items().count()));
-        if lost > 0 {
-            let text = say!(lang, "p{number} has lost records", "p{number} 丢失了记录");
-            return Text::new(text).tone(Tone::Bad);
+    /// The committed record at an offset that the group has passed, and how often it was processed.
+    pub(super) fn processed(&self, offset: u64) -> Option<(Entry, u8)> {
+        let (ledger, deliveries) = self.cluster.monitor().partitions.get(usize::from(self.number))?;
+        Some((*ledger.committed.get(offset)?, *deliveries.counts.get(offset)?))
+    }
+
+    /// Compares a record with the same producer's earlier records in view.
+    pub(super) fn misplacement(&self, log: &Chunked<Entry>, offset: u64) -> Option<Misplacement> {
+        let item = log.get(offset)?.item;
+        let mut earlier = (self.start..offset).filter_map(|offset| Some(log.get(offset)?.item));
+        if earlier.clone().any(|other| other == item) {
+            return Some(Misplacement::Duplicate);
         }
-        Text::new(Label::or(
-            say!(
-                lang,
-                "Partition {number} (p{number}), not drawn: led by {leader}, {committed} committed",
-                "分区 {number}（p{number}）未画出：领导者为 {leader}，已提交 {committed} 条"
-            ),
-            say!(
-                lang,
-                "p{number}: led by {leader}, {committed} committed",
-                "p{number}：领导者 {leader}，已提交 {committed} 条"
-            ),
-        ))
+        earlier
+            .any(|other| other.producer == item.producer && other.sequence > item.sequence)
+            .then_some(Misplacement::Late)
     }
 }
