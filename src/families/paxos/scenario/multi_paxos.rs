@@ -22,7 +22,7 @@ impl Presets for MultiPaxos {
 
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("multi-paxos/calm", "c1 was answered"),
-        ("multi-paxos/gap", "n2 leads"),
+        ("multi-paxos/gap", "n2 leads and n2.applied >= 4"),
         ("multi-paxos/leader-crash", "any node is down and any node leads"),
         ("multi-paxos/minority", "2 nodes lead"),
         ("multi-paxos/duel", "any node.ballot >= 3.n1"),
@@ -31,8 +31,8 @@ impl Presets for MultiPaxos {
         ("multi-paxos/flexible-broken", "violated"),
         ("multi-paxos/catch-up", "delivers snapshot"),
         ("multi-paxos/chain", "cluster.split and delivers canvass"),
-        ("multi-paxos/chain-no-pre-election", "cluster.split and any node.ballot >= 1.n2"),
-        ("multi-paxos/deaf-leader", "cluster.split and no node leads"),
+        ("multi-paxos/chain-no-pre-election", "cluster.split and n2 leads and n1 follows"),
+        ("multi-paxos/deaf-leader", "cluster.split and (n2 leads or n3 leads)"),
     ];
 
     fn presets() -> Vec<Preset<MultiPaxos>> {

@@ -33,13 +33,12 @@ fn a_proposer_is_shown_to_adopt_a_reported_value() {
 fn a_violation_is_shown_with_its_cause() {
     assert_shows::<Synod>(
         "paxos/forgotten",
-        &[
-            "n3 no longer refuses ballots below 1.n2",
-            "forgot its promise for 1.n2",
-            "Deliberate bug: A restarted",
-        ],
+        &["n3 no longer refuses ballots below 1.n2", "forgot its promise for 1.n2"],
     );
-    assert_shows::<MultiPaxos>("multi-paxos/flexible-broken", &["missed chosen slots", "need not overlap"]);
+    assert_shows::<MultiPaxos>(
+        "multi-paxos/flexible-broken",
+        &["n5 leads, unaware that slot 7 is chosen.", "need not overlap"],
+    );
 }
 
 #[test]
@@ -48,8 +47,8 @@ fn a_new_leader_is_shown_to_fill_a_gap_and_keep_a_reported_value() {
         "Slot 3: no promise reported a value",
         "Slot 4: a promise reported d=4",
         "in place of c=3",
-        "saving to disk",
-        "known chosen",
+        "n2 takes over and fills slot 3 with a no-op.",
+        "learned",
     ];
     assert_shows::<MultiPaxos>("multi-paxos/gap", &facts);
 }
@@ -62,7 +61,7 @@ fn a_request_from_before_a_restart_is_attributed_to_its_client() {
         "c5 was answered",
     );
     assert!(
-        picture.split("Card {").any(|card| card.contains("client c1") && card.contains("wants “tea”")),
+        picture.split("Card {").any(|card| card.contains("client c1") && card.contains("“tea”")),
         "{picture}"
     );
 }
@@ -78,5 +77,26 @@ fn a_value_is_shown_as_chosen_before_any_node_knows_it() {
 fn a_node_that_hears_the_leader_is_not_called_cut_off() {
     let picture =
         picture_when(lamplight_paxos::PROTOCOLS, include_str!("../lessons/ragged-logs.lamp"), "step >= 63");
-    assert!(picture.contains("cannot reach n1") && !picture.contains("cut off from n1"), "{picture}");
+    assert!(
+        picture.contains("n1 leads, but cannot hear from a quorum.") && !picture.contains("cannot reach"),
+        "{picture}"
+    );
+}
+
+#[test]
+fn a_new_leader_keeps_its_promises_and_does_not_count_a_vote_that_it_is_saving() {
+    let picture = picture_when(lamplight_paxos::PROTOCOLS, "scenario multi-paxos/gap", "n2 leads");
+    let count = |title| {
+        let (_, rest) = picture.split_once(title).unwrap();
+        rest.split_once("threshold").unwrap().0.matches('✓').count()
+    };
+    assert!(picture.contains("accepted in ballot 1.n2"), "{picture}");
+    assert_eq!(["n2: promises", "slot 3: votes"].map(count), [3, 0]);
+}
+
+#[test]
+fn the_winning_promises_stay_in_both_layouts() {
+    let picture = picture_when(lamplight_paxos::PROTOCOLS, "scenario paxos/survivor", "step >= 51");
+    let count = |rest: &str| rest.split_once("threshold").unwrap().0.matches('✓').count();
+    assert_eq!(picture.split("\"promises\"").skip(1).map(count).collect::<Vec<_>>(), [3, 3]);
 }

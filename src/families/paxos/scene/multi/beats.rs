@@ -14,16 +14,14 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::WouldPromise { ballot } => {
             say!(lang, "{from} would promise ballot {ballot}.", "{from} 愿意承诺 {ballot}。")
         }
-        Message::Prepare { ballot, .. } => say!(
-            lang,
-            "{from} request{s} promises for ballot {ballot}.",
-            "{from} 请求对编号 {ballot} 的承诺。"
-        ),
+        Message::Prepare { ballot, .. } => {
+            say!(lang, "{from} request{s} promises for {ballot}.", "{from} 请求对编号 {ballot} 的承诺。")
+        }
         Message::Promise { ballot, .. } => {
             say!(lang, "{from} promise{s} ballot {ballot}.", "{from} 承诺编号 {ballot}。")
         }
         Message::Accept { slot, .. } => {
-            say!(lang, "{from} propose{s} a value for slot {slot}.", "{from} 为槽位 {slot} 提议一个值。")
+            say!(lang, "{from} propose{s} slot {slot}'s value.", "{from} 为槽位 {slot} 提议一个值。")
         }
         Message::Accepted { slot, .. } => {
             say!(lang, "{from} acknowledge{s} slot {slot}'s proposal.", "{from} 确认槽位 {slot} 的提案。")
@@ -85,7 +83,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             say!(lang, "{who} declare{s} slot {slot} chosen.", "{who} 宣布槽位 {slot} 已选定。")
         }
         R::ChosenHeard { slot } => {
-            say!(lang, "{who} learn{s} slot {slot}'s value.", "{who} 得知槽位 {slot} 的值。")
+            say!(lang, "{who} learn{s} slot {slot}.", "{who} 得知槽位 {slot} 的值。")
         }
         R::SnapshotInstalled { .. } => say!(lang, "{who} install{s} the snapshot.", "{who} 安装快照。"),
         R::NotLeader { .. } => say!(lang, "Only a leader serves clients.", "只有领导者处理请求。"),

@@ -1,23 +1,25 @@
-//! The picture of Multi-Paxos: the nodes' slots above the row of chosen values, and the quorum that is forming.
+//! The picture of Multi-Paxos: a ring of nodes beside their aligned slots and the quorums that are forming.
 
 mod nodes;
-mod notes;
 mod tallies;
+mod verdict;
 
 use std::ops::RangeInclusive;
 
 use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Label, Picture};
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol};
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::multi::{BreakRules, Leading, Message, MultiPaxos, Role, Slot, Value};
+use crate::protocol::multi::{Leading, Message, MultiPaxos, Role, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::{beside_clients, bug_note, clients, clipped, in_one_color, with_key};
+use crate::scene::picture::clipped;
 
-const WIDE_SLOTS: u64 = 6;
-const NARROW_SLOTS: u64 = 4;
+const SLOTS: u64 = 4;
+/// With room for two such columns, the slots are beside the ring instead of below it.
+const NARROW_COLUMN_WIDTH: u16 = 310;
 /// A longer value appears only in the tooltip.
 const VALUE_BYTES_MAX: usize = 3;
 
@@ -33,8 +35,6 @@ struct Log<'a> {
     leader: Option<&'a Leading>,
     /// The highest slot that any node has heard of.
     last: Slot,
-    /// The highest slot that any running node has applied.
-    applied: Slot,
 }
 
 impl<'a> Log<'a> {
@@ -51,7 +51,6 @@ impl<'a> Log<'a> {
             ballot: up().filter_map(|node| node.role().ballot()).max(),
             leader,
             last: held.chain(leader.map(|leader| leader.next.saturating_sub(1))).max().unwrap_or(0),
-            applied: up().map(MultiPaxos::applied).max().unwrap_or(0),
         }
     }
 
@@ -60,11 +59,10 @@ impl<'a> Log<'a> {
         self.moment.node_ids().filter_map(move |id| Some((id, cluster.node(id)?)))
     }
 
-    /// The last `count` slots, or the first `count` while the log is shorter. A slot that the leader has missed stays in
-    /// view, because a note cites it.
-    fn window(&self, count: u64) -> RangeInclusive<Slot> {
-        let last = self.missed().map_or(self.last, |slot| self.last.min(slot + count - 2)).max(count);
-        last - count + 1..=last
+    /// The latest slots. One that the leader has missed stays in view, because the headline cites it.
+    fn window(&self) -> RangeInclusive<Slot> {
+        let last = self.missed().map_or(self.last, |slot| self.last.min(slot + SLOTS - 2)).max(SLOTS);
+        last - SLOTS + 1..=last
     }
 
     fn chosen(&self, slot: Slot) -> Option<&'a Value> {
@@ -127,28 +125,20 @@ fn tile_text(value: &Value, lang: Lang) -> Label {
 }
 
 pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
-    let (log, lang) = (Log::of(moment), moment.lang);
-    let bug = bug_note::<MultiPaxos, _>(moment.options().break_rules, BreakRules::break_rule, lang);
-    let part = |slots: u64| {
-        let window = log.window(slots);
-        let [first, second] = notes::of(&log, window.clone());
-        let rows = nodes::lanes(&log, window.clone());
-        (rows, nodes::chosen(&log, window).block(), [first, bug.clone().unwrap_or(second)])
-    };
-    let (lanes, chosen, notes) = part(WIDE_SLOTS);
-    let mut panel = vec![tallies::phase_1(&log).block(), tallies::phase_2(&log).block()];
-    panel.extend(notes.map(|note| note.text().lines(3).block()));
-    let slots = Block::column(vec![lanes.block(), chosen]).gaps(0, 0);
-    let sent = |command: &Command| say!(lang, "sent {}", "已发送 {}", command_text(command));
-    let nodes = beside_clients(clients(moment.cluster, sent, lang), slots);
-    let wide = Block::row(vec![nodes.weight(10), Block::column(panel).gaps(0, 12).weight(3)]).gaps(28, 0);
-    let (lanes, chosen, notes) = part(NARROW_SLOTS);
-    let notes = Block::column(notes.map(|note| note.text().block()).into()).gaps(0, 0);
-    let narrow =
-        Block::column(vec![in_one_color(lanes).block(), chosen.aside(), notes.secondary()]).gaps(0, 2);
-    let known =
-        Label::or(word!(lang, "known to be chosen", "已知选定"), word!(lang, "known chosen", "已知选定"));
-    with_key(Block::either(wide, narrow), "Multi-Paxos", known, word!(lang, "accepted", "已接受"), lang)
+    let log = &Log::of(moment);
+    let lang = moment.lang;
+    let ring = Block::from(Part::Peers(moment.node_ids().map(|id| nodes::peer(log, id)).collect()));
+    let state = Block::column(vec![tallies::both(log), nodes::table(log).block()]);
+    let clients = Block::column(moment.client_cards(4)).gaps(0, 28).width(56);
+    let wide = Block::row(vec![clients, ring.clone().weight(3), state.clone().gaps(0, 16).weight(2)]);
+    let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![ring, state.gaps(0, 6)]);
+    let (headline, tone) = verdict::headline(log);
+    Picture::new(Block::either(wide.gaps(40, 0), narrow.gaps(16, 4)))
+        .headline(headline, tone, verdict::detail(log))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "accepted", "已接受"))
+        .explain(Symbol::Sample("✓".to_owned()), word!(lang, "learned", "已获知"))
+        .explain(Symbol::Sample("1.n1".to_owned()), word!(lang, "ballot", "编号"))
+        .explain(Symbol::Timer, word!(lang, "timer", "计时器"))
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {

@@ -1,106 +1,65 @@
-//! The promises for the highest ballot, and the acceptances for the leader's oldest open slot.
+//! What the node with the highest ballot has counted in each phase.
 
-use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Label, Tally, Vote, VoteState};
+use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{say, word};
 
 use super::Log;
-use crate::protocol::Ballot;
-use crate::protocol::multi::{Message, MultiPaxos, Role, Slot};
-use crate::scene::picture::{missing_vote, reply_in_flight, tally, uncounted, vote};
+use crate::protocol::multi::{MultiPaxos, Role};
 
-fn promised(log: &Log, id: NodeId) -> Option<Ballot> {
-    log.moment.state(id)?.promised()
+const VOTE_WIDTH: u16 = 40;
+
+pub(super) fn both(log: &Log) -> Block {
+    Block::row(vec![phase_1(log).block(), phase_2(log).block()]).gaps(20, 0)
 }
 
-fn votes(log: &Log, ballot: Option<Ballot>, agreed: NodeSet) -> Vec<Vote> {
-    let vote = |id: NodeId| match agreed.contains(id) {
-        true => vote(id, VoteState::Yes, ""),
-        false => missing_vote(log.moment.cluster, id, ballot, promised(log, id), log.lang),
-    };
-    log.acceptors.iter().map(vote).collect()
+fn tally(log: &Log, count: u16, needed: u16, tone: Tone) -> Slots {
+    let vote = |at| (at < count).then(|| Tile::new(Label::or("✓", ""), Fill::Solid, tone));
+    let votes = (0..log.acceptors.len()).map(|at| Content::from(vote(at)).into());
+    // A full tally needs no word for its line.
+    let quorum = if count < needed { word!(log.lang, "quorum", "法定人数") } else { "" };
+    Slots { threshold: Some((needed, quorum.into())), ..Slots::new(VOTE_WIDTH, votes) }
 }
 
-/// A proposer keeps its count only during phase 1. After that, the acceptors' own promises are shown.
-fn given_promises(log: &Log, ballot: Ballot) -> Vec<Vote> {
-    let agreed = log.acceptors.iter().filter(|id| promised(log, *id) == Some(ballot)).collect();
-    let is_promise = |it: &Message| matches!(it, Message::Promise { ballot: own, .. } if *own == ballot);
-    let replying = log.moment.in_flight().filter(|(.., it)| is_promise(it)).map(|(from, ..)| from).collect();
-    let late = uncounted(agreed, replying, log.quorums.phase_1);
-    let shown = |(id, given)| {
-        if late.contains(id) { vote(id, VoteState::Pending, reply_in_flight(log.lang)) } else { given }
-    };
-    log.acceptors.iter().zip(votes(log, Some(ballot), agreed)).map(shown).collect()
-}
-
-pub(super) fn phase_1(log: &Log) -> Tally {
+fn phase_1(log: &Log) -> Slots {
     let lang = log.lang;
-    let short = word!(lang, "Phase 1: promises", "阶段一：承诺");
-    let role = log.ballot.and_then(|ballot| log.moment.cluster.node(ballot.node)).map(MultiPaxos::role);
+    let needed = log.quorums.phase_1;
     let canvass = log.up().filter_map(|(_, node)| node.canvass()).max_by_key(|canvass| canvass.ballot);
-    let canvass = canvass.filter(|canvass| Some(canvass.ballot) > log.ballot);
-    let (title, votes) = match (canvass, log.ballot) {
-        (Some(canvass), _) => {
-            let node = canvass.ballot.node;
-            let title = Label::or(
-                say!(lang, "Pre-election: who would back {node}", "预选：谁愿意支持 {node}"),
-                word!(lang, "Pre-election", "预选"),
-            );
-            (title, votes(log, Some(canvass.ballot), canvass.would_promise))
-        }
-        (None, Some(ballot)) => {
-            let votes = match role {
-                Some(Role::Preparing(preparing)) => votes(log, Some(ballot), preparing.promised_by),
-                _ => given_promises(log, ballot),
-            };
-            let title = say!(lang, "Phase 1: promises to {}", "阶段一：对 {} 的承诺", ballot.node);
-            (Label::or(title, short), votes)
-        }
-        (None, None) => (short.into(), votes(log, None, NodeSet::EMPTY)),
+    if let Some(canvass) = canvass.filter(|canvass| Some(canvass.ballot) > log.ballot) {
+        // A pre-election needs the larger of the two quorums.
+        return tally(log, canvass.would_promise.len(), needed.max(log.quorums.phase_2), Tone::Contender)
+            .titled(say!(lang, "{}: pre-election", "{}：预选", canvass.ballot.node));
+    }
+    let Some(ballot) = log.ballot else {
+        return tally(log, 0, needed, Tone::Contender).titled(word!(lang, "promises", "承诺"));
     };
-    tally(title, votes, log.quorums.phase_1, Tone::Contender, lang)
+    let count = match log.moment.cluster.node(ballot.node).map(MultiPaxos::role) {
+        Some(Role::Preparing(preparing)) => preparing.promised_by.len(),
+        // The winning tally stays, because it covers every later slot.
+        Some(Role::Leading(_)) => needed,
+        _ => 0,
+    };
+    tally(log, count, needed, Tone::Contender).titled(say!(lang, "{}: promises", "{}：承诺", ballot.node))
 }
 
-/// Whether a node's row shows an acceptance that does not count until it is durable.
-fn is_saving(log: &Log, id: NodeId, slot: Slot, ballot: Ballot) -> bool {
-    let cluster = log.moment.cluster;
-    cluster.node(id).and_then(|node| node.slots().accepted(slot)).is_some_and(|it| it.ballot == ballot)
-        && cluster.host(id).is_some_and(|host| host.disk.has_unsynced())
-}
-
-pub(super) fn phase_2(log: &Log) -> Tally {
+/// The leader's oldest open slot, or else its last one.
+fn phase_2(log: &Log) -> Slots {
     let lang = log.lang;
+    let needed = log.quorums.phase_2;
     let current = log.leader.and_then(|leader| {
-        let slot = leader.in_flight.keys().next().copied().unwrap_or(leader.next.saturating_sub(1));
+        if let Some((slot, open)) = leader.in_flight.iter().next() {
+            return Some((*slot, open.accepted_by.len()));
+        }
+        let slot = leader.next.saturating_sub(1);
         let (_, by) = log.moment.cluster.monitor().votes(slot).find(|(it, _)| it.ballot == leader.ballot)?;
-        Some((leader.ballot, slot, by))
+        Some((slot, by.len().min(needed)))
     });
-    let (title, votes) = match current {
-        Some((ballot, slot, by)) => {
-            let title = Label::or(
-                say!(lang, "Phase 2: {}'s slot {slot}", "阶段二：{} 的槽位 {slot}", ballot.node),
-                say!(lang, "Slot {slot}", "槽位 {slot}"),
-            );
-            let mut votes = votes(log, Some(ballot), by);
-            for (id, shown) in log.acceptors.iter().zip(&mut votes) {
-                if !by.contains(id) && is_saving(log, id, slot, ballot) {
-                    *shown = vote(
-                        id,
-                        VoteState::Pending,
-                        Label::or(word!(lang, "saving to disk", "正在写盘"), ""),
-                    );
-                }
-            }
-            (title, votes)
-        }
-        None => {
-            let title = Label::or(
-                word!(lang, "Phase 2: no proposal", "阶段二：没有提案"),
-                word!(lang, "Phase 2", "阶段二"),
-            );
-            (title, votes(log, None, NodeSet::EMPTY))
-        }
-    };
-    tally(title, votes, log.quorums.phase_2, Tone::Good, lang)
+    match current {
+        Some((slot, count)) => tally(log, count, needed, Tone::Good).titled(say!(
+            lang,
+            "slot {slot}: votes",
+            "槽位 {slot}：投票"
+        )),
+        None => tally(log, 0, needed, Tone::Good).titled(word!(lang, "votes", "投票")),
+    }
 }

@@ -6,13 +6,14 @@ mod notes;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
+use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol, Text};
 use lamplight_scene::{Lang, say, word};
 
+use self::nodes::Form;
 use super::held_by_quorum;
-use crate::protocol::synod::{BreakRules, Command, Message, Proposal, Synod};
+use crate::protocol::synod::{Message, Proposal, Synod};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::{bug_note, clients, quoted};
+use crate::scene::picture::quoted;
 
 /// The most cards of nodes, including the one that stands for the others.
 const CARDS_MAX: usize = 5;
@@ -88,22 +89,13 @@ impl<'a> Decree<'a> {
 
 pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let (decree, lang) = (Decree::of(moment), moment.lang);
-    let wants = |Command::Propose { value }: &Command| say!(lang, "wants {}", "想要 {}", quoted(value));
-    let clients = clients(moment.cluster, wants, lang);
-    let bug = bug_note::<Synod, _>(moment.options().break_rules, BreakRules::break_rule, lang);
-    let bug = bug.map(|bug| Block::either(bug.clone().text().block(), bug.text().lines(2).block()));
-    let stage = Block::either(wide(&decree, clients), narrow(&decree));
-    let headline = notes::headline(&decree);
-    let detail = [notes::cause(&decree), notes::adoption(&decree)]
-        .map(|note| note.label.text)
-        .join(word!(lang, " ", ""));
-    let ballot =
-        Label::or(word!(lang, "ballot: round 1 of n1", "编号：n1 的第 1 轮"), word!(lang, "ballot", "编号"));
-    Picture::new(Block::column(bug.into_iter().chain([stage]).collect()).gaps(0, 2))
-        .headline(headline.label, headline.tone, detail)
+    let (headline, tone) = notes::headline(&decree);
+    let detail = [notes::cause(&decree), notes::adoption(&decree)].join(word!(lang, " ", ""));
+    Picture::new(Block::either(wide(&decree), narrow(&decree)))
+        .headline(headline, tone, detail)
         .explain(Symbol::Tile(Fill::Solid, Tone::Good), word!(lang, "chosen", "已选定"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "not chosen", "未选定"))
-        .explain(Symbol::Sample("1.n1".to_owned()), ballot)
+        .explain(Symbol::Sample("1.n1".to_owned()), word!(lang, "ballot", "编号"))
 }
 
 /// The cards of the first two proposers, and those of the other nodes.
@@ -112,13 +104,16 @@ fn cards(decree: &Decree, is_wide: bool) -> [Vec<Block>; 2] {
     all.sort_by_key(|id| !decree.proposers.contains(*id));
     let rest = if all.len() > CARDS_MAX { all.split_off(CARDS_MAX - 1) } else { Vec::new() };
     let (main, others) = all.split_at(usize::from(decree.proposers.len()).min(2).min(all.len()));
-    let others = others.iter().map(|id| nodes::card(decree, *id, false));
-    let main = main.iter().map(|id| nodes::card(decree, *id, is_wide)).collect();
+    let first_acceptor = others.iter().find(|id| decree.acceptors.contains(**id));
+    let form = |id| if is_wide && Some(id) != first_acceptor { Form::Stacked } else { Form::Small };
+    let others = others.iter().map(|id| nodes::card(decree, *id, form(id)));
+    let main = main.iter().map(|id| nodes::card(decree, *id, Form::Large)).collect();
     [main, others.chain((!rest.is_empty()).then(|| nodes::summary(decree, &rest))).collect()]
 }
 
 /// Proposers face each other across the acceptors, below their clients.
-fn wide(decree: &Decree, clients: Vec<Block>) -> Block {
+fn wide(decree: &Decree) -> Block {
+    let clients = nodes::clients(decree);
     let [main, others] = cards(decree, true);
     let sides = main.len().max(1);
     let mut columns: Vec<Block> = Vec::new();

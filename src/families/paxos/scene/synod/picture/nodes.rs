@@ -2,30 +2,44 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Text, Tile};
+use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slot, Slots, Text, Tile};
 use lamplight_scene::{say, word};
-use lamplight_sim::Address;
+use lamplight_sim::client::Client;
+use lamplight_sim::{Address, Intervention, InterventionOf};
 
 use super::Decree;
 use crate::protocol::Ballot;
-use crate::protocol::synod::{Phase, Proposal, Synod};
-use crate::scene::picture::{clipped, others_name};
+use crate::protocol::synod::{Command, Phase, Proposal, Synod};
+use crate::scene::picture::{clipped, others_name, quoted};
 use crate::scene::synod::ballot_tone;
 
 /// On a narrower card, the promise is above the accepted proposal.
 const SLOT_WIDTH_MIN: u16 = 57;
 const SLOT_WIDTH: u16 = 130;
 const VOTE_WIDTH: u16 = 58;
+/// The most cards of clients, including the card that summarizes the others.
+const CLIENTS_MAX: usize = 4;
 
-/// A small card has only the tally of the current phase.
-pub(super) fn card(decree: &Decree, id: NodeId, is_large: bool) -> Block {
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Form {
+    /// With the tallies of both phases.
+    Large,
+    /// With one tally at a time.
+    Small,
+    /// Small, and below a card whose headers serve for it too.
+    Stacked,
+}
+
+pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
     let lang = decree.lang;
     let running = decree.moment.cluster.node(id);
     let (status, tone) = running.map_or((Label::default(), Tone::Plain), |node| status(decree, node));
     let mut card = Card::new([Address::Node(id)], id.to_string()).status(status, tone);
     if decree.acceptors.contains(id) {
         let slot = |tile, header: &str| {
-            Slots { is_tall: true, ..Slots::new(SLOT_WIDTH, [Content::from(tile).under(header)]) }.block()
+            let slot =
+                Slot { header: (form != Form::Stacked).then(|| header.into()), content: Content::from(tile) };
+            Slots { is_tall: true, ..Slots::new(SLOT_WIDTH, [slot]) }.block()
         };
         let slots = vec![
             slot(promised(decree, id), word!(lang, "promised", "已承诺")),
@@ -37,7 +51,8 @@ pub(super) fn card(decree: &Decree, id: NodeId, is_large: bool) -> Block {
         return card.block();
     }
     let round = running.and_then(|node| Round::of(decree, id, node));
-    let is_in_phase_2 = round.as_ref().is_some_and(|round| round.accepts.is_some());
+    // The winning promises stay until there is more to count than the proposer's own vote.
+    let has_votes = round.as_ref().and_then(|round| round.accepts) >= Some(decree.quorums.phase_2.min(2));
     let tally = |title: &str, count: Option<u16>, needed: u16, report: Option<&Proposal>| {
         let vote = |at: u16| {
             let ballot = round.as_ref().filter(|_| Some(at) < count)?.ballot;
@@ -47,9 +62,12 @@ pub(super) fn card(decree: &Decree, id: NodeId, is_large: bool) -> Block {
             })
         };
         let votes = Slots::new(VOTE_WIDTH, (0..needed).map(|at| Content::from(vote(at)).into()));
-        Slots { threshold: Some((needed, word!(lang, "quorum", "法定人数").into())), ..votes }.titled(title)
+        // Only a tally in use is labeled.
+        let label = |text| if count.is_some() { text } else { "" };
+        Slots { threshold: Some((needed, label(word!(lang, "quorum", "法定人数")).into())), ..votes }
+            .titled(label(title))
     };
-    if is_large || !is_in_phase_2 {
+    if form == Form::Large || !has_votes {
         let report = round.as_ref().and_then(|round| round.report);
         card = card.with(tally(
             word!(lang, "promises", "收到的承诺"),
@@ -58,7 +76,7 @@ pub(super) fn card(decree: &Decree, id: NodeId, is_large: bool) -> Block {
             report,
         ));
     }
-    if is_large || is_in_phase_2 {
+    if form == Form::Large || has_votes {
         card = card.with(tally(
             word!(lang, "votes", "收到的投票"),
             round.as_ref().and_then(|round| round.accepts),
@@ -170,4 +188,36 @@ pub(super) fn summary(decree: &Decree, rest: &[NodeId]) -> Block {
     card.style(CardStyle::Supporting)
         .with(Text::new(say!(decree.lang, "{count} voted", "{count} 个已投票")).lines(2))
         .block()
+}
+
+/// A small card for each client that sends anything.
+pub(super) fn clients(decree: &Decree) -> Vec<Block> {
+    let cluster = decree.moment.cluster;
+    let lang = decree.lang;
+    let is_used = |client: &&Client<Synod>| {
+        let is_its = |act: &InterventionOf<Synod>| matches!(act, Intervention::Command { client: id, .. } if *id == client.id);
+        cluster.workload().is_some()
+            || client.issued > 0
+            || cluster.setup().script.iter().any(|scripted| is_its(&scripted.act))
+    };
+    let used: Vec<&Client<Synod>> = cluster.clients().iter().filter(is_used).collect();
+    let single = if used.len() > CLIENTS_MAX { CLIENTS_MAX - 1 } else { CLIENTS_MAX };
+    let card = |client: &&Client<Synod>| {
+        let status = match &client.outstanding {
+            Some(outstanding) => {
+                let Command::Propose { value } = &outstanding.command;
+                Label::or(quoted(value), word!(lang, "waiting", "等待中"))
+            }
+            None => Label::default(),
+        };
+        let title = Label::or(say!(lang, "client {}", "客户端 {}", client.id), client.id.to_string());
+        Card::new([Address::Client(client.id)], title).status(status, Tone::Plain)
+    };
+    let mut cards: Vec<Card> = used.iter().take(single).map(card).collect();
+    if let Some(rest) = used.get(single..).filter(|rest| !rest.is_empty()) {
+        let title = others_name(rest.len(), lang);
+        let addresses = rest.iter().map(|client| Address::Client(client.id));
+        cards.push(Card::new(addresses, title).status(word!(lang, "clients", "客户端"), Tone::Plain));
+    }
+    cards.into_iter().map(|card| card.style(CardStyle::Supporting).block()).collect()
 }

@@ -6,9 +6,9 @@ use lamplight_scene::say;
 
 use super::Decree;
 use crate::protocol::synod::{Phase, Proposal};
-use crate::scene::picture::{Note, duel_note, quorum_note, quoted};
+use crate::scene::picture::{duel_note, quorum_note, quoted};
 
-pub(super) fn headline(decree: &Decree) -> Note {
+pub(super) fn headline(decree: &Decree) -> (String, Tone) {
     let lang = decree.lang;
     let Some(chosen) = decree.chosen else {
         let is_syncing = |id: NodeId| {
@@ -24,11 +24,11 @@ pub(super) fn headline(decree: &Decree) -> Note {
             ),
             false => say!(lang, "No value is chosen yet.", "尚未选定任何值。"),
         };
-        return Note::new(text, Tone::Plain);
+        return (text, Tone::Plain);
     };
     let value = quoted(&chosen.value);
     if let Some(other) = decree.also_chosen.map(|other| quoted(&other.value)) {
-        return Note::new(
+        return (
             say!(lang, "Both {value} and {other} are chosen.", "{value}和{other}都被选定了。"),
             Tone::Bad,
         );
@@ -42,20 +42,16 @@ pub(super) fn headline(decree: &Decree) -> Note {
             "{value}已被选定，但运行中的节点都不知道。"
         ),
     };
-    Note::new(text, Tone::Good)
+    (text, Tone::Good)
 }
 
-pub(super) fn cause(decree: &Decree) -> Note {
+pub(super) fn cause(decree: &Decree) -> String {
     let (moment, lang) = (decree.moment, decree.lang);
     if let Some((id, ballot)) = decree.acceptors.iter().find_map(|id| Some((id, decree.forgotten(id)?))) {
-        return Note::or(
-            say!(
-                lang,
-                "{id} no longer refuses ballots below {ballot}, which endangers agreement.",
-                "{id} 不再拒绝低于 {ballot} 的提案，一致性有危险。"
-            ),
-            say!(lang, "Unsafe: {id} may accept an older ballot.", "不安全：{id} 可能接受更早的提案。"),
-            Tone::Bad,
+        return say!(
+            lang,
+            "{id} no longer refuses ballots below {ballot}, which endangers agreement.",
+            "{id} 不再拒绝低于 {ballot} 的提案，一致性有危险。"
         );
     }
     let is_busy = |id: &NodeId| moment.cluster.node(*id).is_some_and(|node| node.proposer().is_busy());
@@ -63,32 +59,25 @@ pub(super) fn cause(decree: &Decree) -> Note {
     if decree.chosen.is_none() && rivals.len() > 1 {
         return duel_note(rivals, moment.options().back_off, lang);
     }
-    let (needed, all) = (decree.quorums.phase_2, decree.acceptors.len());
-    let usual = say!(
-        lang,
-        "Each phase needs {needed} of the {all} acceptors.",
-        "每个阶段需要 {all} 个接受者中的 {needed} 个。"
-    );
-    quorum_note(decree.quorums, all, lang).unwrap_or(Note::new(usual, Tone::Plain))
+    quorum_note(decree.quorums, decree.acceptors.len(), lang)
 }
 
 /// Why the highest ballot carries its value.
-pub(super) fn adoption(decree: &Decree) -> Note {
+pub(super) fn adoption(decree: &Decree) -> String {
     let lang = decree.lang;
-    let Some(ballot) = decree.highest() else { return Note::none() };
+    let Some(ballot) = decree.highest() else { return String::new() };
     if let Some((proposal, _)) = decree.proposal(ballot) {
         return proposed(decree, proposal);
     }
     let proposer = ballot.node;
-    let text = match decree.moment.cluster.node(proposer).map(|node| &node.proposer().phase) {
+    match decree.moment.cluster.node(proposer).map(|node| &node.proposer().phase) {
         Some(Phase::Preparing { highest: Some(reported), .. }) => {
             let (value, from) = (quoted(&reported.value), reported.ballot);
-            let text = say!(
+            say!(
                 lang,
                 "Highest report so far: {value} from {from}. {proposer} waits for a quorum, then adopts the highest.",
                 "目前最高的报告是 {from} 的 {value}。{proposer} 凑齐承诺后沿用最高者。"
-            );
-            return Note::new(text, Tone::Contender);
+            )
         }
         Some(Phase::Preparing { .. } | Phase::Recording { .. }) => say!(
             lang,
@@ -96,46 +85,41 @@ pub(super) fn adoption(decree: &Decree) -> Note {
             "只有当承诺都没有报告已接受的值时，{proposer} 才能提议自己的值。"
         ),
         _ => String::new(),
-    };
-    Note::new(text, Tone::Plain)
+    }
 }
 
-fn proposed(decree: &Decree, proposal: &Proposal) -> Note {
+fn proposed(decree: &Decree, proposal: &Proposal) -> String {
     let lang = decree.lang;
     let (proposer, value) = (proposal.ballot.node, quoted(&proposal.value));
     let is_lower = |other: &Proposal| other.ballot < proposal.ballot;
     if let Some(chosen) = decree.chosen.filter(|chosen| is_lower(chosen) && chosen.value != proposal.value) {
         let (other, ballot) = (quoted(&chosen.value), chosen.ballot);
-        let text = say!(
+        return say!(
             lang,
             "{proposer} proposed {value}, although the lower ballot {ballot} has chosen {other}.",
             "{proposer} 提议了 {value}，但更低的编号 {ballot} 已选定 {other}。"
         );
-        return Note::new(text, Tone::Bad);
     }
     let accepted =
         || decree.votes().filter(|(other, by)| is_lower(other) && !by.is_empty()).map(|(other, _)| other);
     if let Some(from) = accepted().filter(|other| other.value == proposal.value).last().map(|it| it.ballot) {
-        let text = say!(
+        return say!(
             lang,
             "{proposer} proposed {value} again, as in {from}: it must adopt the value of the highest ballot reported.",
             "{proposer} 再次提议 {from} 的值 {value}：提议者必须沿用承诺所报告的编号最高的值。"
         );
-        return Note::new(text, Tone::Contender);
     }
     // With this rule broken, the state does not tell whether a promise reported a value.
     if decree.moment.options().break_rules.ignore_accepted_value && accepted().next().is_some() {
-        let text = say!(
+        return say!(
             lang,
             "{proposer} proposed its own value, {value}. It ignores what promises report.",
             "{proposer} 提议了自己的值 {value}。它不理会承诺报告的值。"
         );
-        return Note::new(text, Tone::Bad);
     }
-    let text = say!(
+    say!(
         lang,
         "The promises that {proposer} counted reported no value, so it proposed its own: {value}.",
         "{proposer} 计入的承诺都没有报告值，因此它提议了自己的值 {value}。"
-    );
-    Note::new(text, Tone::Plain)
+    )
 }

@@ -1,0 +1,65 @@
+//! What the pictures of Paxos and Multi-Paxos have in common.
+
+use lamplight_protocol::NodeSet;
+use lamplight_scene::picture::Label;
+use lamplight_scene::{Lang, say, word};
+
+use crate::protocol::Quorums;
+
+/// Leaves out the middle of a client's long text, so that a note that cites it still fits.
+pub(super) fn clipped(text: &str) -> String {
+    const WIDTH_MAX: usize = 9;
+    let width = |c: char| if c.is_ascii() { 1 } else { 2 };
+    if text.chars().map(width).sum::<usize>() <= WIDTH_MAX {
+        return text.to_owned();
+    }
+    let mut used = 0;
+    let fits = |c: &char| {
+        used += width(*c);
+        used <= WIDTH_MAX - 3
+    };
+    text.chars().take_while(fits).chain(['…']).chain(text.chars().next_back()).collect()
+}
+
+/// A client's value, which could otherwise read as part of the sentence.
+pub(super) fn quoted(value: &str) -> String {
+    format!("“{}”", clipped(value))
+}
+
+/// Up to two names, or else their number.
+pub(super) fn names(nodes: NodeSet, lang: Lang) -> String {
+    match nodes.len() {
+        count @ 3.. => say!(lang, "{count} nodes", "{count} 个节点"),
+        _ => nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(word!(lang, " and ", " 和 ")),
+    }
+}
+
+/// The name of the row or card that stands for this many others.
+pub(super) fn others_name(count: usize, lang: Lang) -> Label {
+    Label::or(say!(lang, "{count} more", "另外 {count} 个"), format!("+{count}"))
+}
+
+pub(super) fn quorum_note(quorums: Quorums, acceptors: u16, lang: Lang) -> String {
+    let Quorums { phase_1, phase_2 } = quorums;
+    let overlap = match quorums.intersect(acceptors) {
+        true => word!(lang, "always overlap", "必然相交"),
+        false => word!(lang, "need not overlap", "可能不相交"),
+    };
+    say!(
+        lang,
+        "Phase 1 needs {phase_1} of {acceptors} acceptors and phase 2 needs {phase_2}, so the quorums {overlap}.",
+        "{acceptors} 个接受者中，阶段一需要 {phase_1} 个，阶段二需要 {phase_2} 个，两者{overlap}。"
+    )
+}
+
+pub(super) fn duel_note(rivals: NodeSet, back_off: bool, lang: Lang) -> String {
+    let rivals = names(rivals, lang);
+    if back_off {
+        return say!(lang, "{rivals} compete: the higher ballot wins.", "{rivals} 在竞争：编号高者胜出。");
+    }
+    say!(
+        lang,
+        "{rivals} compete without backoff, so they can preempt each other forever.",
+        "{rivals} 在竞争且没有退避，可能永远互相抢占。"
+    )
+}
