@@ -44,10 +44,7 @@ fn joint_consensus_shows_both_majorities() {
 
 #[test]
 fn a_stale_read_is_shown_with_its_cause() {
-    assert_states(
-        "raft/stale-read-broken",
-        &["a = “old”", "“new” in entry 4", "Deliberate bug: reads skip the leader check"],
-    );
+    assert_states("raft/stale-read-broken", &["a = “old”", "“new” in entry 4"]);
 }
 
 #[test]
@@ -98,4 +95,12 @@ fn a_quarantined_node_has_nothing_on_disk() {
     let condition = "n4 is kept out and n4.commit_index >= 5";
     let picture = picture_when(PROTOCOLS, "scenario raft/lost-disk", condition);
     assert!(picture.contains("lost disk: cannot vote") && picture.contains(LOG_NOT_ON_DISK), "{picture}");
+}
+
+#[test]
+fn a_won_pre_vote_stays_until_a_node_votes() {
+    let won = picture_when(PROTOCOLS, "scenario raft/calm", "any node.term >= 1");
+    assert!(won.contains("text: \"pre-votes\"") && won.contains('✓'), "{won}");
+    let voting = picture_when(PROTOCOLS, "scenario raft/calm", "every node.term >= 1");
+    assert!(!voting.contains("pre-votes"), "{voting}");
 }

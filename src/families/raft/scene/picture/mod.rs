@@ -1,6 +1,5 @@
 //! Raft's picture in Watch: each node with its log, and with the tally that it keeps against the majority.
 
-mod bug;
 mod gist;
 mod logs;
 mod peers;
@@ -43,9 +42,8 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
         _ => Block::row(vec![ring(CLIENT_WIDTH), state(true)]).gaps(24, 8),
     };
     let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(48), state(false)]).gaps(16, 4);
-    let blocks = bug::line(now).map(Text::block).into_iter().chain([Block::either(wide, narrow)]);
     let (headline, tone) = verdict::of(now);
-    let picture = Picture::new(Block::column(blocks.collect()).gaps(0, 2))
+    let picture = Picture::new(Block::either(wide, narrow))
         .headline(headline, tone, "")
         .explain(
             Symbol::Tile(Fill::Filled, Tone::Era(1)),

@@ -51,6 +51,15 @@ fn tallies(now: &Situation<'_>, node: &Server, prefix: &str) -> Vec<Block> {
     let tally = |title: &str, voters| {
         slots(now, &count, voters).titled(Label::or(format!("{prefix}{title}"), title)).block()
     };
+    if !configuration.is_joint() && has_just_won_pre_vote(now, node) {
+        let title = word!(now.lang, "pre-votes", "预选票");
+        let mut won = slots(now, &count, configuration.voters);
+        // A candidate does not remember who granted them.
+        for slot in won.slots.iter_mut().take(majority(configuration.voters.len())) {
+            slot.content = Content::Tile(Tile::new(Label::or("✓", ""), Fill::Solid, Tone::Contender));
+        }
+        return vec![won.titled(Label::or(format!("{prefix}{title}"), title)).block()];
+    }
     if !configuration.is_joint() {
         return vec![tally(&count.title, configuration.voters)];
     }
@@ -58,6 +67,23 @@ fn tallies(now: &Situation<'_>, node: &Server, prefix: &str) -> Vec<Block> {
         tally(word!(now.lang, "old voters", "旧配置"), configuration.old_voters),
         tally(word!(now.lang, "new voters", "新配置"), configuration.voters),
     ]
+}
+
+/// The step that wins a pre-vote also starts the election, so the win is shown until another node is in the new term.
+fn has_just_won_pre_vote(now: &Situation<'_>, node: &Server) -> bool {
+    let id = node.id();
+    let mut others =
+        now.moment.node_ids().filter(|other| *other != id).filter_map(|other| now.moment.state(other));
+    let is_asking = || {
+        now.moment.in_flight().any(|(from, _, it)| {
+            from == id && matches!(it, MessageOf::RequestVote { leadership_transfer: false, .. })
+        })
+    };
+    now.moment.options().pre_vote
+        && node.role() == Role::Candidate
+        // A leadership transfer skips the pre-vote.
+        && others.all(|other| other.term() < node.term() && other.transferring_to() != Some(id))
+        && (node.votes().is_some_and(|votes| votes.granted.is_empty()) || is_asking())
 }
 
 fn count(now: &Situation<'_>, node: &Server) -> Count {
