@@ -18,7 +18,7 @@ type Text = fn(Lang) -> &'static str;
 impl Presets for Zab {
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("zab/calm", "n4.completed >= 1"),
-        ("zab/watch", "n4.notifications >= 1"),
+        ("zab/watch", "n5.completed >= 2"),
         ("zab/session-expiry", "n5.notifications >= 1"),
         ("zab/leader-crash", "n3 is down and n2 leads"),
         ("zab/catch-up", "n2.current_epoch = 2"),
@@ -30,7 +30,7 @@ impl Presets for Zab {
         ("zab/late-joiner-broken", "violated"),
         ("zab/log-hole", "n4.completed >= 1"),
         ("zab/log-hole-broken", "violated"),
-        ("zab/stale-sync", "n4.result = \"ConnectionLoss\""),
+        ("zab/stale-sync", "n4.result = new"),
         ("zab/stale-sync-broken", "violated"),
         ("zab/committed-log", "n1.current_epoch = 3"),
         ("zab/committed-log-broken", "violated"),

@@ -27,10 +27,7 @@ fn assert_states(id: &str, facts: &[&str]) {
 
 #[test]
 fn a_skipped_truncation_is_shown_only_where_it_happened() {
-    assert_states(
-        "zab/late-joiner-broken",
-        &["kept uncommitted 1:2", "Deliberate bug: the leader does not truncate"],
-    );
+    assert_states("zab/late-joiner-broken", &["kept uncommitted 1:2", "1:2 ×"]);
     assert!(!picture_at_point("zab/late-joiner").contains("kept uncommitted"));
 }
 
@@ -49,13 +46,25 @@ fn an_application_is_named_by_its_role_and_a_server_by_its_address() {
 }
 
 #[test]
-fn a_watch_names_its_server_and_does_not_hide_the_result() {
+fn a_watch_is_at_its_server_and_does_not_hide_the_result() {
     let picture = picture_when(PROTOCOLS, include_str!("../lessons/watches.lamp"), "n4.completed = 1");
-    assert!(picture.contains("app 1 at n1") && picture.contains("read “A”; watches"), "{picture}");
+    let card = |title: &str| {
+        picture.split("title: Label { text: ").find(|card| card.starts_with(&format!("{title:?}"))).unwrap()
+    };
+    assert!(card("app 1").contains("/db=A") && card("app 1").contains("watch /db"), "{picture}");
+    assert_eq!(["n1", "n2", "n3"].map(|id| card(id).contains("watched")), [true, false, false]);
 }
 
 #[test]
 fn a_recreated_znode_is_reported_on_both_the_wide_and_the_narrow_card() {
     let picture = picture_when(PROTOCOLS, include_str!("../lessons/sessions.lamp"), "n5.completed = 3");
     assert!(picture.matches("create /owner →").count() == 4, "{picture}");
+}
+
+#[test]
+fn a_proposal_commits_as_its_count_reaches_the_quorum() {
+    let picture = picture_when(PROTOCOLS, include_str!("../lessons/watches.lamp"), "n3.delivered = 1");
+    let (_, count) = picture.split_once("ACK 1:1").unwrap();
+    let (count, _) = count.split_once("threshold: Some((2,").unwrap();
+    assert_eq!(count.matches("Solid").count(), 2, "{count}");
 }

@@ -8,6 +8,7 @@ mod leader;
 mod log;
 mod store;
 mod synchronization;
+mod tally;
 
 use lamplight_protocol::channel::Segment;
 use lamplight_protocol::wal::Recovered;
@@ -19,6 +20,7 @@ use self::follower::Follower;
 use self::leader::Leader;
 pub use self::log::Log;
 use self::store::Store;
+pub(crate) use self::tally::Question;
 use super::{
     ClientPacket, Context, Message, Notification, Options, Packet, Reason, Record, State, Timer, Tree, Vote,
     Watch, Zxid,

@@ -2,17 +2,15 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_scene::Lang;
-use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, Roles};
+use lamplight_scene::{Lang, say};
 
-use super::system;
-use crate::protocol::{Label, Phase, Server, State, Zab, Zxid};
+use crate::protocol::{Application, Phase, Server, State, Zab, Zxid};
 use crate::scene::headline;
 
 /// How many recent transactions are compared and drawn.
-const COLUMNS: usize = 8;
+pub(super) const COLUMNS: usize = 8;
 /// The most servers whose histories are drawn.
 const ROWS_MAX: usize = 5;
 
@@ -25,6 +23,24 @@ pub(super) enum Flaw {
     Kept,
     /// The leader does not have it, and the server has yet to synchronize.
     Surplus,
+}
+
+impl Flaw {
+    pub(super) fn text(self, id: NodeId, zxid: Zxid, lang: Lang) -> String {
+        match self {
+            Flaw::Missing => say!(lang, "{id} lacks committed {zxid}.", "{id} 缺少已提交的 {zxid}。"),
+            Flaw::Kept => say!(
+                lang,
+                "{id} kept uncommitted {zxid}, which the leader lacks.",
+                "{id} 保留了未提交的 {zxid}，而领导者没有它。"
+            ),
+            Flaw::Surplus => say!(
+                lang,
+                "The leader lacks {zxid}, so {id} must truncate it.",
+                "领导者没有 {zxid}，{id} 必须截断它。"
+            ),
+        }
+    }
 }
 
 pub(super) struct Ensemble<'a> {
@@ -72,6 +88,15 @@ impl<'a> Ensemble<'a> {
         self.moment.state(id)?.server()
     }
 
+    pub(super) fn running(&self, id: NodeId) -> Option<&'a Server> {
+        self.moment.cluster.node(id)?.server()
+    }
+
+    /// The applications that are up.
+    pub(super) fn applications(&self) -> impl Iterator<Item = (NodeId, &'a Application)> {
+        self.moment.node_ids().filter_map(|id| Some((id, self.moment.cluster.node(id)?.application()?)))
+    }
+
     pub(super) fn is_up(&self, id: NodeId) -> bool {
         self.moment.cluster.node(id).is_some()
     }
@@ -91,18 +116,9 @@ impl<'a> Ensemble<'a> {
             && self.authority().is_some_and(|(_, leader)| leader.current_epoch() > server.current_epoch())
     }
 
-    /// Synchronization removes a surplus transaction, so it is red only if a rule is broken.
-    pub(super) fn surplus_tone(&self) -> Tone {
-        if system::bug(self.moment.options(), self.lang).is_some() { Tone::Bad } else { Tone::Contender }
-    }
-
-    /// What a transaction does, if a server that is drawn still has it.
-    pub(super) fn change(&self, zxid: Zxid) -> Option<Label> {
-        self.shown.iter().find_map(|id| Some(Label::from(&self.server(*id)?.log()?.get(zxid)?.change)))
-    }
-
     pub(super) fn flaw(&self, server: &Server, zxid: Zxid) -> Option<Flaw> {
-        let (log, delivered) = (server.log()?, server.tree()?.last_zxid());
+        let log = server.log()?;
+        let delivered = server.tree()?.last_zxid();
         if lacks(server, zxid) {
             let is_past =
                 zxid < delivered || (server.is_established_leader() && zxid.epoch < server.current_epoch());
@@ -120,21 +136,17 @@ impl<'a> Ensemble<'a> {
         })
     }
 
-    /// Whether a server that is drawn has gone past this committed transaction without it.
-    pub(super) fn is_missed(&self, zxid: Zxid) -> bool {
-        self.shown
-            .iter()
-            .filter_map(|id| self.server(*id))
-            .any(|server| self.flaw(server, zxid) == Some(Flaw::Missing))
-    }
-
-    /// The most harmful flaw in a server's recent history.
-    pub(super) fn worst_flaw(&self, server: &Server) -> Option<(Flaw, Zxid)> {
-        self.zxids.iter().filter_map(|zxid| Some((self.flaw(server, *zxid)?, *zxid))).min()
+    /// The most harmful flaw in the histories that are drawn.
+    pub(super) fn worst_flaw(&self) -> Option<(Flaw, Zxid, NodeId)> {
+        let flaws = self.shown.iter().flat_map(|id| {
+            self.zxids.iter().filter_map(|zxid| Some((self.flaw(self.server(*id)?, *zxid)?, *zxid, *id)))
+        });
+        // A crashed server's surplus does not matter until it returns.
+        flaws.filter(|(flaw, _, id)| *flaw != Flaw::Surplus || self.is_up(*id)).min()
     }
 }
 
 /// Whether the transaction is neither in the server's log nor before its start.
-pub(super) fn lacks(server: &Server, zxid: Zxid) -> bool {
+fn lacks(server: &Server, zxid: Zxid) -> bool {
     server.log().is_some_and(|log| zxid > log.base() && log.get(zxid).is_none())
 }

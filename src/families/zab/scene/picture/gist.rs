@@ -3,7 +3,7 @@
 use lamplight_scene::{Lang, say};
 
 use super::applications::event_text;
-use super::histories::assignment;
+use super::servers::assignment;
 use crate::protocol::{Call, ClientPacket, Label, Message, Packet, Request, SyncMode};
 use crate::scene::commands::result_text;
 use crate::scene::messages::resolution_text;
@@ -67,10 +67,8 @@ fn of_client_packet(packet: &ClientPacket, lang: Lang) -> String {
 }
 
 fn of_request(request: &Request) -> String {
-    if let Request::SetData { path, data, .. } = request
-        && let Some(text) = assignment(path, data)
-    {
-        return format!("set {text}");
+    match request {
+        Request::SetData { path, data, .. } => format!("set {}", assignment(path, data)),
+        _ => Label::from(request).to_string(),
     }
-    Label::from(request).to_string()
 }
