@@ -13,14 +13,16 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Kind::Heartbeat => say!(lang, "{from} send{s} a heartbeat.", "{from} 发送心跳。"),
         Kind::Ping(_) => say!(lang, "{from} probe{s} {to}.", "{from} 探测 {to}。"),
         Kind::PingReq(_, target) => {
-            say!(lang, "{from} ask{s} for help probing {target}.", "{from} 请求代为探测 {target}。")
+            let action =
+                say!(lang, "{from} ask{s} for help probing {target}.", "{from} 请求代为探测 {target}。");
+            return Some(Cue::new(action).face(format!("{target}?")));
         }
         // The sender is the target or a helper.
         Kind::Ack(_) => say!(lang, "{from} acknowledge{s} the probe.", "{from} 确认这次探测。"),
         Kind::Nack(_) => {
             return refusal(say!(lang, "{from} report{s} no Ack either.", "{from} 报告也没有收到 Ack。"));
         }
-        Kind::Gossip => say!(lang, "{from} gossip{s} membership updates.", "{from} 传播成员更新。"),
+        Kind::Gossip => say!(lang, "{from} gossip{s} updates.", "{from} 传播成员更新。"),
         Kind::PushPull => {
             say!(lang, "{from} ask{s} to exchange membership lists.", "{from} 请求交换成员列表。")
         }
@@ -36,6 +38,11 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::TimesOut { peer, phi: None, .. } => {
             say!(lang, "{who} time{s} out, marking {peer} dead.", "{who} 等待超时，将 {peer} 记为死亡。")
         }
+        R::TimesOut { peer, .. } => say!(
+            lang,
+            "φ reaches its threshold: {who} mark{s} {peer} dead.",
+            "φ 达到阈值，{who} 将 {peer} 记为死亡。"
+        ),
         R::HearsAgain(peer) => {
             say!(lang, "{who} mark{s} {peer} alive again.", "{who} 重新将 {peer} 记为存活。")
         }
@@ -61,7 +68,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         }
         R::Refutes(incarnation) => say!(
             lang,
-            "{who} announce{s}: alive in incarnation {incarnation}.",
+            "{who} announce{s} incarnation {incarnation}.",
             "{who} 宣布以 incarnation {incarnation} 存活。"
         ),
         R::Learns { member, belief } => match belief.state {
@@ -70,6 +77,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             State::Dead => say!(lang, "{who} mark{s} {member} dead.", "{who} 将 {member} 记为死亡。"),
             State::Left => say!(lang, "{who} learn{s} that {member} left.", "{who} 得知 {member} 已退出。"),
         },
+        R::Clears => say!(lang, "{who} drop{s} the last accusation.", "{who} 撤销最后一项指控。"),
         R::Leaves => say!(lang, "{who} leave{s} the group.", "{who} 退出成员组。"),
         _ => return None,
     })

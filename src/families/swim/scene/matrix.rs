@@ -24,15 +24,37 @@ fn tone(state: State) -> Tone {
 }
 
 /// The state is always in the text too, so that color is not the only cue.
-fn text(belief: Belief, has_room: bool, lang: Lang) -> String {
-    let state = match belief.state {
+pub(super) fn mark(state: State) -> &'static str {
+    match state {
         State::Alive => "✓",
         State::Suspect => "?",
-        state if has_room => words::state(state, lang),
         State::Dead => "✗",
         State::Left => "–",
+    }
+}
+
+pub(super) fn text(belief: Belief, has_room: bool, lang: Lang) -> String {
+    let state = if has_room && !belief.state.is_member() {
+        words::state(belief.state, lang)
+    } else {
+        mark(belief.state)
     };
     if belief.incarnation == 0 { state.to_owned() } else { format!("{state} {}", belief.incarnation) }
+}
+
+pub(super) fn hint(id: NodeId, of: NodeId, belief: Belief, options: &Options, lang: Lang) -> String {
+    let entry = match options.detector.probes() {
+        true => words::belief(belief, lang),
+        false => words::state(belief.state, lang).to_owned(),
+    };
+    say!(lang, "{id} lists {of} as {entry}", "{id} 将 {of} 记为{entry}")
+}
+
+/// The φ that `id` has for `of` by its own clock, with one decimal.
+pub(super) fn phi(cluster: &Cluster<Swim>, id: NodeId, of: NodeId) -> Option<String> {
+    let clock_us = cluster.host(id)?.process_us(cluster.now_us());
+    let tenths = ((cluster.node(id)?.phi(of, clock_us, &cluster.setup().options)? * 10.0) as u32).min(9_999);
+    Some(format!("{}.{}", tenths / 10, tenths % 10))
 }
 
 /// A node's own entry is hollow. The heartbeat detectors have none.
@@ -40,16 +62,12 @@ fn cells(id: NodeId, node: Option<&Swim>, options: &Options, lang: Lang) -> Vec<
     let view = node.map(Swim::view).unwrap_or_default();
     let cell = |(of, &belief): (NodeId, &Belief)| {
         let is_shown = if of == id { options.detector.probes() } else { node.is_some_and(Swim::is_active) };
-        let entry = match options.detector.probes() {
-            true => words::belief(belief, lang),
-            false => words::state(belief.state, lang).to_owned(),
-        };
         is_shown.then(|| Cell {
             text: text(belief, view.len() <= WORDS_NODES_MAX, lang),
             tone: tone(belief.state),
             settled: of != id,
             changed: false,
-            hint: say!(lang, "{id} lists {of} as {entry}", "{id} 将 {of} 记为{entry}"),
+            hint: hint(id, of, belief, options, lang),
         })
     };
     (0..).map(NodeId).zip(view).map(cell).collect()
@@ -63,13 +81,11 @@ pub(super) fn grid(cluster: &Cluster<Swim>, lang: Lang) -> Grid {
     let options = &cluster.setup().options;
     let row = |(id, node): (NodeId, &Option<Swim>)| {
         let mut cells = cells(id, node.as_ref(), options, lang);
-        let clock_us = cluster.host(id).map_or(0, |host| host.process_us(cluster.now_us()));
         for (of, cell) in (0..).map(NodeId).zip(&mut cells) {
             if let Some(cell) = cell.as_mut().filter(|cell| cell.tone == tone(State::Alive))
-                && let Some(phi) = node.as_ref().and_then(|node| node.phi(of, clock_us, options))
+                && let Some(phi) = phi(cluster, id, of)
             {
-                let tenths = ((phi * 10.0) as u32).min(9_999);
-                cell.text = format!("φ {}.{}", tenths / 10, tenths % 10);
+                cell.text = format!("φ {phi}");
             }
         }
         GridRow::new(&say!(lang, "{id} sees", "{id} 认为"), cells)

@@ -19,14 +19,23 @@ fn assert_shows(id: &str, facts: &[&str]) {
 
 #[test]
 fn a_detected_crash_is_shown_as_known_to_all() {
-    assert_shows("swim/crash", &["n4 has crashed, and every member knows", "False alarms: 0"]);
+    assert_shows(
+        "swim/crash",
+        &["n4 has crashed, and every member knows", r#"value: "0", unit: Label { text: "false alarms""#],
+    );
 }
 
 #[test]
 fn a_false_alarm_is_shown_with_its_cause() {
     assert_shows(
         "swim/slow-node",
-        &["3 healthy nodes are wrongly listed as dead", "n1 is slow", "thinks n2, n3, n5 are dead"],
+        &[
+            "3 healthy nodes are wrongly marked dead",
+            r#"name: "n1", role: Label { text: "slow""#,
+            r#"tone: Bad, hint: "n1 lists n2 as dead"#,
+            r#"tone: Bad, hint: "n1 lists n3 as dead"#,
+            r#"tone: Bad, hint: "n1 lists n5 as dead"#,
+        ],
     );
 }
 

@@ -8,27 +8,31 @@ use lamplight_sim::Address;
 
 use super::{Group, Subject, Truth};
 use crate::protocol::State;
-use crate::scene::words;
+use crate::scene::{matrix, words};
 
 pub(super) fn matrix(group: &Group, rows_max: u16) -> Lanes {
-    let (lang, nodes) = (group.lang, group.cluster.setup().nodes);
+    let lang = group.lang;
+    let nodes = group.cluster.setup().nodes;
     let shown = NodeSet::all(if nodes <= rows_max { nodes } else { rows_max - 1 });
     let mut rows: Vec<Lane> = shown.iter().map(|id| row(group, id)).collect();
     let rest = NodeSet::all(nodes).without(shown);
     rows.extend((!rest.is_empty()).then(|| summary(group, rest)));
     let truth = |it: &Subject| {
-        let short = if it.truth == Truth::Down { word!(lang, "down", "崩溃") } else { it.truth.text(lang) };
-        Some(Tile::new(Label::or(it.truth.text(lang), short), Fill::Solid, it.truth.tone()))
+        let text = match it.truth {
+            Truth::Up => matrix::mark(State::Alive).into(),
+            Truth::Down => matrix::mark(State::Dead).into(),
+            other => Label::or(other.text(lang), "~"),
+        };
+        Some(Tile::new(text, Fill::Solid, it.truth.tone()).hint(it.truth.text(lang)))
     };
     let truths = group.subjects.iter().map(truth).collect();
     rows.push(Lane { rule_above: true, ..Lane::new(None, word!(lang, "truth", "实际"), truths) });
     Lanes {
-        axis: word!(lang, "about", "对象").into(),
         columns: group.subjects.iter().map(|subject| subject.id.to_string()).collect(),
         focus: Some(group.focus().map_or(0, |subject| subject.id.0)),
         rows,
         name_width: if nodes <= 5 { 62 } else { 70 },
-        tile_width: if nodes <= 5 { 50 } else { 60 },
+        tile_width: 46,
         ..Lanes::default()
     }
 }
@@ -46,36 +50,20 @@ fn style(state: State, truth: Truth) -> (Fill, Tone) {
         (State::Dead | State::Left, true) => (Fill::Filled, Tone::Absent),
         (State::Dead, false) if truth == Truth::Up => (Fill::Solid, Tone::Bad),
         // As in the count of false positives, a slow or paused node is not healthy.
-        (State::Dead, false) if truth != Truth::Starting => (Fill::Filled, Tone::Contender),
+        (State::Dead, false) if truth != Truth::Starting => (Fill::Filled, Tone::Absent),
         _ => (Fill::Outlined, Tone::Bad),
     }
 }
 
 fn tile(group: &Group, id: NodeId, subject: &Subject) -> Option<Tile> {
-    let (lang, of) = (group.lang, subject.id);
-    let node = group.cluster.node(id).filter(|_| group.observers.contains(id))?;
+    let of = subject.id;
+    let node = group.cluster.node(id).filter(|_| group.observers.contains(id) && of != id)?;
     let belief = *node.view().get(of.index())?;
-    let state = if of == id { word!(lang, "itself", "自身") } else { words::state(belief.state, lang) };
-    let clock_us = group.cluster.host(id)?.process_us(group.cluster.now_us());
-    let phi = node.phi(of, clock_us, group.options).filter(|_| of != id && belief.state == State::Alive);
-    let text = match phi {
-        Some(phi) => {
-            let tenths = ((phi * 10.0) as u32).min(9_999);
-            Label::or(format!("φ {}.{}", tenths / 10, tenths % 10), format!("φ{}", tenths / 10))
-        }
-        None if belief.state == State::Suspect => Label::or(state, word!(lang, "dead?", "可疑")),
-        None => state.into(),
-    };
-    if of == id {
-        return Some(Tile::new(text, Fill::Bare, Tone::Plain));
-    }
+    let phi = matrix::phi(group.cluster, id, of).filter(|_| belief.state == State::Alive);
+    let text = phi.unwrap_or_else(|| matrix::text(belief, false, group.lang));
     let (fill, tone) = style(belief.state, subject.truth);
-    let entry = if group.options.detector.probes() { words::belief(belief, lang) } else { state.to_owned() };
-    Some(Tile::new(text, fill, tone).hint(say!(
-        lang,
-        "{id} lists {of} as {entry}",
-        "{id} 将 {of} 记为{entry}"
-    )))
+    let hint = matrix::hint(id, of, belief, group.options, group.lang);
+    Some(Tile::new(Label::or(text, matrix::mark(belief.state)), fill, tone).hint(hint))
 }
 
 /// For each column, counts the gravest belief among the nodes that have no row of their own.
@@ -87,8 +75,8 @@ fn summary(group: &Group, rest: NodeSet) -> Lane {
         let counts = beliefs.map(|(state, by)| (state, by.len() - by.without(rest).len()));
         let (state, count) = counts.into_iter().find(|(_, count)| *count > 0)?;
         let (fill, tone) = style(state, it.truth);
-        let text = Label::or(format!("{count} {}", words::state(state, lang)), count.to_string());
-        Some(Tile::new(text, fill, tone))
+        let text = format!("{count} {}", matrix::mark(state));
+        Some(Tile::new(text, fill, tone).hint(format!("{count} {}", words::state(state, lang))))
     };
     let name = Label::or(say!(lang, "{} more", "另外 {} 个", rest.len()), format!("+{}", rest.len()));
     Lane::new(None, name, group.subjects.iter().map(tile).collect())

@@ -1,16 +1,17 @@
 //! The picture of failure detection: the peers with their probes, and every node's beliefs above the truth.
 
 mod beliefs;
-mod notes;
 mod peers;
+mod verdict;
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Lanes, Part, Picture, Symbol, Text};
-use lamplight_scene::{Lang, word};
+use lamplight_scene::picture::{Block, Figure, Fill, Part, Picture, Symbol, Text};
+use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
+use super::{matrix, words};
 use crate::protocol::{Detector, Options, State, Swim};
 
 /// The most rows of beliefs, including the row that summarizes the others.
@@ -121,38 +122,69 @@ fn truth(cluster: &Cluster<Swim>, id: NodeId) -> Truth {
     }
 }
 
-pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
-    let (group, lang) = (Group::of(moment), moment.lang);
-    let peers = Block::from(Part::Peers(peers::all(&group)));
-    let (verdict, cause) = (notes::verdict(&group).block(), notes::cause(&group).block());
-    let detector = notes::bug(&group).unwrap_or_else(|| Text::new(notes::detector(&group))).block();
-    let notes = Block::column(vec![verdict, cause.secondary(), detector]);
-    let matrix = |rows: u16| beliefs::matrix(&group, rows);
-    let beliefs =
-        Block::column(vec![Lanes { tile_width: 64, ..matrix(WIDE_ROWS) }.block(), notes.clone().gaps(0, 2)])
-            .gaps(0, 12);
-    let wide = Block::row(vec![peers.clone().weight(5), beliefs.weight(6)]).gaps(24, 0);
-    let beliefs = Block::column(vec![matrix(NARROW_ROWS).block(), notes.gaps(0, 0)]).gaps(0, 2);
-    let narrow = Block::wrap(320, vec![peers, beliefs]).gaps(12, 2);
-    let picture = Picture::new(Block::either(wide, narrow))
-        .explain(
-            Symbol::Tile(Fill::Solid, Tone::Bad),
-            Label::or(
-                word!(lang, "false alarm: it is healthy", "误报：它其实健康"),
-                word!(lang, "false alarm", "误报"),
-            ),
-        )
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Bad), word!(lang, "outdated", "已过时"))
-        .explain(
-            Symbol::Timer,
-            Label::or(
-                word!(lang, "time left until its next send or timeout", "距下次发送或超时的时间"),
-                word!(lang, "countdown", "倒计时"),
-            ),
-        );
-    if group.options.detector == Detector::Phi {
-        picture.explain(Symbol::Sample("φ".to_owned()), word!(lang, "suspicion level", "怀疑程度"))
-    } else {
-        picture
+fn duration(us: u64) -> String {
+    match us / 1_000 {
+        ms @ ..10_000 => format!("{ms} ms"),
+        ms => format!("{} s", ms / 1_000),
     }
+}
+
+/// The option that sets this detector apart.
+fn setting(options: &Options, lang: Lang) -> String {
+    match options.detector {
+        Detector::Heartbeat => say!(lang, "timeout {}", "超时 {}", duration(options.timeout_us)),
+        Detector::Phi => say!(lang, "φ threshold {}", "φ 阈值 {}", options.phi_threshold),
+        _ if options.indirect_probes == 0 => say!(lang, "no helpers", "无间接探测"),
+        _ if options.suspicion_periods == 0 => say!(lang, "no suspicion", "无怀疑机制"),
+        Detector::Swim => "SWIM".to_owned(),
+        Detector::Lifeguard => "Lifeguard".to_owned(),
+    }
+}
+
+/// The two measures that every detector trades against each other.
+fn scores(group: &Group) -> Block {
+    let lang = group.lang;
+    let quality = &group.cluster.monitor().quality;
+    let count = quality.false_positives;
+    let unit = if count == 1 {
+        word!(lang, "false alarm", "次误报")
+    } else {
+        word!(lang, "false alarms", "次误报")
+    };
+    let mistakes = Figure::new(count, unit, if count > 0 { Tone::Bad } else { Tone::Plain });
+    let detection = quality.detection_us.map_or(Part::Space, |us| {
+        Part::Figure(Figure::new(us / 1_000, word!(lang, "ms to detect", "ms 检测用时"), Tone::Plain))
+    });
+    Block::row(vec![mistakes.block(), detection.into()])
+}
+
+pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
+    let group = &Group::of(moment);
+    let lang = moment.lang;
+    let peers = Block::from(Part::Peers(peers::all(group)));
+    let setting = Text::new(setting(group.options, lang)).block().wide_only();
+    let beliefs = |rows| {
+        Block::column(vec![setting.clone(), beliefs::matrix(group, rows).block(), scores(group).secondary()])
+    };
+    let wide = Block::row(vec![peers.clone().weight(3), beliefs(WIDE_ROWS).weight(2)]).gaps(24, 0);
+    let narrow = Block::wrap(320, vec![peers, beliefs(NARROW_ROWS).gaps(0, 2)]).gaps(12, 2);
+    let (headline, tone) = verdict::of(group);
+    let mut picture = Picture::new(Block::either(wide, narrow)).headline(headline, tone, "");
+    let entry = |state, tone| {
+        let mark = if state == State::Alive && group.options.detector == Detector::Phi {
+            "φ"
+        } else {
+            matrix::mark(state)
+        };
+        (Symbol::Tile(Fill::Filled, tone), format!("{mark} {}", words::state(state, lang)).into())
+    };
+    picture.key.push(entry(State::Alive, Tone::Good));
+    if group.options.detector.probes() && group.options.suspicion_periods > 0 {
+        picture.key.push(entry(State::Suspect, Tone::Leader));
+    }
+    picture.key.push(entry(State::Dead, Tone::Absent));
+    picture
+        .explain(Symbol::Tile(Fill::Solid, Tone::Bad), word!(lang, "false alarm", "误报"))
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Bad), word!(lang, "outdated", "已过时"))
+        .explain(Symbol::Timer, word!(lang, "timer", "计时器"))
 }
