@@ -69,18 +69,18 @@ impl Presets for PaxosCommit {
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[("site", FieldKind::Nodes)];
 
     const POINTS: &'static [(&'static str, &'static str)] = &[
-        ("paxos-commit/commit", "n1.decided = commit"),
-        ("paxos-commit/where-two-phase-blocks", "n1 is down and n2 committed"),
-        ("paxos-commit/one-acceptor", "n1.decided = commit"),
+        ("paxos-commit/commit", "3 nodes committed"),
+        ("paxos-commit/where-two-phase-blocks", "n1 is down and 3 nodes committed"),
+        ("paxos-commit/one-acceptor", "3 nodes committed"),
         ("paxos-commit/one-acceptor-blocks", "n1 is down and sends TakeOver"),
-        ("paxos-commit/five-acceptors", "n1.decided = commit"),
-        ("paxos-commit/no-vote", "n1.decided = abort"),
-        ("paxos-commit/missing-vote", "n1.decided = abort"),
-        ("paxos-commit/spare-acceptor", "n1.decided = commit"),
-        ("paxos-commit/majority-down", "n2 committed"),
+        ("paxos-commit/five-acceptors", "3 nodes committed"),
+        ("paxos-commit/no-vote", "n2 aborted and n3 aborted"),
+        ("paxos-commit/missing-vote", "n2 aborted and n4 aborted"),
+        ("paxos-commit/spare-acceptor", "3 nodes committed"),
+        ("paxos-commit/majority-down", "3 nodes committed"),
         ("paxos-commit/leader-aborts-alone", "violated"),
-        ("paxos-commit/isolated-leader", "n2 committed"),
-        ("paxos-commit/workload", "any node.decided = commit"),
+        ("paxos-commit/isolated-leader", "n1.decided = commit"),
+        ("paxos-commit/workload", "n2 committed"),
     ];
 
     fn presets() -> Vec<Preset<PaxosCommit>> {

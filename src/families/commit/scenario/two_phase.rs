@@ -22,16 +22,14 @@ type Setup = ClusterSetup<TwoPhaseCommit>;
 impl Staged for TwoPhase {
     const CHECKER: Option<RunChecker<TwoPhaseCommit>> = Some(findings);
     const POINTS: &'static [(&'static str, &'static str)] = &[
-        ("two-phase-commit/commit", "any node committed"),
+        ("two-phase-commit/commit", "n2 committed and n3 committed"),
         ("two-phase-commit/no-vote", "n2 aborted and n3 aborted"),
         ("two-phase-commit/vote-timeout", "n2 aborted"),
-        ("two-phase-commit/crash-before-decision", "n1 is down and n2 is in doubt and n3 is in doubt"),
-        ("two-phase-commit/crash-after-decision", "n2 committed"),
-        (
-            "two-phase-commit/everyone-in-doubt",
-            "n1 is down and n2 is in doubt and n3 is in doubt and n4 is in doubt",
-        ),
-        ("two-phase-commit/cooperation", "n1 is down and n3 committed"),
+        ("two-phase-commit/crash-before-decision", "n2 aborted and n3 aborted"),
+        ("two-phase-commit/crash-after-decision", "n2 committed and n3 committed"),
+        // By step 47, the votes are lost and the banks have asked each other.
+        ("two-phase-commit/everyone-in-doubt", "n1 is down and 3 nodes are in doubt and step >= 47"),
+        ("two-phase-commit/cooperation", "n1 is down and 3 nodes committed"),
         ("two-phase-commit/abort-waits-for-disk", "any node committed"),
         ("two-phase-commit/abort-told-early", "violated"),
         ("two-phase-commit/presumed-abort", "n2 aborted"),

@@ -12,7 +12,7 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
     Some(match message {
         Message::Work { transaction, .. } => Cue::new(say!(
             lang,
-            "{from} hand{s} out the work of {transaction}.",
+            "{from} hand{s} out {transaction}'s work.",
             "{from} 分发 {transaction} 的操作。"
         )),
         Message::Worked { .. } => {
@@ -20,13 +20,13 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         }
         Message::Waiting { transaction, .. } => Cue::new(say!(
             lang,
-            "{from} report{s} that {transaction} needs a lock.",
+            "{from} report{s} {transaction} waiting.",
             "{from} 报告 {transaction} 在等待锁。"
         ))
         .face(transaction.to_string())
         .tone(Tone::Plain),
         Message::Prepare { .. } => {
-            Cue::new(say!(lang, "{from} ask{s} {to} to vote.", "{from} 请 {to} 投票。")).face("")
+            Cue::new(say!(lang, "{from} ask{s} for votes.", "{from} 发起投票。")).face("")
         }
         Message::Vote { vote: Vote::Yes, .. } => {
             Cue::new(say!(lang, "{from} vote{s} yes.", "{from} 投赞成票。")).tone(Tone::Good)
@@ -48,7 +48,7 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
             Cue::new(say!(lang, "{from} acknowledge{s} the decision.", "{from} 确认收到决定。")).face("")
         }
         Message::Inquire { .. } => {
-            Cue::new(say!(lang, "{from} ask{s} for the decision.", "{from} 询问决定。"))
+            Cue::new(say!(lang, "{from} request{s} the decision.", "{from} 询问决定。"))
                 .face("?")
                 .tone(Tone::Contender)
         }
@@ -63,12 +63,13 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::PreCommitted { .. } => {
             Cue::new(say!(lang, "{from} acknowledge{s} the pre-commit.", "{from} 确认预提交。")).face("")
         }
-        Message::Elect { .. } => {
-            Cue::new(say!(lang, "{from} ask{s} {to} to take over.", "{from} 请 {to} 接管。"))
-        }
+        Message::Elect { .. } => Cue::new(say!(lang, "{from} nominate{s} {to}.", "{from} 请 {to} 接管。")),
         Message::AskState { .. } => {
-            Cue::new(say!(lang, "{from} ask{s} for the others' states.", "{from} 询问其他节点的状态。"))
-                .face("?")
+            Cue::new(say!(lang, "{from} poll{s} the others.", "{from} 询问其他节点的状态。")).face("?")
+        }
+        Message::State { .. } => Cue::new(say!(lang, "{from} report{s} back.", "{from} 报告自己的状态。")),
+        Message::Vote { vote: Vote::ReadOnly, .. } => {
+            Cue::new(say!(lang, "{from} vote{s} read-only.", "{from} 投只读票。"))
         }
         _ => return None,
     })
@@ -85,7 +86,7 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
             say!(lang, "{transaction} waits for {holder}.", "{transaction} 等待 {holder}。")
         }
         Reason::VotesYes { .. } => {
-            say!(lang, "{who} promise{s} to follow the decision.", "{who} 承诺服从决定。")
+            say!(lang, "{who} prepare{s} to commit.", "{who} 做好提交准备。")
         }
         Reason::PreCommits { .. } => say!(lang, "{who} may now pre-commit.", "{who} 可以预提交了。"),
         Reason::VotesNo { .. } => {
@@ -109,14 +110,29 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
         Reason::Presumes { outcome: Outcome::Commit, .. } => {
             say!(lang, "No record means commit.", "没有记录即为提交。")
         }
+        Reason::DecidesAbort { .. } | Reason::GivesWorkUp { .. } => {
+            say!(lang, "{who} decide{s} to abort.", "{who} 决定中止。")
+        }
+        Reason::BreaksDeadlock { transaction, .. } => {
+            say!(lang, "Aborting {transaction} breaks the deadlock.", "中止 {transaction} 以解除死锁。")
+        }
+        Reason::SomeCommittable { .. } => {
+            say!(lang, "A pre-commit means commit.", "发现了预提交，应当提交。")
+        }
+        Reason::TotalFailure { .. } => {
+            say!(lang, "All are back, and none decided.", "节点都已恢复，且都未做决定。")
+        }
+        Reason::TakesPart { incarnation: 2.., .. } => {
+            say!(lang, "{who} recover{s} from the log.", "{who} 根据日志恢复。")
+        }
         Reason::Blocked { .. } => {
-            say!(lang, "Only the coordinator can decide.", "只有协调者能做出决定。")
+            say!(lang, "Only the coordinator decides.", "只有协调者能做出决定。")
         }
         Reason::TakesOver { .. } => {
-            say!(lang, "{who} take{s} over as backup coordinator.", "{who} 作为备份协调者接管。")
+            say!(lang, "{who} become{s} backup coordinator.", "{who} 作为备份协调者接管。")
         }
         Reason::AllUncertain { .. } => {
-            say!(lang, "{who} find{s} no pre-commit, and abort{s}.", "{who} 没有发现预提交，决定中止。")
+            say!(lang, "Without a pre-commit, {who} abort{s}.", "没有预提交，{who} 中止。")
         }
         _ => return None,
     })

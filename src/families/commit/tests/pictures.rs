@@ -33,7 +33,7 @@ fn two_phase_commit_shows_why_it_blocks_or_aborts() {
     );
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/abort-told-early",
-        &["Deliberate bug", "forgot its abort"],
+        &["both committed and aborted", "forgot its abort"],
     );
 }
 
@@ -61,13 +61,22 @@ fn paxos_commit_shows_the_takeover_and_the_instance_that_aborts() {
 }
 
 #[test]
-fn the_table_of_acceptors_names_one_that_is_cut_off() {
+fn a_leader_that_is_cut_off_has_its_own_card() {
     let mut bench = open::<PaxosCommit>("paxos-commit/leader-aborts-alone");
     let condition = bench.condition("cluster.split").unwrap();
     let step = bench.until(&condition, 1, 2_000).unwrap();
     bench.seek(step);
-    assert!(
-        format!("{:?}", bench.frame(Lang::En).annotations.picture).contains("acceptor 1: leads, cut off")
+    let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
+    // The layout tags a card that is cut off.
+    let card = r#"title: Label { text: "acceptor 1", short: None }, status: Some(Label { text: "leader""#;
+    assert!(picture.contains(card), "{picture}");
+}
+
+#[test]
+fn blocked_paxos_commit_keeps_its_locks_and_pending_changes() {
+    assert_states::<PaxosCommit>(
+        "paxos-commit/one-acceptor-blocks",
+        &["t1.1 is blocked", "Lock(Bad", "−10", "+20"],
     );
 }
 

@@ -10,36 +10,32 @@ use crate::protocol::paxos_commit::{Message, Reason as R};
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
     let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
-    Some(Cue::new(match message {
+    let cue = Cue::new(match message {
         Message::Execute { .. } => {
-            say!(lang, "{from} hand{s} on the transaction's operations.", "{from} 转交事务的操作。")
+            say!(lang, "{from} pass{} on the work.", "{from} 转交操作。{:.0}", from.either("es", ""))
         }
         Message::BeginCommit { .. } => {
             say!(lang, "{from} ask{s} the leader to commit.", "{from} 请领导者提交。")
         }
-        Message::Prepare { .. } => say!(lang, "{from} ask{s} {to} to vote.", "{from} 请 {to} 投票。"),
+        Message::Prepare { .. } => say!(lang, "{from} ask{s} for votes.", "{from} 请求投票。"),
         Message::Phase1a { .. } => {
-            say!(lang, "{from} ask{s} which votes were accepted.", "{from} 询问已接受哪些投票。")
+            say!(lang, "{from} ask{s} for promises.", "{from} 请求承诺。")
         }
-        Message::Phase1b { .. } => say!(
-            lang,
-            "{from} promise{s}, reporting any accepted votes.",
-            "{from} 承诺，并报告已接受的投票。"
-        ),
+        Message::Phase1b { .. } => say!(lang, "{from} promise{s}.", "{from} 作出承诺。"),
         Message::Phase2a { ballot, .. } if ballot.round == 0 => {
-            say!(lang, "{from} submit{s} a vote for acceptance.", "{from} 把投票发给接受者。")
+            say!(lang, "{from} send{s} {}.", "{from} 发出投票。{:.0}", from.either("its vote", "votes"))
         }
         Message::Phase2a { .. } => {
-            say!(lang, "{from} propose{s} a vote per participant.", "{from} 为每个参与者提议一张票。")
+            say!(lang, "{from} propose{s} the votes.", "{from} 提议各张票。")
         }
         Message::Phase2b { .. } => {
-            say!(lang, "{from} report{s} the accepted votes.", "{from} 报告已接受的投票。")
+            say!(lang, "{from} report{s} accepting.", "{from} 报告已接受。")
         }
         Message::Decision { outcome: Outcome::Commit, .. } => {
             say!(lang, "{from} announce{s} the commit.", "{from} 通知提交。")
         }
         Message::Decision { .. } => say!(lang, "{from} announce{s} the abort.", "{from} 通知中止。"),
-        Message::TakeOver { .. } => say!(lang, "{from} ask{s} {to} to lead.", "{from} 请 {to} 担任领导者。"),
+        Message::TakeOver { .. } => say!(lang, "{from} nominate{s} {to}.", "{from} 请 {to} 接管。"),
         Message::Preempted { .. } => {
             return refusal(say!(lang, "{from} reject{s} the ballot.", "{from} 拒绝该提案。"));
         }
@@ -47,7 +43,13 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
             say!(lang, "{from} ask{s} which transactions are finished.", "{from} 询问哪些事务已完成。")
         }
         _ => return None,
-    }))
+    });
+    Some(match message {
+        Message::Execute { .. } | Message::Prepare { .. } | Message::Phase2b { .. } => cue.face(""),
+        Message::Decision { outcome: Outcome::Commit, .. } => cue.tone(Tone::Good),
+        Message::Decision { .. } => cue.tone(Tone::Plain),
+        _ => cue,
+    })
 }
 
 pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
@@ -55,16 +57,16 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
     Some(match *why {
         R::WaitsForLock { t, holder } => say!(lang, "{t} waits for {holder}.", "{t} 等待 {holder}。"),
         R::Executes { .. } => {
-            say!(lang, "{who} execute{s} the local operations.", "{who} 执行自己的那部分操作。")
+            say!(lang, "{who} execute{s} it.", "{who} 执行操作。")
         }
         R::BeginsCommit { .. } | R::Votes { prepared: true, .. } => {
             say!(lang, "{who} vote{s} Prepared.", "{who} 投 Prepared。")
         }
         R::Votes { .. } => say!(lang, "{who} vote{s} Aborted.", "{who} 投 Aborted。"),
         R::VotesAgain { .. } => say!(lang, "{who} resend{s} the vote.", "{who} 重发投票。"),
-        R::Accepts { .. } => say!(lang, "{who} accept{s} the received votes.", "{who} 接受收到的投票。"),
+        R::Accepts { .. } => say!(lang, "{who} accept{s}.", "{who} 接受。"),
         R::AsksToTakeOver { .. } => say!(lang, "{who} remain{s} in doubt.", "{who} 仍然存疑。"),
-        R::StartsBallot { .. } => say!(lang, "{who} start{s} a new ballot.", "{who} 发起新提案。"),
+        R::StartsBallot { .. } => say!(lang, "{who} start{s} a ballot.", "{who} 发起新提案。"),
         R::Proposes { aborted: 0, .. } => {
             say!(lang, "{who} propose{s} only Prepared votes.", "{who} 全部提议 Prepared。")
         }
@@ -74,12 +76,16 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Proposes { aborted, .. } => {
             say!(lang, "{who} propose{s} {aborted} Aborted votes.", "{who} 提议 {aborted} 张 Aborted 票。")
         }
-        R::Rejects { .. } => say!(lang, "{who} promised a higher ballot.", "{who} 已承诺更高的提案。"),
-        R::BacksOff { .. } => say!(lang, "A higher ballot preempts {who}.", "{who} 被更高的提案抢占。"),
-        R::Decides { t, outcome: Outcome::Commit } => {
-            say!(lang, "{who} decide{s} to commit {t}.", "{who} 决定提交 {t}。")
+        R::AbortsWithoutBallot { .. } => {
+            say!(lang, "{who} abort{s} without a ballot.", "{who} 未经提案就中止。")
         }
-        R::Decides { t, .. } => say!(lang, "{who} decide{s} to abort {t}.", "{who} 决定中止 {t}。"),
+        R::Recovers { .. } => say!(lang, "{who} recover{s} from the log.", "{who} 根据日志恢复。"),
+        R::Rejects { .. } => say!(lang, "{who} promised a higher ballot.", "{who} 已承诺更高的提案。"),
+        R::BacksOff { .. } => say!(lang, "{who} back{s} off.", "{who} 退避。"),
+        R::Decides { t, outcome: Outcome::Commit } => {
+            say!(lang, "{who} commit{s} {t}.", "{who} 决定提交 {t}。")
+        }
+        R::Decides { t, .. } => say!(lang, "{who} abort{s} {t}.", "{who} 决定中止 {t}。"),
         R::Learns { t, outcome: Outcome::Commit } => say!(lang, "{who} commit{s} {t}.", "{who} 提交 {t}。"),
         R::Learns { t, .. } => say!(lang, "{who} abort{s} {t}.", "{who} 中止 {t}。"),
         _ => return None,

@@ -25,7 +25,12 @@ fn vote_cell(ballot: Ballot, prepared: bool, settled: bool, hint: String) -> Opt
     cell(format!("{letter} {ballot}"), tone, settled, hint)
 }
 
-fn accepted_cell(acceptor: NodeId, instances: &Instances, site: NodeId, names: &dyn Names) -> Option<Cell> {
+pub(super) fn accepted_cell(
+    acceptor: NodeId,
+    instances: &Instances,
+    site: NodeId,
+    names: &dyn Names,
+) -> Option<Cell> {
     let (t, accepted) = (instances.txn.id, instances.vote_of(site)?);
     let (ballot, prepared, settled) =
         (accepted.ballot, accepted.vote.is_prepared(), instances.settled.contains(site));

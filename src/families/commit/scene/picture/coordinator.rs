@@ -30,7 +30,7 @@ pub(super) fn card<V: Staged>(
             Some(outcome) => parts::ended(outcome, focus.is_split(), lang).0.to_owned(),
             None => say!(lang, "not tracking {t}", "未跟踪 {t}"),
         },
-        (_, None) => say!(lang, "idle", "空闲"),
+        (_, None) => String::new(),
     };
     let ended =
         focus.and_then(|focus| Some(parts::ended(focus.decision_of(COORDINATOR)?, focus.is_split(), lang)));
@@ -50,7 +50,8 @@ fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> 
         focus.map_or_else(|| moment.node_ids().skip(1).collect(), |focus| focus.account.participants.clone());
     sites.sort_unstable();
     let slot = |site: &NodeId| {
-        Content::from(focus.and_then(|focus| vote(moment, focus, *site))).under(roles::bank(*site, lang))
+        Content::from(focus.and_then(|focus| vote(moment, focus, *site)))
+            .under(parts::initial(&roles::bank(*site, lang)))
     };
     let threshold = Some((sites.len() as u16, word!(lang, "all votes", "全票").into()));
     Slots { threshold, ..Slots::new(72, sites.iter().map(slot)) }

@@ -47,7 +47,8 @@ impl<'a> Focus<'a> {
         let book = books().find(|(other, _)| *other == t).map(|(_, book)| book);
         let in_doubt = sites().filter(|(_, site)| site.in_doubt().any(|(other, _)| other == t));
         let in_doubt = in_doubt.map(|(id, _)| id).collect();
-        let (committed, aborted) = (deciders(account, Outcome::Commit), deciders(account, Outcome::Abort));
+        let committed = deciders(account, Outcome::Commit);
+        let aborted = deciders(account, Outcome::Abort);
         let mut focus = Focus { t, account, book, in_doubt, committed, aborted };
         // The monitor counts a decision only once it is durable or announced, which is later than a node acts on it.
         if let Some(Phase::Completing(outcome)) = book.map(|book| book.phase) {
@@ -83,18 +84,13 @@ impl<'a> Focus<'a> {
         !self.committed.is_empty() && !self.aborted.is_empty()
     }
 
-    /// The bank that reached this outcome first, unless the coordinator did.
-    pub(super) fn origin(&self, outcome: Outcome) -> Option<NodeId> {
-        let known = self.account.decided.iter().find(|(_, other)| *other == outcome).map(|(node, _)| *node);
-        let acting = if outcome == Outcome::Commit { self.committed } else { self.aborted };
-        known.or(acting.first()).filter(|node| *node != COORDINATOR)
-    }
-
-    /// The bank that reached this outcome by the termination protocol of 3PC.
-    pub(super) fn backup<V: Variant>(&self, cluster: &Cluster<Node<V>>, outcome: Outcome) -> Option<NodeId> {
+    /// The bank that aborted first, if it did so by the termination protocol of 3PC.
+    pub(super) fn aborting_backup<V: Variant>(&self, cluster: &Cluster<Node<V>>) -> Option<NodeId> {
+        let known = self.account.decided.iter().find(|(_, outcome)| *outcome == Outcome::Abort);
+        let first = known.map(|(node, _)| *node).or(self.aborted.first()).filter(|node| *node != COORDINATOR);
         let settings = V::settings(&cluster.setup().options);
         let all_agreed = self.account.participants.iter().all(|site| self.agreed(*site) == Some(true));
-        self.origin(outcome).filter(|_| settings.asks_outcomes && !settings.break_rules.any() && all_agreed)
+        first.filter(|_| settings.asks_outcomes && !settings.break_rules.any() && all_agreed)
     }
 
     /// Why the coordinator aborted it, if it runs and remembers.

@@ -6,7 +6,7 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{Lang, word};
 
-use crate::protocol::{Node, Record, TransactionId, Write};
+use crate::protocol::{COORDINATOR, Node, Record, TransactionId, Write};
 use crate::scenario::Staged;
 use crate::scene::records;
 
@@ -30,7 +30,8 @@ pub(super) fn tail<V: Staged>(
     id: NodeId,
     most: usize,
 ) -> Block {
-    let (lang, is_down) = (moment.lang, moment.cluster.node(id).is_none());
+    let lang = moment.lang;
+    let is_down = moment.cluster.node(id).is_none();
     let mut tiles = Vec::new();
     if let Some(log) = moment.state(id).map(Node::log) {
         let first = log.len().saturating_sub(RECORDS_SEARCHED);
@@ -55,7 +56,7 @@ pub(super) fn tail<V: Staged>(
         }
     }
     tiles.resize(most, None);
-    Slots::new(120, tiles.into_iter().map(|tile| Content::from(tile).into()))
-        .titled(word!(lang, "log", "日志"))
-        .block()
+    let slots = Slots::new(120, tiles.into_iter().map(|tile| Content::from(tile).into()));
+    // The banks' logs look the same, so one title serves all.
+    if id == COORDINATOR { slots.titled(word!(lang, "log", "日志")).block() } else { slots.block() }
 }

@@ -1,14 +1,12 @@
 //! The picture of 2PC and 3PC: the coordinator with its votes, above the banks with their accounts, locks and logs.
 
-pub(super) mod bug;
-pub(super) mod clients;
+pub(super) mod account;
 mod coordinator;
 mod focus;
 mod log;
-pub(super) mod note;
 mod participant;
 pub(super) mod parts;
-mod verdict;
+pub(super) mod verdict;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
@@ -17,6 +15,7 @@ use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol};
 use lamplight_scene::word;
 
 use self::focus::Focus;
+use self::verdict::Verdict;
 use crate::protocol::Node;
 use crate::scenario::Staged;
 
@@ -29,7 +28,7 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let lang = moment.lang;
     let focus = Focus::of(moment.cluster);
     let focus = focus.as_ref();
-    let verdict = verdict::verdict(moment, focus);
+    let verdict = focus.map_or_else(|| Verdict::idle(lang), |focus| verdict::of(moment.cluster, focus, lang));
     let sites: Vec<NodeId> = moment.node_ids().skip(1).collect();
     let is_in_doubt = |site| {
         moment.cluster.node(site).and_then(Node::site).is_some_and(|site| site.in_doubt().next().is_some())
@@ -39,7 +38,6 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
         let card = |site| participant::card(moment, focus, site, is_wide, verdict.tone);
         Block::row(parts::bank_cards(moment, &sites, most, &card, &is_in_doubt))
     };
-    let bug = bug::line::<Node<V>>(&V::settings(moment.options()).break_rules, lang);
     let coordinator = |is_wide| coordinator::card(moment, focus, is_wide).block();
     let space = || Block::from(Part::Space);
     let clients = Block::column(moment.client_cards(2)).width(CLIENT_WIDTH);
@@ -47,8 +45,8 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let gap_x = if sites.len() <= NARROW_CARDS { 130 } else { 30 };
     let wide = Block::column(vec![Block::row(top), banks(true).gaps(gap_x, 8)]).gaps(0, 100);
     let narrow = Block::column(vec![coordinator(false), banks(false).gaps(6, 8)]).gaps(0, 100);
-    Picture::new(Block::column(bug.into_iter().chain([Block::either(wide, narrow)]).collect()).gaps(0, 2))
-        .headline(verdict.title.text, verdict.tone, verdict.reason.text)
+    Picture::new(Block::either(wide, narrow))
+        .headline(verdict.text, verdict.tone, verdict.detail)
         .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "on disk", "已落盘"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "pending", "待定"))
 }

@@ -3,13 +3,13 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Card, Content, Fill, Label, Slots, Tile};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::picture::{Card, Label};
+use lamplight_scene::{Lang, word};
 use lamplight_sim::Address;
 
+use super::account::{self, Account};
 use super::focus::Focus;
-use super::log;
-use super::parts::{self, Ledger};
+use super::{log, parts};
 use crate::protocol::{Branch, BranchState, Duty, Node, Site, TransactionId};
 use crate::scenario::Staged;
 use crate::scene::view::View;
@@ -23,7 +23,8 @@ pub(super) fn card<V: Staged>(
     is_wide: bool,
     verdict: Tone,
 ) -> Card {
-    let (lang, in_focus) = (moment.lang, focus.map(|focus| focus.t));
+    let lang = moment.lang;
+    let in_focus = focus.map(|focus| focus.t);
     let running = moment.cluster.node(id).map(View::from);
     let branch = running.and_then(|node| {
         let own = node.site?.branches().find(|(t, _)| focus.is_some_and(|focus| focus.t == *t));
@@ -40,11 +41,10 @@ pub(super) fn card<V: Staged>(
         false => (status, tone),
     };
     let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
-    let account = site.and_then(|site| account(site, in_focus, verdict, lang));
-    let account = account.unwrap_or_else(|| [(); 2].map(|()| Slots::default().titled("")));
+    let slots = site.and_then(account).map_or_else(account::blank, |it| it.slots(in_focus, verdict, lang));
     Card::new([Address::Node(id)], roles::bank(id, lang))
         .status(status, tone)
-        .with(Block::wrap(76, account.map(Slots::block).into()).gaps(4, 0))
+        .with(account::block(slots))
         .with(log::tail(moment, in_focus, id, if is_wide { 2 } else { 1 }))
 }
 
@@ -73,43 +73,20 @@ fn status(
             (t, parts::ended(outcome, focus.is_some_and(|focus| focus.t == t && focus.is_split()), lang))
         }
         (.., Some((t, None))) => (t, (word!(lang, "read-only", "只读"), Tone::Plain)),
-        (.., None) => return (word!(lang, "idle", "空闲").into(), Tone::Plain),
+        (.., None) => return (Label::default(), Tone::Plain),
     };
     (parts::state_label(t, focus.map(|focus| focus.t), state), tone)
 }
 
-/// The committed balance with its pending change, and the lock with the first transaction that waits.
-fn account(site: &Site, focus: Option<TransactionId>, verdict: Tone, lang: Lang) -> Option<[Slots; 2]> {
-    let ledger = Ledger::of(site.store(), site.locks())?;
-    let name = ledger.name();
-    let holder = ledger.holder().and_then(|holder| site.branches().find(|(t, _)| *t == holder));
-    let undo = holder.and_then(|(_, branch)| branch.undo.iter().find(|(key, _)| key == ledger.key));
-    let before = undo.map(|(_, before)| before.value);
-    let waiter = ledger.lock.and_then(|lock| lock.waiters.front()).map(|(waiter, _)| *waiter);
-    let holder = holder.map(|(t, _)| t);
-
-    let tone = if verdict == Tone::Bad { Tone::Bad } else { Tone::Member };
-    let lock = holder.map_or(Content::Nothing, |t| {
-        Content::Lock(tone, say!(lang, "{name} locked by {t}", "{name} 被 {t} 锁住"))
-    });
-    let change = before.map_or(Content::Nothing, |before| {
-        let text = format!("{:+}", ledger.value.saturating_sub(before)).replace('-', "−");
-        Content::Tile(Tile::new(text, Fill::Outlined, Tone::Member).hint(say!(
-            lang,
-            "{} on commit",
-            "提交后为 {}",
-            ledger.value
-        )))
-    });
-    let owner =
-        holder.filter(|_| holder != focus || waiter.is_some()).map(|t| t.to_string()).unwrap_or_default();
-    let waiting = waiter.zip(holder).map_or(Content::Nothing.into(), |(waiter, holder)| {
-        // A holder that upgrades its lock waits for the other holders.
-        let blocker = site.locks().waits_for(waiter).first().copied().unwrap_or(holder);
-        let hint = say!(lang, "{waiter} waits for {blocker}", "{waiter} 等待 {blocker}");
-        Content::Tile(Tile::new(waiter.to_string(), Fill::Outlined, Tone::Contender).hint(hint))
-            .under(word!(lang, "waits", "等待"))
-    });
-    let balance = Content::Number(before.unwrap_or(ledger.value)).under(name);
-    Some([Slots::new(64, [balance, change.into()]), Slots::new(48, [lock.under(owner), waiting])])
+/// A bank updates in place, so the committed balance is in the undo record.
+fn account(site: &Site) -> Option<Account<'_>> {
+    let mut account = Account::of(site.store(), site.locks())?;
+    let holder = site.branches().find(|(t, _)| Some(*t) == account.holder);
+    if let Some((_, before)) =
+        holder.and_then(|(_, branch)| branch.undo.iter().find(|(key, _)| key == account.key))
+    {
+        account.pending = Some(account.committed);
+        account.committed = before.value;
+    }
+    Some(account)
 }

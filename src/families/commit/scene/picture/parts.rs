@@ -1,4 +1,4 @@
-//! What the pictures of all three commit protocols share about banks and their accounts.
+//! What the pictures of all three commit protocols share about banks.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
@@ -7,25 +7,12 @@ use lamplight_scene::picture::{Block, Card, CardStyle, Label, Text};
 use lamplight_scene::{Lang, Portray, say, word};
 use lamplight_sim::Address;
 
-use crate::protocol::store::Store;
-use crate::protocol::{Key, Lock, LockTable, Outcome, TransactionId};
+use crate::protocol::{Outcome, TransactionId};
 use crate::scene::causes::ended_text;
 
-/// Longer account names are cut.
-const KEY_CHARS_MAX: usize = 6;
-/// How many of a bank's locks or accounts are searched for the one to show.
-const KEYS_SEARCHED: usize = 16;
-
-/// The first two names, and the number of the others.
-pub(crate) fn names(names: impl IntoIterator<Item = String>, lang: Lang) -> String {
-    let names: Vec<String> = names.into_iter().collect();
-    let comma = word!(lang, ", ", "、");
-    match names.as_slice() {
-        [first, second, _, _, ..] => {
-            say!(lang, "{first}, {second} and {} more", "{first}、{second} 及另外 {} 个", names.len() - 2)
-        }
-        _ => names.join(comma),
-    }
+/// The `A` of `bank A`.
+pub(crate) fn initial(name: &str) -> &str {
+    name.rsplit(' ').next().unwrap_or(name)
 }
 
 /// An outcome is harm only if another node has reached the opposite one.
@@ -77,32 +64,6 @@ pub(crate) fn bank_cards<P: Portray>(
     cards
 }
 
-pub(crate) fn lines(lines: Vec<Text>) -> Block {
+fn lines(lines: Vec<Text>) -> Block {
     Block::column(lines.into_iter().map(Text::block).collect()).gaps(0, 1)
-}
-
-/// The account that says most about a bank.
-pub(crate) struct Ledger<'a> {
-    pub key: &'a Key,
-    pub lock: Option<&'a Lock>,
-    pub value: i64,
-}
-
-impl<'a> Ledger<'a> {
-    /// An account with a waiter, or else a locked one, or else the one that was written last.
-    pub(crate) fn of(store: &'a Store, locks: &'a LockTable) -> Option<Ledger<'a>> {
-        let locked = locks.iter().take(KEYS_SEARCHED).min_by_key(|(_, lock)| lock.waiters.is_empty());
-        let written = || store.iter().take(KEYS_SEARCHED).max_by_key(|(_, version)| version.written_by);
-        let key = locked.map(|(key, _)| key).or_else(|| Some(written()?.0))?;
-        Some(Ledger { key, lock: locked.map(|(_, lock)| lock), value: store.get(key).value })
-    }
-
-    pub(crate) fn holder(&self) -> Option<TransactionId> {
-        Some(self.lock?.holders.first()?.0)
-    }
-
-    pub(crate) fn name(&self) -> String {
-        let cut = if self.key.chars().nth(KEY_CHARS_MAX).is_some() { "…" } else { "" };
-        self.key.chars().take(KEY_CHARS_MAX).chain(cut.chars()).collect()
-    }
 }

@@ -1,93 +1,100 @@
-//! What is going right or wrong with the transaction in focus.
+//! The headline: what is going right or wrong with the transaction in focus.
 
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::Label;
 use lamplight_scene::{Lang, say, word};
-use lamplight_sim::{Address, Cluster};
+use lamplight_sim::Cluster;
 
 use super::focus::{Focus, latest_aborts};
-use super::note::Verdict;
-use super::parts;
 use crate::protocol::deadlock::WaitForGraph;
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Node, Outcome, Phase, TransactionId, Variant};
-use crate::scenario::Staged;
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Node, Phase, TransactionId, Variant};
 use crate::scene::causes;
 use crate::scene::roles::{self, ByRole};
 
 /// How many waiters of each bank are searched for a deadlock.
 const WAITERS_SEARCHED: usize = 8;
 
-pub(super) fn verdict<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Verdict {
-    let (cluster, lang) = (moment.cluster, moment.lang);
-    let Some(focus) = focus else {
-        let rule = word!(
-            lang,
-            "A transaction must commit at all of its banks or at none.",
-            "事务必须在所有相关银行提交，或者全部不提交。"
-        );
-        return Verdict::new(say!(lang, "No transaction yet", "还没有事务"), Tone::Plain, rule);
-    };
-    let t = focus.t;
-    let mut verdict = match (focus.committed.is_empty(), focus.aborted.is_empty()) {
-        (false, false) => Verdict::violated(t, conflict(moment, focus), lang),
-        (false, true) => Verdict::decided(t, Outcome::Commit, decided(cluster, focus, lang), lang),
-        (true, false) => Verdict::decided(t, Outcome::Abort, decided(cluster, focus, lang), lang),
-        (true, true) => undecided(cluster, focus, lang),
-    };
-    let backup = focus.backup(cluster, Outcome::Abort).filter(|_| focus.is_split());
-    if let Some(backup) = backup {
-        verdict.reason = termination(moment, focus, backup);
-    } else if let Some(sides) = sides(cluster, focus, lang) {
-        verdict.reason = Label::or(sides, verdict.reason.short.unwrap_or(verdict.reason.text));
+/// A headline of any of the three commit protocols.
+pub(crate) struct Verdict {
+    pub text: String,
+    pub tone: Tone,
+    pub detail: String,
+}
+
+impl Verdict {
+    pub(crate) fn new(text: String, tone: Tone) -> Verdict {
+        Verdict { text, tone, detail: String::new() }
     }
-    verdict
+
+    pub(crate) fn idle(lang: Lang) -> Verdict {
+        Verdict::new(say!(lang, "No transaction has started yet.", "还没有事务开始。"), Tone::Plain)
+    }
+
+    pub(crate) fn split(t: TransactionId, lang: Lang) -> Verdict {
+        let text = say!(lang, "Transaction {t} has both committed and aborted.", "事务 {t} 既提交又中止。");
+        Verdict::new(text, Tone::Bad)
+    }
+
+    pub(crate) fn committed(t: TransactionId, is_in_doubt: bool, lang: Lang) -> Verdict {
+        let text = match is_in_doubt {
+            true => {
+                say!(lang, "{t} commits, but not every bank knows yet.", "{t} 已决定提交，但还有银行不知道。")
+            }
+            false => say!(lang, "Transaction {t} has committed.", "事务 {t} 已提交。"),
+        };
+        Verdict::new(text, Tone::Good)
+    }
+
+    pub(crate) fn aborted(t: TransactionId, refused_by: Option<String>, lang: Lang) -> Verdict {
+        let text = match refused_by {
+            Some(bank) => say!(lang, "{t} aborts because {bank} voted no.", "{bank} 投了反对票，{t} 中止。"),
+            None => say!(lang, "Transaction {t} aborts, so no money moves.", "事务 {t} 中止，钱没有转出。"),
+        };
+        Verdict::new(text, Tone::Plain)
+    }
 }
 
-fn names(nodes: NodeSet, lang: Lang) -> String {
-    parts::names(nodes.iter().map(|node| roles::name(node, lang)), lang)
+pub(super) fn of<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Verdict {
+    let t = focus.t;
+    match (focus.committed.is_empty(), focus.aborted.is_empty()) {
+        (false, false) => {
+            let detail =
+                focus.aborting_backup(cluster).map(|backup| termination(cluster, focus, backup, lang));
+            Verdict { detail: detail.unwrap_or_default(), ..Verdict::split(t, lang) }
+        }
+        (false, true)
+            if !is_coordinating(cluster)
+                && focus.account.participants.iter().all(|site| focus.committed.contains(*site)) =>
+        {
+            Verdict::new(
+                say!(
+                    lang,
+                    "{t} has committed, although the coordinator is down.",
+                    "协调者不可用，但 {t} 已提交。"
+                ),
+                Tone::Good,
+            )
+        }
+        (false, true) => Verdict::committed(t, !focus.in_doubt.is_empty(), lang),
+        (true, false) => aborted(cluster, focus, lang),
+        (true, true) => stuck(cluster, focus, lang)
+            .unwrap_or_else(|| Verdict::new(progress(cluster, focus, lang), Tone::Plain)),
+    }
 }
 
-fn conflict<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>) -> Label {
-    let lang = moment.lang;
-    // A bank that has lost its decision says so itself.
-    let [committed, aborted] =
-        [focus.committed, focus.aborted].map(|nodes| match nodes.without(focus.in_doubt) {
-            remembering if remembering.is_empty() => nodes,
-            remembering => remembering,
-        });
-    let counts = say!(
-        lang,
-        "Nodes that committed: {}. That aborted: {}.",
-        "{} 个节点已提交，{} 个节点已中止。",
-        committed.len(),
-        aborted.len()
-    );
-    let (committed, aborted) = (names(committed, lang), names(aborted, lang));
-    let text =
-        say!(lang, "Committed: {committed}. Aborted: {aborted}.", "已提交：{committed}。已中止：{aborted}。");
-    Label::or(text, counts)
+fn is_coordinating<V: Variant>(cluster: &Cluster<Node<V>>) -> bool {
+    cluster.node(COORDINATOR).is_some_and(|node| node.duty() == Duty::TakesPart)
 }
 
 /// Why the backup coordinator of 3PC aborted a transaction that others committed.
-fn termination<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, backup: NodeId) -> Label {
-    let (lang, bank) = (moment.lang, roles::bank(backup, moment.lang));
-    let is_late = moment.in_flight().any(|(_, to, message)| {
-        to == backup && matches!(message, Message::PreCommit { transaction } if *transaction == focus.t)
-    });
-    let partition = sides(moment.cluster, focus, lang).map(|_| word!(lang, "Partition. ", "网络分区。"));
-    let cause = match partition {
-        Some(partition) => partition,
-        None if is_late => word!(lang, "Pre-commit is late. ", "预提交迟到。"),
-        None => "",
-    };
-    let short = say!(
-        lang,
-        "{cause}After a timeout, {bank} took over, saw no pre-commit and aborted.",
-        "{cause}超时后{bank} 接管，没有发现预提交，于是中止。"
-    );
-    let cause = partition.unwrap_or_default();
+fn termination<V: Variant>(
+    cluster: &Cluster<Node<V>>,
+    focus: &Focus<'_>,
+    backup: NodeId,
+    lang: Lang,
+) -> String {
+    let bank = roles::bank(backup, lang);
+    let cause = if cluster.network().is_whole() { "" } else { word!(lang, "Partition. ", "网络分区。") };
     let mut text = say!(
         lang,
         "{cause}No pre-commit (“all voted yes”) reached {bank} in time, so it took over as backup coordinator and aborted.",
@@ -95,7 +102,7 @@ fn termination<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, backu
     );
     // After a restart, the coordinator may have learned the commit from a bank instead.
     let has_stayed_up =
-        moment.cluster.node(COORDINATOR).is_some_and(|node| node.incarnation() == focus.t.incarnation);
+        cluster.node(COORDINATOR).is_some_and(|node| node.incarnation() == focus.t.incarnation);
     if has_stayed_up && focus.committed.contains(COORDINATOR) {
         text += word!(
             lang,
@@ -103,190 +110,102 @@ fn termination<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, backu
             "协调者把没有响应当作崩溃，已经提交。"
         );
     }
-    Label::or(text, short)
+    text
 }
 
-fn is_coordinating<V: Variant>(cluster: &Cluster<Node<V>>) -> bool {
-    cluster.node(COORDINATOR).is_some_and(|node| node.duty() == Duty::TakesPart)
-}
-
-/// What each side has decided, if the network splits the transaction's nodes in two.
-fn sides<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Option<String> {
-    let is_open = |from, to| from == to || cluster.network().is_open(Address::Node(from), Address::Node(to));
-    let all: NodeSet = focus.account.participants.iter().copied().chain([COORDINATOR]).collect();
-    let near: NodeSet = all.iter().filter(|node| is_open(COORDINATOR, *node)).collect();
-    let far = all.without(near);
-    let first = far.first()?;
-    let is_cut_off = |node: NodeId| near.iter().all(|other| !is_open(node, other) && !is_open(other, node));
-    if !far.iter().all(|node| is_cut_off(node) && is_open(first, node)) {
-        return None;
-    }
-    let [near, far] = [near, far].map(|side| {
-        let has = |nodes: NodeSet| side.without(nodes) != side;
-        match (has(focus.committed), has(focus.aborted)) {
-            (true, true) => word!(lang, "disagrees", "意见不一"),
-            (true, false) => word!(lang, "decided to commit", "决定提交"),
-            (false, true) => word!(lang, "decided to abort", "决定中止"),
-            (false, false) => word!(lang, "is undecided", "尚未决定"),
-        }
-    });
-    Some(say!(
-        lang,
-        "Partition: the coordinator's side {near}; the other side {far}.",
-        "网络分区：协调者一侧{near}，另一侧{far}。"
-    ))
-}
-
-fn decided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Label {
-    let settings = V::settings(&cluster.setup().options);
-    let all_agreed = focus.account.participants.iter().all(|site| focus.agreed(*site) == Some(true));
-    let is_by_backup = settings.asks_outcomes && !settings.break_rules.any() && all_agreed;
-    let deciders = focus.committed.union(focus.aborted);
-    let cause = focus.abort_cause(cluster).filter(|_| focus.committed.is_empty());
-    let refused = focus.account.participants.iter().find(|site| focus.agreed(**site) == Some(false));
-    let banks = deciders.without(NodeSet::of(COORDINATOR));
-    let outcome = if focus.committed.is_empty() { Outcome::Abort } else { Outcome::Commit };
-    let backup = focus
-        .origin(outcome)
-        .map_or_else(|| say!(lang, "a bank", "一家银行"), |site| roles::bank(site, lang));
-    let why = match (cause, refused) {
+fn aborted<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Verdict {
+    let t = focus.t;
+    let text = match (focus.abort_cause(cluster), focus.aborting_backup(cluster)) {
         (Some(AbortCause::VotedNo { site, why }), _) => {
-            let (bank, why) = (roles::bank(site, lang), causes::no_vote_text(why, lang));
-            say!(lang, "Cause: {bank} voted no because {why}.", "原因：{bank} 投了反对票，因为{why}。")
+            let bank = roles::bank(site, lang);
+            let why = causes::no_vote_text(why, lang);
+            let detail =
+                say!(lang, "Cause: {bank} voted no because {why}.", "原因：{bank} 投了反对票，因为{why}。");
+            return Verdict { detail, ..Verdict::aborted(t, Some(bank), lang) };
         }
-        (Some(AbortCause::GaveUp { site, .. }), _) => {
-            say!(lang, "Cause: {} gave up before voting.", "原因：{} 在投票前放弃。", roles::bank(site, lang))
+        (Some(AbortCause::VoteTimeout { .. }), _) => {
+            say!(lang, "{t} aborts because a vote did not arrive in time.", "有投票未按时到达，{t} 中止。")
         }
-        // In 3PC the banks can commit without the coordinator, so its crash alone is not a reason to abort.
-        (Some(AbortCause::CoordinatorCrashed), _) if is_by_backup => say!(
+        (_, Some(_)) => say!(
             lang,
-            "The restarted coordinator found that no node had committed.",
-            "协调者重启后确认没有节点提交过。"
+            "{t} aborts because the backup coordinator found no pre-commit.",
+            "备份协调者没有发现预提交，{t} 中止。"
         ),
-        (Some(cause), _) => say!(lang, "Cause: {}.", "原因：{}。", causes::abort_text(cause, &ByRole(lang))),
-        (None, Some(site)) => {
-            say!(lang, "Cause: {} voted no.", "原因：{} 投了反对票。", roles::bank(*site, lang))
+        (Some(cause), _) => {
+            let detail = say!(lang, "Cause: {}.", "原因：{}。", causes::abort_text(cause, &ByRole(lang)));
+            return Verdict { detail, ..Verdict::aborted(t, None, lang) };
         }
-        // The monitor counts a decision once it is durable or announced.
-        _ if is_by_backup
-            && focus.committed.is_empty()
-            && !banks.is_empty()
-            && focus.account.decided.is_empty() =>
-        {
-            say!(
-                lang,
-                "As backup, {backup} saw no pre-commit. It saves its abort, then tells the others.",
-                "{backup} 接管后没有发现预提交。它先记录中止，再通知其他银行。"
-            )
+        (None, None) => {
+            let refused = focus.account.participants.iter().find(|site| focus.agreed(**site) == Some(false));
+            return Verdict::aborted(t, refused.map(|site| roles::bank(*site, lang)), lang);
         }
-        _ if !is_coordinating(cluster) && !deciders.contains(COORDINATOR) => {
-            match (is_by_backup, focus.committed.is_empty()) {
-                (true, true) => say!(
-                    lang,
-                    "After a timeout, {backup} took over and found no pre-commit.",
-                    "超时后{backup} 接管，没有发现预提交。"
-                ),
-                (true, false) => say!(
-                    lang,
-                    "After a timeout, {backup} took over and found a pre-commit.",
-                    "超时后{backup} 接管，发现了预提交。"
-                ),
-                (false, _) => say!(
-                    lang,
-                    "The banks decided without the coordinator.",
-                    "银行在没有协调者的情况下做出了决定。"
-                ),
-            }
-        }
-        _ if !is_coordinating(cluster) && !banks.is_empty() => {
-            say!(lang, "The banks can learn the decision from each other.", "银行可以互相询问得知决定。")
-        }
-        _ if !is_coordinating(cluster) => {
-            say!(lang, "Only the coordinator has the decision.", "只有协调者知道决定。")
-        }
-        _ if all_agreed && focus.aborted.is_empty() => {
-            say!(lang, "Every bank agreed.", "所有银行都同意。")
-        }
-        _ => say!(lang, "Decided at: {}.", "已决定：{}。", names(deciders, lang)),
     };
-    match focus.in_doubt.len() {
-        0 => why.into(),
-        1 => Label::or(say!(lang, "{why} One bank is still in doubt.", "{why}仍有 1 家存疑。"), why),
-        count => Label::or(
-            say!(lang, "{why} {count} banks are still in doubt.", "{why}仍有 {count} 家存疑。"),
-            why,
-        ),
-    }
+    Verdict::new(text, Tone::Plain)
 }
 
-fn undecided<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Verdict {
+fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Option<Verdict> {
     let t = focus.t;
     if let Some(cycle) = deadlock(cluster, t) {
-        let cycle = cycle.iter().chain([&t]).map(ToString::to_string).collect::<Vec<_>>();
-        let cycle = cycle.join(word!(lang, " waits for ", " 等待 "));
-        let short =
-            word!(lang, "The transactions wait for each other's locks.", "这些事务互相等待对方的锁。");
-        return Verdict::new(say!(lang, "Deadlock", "死锁"), Tone::Bad, Label::or(cycle, short));
+        let text = say!(
+            lang,
+            "{} transactions are deadlocked, waiting for each other's locks.",
+            "{} 个事务互相等锁，陷入死锁。",
+            cycle.len()
+        );
+        let cycle: Vec<String> = cycle.iter().chain([&t]).map(ToString::to_string).collect();
+        return Some(Verdict {
+            text,
+            tone: Tone::Bad,
+            detail: cycle.join(word!(lang, " waits for ", " 等待 ")),
+        });
     }
-    let is_blocked = focus.account.participants.iter().all(|site| focus.in_doubt.contains(*site));
+    let all_in_doubt = focus.account.participants.iter().all(|site| focus.in_doubt.contains(*site));
     let has_backup = V::settings(&cluster.setup().options).asks_outcomes;
-    let reason = match focus.book.map(|book| book.phase).filter(|_| is_coordinating(cluster)) {
-        None if !is_coordinating(cluster) && is_blocked && !has_backup => {
-            let reason = word!(
-                lang,
-                "Every bank voted yes, so none may decide alone. They must wait for the coordinator.",
-                "所有银行都投了赞成票，不能自行决定，只能等待协调者。"
-            );
-            return Verdict::blocked(t, reason, lang);
-        }
-        None if !is_coordinating(cluster) && has_backup && !focus.in_doubt.is_empty() => word!(
+    (all_in_doubt && !has_backup && !is_coordinating(cluster)).then(|| Verdict {
+        text: say!(lang, "{t} is blocked until the coordinator returns.", "{t} 被阻塞，只能等协调者恢复。"),
+        tone: Tone::Bad,
+        detail: say!(
             lang,
-            "No coordinator. Banks that have stayed up elect a backup after a timeout.",
-            "没有协调者。未曾崩溃的银行会在超时后选出备份协调者。"
+            "Every bank voted yes, so none may decide alone.",
+            "所有银行都投了赞成票，不能自行决定。"
         ),
-        None if !is_coordinating(cluster) => word!(lang, "The coordinator is unavailable.", "协调者不可用。"),
-        None => word!(lang, "The coordinator no longer tracks it.", "协调者已不再跟踪该事务。"),
-        Some(Phase::Working) => {
-            let is_victim =
-                |(other, cause): &(TransactionId, AbortCause)| *other > t && *cause == AbortCause::Deadlock;
-            if let Some((victim, _)) = latest_aborts(cluster).into_iter().find(is_victim) {
-                let reason = say!(
-                    lang,
-                    "The coordinator aborted {victim} to break a deadlock.",
-                    "协调者中止了 {victim} 以解除死锁。"
-                );
-                return Verdict::undecided(t, reason, lang);
-            }
-            word!(lang, "The banks lock the accounts and do the work.", "各银行锁住账户并执行操作。")
-        }
-        Some(Phase::Initiating) => {
-            word!(lang, "The coordinator logs the start of the vote.", "协调者记录投票的开始。")
-        }
-        Some(Phase::OnePhase) => word!(lang, "Its only bank decides alone.", "由唯一的银行自行决定。"),
-        Some(Phase::Voting) => {
-            word!(lang, "Phase 1: the coordinator collects the votes.", "阶段 1：协调者收集投票。")
-        }
-        Some(Phase::PreCommitting) => {
-            word!(
-                lang,
-                "Phase 2: pre-commit tells the banks that all voted yes.",
-                "阶段 2：预提交告知各银行已全票赞成。"
-            )
-        }
-        Some(Phase::Deciding(_) | Phase::Completing(_)) => {
-            word!(
-                lang,
-                "The decision is final once it is on the coordinator's disk.",
-                "决定写入协调者的磁盘后才生效。"
-            )
-        }
-        Some(Phase::Asking) => word!(
-            lang,
-            "The restarted coordinator asks the banks for the outcome.",
-            "重启后的协调者向各银行查询结果。"
-        ),
+    })
+}
+
+fn progress<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> String {
+    let t = focus.t;
+    if !is_coordinating(cluster) {
+        return say!(lang, "The coordinator is down, and {t} is undecided.", "协调者不可用，{t} 尚未决定。");
+    }
+    let Some(book) = focus.book else {
+        return say!(lang, "The coordinator has forgotten {t}.", "协调者已不记得 {t}。");
     };
-    Verdict::undecided(t, reason, lang)
+    match book.phase {
+        Phase::Working => match latest_aborts(cluster)
+            .into_iter()
+            .find(|(other, cause)| *other > t && *cause == AbortCause::Deadlock)
+        {
+            Some((victim, _)) => say!(
+                lang,
+                "The coordinator aborted {victim} to break a deadlock.",
+                "协调者中止了 {victim} 以解除死锁。"
+            ),
+            None => say!(lang, "Transaction {t} is locking its accounts.", "事务 {t} 正在给账户加锁。"),
+        },
+        Phase::OnePhase => say!(lang, "The only bank in {t} decides alone.", "{t} 由唯一的银行自行决定。"),
+        Phase::Initiating | Phase::Voting => {
+            say!(lang, "{t} needs a yes from every bank to commit.", "所有银行都赞成，{t} 才能提交。")
+        }
+        Phase::PreCommitting => {
+            say!(lang, "{t} is in pre-commit, and not yet decided.", "{t} 处于预提交阶段，尚未决定。")
+        }
+        Phase::Deciding(_) | Phase::Completing(_) => {
+            say!(lang, "The decision on {t} is not yet on disk.", "{t} 的决定尚未落盘。")
+        }
+        Phase::Asking => {
+            say!(lang, "The coordinator does not know how {t} ended.", "协调者不知道 {t} 的结果。")
+        }
+    }
 }
 
 /// The cycle through `t` in the banks' own lock tables, which the coordinator may not know yet.

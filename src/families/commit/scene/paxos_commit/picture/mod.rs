@@ -1,4 +1,4 @@
-//! The picture of Paxos Commit: the banks, and one column for the Paxos instance of each bank's vote.
+//! The picture of Paxos Commit: the acceptors, each with a slot for every bank's vote, facing the banks.
 
 mod instances;
 mod verdict;
@@ -6,22 +6,23 @@ mod verdict;
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Card, Fill, Label, Picture, Symbol, Text};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::picture::{Block, Card, Fill, Label, Part, Picture, Slots, Symbol};
+use lamplight_scene::word;
 use lamplight_sim::Address;
 
-use self::instances::Form;
 use super::roles;
-use crate::protocol::paxos_commit::PaxosCommit;
-use crate::protocol::paxos_commit::manager::State;
+use crate::protocol::paxos_commit::manager::{Manager, State};
+use crate::protocol::paxos_commit::{PaxosCommit, Vote};
 use crate::protocol::{Duty, TransactionId};
-use crate::scene::picture::parts::{self, Ledger};
-use crate::scene::picture::{bug, clients};
+use crate::scene::picture::account::{self, Account};
+use crate::scene::picture::parts;
+use crate::scene::picture::verdict::Verdict;
 
-/// How many cards the banks have.
+/// How many banks or acceptors fit with full corridors between them.
 const CARDS_MAX: usize = 3;
-/// With more acceptors than this, they share one card.
-const SEPARATE_ACCEPTORS_MAX: u16 = 3;
+const WIDE_ACCEPTORS_MAX: usize = 5;
+/// The width of the clients and the tallies.
+const SIDE_WIDTH: u16 = 114;
 
 pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     let lang = moment.lang;
@@ -30,40 +31,38 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     let sites: Vec<NodeId> = moment.node_ids().filter(|node| !acceptors.contains(*node)).collect();
     let is_in_doubt =
         |site| moment.cluster.node(site).is_some_and(|node| node.manager.in_doubt().next().is_some());
-    let banks = || parts::bank_cards(moment, &sites, CARDS_MAX, &|site| bank(moment, site), &is_in_doubt);
-    let shared = || Card::new(acceptors.iter().map(Address::Node), title(lang));
-    let is_separate = acceptors.len() <= SEPARATE_ACCEPTORS_MAX;
-    let grid = |form| match form {
-        Form::Cards => instances::lanes(moment, form).block(),
-        Form::Table => shared().with(instances::lanes(moment, form)).block(),
-        Form::NarrowTable => {
-            shared().with(instances::lanes(moment, form)).with(instances::statuses(moment)).block()
-        }
+    let watch = moment.cluster.monitor().focus();
+    let verdict = watch.map_or_else(|| Verdict::idle(lang), |watch| verdict::of(moment, watch));
+    let mut voters = watch.map_or_else(|| sites.clone(), |watch| watch.txn.participants.iter().collect());
+    voters.truncate(instances::SHOWN);
+    let banks = |is_wide| {
+        let card = |site| bank(moment, site, is_wide, verdict.tone);
+        parts::bank_cards(moment, &sites, CARDS_MAX, &card, &is_in_doubt)
     };
-    let verdict = bug::disclose::<PaxosCommit>(verdict::verdict(moment), &moment.options().break_rules, lang);
-    let left = Block::column(banks().into_iter().chain([clients::card(moment, 1).secondary()]).collect());
-    let right = Block::column(vec![
-        grid(if is_separate { Form::Cards } else { Form::Table }),
-        verdict.block(if is_separate { 2 } else { 1 }),
-    ]);
-    let wide = Block::row(vec![left.gaps(0, 14).weight(1), right.weight(3)]).gaps(200, 8);
-    let machines = Block::column(vec![Block::row(banks()).gaps(6, 8), grid(Form::NarrowTable)]).gaps(0, 60);
-    let narrow = Block::column(vec![machines, verdict.block(2)]).gaps(0, 6);
+    let tallies = instances::tallies(moment, &voters);
+    let gap = if usize::from(acceptors.len()) <= CARDS_MAX { 120 } else { 44 };
+    let most =
+        if usize::from(acceptors.len()) <= WIDE_ACCEPTORS_MAX { WIDE_ACCEPTORS_MAX } else { CARDS_MAX };
+    let tier = |side, mut cards: Vec<Block>, gap| {
+        if cards.len() == 1 {
+            cards.insert(0, Part::Space.into());
+            cards.push(Part::Space.into());
+        }
+        cards.insert(0, Block::column(side).gaps(0, 4).width(SIDE_WIDTH));
+        Block::row(cards).gaps(gap, 0)
+    };
+    let top = tier(moment.client_cards(2), instances::acceptors(moment, &voters, most), gap);
+    let wide = Block::column(vec![top, tier(tallies.clone(), banks(true), 120)]).gaps(0, 130);
+    let stacks = [instances::acceptors(moment, &voters, CARDS_MAX), banks(false)];
+    let [left, right] = stacks.map(|cards| Block::column(cards).gaps(0, 56).weight(2));
+    let machines = Block::row(vec![left, Part::Space.into(), right]).gaps(0, 0);
+    let narrow = Block::column(vec![machines, Block::row(tallies).gaps(2, 0).secondary()]);
     Picture::new(Block::either(wide, narrow))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Good), word!(lang, "chosen", "已选定"))
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "only accepted", "仅被接受"))
-        .explain(Symbol::Corner("1".to_owned()), word!(lang, "ballot (attempt)", "提案编号"))
-}
-
-fn title(lang: Lang) -> Label {
-    Label::or(
-        word!(
-            lang,
-            "Paxos Commit: a vote is chosen by a majority in one ballot",
-            "Paxos Commit：多数派接受同一提案，票才被选定"
-        ),
-        word!(lang, "Paxos Commit: one Paxos per vote", "Paxos Commit：每张票一次 Paxos"),
-    )
+        .headline(verdict.text, verdict.tone, verdict.detail)
+        .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "pending", "待定"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "accepted", "已接受"))
+        .explain(Symbol::Tile(Fill::Solid, Tone::Good), word!(lang, "chosen", "已选定"))
+        .explain(Symbol::Corner("1".to_owned()), word!(lang, "ballot", "提案编号"))
 }
 
 /// Whether a running node has reached the opposite of the first decision on `t`.
@@ -80,38 +79,44 @@ fn name(moment: &Moment<'_, PaxosCommit>, node: NodeId) -> String {
     roles::name(node, moment.cluster.setup().nodes, moment.options(), moment.lang)
 }
 
-fn bank(moment: &Moment<'_, PaxosCommit>, site: NodeId) -> Card {
+fn bank(moment: &Moment<'_, PaxosCommit>, site: NodeId, is_wide: bool, verdict: Tone) -> Card {
     let lang = moment.lang;
     let (status, tone) =
         moment.cluster.node(site).map_or((Label::default(), Tone::Plain), |node| bank_status(moment, node));
     let manager =
         moment.state(site).filter(|node| !matches!(node.duty, Duty::Out(_))).map(|node| &node.manager);
-    let ledger = manager.and_then(|manager| Ledger::of(&manager.store, &manager.locks));
-    Card::new([Address::Node(site)], name(moment, site))
-        .status(status, tone)
-        .with(ledger.map_or_else(|| Text::new(""), |ledger| account(&ledger, focus(moment), lang)))
+    let slots =
+        manager.and_then(account).map_or_else(account::blank, |it| it.slots(focus(moment), verdict, lang));
+    // Stacked cards have no room for a second line, so they omit the lock's waiter.
+    let body =
+        if is_wide { account::block(slots) } else { Slots::new(64, slots.into_iter().take(3)).block() };
+    Card::new([Address::Node(site)], name(moment, site)).status(status, tone).with(body)
 }
 
 fn focus(moment: &Moment<'_, PaxosCommit>) -> Option<TransactionId> {
     moment.cluster.monitor().focus().map(|watch| watch.txn.id)
 }
 
-fn account(ledger: &Ledger<'_>, focus: Option<TransactionId>, lang: Lang) -> Text {
-    let (name, value) = (ledger.name(), ledger.value);
-    match ledger.holder() {
-        Some(t) => {
-            let text = match focus == Some(t) {
-                true => say!(lang, "{name}: {value}, locked", "{name}：{value}，已锁"),
-                false => say!(lang, "{name}: {value}, locked by {t}", "{name}：{value}，被 {t} 锁住"),
-            };
-            Text::new(Label::or(text, say!(lang, "{name} locked", "{name} 已锁")))
-        }
-        None => Text::new(Label::or(format!("{name}: {value}"), value.to_string())),
+/// A bank stores only committed balances, so the pending one is in its vote.
+fn account(manager: &Manager) -> Option<Account<'_>> {
+    let mut account = Account::of(&manager.store, &manager.locks)?;
+    let state = account.holder.and_then(|t| manager.branches.get(&t)).map(|branch| &branch.state);
+    if let Some(
+        State::Prepared(readings)
+        | State::Executed(Vote::Prepared(readings))
+        | State::Forcing { vote: Vote::Prepared(readings), .. },
+    ) = state
+    {
+        let written =
+            readings.iter().rfind(|it| it.at.key == *account.key && it.written_by == account.holder);
+        account.pending = written.map(|reading| reading.value);
     }
+    Some(account)
 }
 
 fn bank_status(moment: &Moment<'_, PaxosCommit>, node: &PaxosCommit) -> (Label, Tone) {
-    let (lang, manager) = (moment.lang, &node.manager);
+    let lang = moment.lang;
+    let manager = &node.manager;
     let in_focus = moment.cluster.monitor().focus().and_then(|watch| manager.branches.get(&watch.txn.id));
     let (t, (state, tone)) =
         match (node.duty, in_focus.or(manager.branches.values().next()), manager.last_ended) {
@@ -127,7 +132,7 @@ fn bank_status(moment: &Moment<'_, PaxosCommit>, node: &PaxosCommit) -> (Label, 
                 },
             ),
             (.., Some((t, outcome))) => (t, parts::ended(outcome, is_split(moment, t), lang)),
-            (.., None) => return (word!(lang, "idle", "空闲").into(), Tone::Plain),
+            (.., None) => return (Label::default(), Tone::Plain),
         };
     (parts::state_label(t, focus(moment), state), tone)
 }

@@ -1,0 +1,71 @@
+//! A bank's account with its lock, in the pictures of all three commit protocols.
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Block, Content, Fill, Slot, Slots, Tile};
+use lamplight_scene::{Lang, say, word};
+
+use crate::protocol::store::Store;
+use crate::protocol::{Key, LockTable, TransactionId};
+
+/// Longer account names are cut.
+const KEY_CHARS_MAX: usize = 6;
+/// How many of a bank's locks or accounts are searched for the one to show.
+const KEYS_SEARCHED: usize = 16;
+
+pub(crate) struct Account<'a> {
+    pub key: &'a Key,
+    pub committed: i64,
+    /// The balance if the lock's holder commits.
+    pub pending: Option<i64>,
+    pub holder: Option<TransactionId>,
+    waiter: Option<TransactionId>,
+    locks: &'a LockTable,
+}
+
+impl<'a> Account<'a> {
+    /// An account with a waiter, or else a locked one, or else the one that was written last.
+    pub(crate) fn of(store: &'a Store, locks: &'a LockTable) -> Option<Account<'a>> {
+        let locked = locks.iter().take(KEYS_SEARCHED).min_by_key(|(_, lock)| lock.waiters.is_empty());
+        let written = || store.iter().take(KEYS_SEARCHED).max_by_key(|(_, version)| version.written_by);
+        let key = locked.map(|(key, _)| key).or_else(|| Some(written()?.0))?;
+        let holder = locked.and_then(|(_, lock)| Some(lock.holders.first()?.0));
+        let waiter = locked.and_then(|(_, lock)| Some(lock.waiters.front()?.0));
+        Some(Account { key, committed: store.get(key).value, pending: None, holder, waiter, locks })
+    }
+
+    /// The balance, its pending change, the lock and its first waiter. The lock is red only if the headline is.
+    pub(crate) fn slots(&self, focus: Option<TransactionId>, headline: Tone, lang: Lang) -> [Slot; 4] {
+        let cut = if self.key.chars().nth(KEY_CHARS_MAX).is_some() { "…" } else { "" };
+        let name: String = self.key.chars().take(KEY_CHARS_MAX).chain(cut.chars()).collect();
+        let tone = if headline == Tone::Bad { Tone::Bad } else { Tone::Member };
+        let lock = self.holder.map_or(Content::Nothing, |t| {
+            Content::Lock(tone, say!(lang, "{name} locked by {t}", "{name} 被 {t} 锁住"))
+        });
+        let change = self.pending.map_or(Content::Nothing, |after| {
+            let text = format!("{:+}", after.saturating_sub(self.committed)).replace('-', "−");
+            let hint = say!(lang, "{after} on commit", "提交后为 {after}");
+            Content::Tile(Tile::new(text, Fill::Outlined, Tone::Member).hint(hint))
+        });
+        let owner = self.holder.filter(|_| self.holder != focus || self.waiter.is_some());
+        let owner = owner.map(|t| t.to_string()).unwrap_or_default();
+        let waiting = self.waiter.zip(self.holder).map_or(Content::Nothing.into(), |(waiter, holder)| {
+            // A holder that upgrades its lock waits for the other holders.
+            let blocker = self.locks.waits_for(waiter).first().copied().unwrap_or(holder);
+            let hint = say!(lang, "{waiter} waits for {blocker}", "{waiter} 等待 {blocker}");
+            Content::Tile(Tile::new(waiter.to_string(), Fill::Outlined, Tone::Contender).hint(hint))
+                .under(word!(lang, "waits", "等待"))
+        });
+        [Content::Number(self.committed).under(name), change.into(), lock.under(owner), waiting]
+    }
+}
+
+/// Keeps the space of an account that cannot be read.
+pub(crate) fn blank() -> [Slot; 4] {
+    std::array::from_fn(|_| Content::Nothing.under(""))
+}
+
+/// One line, or two in a narrow card.
+pub(crate) fn block([balance, change, lock, waiter]: [Slot; 4]) -> Block {
+    let halves = vec![Slots::new(64, [balance, change]).block(), Slots::new(48, [lock, waiter]).block()];
+    Block::wrap(76, halves).gaps(4, 0)
+}
