@@ -20,7 +20,7 @@ impl Presets for Dynamo {
         ("consistent-hashing/join", "n5 is a member"),
         ("consistent-hashing/dies-during-the-move", "n5 is a member"),
         ("consistent-hashing/ring", "n5 is a member"),
-        ("consistent-hashing/modulo", "n5 is a member"),
+        ("consistent-hashing/modulo", "n1.keys = 35 and n2.keys = 20 and n3.keys = 17 and n4.keys = 25"),
         ("consistent-hashing/one-point", "answers >= 1"),
         ("consistent-hashing/ten-points", "answers >= 1"),
         ("consistent-hashing/hundred-points", "answers >= 1"),
@@ -33,10 +33,10 @@ impl Presets for Dynamo {
         ("consistent-hashing/no-missed-write", "cluster.split and c2 was answered"),
         ("consistent-hashing/removal", "n5 is outside"),
         ("consistent-hashing/leave", "n5 is outside"),
-        ("consistent-hashing/lost-disk", "n2 refills"),
+        ("consistent-hashing/lost-disk", "time >= 450ms and n2 is up and not n2 refills"),
         ("consistent-hashing/dense-ring", "n11 is a member"),
         ("consistent-hashing/broken-handover", "violated"),
-        ("consistent-hashing/replica-down", "any node.hints >= 1"),
+        ("consistent-hashing/replica-down", "time >= 900ms and no node.hints >= 1"),
     ];
 
     fn presets() -> Vec<Preset<Dynamo>> {

@@ -14,11 +14,11 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::ForwardAnswer { .. } => {
             say!(lang, "{from} return{s} the result to {to}.", "{from} 把结果返回给 {to}。")
         }
-        Message::Read { .. } => say!(lang, "{from} ask{s} {to} for the key.", "{from} 向 {to} 读取该键。"),
+        Message::Read { .. } => say!(lang, "{from} read{s} from {to}.", "{from} 向 {to} 读取该键。"),
         Message::ReadAnswer { .. } => {
             say!(lang, "{from} report{s} what is stored.", "{from} 报告已保存的内容。")
         }
-        Message::Write { .. } => say!(lang, "{from} send{s} the write to {to}.", "{from} 把写入发给 {to}。"),
+        Message::Write { .. } => say!(lang, "{from} write{s} to {to}.", "{from} 把写入发给 {to}。"),
         Message::WriteAnswer { .. } => say!(lang, "{from} acknowledge{s} the write.", "{from} 确认写入。"),
         Message::Offer { .. } => say!(lang, "{from} offer{s} keys to {to}.", "{from} 询问 {to} 缺少哪些键。"),
         Message::OfferAnswer { .. } => {
@@ -30,13 +30,13 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         }
         Message::Fetch { .. } => say!(lang, "{from} ask{s} {to} for keys.", "{from} 向 {to} 拉取键。"),
         Message::Range { .. } => {
-            say!(lang, "{from} send{s} a range of keys to {to}.", "{from} 向 {to} 发送一个区间的键。")
+            say!(lang, "{from} send{s} keys to {to}.", "{from} 向 {to} 发送一批键。")
         }
         Message::Tree { .. } => {
             say!(lang, "{from} send{s} Merkle hashes to {to}.", "{from} 向 {to} 发送 Merkle 哈希。")
         }
         Message::Gossip { .. } => {
-            say!(lang, "{from} gossip{s} the member list to {to}.", "{from} 向 {to} 传播成员列表。")
+            say!(lang, "{from} gossip{s} membership.", "{from} 传播成员列表。")
         }
         Message::Leaves { .. } => return None,
     }))
@@ -47,7 +47,7 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
     Some(match why {
         Reason::Coordinates { .. } => say!(lang, "{who} coordinate{s} it.", "{who} 负责协调。"),
         Reason::KeepsHint { owner, .. } => {
-            say!(lang, "{who} keep{s} a hint for {owner}.", "{who} 替 {owner} 暂存。")
+            say!(lang, "{who} keep{s} {owner}'s copy.", "{who} 替 {owner} 暂存。")
         }
         Reason::ReadAnswered { have, needed, .. } | Reason::WriteAcknowledged { have, needed }
             if have >= needed =>
@@ -62,11 +62,21 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
             )
         }
         Reason::ReadRepair { to, .. } => {
-            say!(lang, "{who} find{s} {to} out of date.", "{who} 发现 {to} 的数据过期。")
+            say!(lang, "{who} find{s} {to} stale.", "{who} 发现 {to} 的数据过期。")
         }
         Reason::FoundSilent { node } => say!(lang, "{who} suspect{s} {node}.", "{who} 怀疑 {node} 已宕机。"),
-        Reason::Joined { .. } => say!(lang, "{who} join{s} the ring.", "{who} 加入哈希环。"),
-        Reason::Left { .. } => say!(lang, "{who} leave{s} the ring.", "{who} 离开哈希环。"),
+        Reason::Joined { .. } => say!(lang, "{who} join{s} the cluster.", "{who} 加入集群。"),
+        Reason::Left { .. } => say!(lang, "{who} leave{s} the cluster.", "{who} 离开集群。"),
+        Reason::Joins { .. } => say!(lang, "{who} start{s} to join.", "{who} 开始加入。"),
+        Reason::Leaves { .. } => say!(lang, "{who} start{s} to leave.", "{who} 开始离开。"),
+        Reason::Removes { node } => {
+            say!(lang, "{who} remove{s} {node} from the cluster.", "{who} 把 {node} 移出集群。")
+        }
+        Reason::Filled { .. } | Reason::Refilled { .. } => {
+            say!(lang, "{who} complete{s} the transfer.", "{who} 已补齐数据。")
+        }
+        Reason::HintDelivered { .. } => say!(lang, "{who} delete{s} the hint.", "{who} 删除提示。"),
+        Reason::Dropped { .. } => say!(lang, "{who} delete{s} surplus copies.", "{who} 删除多余的副本。"),
         Reason::TreesAgree { .. } => say!(lang, "The hashes match.", "哈希一致。"),
         Reason::TreesDiffer { .. } => say!(lang, "Some hashes differ.", "部分哈希不一致。"),
         _ => return None,

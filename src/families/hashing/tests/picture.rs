@@ -11,7 +11,7 @@ fn picture_at_point(id: &str) -> String {
     let condition = bench.condition(point).unwrap();
     let step = bench.until(&condition, 1, 1_000).unwrap();
     bench.seek(step);
-    format!("{:?}", bench.frame(Lang::En).annotations.picture.unwrap().root)
+    format!("{:?}", bench.frame(Lang::En).annotations.picture.unwrap())
 }
 
 #[test]
@@ -22,7 +22,10 @@ fn a_note_appears_only_in_the_scenario_that_it_describes() {
         ("missed-write", "no-missed-write", "n2 answered a read with stale “milk”"),
         ("missed-write", "hinted-handoff", "stale: “milk” [n1: 1]"),
         ("broken-handover", "join", "still lacks"),
-        ("modulo", "ring", "bucket 4: n5"),
+        ("hot-key", "hot-key-bounded", "is a hot spot"),
+        ("modulo", "ring", "95 of 120 keys moved; the ideal is 24."),
+        ("weights", "one-point", "With weight 4, n1 owns 187 of 400 keys."),
+        ("modulo", "ring", "4: n5"),
     ] {
         assert!(
             picture_at_point(&format!("consistent-hashing/{shows}")).contains(note),
@@ -56,7 +59,7 @@ fn keys_that_a_join_moves_are_not_blamed_on_a_crash() {
     let step = bench.until(&condition, 1, 20_000).unwrap();
     bench.seek(step);
     let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
-    assert!(picture.contains("not running") && !picture.contains("reassigned"));
+    assert!(picture.contains("not running") && !picture.contains("removed"));
 }
 
 #[test]

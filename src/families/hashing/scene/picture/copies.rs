@@ -77,21 +77,12 @@ pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], no
             let text: Label = match copies.on(node) {
                 Some(Held { hints, .. }) if !hints.is_empty() => {
                     let replica = hints.first()?;
-                    Label::or(
-                        say!(lang, "hint for {replica}", "替 {replica} 暂存"),
-                        say!(lang, "for {replica}", "替 {replica}"),
-                    )
+                    say!(lang, "for {replica}", "替 {replica}").into()
                 }
                 Some(_) if copies.is_behind(node) => word!(lang, "stale", "过时").into(),
-                Some(_) => word!(lang, "latest", "最新").into(),
+                Some(_) => "✓".into(),
                 None if !copies.replicas.contains(&node) => return None,
-                None if copies.latest.is_empty() => {
-                    return Some(Tile::new(
-                        Label::or(word!(lang, "no value", "没有值"), "–"),
-                        Fill::Outlined,
-                        Tone::Absent,
-                    ));
-                }
+                None if copies.latest.is_empty() => return None,
                 None => {
                     return Some(Tile::new(
                         Label::or(word!(lang, "missing", "缺失"), word!(lang, "none", "缺失")),
@@ -104,12 +95,8 @@ pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], no
         };
         Lane::new(None, &*place.key, nodes.iter().map(tile).collect())
     };
-    let followed = keys.first().map_or("", |place| &*place.key);
     Lanes {
-        title: Label::or(
-            say!(lang, "Copies of each key; the ring shows {followed}", "各个键的副本；环上是 {followed}"),
-            word!(lang, "Copies of each key", "各个键的副本"),
-        ),
+        title: word!(lang, "Copies", "副本").into(),
         columns: nodes.iter().map(NodeId::to_string).collect(),
         focus: Some(0),
         rows: keys.iter().map(row).collect(),

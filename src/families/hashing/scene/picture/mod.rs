@@ -4,6 +4,7 @@
 
 mod buckets;
 mod copies;
+mod headline;
 mod notes;
 mod requests;
 mod shares;
@@ -11,17 +12,16 @@ mod walk;
 
 use std::sync::Arc;
 
-use lamplight_protocol::{NodeId, RuleName};
+use lamplight_protocol::NodeId;
 use lamplight_scene::circle::Placed;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Glyph, Label, Part, Picture, PointerShape, Symbol, Text};
-use lamplight_scene::{say, word};
+use lamplight_scene::picture::{Block, Fill, Glyph, Part, Picture, PointerShape, Symbol};
+use lamplight_scene::word;
 use lamplight_sim::{ClusterSetup, Intervention};
 
 use super::circle::has_ranges;
-use super::properties::rule_text;
-use crate::protocol::store::{Dynamo, Place, Rule, key_name};
+use crate::protocol::store::{Dynamo, Place, key_name};
 
 /// The most keys that are listed by name.
 const NAMED_KEYS_MAX: usize = 6;
@@ -33,30 +33,6 @@ const CLIENT_WIDTH: u16 = 96;
 const CORRIDOR: u16 = 110;
 
 pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
-    let picture = of_setup(moment);
-    let Some(bug) = bug(moment) else { return picture };
-    Picture { root: Block::column(vec![bug.block(), picture.root]).gaps(0, 2), ..picture }
-}
-
-/// What the first broken rule does.
-fn bug(moment: &Moment<'_, Dynamo>) -> Option<Text> {
-    let (rules, lang) = (moment.options().break_rules, moment.lang);
-    let is_broken = |rule: &&RuleName| {
-        let mut with_it = rules;
-        with_it.break_rule(rule.index);
-        with_it == rules
-    };
-    let rule = Rule::NAMES.iter().find(is_broken)?;
-    let text = rule_text(rule.name, lang).unwrap_or(rule.meaning).trim();
-    let short = match rule.name {
-        "range_handed_over_before_it_arrived" => word!(lang, "takes over keys too early", "过早接管键"),
-        _ => word!(lang, "a rule is switched off", "关闭了一条规则"),
-    };
-    let label = |text| say!(lang, "Deliberate bug: {text}", "故意引入的缺陷：{text}");
-    Some(Text::new(Label::or(label(text), label(short))).tone(Tone::Bad))
-}
-
-fn of_setup(moment: &Moment<'_, Dynamo>) -> Picture {
     let setup = moment.cluster.setup();
     let scripted = scripted_keys(setup);
     let is_about_one_key =
@@ -95,7 +71,8 @@ fn scripted_keys(setup: &ClusterSetup<Dynamo>) -> Vec<Arc<str>> {
 
 /// All keys, beside each node's share of them.
 fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
-    let (lang, nothing) = (moment.lang, Placed::default());
+    let lang = moment.lang;
+    let nothing = Placed::default();
     let placed = moment.circle.map_or(&nothing, |circle| &circle.placed);
     let is_ring = has_ranges(moment.options().algorithm);
     let keys: Block = if is_ring { Part::Keys.into() } else { buckets::block(moment, placed) };
@@ -110,7 +87,9 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
             word!(lang, "or tick: node", "或刻度：节点"),
         );
     }
+    let (headline, tone) = headline::of_spread(moment, placed);
     picture
+        .headline(headline, tone, headline::detail(moment))
         .explain(
             Symbol::Tile(Fill::Filled, shares::kept_tone(moment, NodeId(0))),
             word!(lang, "kept", "不迁移"),

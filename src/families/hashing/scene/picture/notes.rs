@@ -15,7 +15,8 @@ const VERSION_WIDTH: u16 = 250;
 impl Walk<'_> {
     /// The options that decide what a read can return.
     pub(super) fn rules(&self) -> Block {
-        let (options, lang) = (self.moment.options(), self.moment.lang);
+        let options = self.moment.options();
+        let lang = self.moment.lang;
         let Options { replicas, read_quorum, write_quorum, .. } = *options;
         let quorums = format!("N = {replicas}, W = {write_quorum}, R = {read_quorum}");
         let (guarantee, tone) = self.guarantee();
@@ -34,7 +35,8 @@ impl Walk<'_> {
 
     /// The stored versions with their version vectors, which show whether one supersedes another.
     pub(super) fn versions(&self) -> Block {
-        let (latest, lang) = (&self.copies.latest, self.moment.lang);
+        let latest = &self.copies.latest;
+        let lang = self.moment.lang;
         let stale = self.copies.stale().into_iter().map(|version| (version, Tone::Bad));
         let mut versions = latest.iter().map(|version| (version, Tone::Member)).chain(stale);
         let title = if latest.is_empty() { "" } else { word!(lang, "version vectors", "版本向量") };
@@ -44,7 +46,8 @@ impl Walk<'_> {
             // Of two siblings with one coordinator, the higher counter would seem to supersede the lower.
             let peers = latest.iter().filter(|other| other.dot.writer == version.dot.writer);
             let vector = if peers.count() > 1 {
-                let (dot, seen) = (dot_text(version.dot), vector_text(&version.context));
+                let dot = dot_text(version.dot);
+                let seen = vector_text(&version.context);
                 say!(lang, "({dot}), saw {seen}", "({dot})，基于 {seen}")
             } else {
                 vector_text(&Siblings::of(version.clone()).context())
@@ -58,7 +61,8 @@ impl Walk<'_> {
     }
 
     fn guarantee(&self) -> (String, Tone) {
-        let (options, lang) = (self.moment.options(), self.moment.lang);
+        let options = self.moment.options();
+        let lang = self.moment.lang;
         let factor = f64::from(options.read_load_factor_thousandths) / 1_000.0;
         if factor > 0.0 {
             (say!(lang, "load ≤ {factor} × share", "负载 ≤ 份额 × {factor}"), Tone::Plain)

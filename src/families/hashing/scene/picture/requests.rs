@@ -53,7 +53,7 @@ pub(super) fn tally(walk: &Walk<'_>) -> Block {
                 if open.is_write { word!(lang, "writes", "写入") } else { word!(lang, "reads", "读取") };
             let short = format!("{} {action}", open.coordinator.id());
             let title = Text::new(Label::or(format!("{short} {}", open.request.place.key), short));
-            (stale_read(walk, &open).unwrap_or(title), responses(walk, &open))
+            (title, responses(walk, &open))
         }
         None => (Text::new(""), Slots::new(SLOT_WIDTH, []).titled("")),
     };
@@ -85,7 +85,7 @@ fn is_latest(walk: &Walk<'_>, seen: &Siblings) -> bool {
 }
 
 /// Reports an answered read whose responses lack a latest version.
-fn stale_read(walk: &Walk<'_>, &Open { coordinator, request, is_write }: &Open<'_>) -> Option<Text> {
+fn stale_read(walk: &Walk<'_>, &Open { coordinator, request, is_write }: &Open<'_>) -> Option<String> {
     if is_write || !request.is_answered() || request.place != *walk.place {
         return None;
     }
@@ -96,15 +96,19 @@ fn stale_read(walk: &Walk<'_>, &Open { coordinator, request, is_write }: &Open<'
     if is_latest(walk, &seen) {
         return None;
     }
-    let vague =
-        say!(lang, "{node} answered a read without the latest value", "{node} 响应的读取不含最新的值");
     // With different responses, some may have arrived after the answer.
     let only = seen.iter().next().filter(|_| seen.len() == 1 && responses().all(|other| *other == seen));
-    let label = match only.map(|version| walk.name(version)).filter(|name| name.len() <= NARROW_VALUE_BYTES) {
+    Some(match only.map(|version| walk.name(version)).filter(|name| name.len() <= NARROW_VALUE_BYTES) {
         Some(name) => {
-            say!(lang, "{node} answered a read with stale “{name}”", "{node} 用过时的“{name}”响应了读取")
+            say!(lang, "{node} answered a read with stale “{name}”.", "{node} 的读取返回了旧值“{name}”。")
         }
-        None => vague,
-    };
-    Some(Text::new(Label::or(label, say!(lang, "{node}: stale read", "{node}：过时的读取"))).tone(Tone::Bad))
+        None => {
+            say!(lang, "{node} answered a read without the latest value.", "{node} 的读取没有返回最新值。")
+        }
+    })
+}
+
+/// The headline while the request beside the ring is a stale read.
+pub(super) fn harm(walk: &Walk<'_>) -> Option<String> {
+    stale_read(walk, &shown(walk)?)
 }

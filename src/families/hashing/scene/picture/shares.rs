@@ -8,7 +8,7 @@ use lamplight_scene::circle::{Placed, ratio_text};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{
-    Block, Card, CardStyle, Fill, Label, Lane, Lanes, Part, Pointer, PointerShape, Text, Tile,
+    Block, Card, CardStyle, Fill, Label, Lane, Lanes, Part, Pointer, PointerShape, Tile,
 };
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
@@ -27,13 +27,13 @@ const NARROW_CORRIDOR: u16 = 36;
 
 /// The keys of which a node is the primary, before and after the membership change.
 #[derive(Clone, Copy, Default)]
-struct Share {
+pub(super) struct Share {
     kept: usize,
     arrived: usize,
     awaited: usize,
     given_up: usize,
     /// Awaited keys of which it is the primary already.
-    missing: usize,
+    pub missing: usize,
     /// Kept keys that it has yet to fetch again after losing its disk.
     unfilled: usize,
 }
@@ -44,7 +44,7 @@ impl Share {
     }
 }
 
-fn shares(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Vec<Share> {
+pub(super) fn shares(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Vec<Share> {
     let mut shares = vec![Share::default(); moment.cluster.nodes().len()];
     for (index, key) in placed.keys.iter().enumerate() {
         let owners = key.owners;
@@ -87,7 +87,8 @@ fn bar(segments: &[(usize, Fill, Tone)], unit: usize, mean: Option<usize>) -> Ve
         Some(Ordering::Greater) => unit - 1,
         Some(Ordering::Equal) | None => unit / 2,
     };
-    let (mut tiles, mut total) = (Vec::new(), 0);
+    let mut tiles = Vec::new();
+    let mut total = 0;
     for &(count, fill, tone) in segments {
         total += count;
         let length = ((total + bias) / unit).saturating_sub(tiles.len());
@@ -104,7 +105,7 @@ fn even_share(moment: &Moment<'_, Dynamo>, total: usize, members: usize, unit: u
     vec![Pointer::new(((mean + unit / 2) / unit).min(COLUMNS) as u16, PointerShape::Line, Tone::Plain, label)]
 }
 
-/// What is unusual about a node, in words and in short.
+/// What is unusual about a node.
 fn condition(
     moment: &Moment<'_, Dynamo>,
     placed: &Placed,
@@ -112,72 +113,34 @@ fn condition(
     share: Share,
 ) -> Option<(Label, Tone)> {
     let lang = moment.lang;
-    let short = |text: String, short: &str, tone| Some((Label::or(text, short), tone));
-    let Some(node) = moment.cluster.node(id) else {
-        let is_removed = placed.members.before.contains(&id)
-            && !placed.members.now.contains(&id)
-            && !placed.members.now.is_empty();
-        return if is_removed {
-            short(
-                say!(lang, "down, and no longer a member", "已停机，不再是成员"),
-                word!(lang, "down", "停机"),
-                Tone::Absent,
-            )
-        } else if share.given_up > 0 && !placed.members.then.contains(&id) {
-            short(
-                say!(lang, "is down; {} reassigned", "已停机；{} 个被重新分配", share.given_up),
-                word!(lang, "down", "停机"),
-                Tone::Absent,
-            )
-        } else {
-            Some((word!(lang, "not running", "未运行").into(), Tone::Absent))
-        };
-    };
-    let (entry, held) = (node.entry(), node.data().len());
-    let role = role_text(entry, lang);
-    match entry.status {
-        _ if entry.refilling => short(
-            say!(lang, "lost its disk; copies refilled so far: {held}", "磁盘丢失；已恢复 {held} 个副本"),
-            word!(lang, "lost its disk", "磁盘丢失"),
-            Tone::Bad,
-        ),
-        Status::Member if share.missing > 0 && !node.is_recovering() => short(
-            say!(
-                lang,
-                "still lacks {} of its {} keys",
-                "仍缺 {} 个键（共 {} 个）",
-                share.missing,
-                share.after()
-            ),
-            &say!(lang, "lacks {}", "缺 {} 个", share.missing),
-            Tone::Bad,
-        ),
-        Status::Member if !placed.members.before.contains(&id) => short(
-            say!(lang, "joined: {} of {} arrived", "已加入：已到达 {} / {}", share.arrived, share.after()),
-            word!(lang, "joined", "已加入"),
-            Tone::Leader,
-        ),
-        Status::Member => None,
-        Status::Joining => short(
-            say!(lang, "joining: {} of {} arrived", "加入中：已到达 {} / {}", share.arrived, share.after()),
-            role,
-            Tone::Leader,
-        ),
-        Status::Leaving => {
-            short(say!(lang, "leaving: hands off its keys", "离开中：正在移交键"), role, Tone::Leader)
+    let members = &placed.members;
+    let was_member = members.before.contains(&id);
+    let (text, tone) = match moment.cluster.node(id) {
+        None if was_member && !members.now.contains(&id) && !members.now.is_empty() => {
+            (word!(lang, "removed", "已移除"), Tone::Absent)
         }
-        Status::Outside if placed.members.before.contains(&id) => short(
-            say!(lang, "has left, and gives up {}", "已离开，让出 {} 个", share.given_up),
-            word!(lang, "has left", "已离开"),
-            Tone::Leader,
-        ),
-        Status::Outside => Some((word!(lang, "not a member", "不是成员").into(), Tone::Plain)),
-    }
+        None => (word!(lang, "not running", "未运行"), Tone::Absent),
+        Some(node) => match node.entry().status {
+            _ if node.entry().refilling => (word!(lang, "disk lost", "磁盘丢失"), Tone::Bad),
+            Status::Member if share.missing > 0 && !node.is_recovering() => {
+                (word!(lang, "keys missing", "缺少键"), Tone::Bad)
+            }
+            Status::Member if was_member => return None,
+            Status::Member => (word!(lang, "joined", "已加入"), Tone::Leader),
+            Status::Joining | Status::Leaving => (role_text(node.entry(), lang), Tone::Leader),
+            Status::Outside if was_member => (word!(lang, "has left", "已离开"), Tone::Leader),
+            Status::Outside => (word!(lang, "not a member", "不是成员"), Tone::Plain),
+        },
+    };
+    Some((text.into(), tone))
 }
 
 pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
-    let (options, lang, shares) = (moment.options(), moment.lang, shares(moment, placed));
-    let (keys, members) = (placed.keys.len(), placed.members.then.len());
+    let options = moment.options();
+    let lang = moment.lang;
+    let shares = shares(moment, placed);
+    let keys = placed.keys.len();
+    let members = placed.members.then.len();
     let longest = shares.iter().map(|share| share.after()).max().unwrap_or(0);
     let unit = longest.div_ceil(COLUMNS).max(1);
     let row = |(id, share): (NodeId, &Share)| {
@@ -186,12 +149,15 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
             (share.arrived, Fill::Solid, MOVED),
             (share.awaited + share.unfilled, Fill::Outlined, MOVED),
         ];
-        let (before, after) = (share.kept + share.given_up, share.after());
+        let before = share.kept + share.given_up;
+        let after = share.after();
         let count = if placed.has_change() { format!("{before} → {after}") } else { after.to_string() };
         let (note, tone) = condition(moment, placed, id, *share).unwrap_or_else(|| {
-            let (ratio, weight) = (ratio_text(after, keys, members), options.weight(id));
+            let ratio = ratio_text(after, keys, members);
+            let weight = options.weight(id);
             let text = if placed.has_change() {
-                let (gained, given_up) = (after - share.kept, share.given_up);
+                let gained = after - share.kept;
+                let given_up = share.given_up;
                 let changes = [('+', gained), ('−', given_up)].into_iter().filter(|(_, count)| *count > 0);
                 changes.map(|(sign, count)| format!("{sign}{count}")).collect::<Vec<_>>().join(" ")
             } else if options.weights.is_empty() {
@@ -220,37 +186,13 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
     } else {
         shared_card(moment, lanes.clone(), WIDE_ROWS_MAX)
     };
-    let wide =
-        Block::column(vec![wide, availability(moment, placed).centered().block().secondary()]).gaps(0, 5);
     Block::either(wide, narrow(moment, lanes))
 }
 
-/// Whether the keys of a crashed primary have a copy elsewhere, which the bars do not show.
-fn availability(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Text {
-    let (cluster, lang) = (moment.cluster, moment.lang);
-    let orphans = placed.keys.iter().filter(|key| cluster.node(key.owners.now).is_none());
-    let (mut total, mut uncopied) = (0, 0);
-    for key in orphans {
-        let place = Place { position: key.position, key: key.name.clone() };
-        total += 1;
-        uncopied += usize::from(cluster.nodes().iter().flatten().all(|node| node.held(&place).is_none()));
-    }
-    let is_booting = cluster.steps() < cluster.setup().nodes.into();
-    match uncopied {
-        _ if total == 0 || is_booting => Text::new(""),
-        0 => Text::new(say!(lang, "Crashed nodes' keys have live copies", "崩溃节点的键都有可用副本"))
-            .tone(Tone::Good),
-        _ => Text::new(say!(
-            lang,
-            "Keys without a copy on a running node: {uncopied}",
-            "在运行中的节点上没有副本的键：{uncopied} 个"
-        ))
-        .tone(Tone::Bad),
-    }
-}
-
 fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
-    let (options, lang, keys) = (moment.options(), moment.lang, placed.keys.len());
+    let options = moment.options();
+    let lang = moment.lang;
+    let keys = placed.keys.len();
     let counted = match options.replicas {
         1 => say!(lang, "{keys} keys, ≈{unit} per tile", "{keys} 个键，每格约 {unit} 个"),
         _ => say!(
@@ -299,35 +241,12 @@ fn shared_card(moment: &Moment<'_, Dynamo>, mut lanes: Lanes, rows_max: usize) -
     Card::new(moment.node_ids().map(Address::Node), title).style(CardStyle::Zone).with(lanes).block()
 }
 
-/// A narrow table has no room for notes, so the most urgent one goes below it.
 fn narrow(moment: &Moment<'_, Dynamo>, mut lanes: Lanes) -> Block {
-    let urgent = moment.node_ids().zip(&lanes.rows).filter(|(_, row)| row.note_tone != Tone::Plain);
-    let remark = urgent.min_by_key(|(_, row)| row.note_tone != Tone::Bad).map(|(id, row)| {
-        let short = row.note.short.as_deref().unwrap_or_default();
-        Text::new(Label::or(format!("{id} {}", row.note.text), format!("{id} {short}"))).tone(row.note_tone)
-    });
-    let remark = remark.or_else(|| weights(moment));
-    // The line about a broken rule takes the place of a row.
-    shorten(moment, &mut lanes, NARROW_ROWS_MAX - usize::from(moment.options().break_rules.any()));
+    shorten(moment, &mut lanes, NARROW_ROWS_MAX);
     // The nodes appear nowhere else in this arrangement.
     lanes.rows.iter_mut().for_each(|row| row.is_selectable = row.address.is_some());
     let lanes = Lanes { name_width: 104, tile_width: 4, ..lanes };
-    let table = Block::row(vec![Block::from(Part::Space).width(NARROW_CORRIDOR), lanes.block()]).gaps(0, 0);
-    Block::column(vec![table, remark.unwrap_or_else(|| Text::new("")).block()]).gaps(0, 2)
-}
-
-/// Says that unequal shares are intended, if they are.
-fn weights(moment: &Moment<'_, Dynamo>) -> Option<Text> {
-    let (options, lang) = (moment.options(), moment.lang);
-    let heaviest = moment.node_ids().max_by_key(|id| (options.weight(*id), Reverse(*id)))?;
-    let weight = options.weight(heaviest);
-    moment.node_ids().any(|id| options.weight(id) < weight).then(|| {
-        Text::new(say!(
-            lang,
-            "Uneven by design: {heaviest} has weight {weight}",
-            "有意不均：{heaviest} 的权重为 {weight}"
-        ))
-    })
+    Block::row(vec![Block::from(Part::Space).width(NARROW_CORRIDOR), lanes.block()]).gaps(0, 0)
 }
 
 /// How many requests each of these nodes has coordinated.

@@ -9,14 +9,16 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::copies::{self, Copies, value};
-use super::{CLIENTS_MAX, clients, halves, requests, shares};
+use super::{CLIENTS_MAX, clients, halves, headline, requests, shares};
 use crate::protocol::store::{Dynamo, Place, Version};
 
 const STOPS_MAX: usize = 7;
 
 /// Follows the first of `keys`, and lists the others.
 pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
-    let (cluster, options, lang) = (moment.cluster, moment.options(), moment.lang);
+    let cluster = moment.cluster;
+    let options = moment.options();
+    let lang = moment.lang;
     let Some(place) = keys.first() else { return Picture::new(Block::column(Vec::new())) };
     let latest = cluster.nodes().iter().flatten().max_by_key(|node| node.membership().era());
     let ring = latest.map_or(cluster.monitor().ring(), Dynamo::ring);
@@ -42,7 +44,9 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
     let wide = Block::row(vec![clients(moment), ring.clone(), side.clone()]).gaps(24, 4);
     let cards = Block::row(moment.client_cards(CLIENTS_MAX)).gaps(8, 0).secondary();
     let root = Block::either(wide, halves(ring, Block::column(vec![cards, side]).gaps(0, 6)));
+    let (text, tone) = headline::of_walk(&walk);
     let picture = Picture::new(root)
+        .headline(text, tone, headline::freshness(&walk))
         .explain(
             Symbol::Arrow { tone: Tone::Member, dashed: false },
             word!(lang, "replica order", "副本顺序"),
@@ -58,7 +62,7 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
 pub(super) struct Walk<'a> {
     pub moment: &'a Moment<'a, Dynamo>,
     pub place: &'a Place,
-    members: &'a [NodeId],
+    pub members: &'a [NodeId],
     /// The nodes that are drawn.
     pub order: &'a [NodeId],
     pub copies: Copies<'a>,
@@ -69,7 +73,7 @@ impl Walk<'_> {
     /// The key is at the top, and takes a place like a node.
     fn position(&self, node: NodeId) -> Option<u16> {
         let place = self.order.iter().position(|other| *other == node)?;
-        // At the quarters, messages between two of three nodes would cross the text in the middle.
+        // A triangle gives three nodes the longest paths for their messages.
         if self.order.len() == 3 {
             return Some(((2 * place + 1) * (1 << 16) / 6) as u16);
         }
@@ -93,14 +97,16 @@ impl Walk<'_> {
         let first = self.order.first().and_then(|node| self.position(*node)).unwrap_or(0);
         arcs.push(RingArc { from: 0, to: first / 3 * 2, tone: Tone::Member, arrow: true, dashed: false });
         arcs.extend(self.copies.hints().filter_map(|(fallback, replica)| {
-            let (from, to) = (self.position(fallback)?, self.position(replica)?);
+            let from = self.position(fallback)?;
+            let to = self.position(replica)?;
             Some(RingArc { from, to, tone: Tone::Contender, arrow: true, dashed: true })
         }));
-        Ring { arcs, stops, center: self.center() }
+        Ring { arcs, stops, center: Vec::new() }
     }
 
     fn stop(&self, node: NodeId) -> Option<RingStop> {
-        let (copies, lang) = (&self.copies, self.moment.lang);
+        let copies = &self.copies;
+        let lang = self.moment.lang;
         let held = copies.on(node);
         let rank = copies.replicas.iter().position(|other| *other == node).map(|place| place + 1);
         let hint = held.and_then(|held| held.hints.first());
@@ -152,13 +158,15 @@ impl Walk<'_> {
             let text = say!(lang, "{requests} request{}", "{requests} 个请求{:.0}", plural(requests));
             tiles.push(Tile::new(text, Fill::Bare, tone));
         }
-        let (address, name) = (Some(Address::Node(node)), node.to_string());
+        let address = Some(Address::Node(node));
+        let name = node.to_string();
         Some(RingStop { position: self.position(node)?, address, name, tone, caption, tiles })
     }
 
     /// A workload's values are random numbers that only seem to have an order, so they are named by their age.
     pub(super) fn name(&self, version: &Version) -> String {
-        let (latest, lang) = (&self.copies.latest, self.moment.lang);
+        let latest = &self.copies.latest;
+        let lang = self.moment.lang;
         if self.moment.cluster.setup().workload.is_none() || version.is_deleted {
             return value(version, lang).to_owned();
         }
@@ -169,36 +177,7 @@ impl Walk<'_> {
         }
     }
 
-    fn requests(&self, node: NodeId) -> u64 {
+    pub(super) fn requests(&self, node: NodeId) -> u64 {
         self.moment.cluster.node(node).map_or(0, Dynamo::coordinated)
-    }
-
-    fn center(&self) -> Vec<(Label, Tone)> {
-        let (copies, lang) = (&self.copies, self.moment.lang);
-        if copies.latest.is_empty() {
-            return vec![(word!(lang, "no value", "没有值").into(), Tone::Plain)];
-        }
-        let (all, siblings) = (copies.replicas.len(), copies.latest.len());
-        let fresh = copies.replicas.iter().filter(|node| !copies.is_behind(**node)).count();
-        let count = Label::or(
-            say!(lang, "{fresh} of {all} replicas", "{fresh} / {all} 个副本"),
-            format!("{fresh} / {all}"),
-        );
-        // A replica that lags is harmless while every read quorum includes one that does not.
-        let can_be_missed = all - fresh >= usize::from(self.moment.options().read_quorum);
-        let tone = match fresh == all {
-            true => Tone::Good,
-            false if can_be_missed => Tone::Bad,
-            false => Tone::Plain,
-        };
-        let mut lines = vec![(count, tone), (word!(lang, "up to date", "是最新的").into(), Tone::Plain)];
-        if siblings > 1 {
-            let text = say!(lang, "{siblings} concurrent writes", "{siblings} 次并发写入");
-            lines.push((
-                Label::or(text, say!(lang, "{siblings} siblings", "{siblings} 个版本")),
-                Tone::Contender,
-            ));
-        }
-        lines
     }
 }

@@ -1,0 +1,190 @@
+//! The most important fact about the store: harm first, then what is changing, and else how things stand.
+
+use lamplight_scene::circle::{Placed, ratio_text};
+use lamplight_scene::lang::plural;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::{say, word};
+
+use super::walk::Walk;
+use super::{requests, shares};
+use crate::protocol::store::{Dynamo, Place};
+use crate::scene::headline;
+
+pub(super) fn detail(moment: &Moment<'_, Dynamo>) -> String {
+    headline::text(&headline::of(moment.cluster), moment.lang)
+}
+
+fn not_running(moment: &Moment<'_, Dynamo>) -> Option<(String, Tone)> {
+    let cluster = moment.cluster;
+    if cluster.steps() < cluster.setup().nodes.into() {
+        return Some((say!(moment.lang, "The nodes are starting.", "节点正在启动。"), Tone::Plain));
+    }
+    cluster.nodes().iter().all(Option::is_none).then(|| (detail(moment), Tone::Bad))
+}
+
+pub(super) fn of_spread(moment: &Moment<'_, Dynamo>, placed: &Placed) -> (String, Tone) {
+    not_running(moment)
+        .or_else(|| Some((missing_keys(moment, placed)?, Tone::Bad)))
+        .or_else(|| change(moment, placed))
+        .unwrap_or_else(|| (balance(moment, placed), Tone::Plain))
+}
+
+fn missing_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<String> {
+    let lang = moment.lang;
+    let running = || moment.cluster.nodes().iter().flatten();
+    let orphans = placed.keys.iter().filter(|key| moment.cluster.node(key.owners.now).is_none());
+    let places = orphans.map(|key| Place { position: key.position, key: key.name.clone() });
+    let lost = places.filter(|place| running().all(|node| node.held(place).is_none())).count();
+    if lost > 0 {
+        let keys = placed.keys.len();
+        return Some(say!(
+            lang,
+            "No running node holds {lost} of the {keys} keys.",
+            "{keys} 个键中有 {lost} 个没有可用副本。"
+        ));
+    }
+    if let Some(id) = running().find(|node| node.entry().refilling).map(Dynamo::id) {
+        return Some(say!(
+            lang,
+            "{id} lost its disk, and must fetch its keys again.",
+            "{id} 磁盘丢失，必须重新拉取键。"
+        ));
+    }
+    let shares = shares::shares(moment, placed);
+    // Old members receive their new keys only after the change, which `change` reports.
+    running()
+        .filter(|node| !node.is_recovering() && !placed.members.before.contains(&node.id()))
+        .map(Dynamo::id)
+        .find_map(|id| {
+            let missing = shares.get(id.index())?.missing;
+            (missing > 0).then(|| {
+                say!(
+                    lang,
+                    "{id} still lacks {missing} of the keys that it owns.",
+                    "{id} 负责的键还缺 {missing} 个。"
+                )
+            })
+        })
+}
+
+fn change(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<(String, Tone)> {
+    let lang = moment.lang;
+    let members = &placed.members;
+    if let Some(id) = members.now.iter().chain(&members.then).find(|id| moment.cluster.node(**id).is_none()) {
+        let text = match members.now == members.then {
+            true => say!(
+                lang,
+                "{id} is down, but its keys have live copies.",
+                "{id} 已宕机，但它的键都有可用副本。"
+            ),
+            false => {
+                say!(lang, "{id} is down during a membership change.", "成员变更尚未完成，{id} 已宕机。")
+            }
+        };
+        return Some((text, Tone::Plain));
+    }
+    let moved = placed.moved;
+    let keys = placed.keys.len();
+    let ideal = placed.ideal.round();
+    let has_arrived = moment.circle.is_some_and(|circle| circle.moved_and_arrived() == moved);
+    let verb =
+        if has_arrived { word!(lang, "moved", "已迁移") } else { word!(lang, "must move", "需迁移") };
+    let text = say!(
+        lang,
+        "{moved} of {keys} keys {verb}; the ideal is {ideal}.",
+        "{keys} 个键中 {moved} 个{verb}，理想值为 {ideal} 个。"
+    );
+    // Twice the ideal number of moves is more than randomness explains.
+    let tone = if moved as f64 > 2.0 * placed.ideal { Tone::Bad } else { Tone::Plain };
+    placed.has_change().then_some((text, tone))
+}
+
+fn balance(moment: &Moment<'_, Dynamo>, placed: &Placed) -> String {
+    let lang = moment.lang;
+    let keys = placed.keys.len();
+    let loads = placed.loads(moment.cluster.nodes().len(), |owners| owners.now);
+    let Some((id, most @ 1..)) = moment.node_ids().zip(loads).max_by_key(|(_, load)| *load) else {
+        return say!(lang, "The store has no keys.", "存储中没有键。");
+    };
+    if moment.options().weights.is_empty() {
+        let ratio = ratio_text(most, keys, placed.members.now.len());
+        return say!(
+            lang,
+            "{id} owns the most keys, {ratio} times the mean.",
+            "{id} 的键最多，是平均值的 {ratio} 倍。"
+        );
+    }
+    let weight = moment.options().weight(id);
+    say!(
+        lang,
+        "With weight {weight}, {id} owns {most} of {keys} keys.",
+        "{id} 的权重为 {weight}，负责 {keys} 个键中的 {most} 个。"
+    )
+}
+
+pub(super) fn of_walk(walk: &Walk<'_>) -> (String, Tone) {
+    let lang = walk.moment.lang;
+    let key = &walk.place.key;
+    let urgent = not_running(walk.moment).or_else(|| Some((requests::harm(walk)?, Tone::Bad)));
+    urgent.or_else(|| load(walk)).unwrap_or_else(|| {
+        let text = match (walk.copies.hints().next(), walk.copies.latest.len()) {
+            (Some((fallback, replica)), _) => say!(
+                lang,
+                "{fallback} keeps “{key}” on behalf of {replica}.",
+                "{fallback} 替 {replica} 暂存着“{key}”。"
+            ),
+            (_, count @ 2..) => say!(
+                lang,
+                "Concurrent writes have left {count} versions of “{key}”.",
+                "并发写入给“{key}”留下了 {count} 个版本。"
+            ),
+            _ => freshness(walk),
+        };
+        (text, Tone::Plain)
+    })
+}
+
+fn load(walk: &Walk<'_>) -> Option<(String, Tone)> {
+    let lang = walk.moment.lang;
+    let busy = || walk.moment.node_ids().filter(|id| walk.requests(*id) > 0);
+    let id = busy().max_by_key(|id| walk.requests(*id)).filter(|_| walk.shows_load)?;
+    let total = busy().map(|id| walk.requests(id)).sum();
+    if shares::is_hot(walk.requests(id), total, walk.members.len()) {
+        let percent = (100 * walk.requests(id)).checked_div(total)?;
+        return Some((
+            say!(
+                lang,
+                "{id} is a hot spot, with {percent}% of the requests.",
+                "{id} 成为热点，承担了 {percent}% 的请求。"
+            ),
+            Tone::Bad,
+        ));
+    }
+    let count = busy().count();
+    let s = plural(count);
+    Some((
+        say!(lang, "The requests have gone to {count} node{s}.", "请求落在 {count} 个节点上。"),
+        Tone::Plain,
+    ))
+}
+
+pub(super) fn freshness(walk: &Walk<'_>) -> String {
+    let lang = walk.moment.lang;
+    let key = &walk.place.key;
+    let copies = &walk.copies;
+    let all = copies.replicas.len();
+    match copies.replicas.iter().filter(|node| !copies.is_behind(**node)).count() {
+        _ if copies.latest.is_empty() => {
+            say!(lang, "No node has a value for “{key}”.", "还没有节点保存“{key}”的值。")
+        }
+        fresh if fresh == all => {
+            say!(lang, "Every replica has the latest “{key}”.", "所有副本都有最新的“{key}”。")
+        }
+        fresh => say!(
+            lang,
+            "The latest “{key}” is on {fresh} of {all} replicas.",
+            "{all} 个副本中，{fresh} 个有最新的“{key}”。"
+        ),
+    }
+}
