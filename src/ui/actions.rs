@@ -2,7 +2,6 @@
 
 use super::ask::{Ask, Dialog, Subject};
 use super::menu::Item;
-use super::prefs::Mode;
 use super::snapshot::Known;
 use crate::lang::time;
 use crate::protocol::NodeId;
@@ -28,7 +27,6 @@ pub(crate) fn menu(
     subject: Subject,
     stage: &Stage,
     known: &Known,
-    mode: Mode,
     lang: Lang,
 ) -> Option<(String, Vec<Item>)> {
     match subject {
@@ -60,7 +58,7 @@ pub(crate) fn menu(
             crash_items(stage, lang),
         )),
         Subject::Faults => Some((word!(lang, "Interventions", "干预").to_owned(), fault_items(stage, lang))),
-        Subject::More => Some((word!(lang, "More", "更多").to_owned(), more_items(mode, lang))),
+        Subject::More => Some((word!(lang, "More", "更多").to_owned(), more_items(lang))),
     }
 }
 
@@ -131,19 +129,13 @@ fn fault_items(stage: &Stage, lang: Lang) -> Vec<Item> {
     items
 }
 
-fn more_items(mode: Mode, lang: Lang) -> Vec<Item> {
+fn more_items(lang: Lang) -> Vec<Item> {
     let dialog = |label, dialog| Item::new(label, Ask::Dialog(dialog));
-    let mut items = vec![
+    vec![
         dialog(word!(lang, "Analyze …", "分析……"), Dialog::Analysis),
         dialog(word!(lang, "Chaos experiment …", "混沌实验……"), Dialog::Experiment),
         dialog(word!(lang, "Check a Jepsen history …", "检查 Jepsen 历史记录……"), Dialog::History),
         Item::new(word!(lang, "Story of this run", "这次运行的故事"), Ask::Story(StoryRequest::default())),
-    ];
-    if mode == Mode::Inspect {
-        items.push(Item::new(word!(lang, "Switch to Watch", "切换到观看"), Ask::Mode(Mode::Watch)).apart());
-        return items;
-    }
-    items.extend([
         dialog(word!(lang, "Break a rule …", "破坏规则……"), Dialog::Rules),
         dialog(word!(lang, "Cluster setup …", "集群配置……"), Dialog::Setup).apart(),
         dialog(word!(lang, "Conditions …", "环境……"), Dialog::Conditions),
@@ -154,8 +146,7 @@ fn more_items(mode: Mode, lang: Lang) -> Vec<Item> {
         Item::new(word!(lang, "中文", "English"), Ask::Lang(lang.other())),
         dialog(word!(lang, "Settings …", "设置……"), Dialog::Settings),
         dialog(word!(lang, "Help and lessons …", "帮助与课程……"), Dialog::Help),
-    ]);
-    items
+    ]
 }
 
 fn node_items(node: NodeId, party: &Party, stage: &Stage, known: &Known, lang: Lang) -> Vec<Item> {

@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use super::ask::{Ask, Dialog, Subject, Ui};
 use super::catalogue::Card;
-use super::dialogs::setup;
 use super::dom;
 use super::icons::{Icon, icon, lamp};
 use super::prefs::Mode;
@@ -27,13 +26,11 @@ pub(crate) struct TopBarProps {
     pub protocol: AttrValue,
     /// The scenario that is open.
     pub scenario: AttrValue,
-    /// How many nodes there are.
-    pub nodes: u16,
     /// Whether the page is shown to a room.
     pub presents: bool,
-    /// Watch or Inspect. The style sheet hides the controls that Watch keeps in its menu.
+    /// Watch or Inspect.
     pub mode: Mode,
-    /// Whether the run has a failure, whose story Watch offers.
+    /// Whether the run has a failure, whose story the bar offers.
     pub has_failure: bool,
     /// Whether a story is open.
     pub shows_story: bool,
@@ -64,7 +61,6 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             }
         })
     };
-    let other = lang.other();
     let list = use_node_ref();
     dom::use_choice(&list, &props.protocol);
     let lesson = lesson_of(&props.scenario, lang);
@@ -73,7 +69,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
         search.split(['?', '&']).any(|pair| pair.starts_with("challenge=") || pair.starts_with("goal="));
     html! {
         <>
-        <header class="top-bar">
+        <header class={classes!("top-bar", props.has_one_picker.then_some("has-one-picker"))}>
             <h1 class="sign">
                 <a href={word!(lang, "welcome.html", "welcome.zh.html")} title={word!(lang, "Start page", "首页")}>
                     { lamp() }<span>{ "Lamplight" }</span>
@@ -95,44 +91,22 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             </label>
             <ScenarioPicker ui={ui.clone()} cards={props.cards.clone()} protocol={props.protocol.clone()} scenario={props.scenario.clone()}
                 lists_all={props.has_one_picker} />
-            <button type="button" class="boxed nodes" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Setup))}
-                title={word!(lang, "Cluster setup: nodes and options", "集群配置：节点与选项")}>
-                { setup::label(props.nodes, lang) }
-            </button>
-            <button type="button" class="boxed analyze" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Analysis))}
-                title={word!(lang, "Find a counterexample, write a script, or compare settings across seeds (a)", "寻找反例、编写脚本，或跨种子比较设置（a）")}>
-                { word!(lang, "Find a counterexample", "寻找反例") }
-            </button>
             <span class="spacer"></span>
             { mode_switch(props) }
-            if props.mode == Mode::Watch {
-                <button type="button" class="boxed break-rule" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Rules))}>
-                    { word!(lang, "Break a rule", "破坏规则") }
-                </button>
-            }
+            <button type="button" class="boxed break-rule" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Rules))}>
+                { word!(lang, "Break a rule", "破坏规则") }
+            </button>
             if let Some(href) = lesson {
-                <a class="boxed lessons this-lesson" {href} title={word!(lang, "The lesson that explains this scenario", "讲解这个场景的课程")}>
-                    { icon(Icon::Book) }<span>{ word!(lang, "Lesson", "本课") }</span>
+                <a class="boxed lessons" {href} title={word!(lang, "The lesson that explains this scenario", "讲解这个场景的课程")}>
+                    { word!(lang, "Lesson", "本课") }
                 </a>
+            } else {
+                <a class="boxed lessons" href={lessons(lang)} title={word!(lang, "All lessons", "全部课程")}>{ word!(lang, "Learn", "学习") }</a>
             }
-            <a class="boxed lessons" href={lessons(lang)} title={word!(lang, "All lessons", "全部课程")}>
-                { icon(Icon::Book) }<span>{ word!(lang, "Learn", "学习") }</span>
-            </a>
-            <button type="button" class="boxed present" aria-pressed={props.presents.to_string()} onclick={ui.on(Ask::Present)}
-                aria-label={word!(lang, "Presentation", "演示")} title={word!(lang, "Presentation: only the cluster, narration and playback controls, in large type (p)", "演示：只显示集群、解说和播放控制，字体更大（p）")}>
-                { icon(Icon::Screen) }
-            </button>
-            <button type="button" class="boxed in-menu" lang={other.tag()} onclick={ui.on(Ask::Lang(other))}
-                aria-label={word!(lang, "文 / A: 中文", "文 / A: English")} title={word!(lang, "中文", "English")}>{ "文 / A" }</button>
-            <button type="button" class="boxed in-menu" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Settings))}
-                aria-label={word!(lang, "Settings", "设置")} title={word!(lang, "Settings: language, theme, motion, units (s)", "设置：语言、主题、动态效果、单位（s）")}>
-                { icon(Icon::Gear) }
-            </button>
-            <button type="button" class="boxed in-menu" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Help))}
-                aria-label={word!(lang, "Help and shortcuts", "帮助与快捷键")} title={word!(lang, "Help and shortcuts (?)", "帮助与快捷键（?）")}>
-                { icon(Icon::Help) }
-            </button>
-            <button type="button" class="strong" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Share))}
+            if props.presents {
+                <button type="button" class="boxed present" onclick={ui.on(Ask::Present)}>{ word!(lang, "End presentation", "退出演示") }</button>
+            }
+            <button type="button" class="boxed share-run" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Share))}
                 title={word!(lang, "Copy a link to this run and step, or export it", "复制这次运行和这一步的链接，或导出")}>
                 { word!(lang, "Share run", "分享") }
             </button>
@@ -163,7 +137,7 @@ fn mode_switch(props: &TopBarProps) -> Html {
     html! {
         <div class="mode-switch" role="group" aria-label={word!(lang, "View", "视图")}
             onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
-            if props.shows_story || (props.has_failure && props.mode == Mode::Watch) {
+            if props.shows_story || props.has_failure {
                 <button type="button" aria-pressed={props.shows_story.to_string()} title={word!(lang, "How the run came to its failure", "这次运行如何走向失败")}
                     onclick={(!props.shows_story).then(|| ui.on::<MouseEvent>(Ask::Story(StoryRequest::default())))}>{ word!(lang, "Story", "故事") }</button>
             }

@@ -82,9 +82,9 @@ impl Page {
         html! {
             <div {class}>
                 <TopBar ui={ui.clone()} cards={self.cards.clone()} {protocol} scenario={facts.scenario.clone()}
-                    nodes={facts.nodes} presents={self.presents} mode={self.shown_mode()}
+                    presents={self.presents} mode={self.shown_mode()}
                     has_failure={self.has_violation()} shows_story={self.telling.is_some()}
-                    has_one_picker={is_watching && self.layout == Layout::Narrow} />
+                    has_one_picker={self.layout == Layout::Narrow} />
                 { self.failure() }
                 if self.is_lab() { { lab::element(lang, &self.link, self.shot.figures.cursor, &self.shot.spots) } }
                 <main class="columns" aria-label={word!(lang, "Run", "运行")}>
@@ -328,13 +328,8 @@ impl Page {
         let Some(run) = &self.run else { return Html::default() };
         let (ui, lang) = (self.ui.clone(), self.ui.lang);
         if let Some((subject, x, y)) = self.menu
-            && let Some((title, mut items)) = actions::menu(
-                subject,
-                &self.shot.named_stage(lang),
-                &self.shot.known,
-                self.shown_mode(),
-                lang,
-            )
+            && let Some((title, mut items)) =
+                actions::menu(subject, &self.shot.named_stage(lang), &self.shot.known, lang)
         {
             if self.mode == Mode::Watch && !self.shows_details {
                 actions::shorten(subject, &mut items, &self.shot.stage, lang);

@@ -9,7 +9,6 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{DialogFrame, on_submit, value};
-use crate::lang::plural;
 use crate::scene::Lang;
 use crate::scene::option_group::OptionGroup;
 use crate::scene::settings::{Setting, SettingValue};
@@ -183,10 +182,4 @@ fn row(
             if let Some(wrong) = wrong { <span class="wrong" id={wrong_id}>{ wrong }</span> }
         </div>
     }
-}
-
-/// What the button says that opens the dialog.
-pub(crate) fn label(nodes: u16, lang: Lang) -> String {
-    let s = plural(nodes);
-    say!(lang, "{nodes} node{s} …", "{nodes} 个节点……")
 }

@@ -1,7 +1,7 @@
 // The analysis tools: properties, the counterexample search, the script editor and distributions across seeds.
 
 import { readFile } from "node:fs/promises";
-import { expect, expectNoAxeViolations, openPage, press, settled, stepNow, test } from "../support/lamplight.js";
+import { chooseMore, expect, expectNoAxeViolations, openPage, press, settled, stepNow, test } from "../support/lamplight.js";
 
 /** Presses Tab until the control has the focus. */
 async function tabTo(control) {
@@ -91,7 +91,7 @@ test("properties follow the cursor, draw a stale read, and lead to the shrunk ru
 
 test("a search is canceled, a script is corrected and kept, and a distribution is exported", async ({ page }) => {
   await openPage(page, "./#raft/first-election");
-  await press(page.getByRole("button", { name: "Find a counterexample" }), "key");
+  await chooseMore(page, "Analyze …", "key");
   const dialog = page.getByRole("dialog", { name: "Analyze" });
   const condition = dialog.getByRole("combobox", { name: /^Condition/ });
   await condition.pressSequentially("n1.commit_");
@@ -131,7 +131,7 @@ test("a search is canceled, a script is corrected and kept, and a distribution i
   await dialog.getByRole("combobox", { name: "Example" }).selectOption({ index: 0 });
   await press(dialog.getByRole("button", { name: "Load the example" }), "key");
   await page.reload();
-  await press(page.getByRole("button", { name: "Find a counterexample" }), "key");
+  await chooseMore(page, "Analyze …", "key");
   await dialog.getByRole("tab", { name: "Script" }).click();
   await expect(editor).toHaveValue(/^protocol raft\nwait 500ms\n/);
   await press(dialog.getByRole("button", { name: "Restore the previous text" }), "key");

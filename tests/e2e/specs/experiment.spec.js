@@ -1,11 +1,11 @@
 // Chaos experiments on the page. `tests/cli_experiment.rs` expects the same failing run from the command line.
 
 import { readFile } from "node:fs/promises";
-import { expect, expectNoAxeViolations, openPage, press, stepNow, test } from "../support/lamplight.js";
+import { chooseMore, expect, expectNoAxeViolations, openPage, press, stepNow, test } from "../support/lamplight.js";
 
 test("an experiment is corrected, run and replayed by keyboard, and Back returns to the reader's run", async ({ page }) => {
   await openPage(page, "./#raft/first-election?seed=7&step=12");
-  await press(page.getByRole("button", { name: "Find a counterexample" }), "key");
+  await chooseMore(page, "Analyze …", "key");
   await press(page.getByRole("button", { name: "Chaos experiment …" }), "key");
   const dialog = page.getByRole("dialog", { name: "Chaos experiment" });
   const field = (name) => dialog.getByRole("textbox", { name });

@@ -40,7 +40,7 @@ test("a dropped history is explained and drawn, and the run stays", async ({ pag
   await expect(detail(page)).toContainText("lines 8–10");
   await drop(page, "history.json", '{"format":1,"protocol":"raft","setup":{"nodes":7}}');
   await expect(page.getByRole("dialog")).toHaveCount(0);
-  await expect(page.locator(".top-bar .nodes")).toContainText("7");
+  await expect(page.locator("[data-key=n7]")).toBeVisible();
 });
 
 test("the keyboard opens a history, and options and errors apply to it", async ({ page }) => {

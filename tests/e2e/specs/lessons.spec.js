@@ -4,7 +4,7 @@ import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { readLesson, skeleton } from "../../../src/site/lessons/lesson-text.mjs";
 import { openInFirefox } from "../support/firefox.js";
-import { axeFor, expect, expectNoAxeViolations, folder, frames, isSoak, openPage, test } from "../support/lamplight.js";
+import { axeFor, chooseMore, expect, expectNoAxeViolations, folder, frames, isSoak, openPage, test } from "../support/lamplight.js";
 
 const LESSON = "./learn/raft/1-an-election.html";
 
@@ -475,7 +475,8 @@ test("without a script the text is there to be read", async ({ browser, site }) 
 
 test("the workbench links to the lessons, and they link to their other language", async ({ page }) => {
   await openPage(page, "./");
-  await page.getByRole("link", { name: "Learn" }).click();
+  await chooseMore(page, "Help and lessons …");
+  await page.getByRole("link", { name: "lessons", exact: true }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Lessons");
   await page.getByRole("link", { name: "中文" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("课程");

@@ -91,9 +91,9 @@ test("keys act on the page, and leave fields, buttons and combinations alone", a
   expect(await step(page)).toBe(first + 1);
 
   // Space on a focused button presses that button and does not play.
-  await page.getByRole("button", { name: "Help and shortcuts" }).focus();
+  await page.getByRole("button", { name: "Break a rule" }).focus();
   await page.keyboard.press("Space");
-  await expect(page.getByRole("dialog", { name: "Help and shortcuts" })).toBeVisible();
+  await expect(page.getByRole("dialog")).toBeVisible();
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(0);

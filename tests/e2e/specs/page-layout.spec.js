@@ -1,6 +1,6 @@
 // What fits where, in both languages and both themes.
 
-import { addressWritten, expect, goOn, openPage, sample, stepBy, stepNow, test } from "../support/lamplight.js";
+import { addressWritten, chooseMore, expect, goOn, openPage, sample, stepBy, stepNow, test } from "../support/lamplight.js";
 
 const sizes = [
   { width: 1280, height: 800 },
@@ -57,7 +57,7 @@ test("nothing jumps while the run plays", async ({ page }) => {
 test("the language can be switched at any step, and is remembered", async ({ page }) => {
   await openPage(page, "./");
   await page.keyboard.press("Shift+ArrowRight");
-  await page.getByRole("button", { name: "中文" }).click();
+  await chooseMore(page, "中文");
   await expect(page.getByRole("button", { name: "分享" })).toBeVisible();
   await expect(page.locator(".narration p")).toContainText(/[\u4e00-\u9fff]/);
   await page.reload();

@@ -1,12 +1,12 @@
 // What a run starts from can be changed, and what is invalid is explained at the field.
 
-import { chooseScenario, expect, expectNoAxeViolations, openPage, test } from "../support/lamplight.js";
+import { chooseMore, chooseScenario, expect, expectNoAxeViolations, openPage, test } from "../support/lamplight.js";
 
 for (const words of [
-  { locale: "en-US", open: "5 nodes …", nodes: /^\d+ nodes …$/, start: "Start the run", protocol: "Protocol", whole: "Enter an integer.",
+  { locale: "en-US", open: "Cluster setup …", start: "Start the run", protocol: "Protocol", whole: "Enter an integer.",
     range: "0 is not between 1 and 100", order: "must not be less than “Min election timeout, µs”", known: "must be one of `",
     count: "Nodes", preVote: "PreVote (poll before an election)", longest: "Max election timeout, µs", algorithm: "Placement algorithm" },
-  { locale: "zh-CN", open: "5 个节点……", nodes: /^\d+ 个节点……$/, start: "开始运行", protocol: "协议", whole: "请输入整数。",
+  { locale: "zh-CN", open: "集群配置……", start: "开始运行", protocol: "协议", whole: "请输入整数。",
     range: "0 不在 1 到 100 之间", order: "不能小于 “最短选举超时（µs）”", known: "必须是以下之一：`",
     count: "节点数", preVote: "PreVote（选举前预投票）", longest: "最长选举超时（µs）", algorithm: "键的分配算法" },
 ]) {
@@ -15,7 +15,7 @@ for (const words of [
 
     test("a run starts again with seven nodes", async ({ page }) => {
       await openPage(page);
-      await page.getByRole("button", { name: words.open }).click();
+      await chooseMore(page, words.open);
       const dialog = page.getByRole("dialog");
       await dialog.getByLabel(words.count, { exact: true }).fill("7");
       await dialog.getByLabel(words.preVote).uncheck();
@@ -27,7 +27,7 @@ for (const words of [
 
     test("what is invalid is explained where it stands, and nothing is lost", async ({ page }) => {
       await openPage(page);
-      await page.getByRole("button", { name: words.open }).click();
+      await chooseMore(page, words.open);
       const dialog = page.getByRole("dialog");
       const nodes = dialog.getByLabel(words.count, { exact: true });
       await nodes.fill("many");
@@ -52,7 +52,7 @@ for (const words of [
     test("a word that is not known is refused at its field, with those that are", async ({ page }) => {
       await openPage(page);
       await chooseScenario(page, "consistent-hashing");
-      await page.getByRole("button", { name: words.nodes }).click();
+      await chooseMore(page, words.open);
       const dialog = page.getByRole("dialog");
       const algorithm = dialog.getByLabel(words.algorithm, { exact: true });
       await algorithm.fill("roulette");

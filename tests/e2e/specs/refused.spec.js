@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { chromium } from "@playwright/test";
 import { serve } from "../../../src/site/serve.mjs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { addressWritten, expect, expectNoAxeViolations, folder, openPage, sample, stepBy, test } from "../support/lamplight.js";
+import { addressWritten, chooseMore, expect, expectNoAxeViolations, folder, openPage, sample, stepBy, test } from "../support/lamplight.js";
 import { expectAnimated, nextMilestone, openScenario, picture, started, told, waitFor } from "../support/reader.js";
 
 const forgets = "Browser storage is blocked";
@@ -189,7 +189,7 @@ test("a worker that fails later: the page paints itself", async ({ page, problem
   await expectAnimated(page, diagram);
   // The circle of the scenario before is gone, and what stood in for it, too.
   await expect(page.locator(".circle-canvas")).toHaveCount(0);
-  await page.getByRole("button", { name: "Settings", exact: true }).click();
+  await chooseMore(page, "Settings …");
   await expect(page.getByRole("dialog")).toContainText("cannot render in a background worker");
   expect(problems).toEqual([]);
 });

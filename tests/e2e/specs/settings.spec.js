@@ -1,7 +1,7 @@
 // Settings and help: language, theme, motion and units, by pointer and by keyboard, in both languages; and the one
 // sentence of a first visit.
 
-import { addressWritten, expect, expectNoAxeViolations, goOn, openPage, stepBy, test } from "../support/lamplight.js";
+import { addressWritten, chooseMore, expect, expectNoAxeViolations, goOn, openPage, stepBy, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": {
@@ -43,7 +43,7 @@ for (const [locale, say] of Object.entries(words)) {
       await goOn(page, 1);
       await expect(time(page)).toHaveText(/[\d.]+ ms/);
       const light = await ground(page);
-      await page.getByRole("button", { name: say.settings, exact: true }).click();
+      await chooseMore(page, new RegExp(say.settings));
       await choice(page, say.theme.group, say.theme.dark).click();
       await expect.poll(() => ground(page)).not.toBe(light);
       await choice(page, say.units.group, "µs").click();
@@ -59,7 +59,7 @@ for (const [locale, say] of Object.entries(words)) {
       await page.reload();
       await expect(time(page)).toHaveText(/,\d{3} µs/);
       expect(await ground(page)).toBe(dark);
-      await page.getByRole("button", { name: say.settings, exact: true }).click();
+      await chooseMore(page, new RegExp(say.settings));
       await expect(radio(page, say.theme.group, say.theme.dark)).toBeChecked();
       await expect(radio(page, say.units.group, "µs")).toBeChecked();
       await choice(page, say.units.group, "ms").click();
@@ -96,7 +96,7 @@ for (const [locale, say] of Object.entries(words)) {
       await expect(dialog(page, say.other.settings)).toBeVisible();
       await expect(time(page)).toHaveText(/^\d+ µs/);
       await page.reload();
-      await expect(page.getByRole("button", { name: say.other.settings, exact: true })).toBeVisible();
+      await chooseMore(page, new RegExp(say.other.settings));
     });
 
     test("reduced motion is a setting of its own: a step is there at once", async ({ page }) => {
@@ -127,7 +127,7 @@ for (const [locale, say] of Object.entries(words)) {
         await expect(page.locator(".keys kbd").getByText(key, { exact: true })).toHaveCount(1);
       }
       await page.keyboard.press("Escape");
-      await page.getByRole("button", { name: say.help }).click();
+      await chooseMore(page, /^(Help|帮助)/);
       await expect(dialog(page, say.help)).toBeVisible();
       await page.reload();
       await expect(page.locator(".stage .party").first()).toBeVisible();

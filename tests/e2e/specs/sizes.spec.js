@@ -1,7 +1,7 @@
 // A grid of sizes, from a small telephone to a large screen: stage, sentence and Play are in view, everything that can be
 // pressed can be pressed, nothing overflows; and type and stage grow with the room.
 
-import { expect, frames, goOn, openMenu, openPage, sample, settled, test } from "../support/lamplight.js";
+import { chooseMore, expect, frames, goOn, openMenu, openPage, sample, settled, test } from "../support/lamplight.js";
 
 const grid = [
   [320, 480], [320, 640], [360, 740], [375, 667], [375, 812], [412, 915], [480, 640], [568, 320], [600, 600], [640, 360],
@@ -142,8 +142,8 @@ test("on a projector type and stage are larger, and the presentation view makes 
   expect(large.sentence).toBeGreaterThan(18);
   expect(large.figure).toBeGreaterThan(14);
 
-  await page.getByRole("button", { name: "Presentation" }).click();
-  await expect(page.getByRole("button", { name: "Presentation" })).toHaveAttribute("aria-pressed", "true");
+  await chooseMore(page, "Presentation");
+  await expect(page.getByRole("button", { name: "End presentation" })).toBeVisible();
   await expect.poll(async () => (await measure()).sentence).toBeGreaterThan(26);
   await expect.poll(async () => (await measure()).name).toBeGreaterThan(24);
   expect(await page.evaluate(faults)).toEqual([]);

@@ -389,6 +389,13 @@ export async function chooseItem(page, name, by = "pointer") {
   await page.keyboard.press("Enter");
 }
 
+/** Chooses an item of the top bar's More menu. */
+export async function chooseMore(page, name, by = "pointer") {
+  await press(page.locator(".top-bar .more"), by);
+  await expect(page.getByRole("menuitem").first()).toBeFocused();
+  await chooseItem(page, name, by);
+}
+
 /** Presses a button, by pointer or by key. */
 export async function press(button, by = "pointer") {
   await readyForInput(button.page());
