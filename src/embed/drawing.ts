@@ -14,7 +14,7 @@ export interface Handlers {
   /** Called after each drawing, with its height as a multiple of the container's. */
   drawn?(ratio: number): void;
   /** What activating a target does. Undefined if it is only an image. A folded target is a group that opens when it is selected. */
-  action?(target: Target, isFolded: boolean): (() => void) | undefined;
+  action?(target: Target, isFolded: boolean): ((event: MouseEvent) => void) | undefined;
 }
 
 const create = <Tag extends keyof SVGElementTagNameMap>(tag: Tag) => document.createElementNS("http://www.w3.org/2000/svg", tag);

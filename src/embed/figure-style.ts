@@ -12,6 +12,10 @@ select { inline-size: 9.5em; padding: 0 0.3rem; text-overflow: ellipsis; }
 select.short { inline-size: 4em; }
 select.medium { inline-size: 7em; }
 button[aria-pressed="true"] { border-color: var(--lamplight-accent); box-shadow: inset 0 0 0 2px var(--lamplight-accent); }
+.stage-menu { position: absolute; inset: auto; margin: 0; padding: 0.25rem; border: 1px solid var(--lamplight-edge); border-radius: 9px; background: var(--lamplight-raised); color: inherit; box-shadow: 0 4px 16px #0003; }
+.stage-menu button { display: flex; justify-content: start; inline-size: 100%; border: 0; white-space: nowrap; }
+.stage-menu button:hover { background: color-mix(in srgb, currentColor 8%, transparent); }
+@media (pointer: coarse) { .stage-menu button { min-block-size: 44px; } }
 .knife { position: absolute; transform-origin: 0 0; border-block-start: 2px dashed ${BAD}; pointer-events: none; }
 .scroller { position: absolute; inset: 0; }
 .scroller:focus-visible { outline: 3px solid var(--lamplight-focus); outline-offset: -3px; }

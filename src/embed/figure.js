@@ -13,6 +13,7 @@ import { watchPartitionLine } from "./partition-line.ts";
 import { roleNames } from "./role-names.js";
 import { Sliders } from "./sliders.ts";
 import { showsPicture } from "./stage-room.ts";
+import { openStageMenu } from "./stage-menu.ts";
 import { StageScroller } from "./stage-scroller.ts";
 import { StoryView } from "./story.ts";
 import { say } from "./words.js";
@@ -727,8 +728,24 @@ export class Figure {
     const { views, controls } = this.#asked;
     const hasFaults = controls === "faults";
     const togglesGroup = isFolded || (selected && this.#chosen !== undefined);
-    if (party && (hasFaults || togglesGroup || (party.node !== undefined && views.includes("inspector")))) return () => this.#choose(toggled(this.#chosen, party));
-    return hasFaults && message !== undefined ? () => this.#choose({ message }) : undefined;
+    if (party && (hasFaults || togglesGroup || (party.node !== undefined && views.includes("inspector")))) return (event) => this.#click(event, toggled(this.#chosen, party), isFolded);
+    return hasFaults && message !== undefined ? (event) => this.#click(event, { message }, false) : undefined;
+  }
+
+  async #click(event, selection, isFolded) {
+    this.#choose(selection);
+    // A click that the keyboard has made has no place, and its reader goes on to the fault bar.
+    if (!event.detail || !selection || selection.group || isFolded || this.#asked.controls !== "faults") return;
+    this.pause();
+    await this.#wishes;
+    if (this.#chosen !== selection) return;
+    const { stage, faults } = this.#parts;
+    openStageMenu(stage, event, [...faults.querySelectorAll("button:not([name=group])")], async () => {
+      const pauses = this.#pauses;
+      await this.#wishes;
+      // A challenge may need several faults at one step.
+      if (this.#pauses === pauses && !this.#asked.challenge && !this.#allowed && !prefersStill()) this.play();
+    });
   }
 
   /** Makes what the author allows. */
@@ -850,6 +867,7 @@ export class Figure {
     this.#diagram?.close();
     this.#story?.close();
     this.#scroller.element.remove();
+    this.#parts.stage.querySelector(".stage-menu")?.remove();
     this.#notices.remove();
     this.#sliders.element.remove();
     for (const part of ["sentence", "challenge", "bar", "faults", "more"]) this.#parts[part].replaceChildren();

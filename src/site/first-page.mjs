@@ -60,7 +60,7 @@ export function firstPage({ lang, courses, built, lessons, terms, runs }) {
 <div class="hero">
 <h1>${t("title")}</h1>
 <p class="lead">${t("lead")}</p>
-<lamplight-cluster scenario="${RUN.scenario}" start="${escape(RUN.start)}" end="${escape(RUN.end)}" settings="${escape(JSON.stringify(RUN.settings))}" drawing="network" controls="faults" autoplay loop loading="eager" lang="${tag(lang)}" site="./">${poster(lang)}</lamplight-cluster>
+<lamplight-cluster scenario="${RUN.scenario}" start="${escape(RUN.start)}" end="${escape(RUN.end)}" settings="${escape(JSON.stringify(RUN.settings))}" controls="faults" autoplay loop loading="eager" lang="${tag(lang)}" site="./">${poster(lang)}</lamplight-cluster>
 <nav aria-labelledby="ask">
 <h2 id="ask">${t("ask")}</h2>
 <ul>

@@ -10,11 +10,11 @@ import { RUN } from "./first-page.mjs";
 import { minified, withFallbackColours, withoutKey } from "./poster-svg.mjs";
 
 /** Adds the current stage of `cluster` to `files` under each of `paths`, in both languages and every size, after `edit` has changed it. */
-async function add(files, cluster, paths, sizes = POSTER_SIZES, edit = (svg) => svg, composed = undefined) {
+async function add(files, cluster, paths, sizes = POSTER_SIZES, edit = (svg) => svg) {
   for (const lang of ["en", "zh"]) {
     await cluster.speak(lang);
     for (const { suffix, width, height } of sizes) {
-      const svg = withFallbackColours(minified(edit(await cluster.draw({ picture: "poster", width, height, composed }))));
+      const svg = withFallbackColours(minified(edit(await cluster.draw({ picture: "poster", width, height }))));
       for (const path of paths) files.set(`${path}.${lang}${suffix}.svg`, svg);
     }
   }
@@ -30,7 +30,7 @@ async function draw(Cluster, { name, scenarios }) {
     if (id === RUN.scenario) {
       const welcome = await Cluster.open({ scenario: id, settings: RUN.settings, carrier: "thread" });
       await welcome.until(RUN.start);
-      await add(files, welcome, ["posters/welcome"], POSTER_SIZES, undefined, false);
+      await add(files, welcome, ["posters/welcome"]);
       welcome.close();
     }
     if (pictured.includes(id)) {

@@ -1,5 +1,6 @@
 // Playback in Watch: beats, tokens, walls and the menus on the stage.
 
+import { openInFirefox, startFirefox } from "../support/firefox.js";
 import { chooseItem, expect, expectNoAxeViolations, openPage, settled, stepBy, stepNow, test } from "../support/lamplight.js";
 
 test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 } });
@@ -33,6 +34,28 @@ test("a click pauses and opens a menu, and the fault plays at once", async ({ pa
   await chooseItem(page, "Crash", "key");
   await expect(page.locator(".stage [data-key=n2]")).toHaveClass(/is-down/);
   await expect(page.locator(".play")).toHaveAccessibleName("Pause");
+});
+
+test("a click on a widget opens a menu there, and the fault plays at once", async ({ page }) => {
+  await page.goto("./welcome.html");
+  const figure = page.locator("lamplight-cluster");
+  await figure.getByRole("button", { name: /^n2,/ }).click();
+  await expect(figure.getByRole("menuitem")).toHaveText(["Crash n2", "Pause n2", "Isolate n2"]);
+  await expect(figure.locator(".play")).toHaveAccessibleName("Play");
+  await expectNoAxeViolations(page, "lamplight-cluster");
+  await chooseItem(page, "Crash n2");
+  await expect(figure.locator("[data-key=n2]")).toHaveClass(/is-down/);
+  await expect(figure.locator(".play")).toHaveAccessibleName("Pause");
+  await expect(figure.getByRole("menu")).toHaveCount(0);
+});
+
+test("Watch and Inspect have the same top bar", async ({ page }) => {
+  await openPage(page, "./#raft/calm");
+  const controls = page.locator(".top-bar :is(a, button, select):visible");
+  const inWatch = await controls.allTextContents();
+  await page.getByRole("button", { name: "Inspect", exact: true }).click();
+  await expect(page.locator(".diagram")).toBeVisible();
+  expect(await controls.allTextContents()).toEqual(inWatch);
 });
 
 test("Break a rule finds a failing run, whose script opens in Analyze", async ({ page }) => {
@@ -79,4 +102,24 @@ test.describe("with reduced motion", () => {
     await page.mouse.click(box.x + box.width / 2, box.y + 10);
     await expect(wall).toHaveCount(0);
   });
+});
+
+test("beats play in Firefox, in Chinese and dark mode, with and without motion", async ({ site }) => {
+  for (const reducesMotion of [0, 1]) {
+    const firefox = await startFirefox({ "intl.accept_languages": "zh-CN", "ui.systemUsesDarkTheme": 1, "ui.prefersReducedMotion": reducesMotion });
+    try {
+      const problems = [];
+      const page = await openInFirefox(firefox, `${site.url}?view=watch#paxos/survivor`, problems);
+      await page.waitForSelector(".stage .party");
+      for (const text of ["1.n1", "承诺"]) {
+        await page.keyboard.press("ArrowRight");
+        await expect.poll(() => page.$eval(".caption p", (it) => it.textContent)).toContain(text);
+        await settled(page);
+      }
+      await expect.poll(async () => (await page.$$(".stage-frame .changed")).length).toBeGreaterThan(0);
+      expect(problems).toEqual([]);
+    } finally {
+      await firefox.close();
+    }
+  }
 });

@@ -29,7 +29,7 @@ test.describe("for the first time", () => {
           if (name !== "phone") await expect(links.nth(at)).toBeInViewport({ ratio: 0.9 });
         }
         await expect(figure(page)).toBeInViewport({ ratio: 0.9 });
-        await expect(figure(page).locator(".legend-entry").last()).toBeInViewport();
+        await expect(figure(page).locator(".key .entry").last()).toBeInViewport();
         await expect.poll(() => step(page)).toBeGreaterThan(0);
         const begun = await step(page);
         await expect.poll(() => step(page)).not.toBe(begun);
