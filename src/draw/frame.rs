@@ -87,6 +87,13 @@ impl Annotations {
         own.map_or(&stage.headline, |own| own.label.short.as_ref().unwrap_or(&own.label.text))
     }
 
+    /// Whether that headline reports harm.
+    #[doc(hidden)]
+    pub fn shows_harm(&self) -> bool {
+        let own = self.picture.as_ref().and_then(|picture| picture.headline.as_ref());
+        self.violation.is_some() || own.is_some_and(|own| own.tone == super::model::Tone::Bad)
+    }
+
     /// The name of the invariant that has been violated, if any.
     pub fn violated(&self) -> Option<&str> {
         self.violation.as_ref().map(|violation| violation.invariant.as_str())

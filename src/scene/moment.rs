@@ -7,8 +7,10 @@ use super::circle::Circle;
 use super::model::Tone;
 use super::picture::{Block, Card, CardStyle, Label, Picture};
 use super::recovered::RecoveryCache;
+use super::story::setup::broken_rules;
 use super::{Lang, Portray};
-use crate::protocol::NodeId;
+use crate::protocol::{NodeId, RuleName};
+use crate::scenario::json::value_of;
 use crate::sim::client::Client;
 use crate::sim::step::{Body, Event};
 use crate::sim::{Address, Cluster, Intervention};
@@ -96,5 +98,20 @@ pub(crate) fn picture<P: Portray>(
     lang: Lang,
 ) -> Option<Picture> {
     let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
-    P::picture(&Moment { cluster, circle, lang, recovered, cache })
+    let mut picture = P::picture(&Moment { cluster, circle, lang, recovered, cache })?;
+    if !P::RULES.is_empty() {
+        let broken = broken_rules(P::RULES, &value_of(&cluster.setup().options));
+        picture.bug = bug(&broken, P::rule_text, lang);
+    }
+    Some(picture)
+}
+
+fn bug(broken: &[&RuleName], text: fn(&str, Lang) -> Option<&'static str>, lang: Lang) -> Option<Label> {
+    let (rule, others) = broken.split_first()?;
+    let more = if others.is_empty() { String::new() } else { format!(" (+{})", others.len()) };
+    let sentence = text(rule.name, lang).unwrap_or(rule.meaning).trim();
+    Some(Label::or(
+        say!(lang, "Deliberate bug: {sentence}{more}", "故意引入的缺陷：{sentence}{more}"),
+        say!(lang, "Deliberate bug: {}{more}", "故意引入的缺陷：{}{more}", rule.name.replace('_', " ")),
+    ))
 }

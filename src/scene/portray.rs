@@ -17,7 +17,8 @@ use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
 use super::moment::Moment;
 use super::names::Names;
 use super::picture::Picture;
-use super::playback::{Cue, Parties};
+#[doc(inline)]
+pub use super::playback::{Cue, Parties};
 use super::property::Property;
 use super::slider::Slider;
 use super::tiers::Tier;
@@ -106,6 +107,25 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     const ARRIVAL_TIMER: Option<Self::Timer> = None;
 
+    /// The system's own picture and headline, which Watch shows. Without one, Watch shows the network, as Inspect does.
+    ///
+    /// It is hidden because the parts of a picture are not stable yet. Only the families of this workspace use them.
+    #[doc(hidden)]
+    fn picture(_moment: &Moment<'_, Self>) -> Option<Picture> {
+        None
+    }
+
+    /// The sentence and the token of a message that plays as a beat. The default says who sends which kind to whom.
+    fn cue(_message: &Self::Message, _from: &Parties, _to: &Parties, _lang: Lang) -> Option<Cue> {
+        None
+    }
+
+    /// A beat's outcome in about five words, if `who` have acted for this reason. It must be true with any rule broken.
+    /// By default, only a milestone has an outcome: the start of its narration.
+    fn outcome(_why: &Self::Reason, _who: &Parties, _lang: Lang) -> Option<String> {
+        None
+    }
+
     /// Whether a cluster fact measures requests. A chaos experiment that relies on it needs requests during its faults.
     #[doc(hidden)]
     fn counts_requests(_fact: &str) -> bool {
@@ -186,29 +206,10 @@ pub trait Portray: Presets {
         Vec::new()
     }
 
-    /// The system's own picture, which Watch shows. Without one, Watch shows the network, as Inspect does.
-    #[doc(hidden)]
-    fn picture(_moment: &Moment<'_, Self>) -> Option<Picture> {
-        None
-    }
-
     /// The key field of a message, which its pill shows after its kind: `term 3`.
     #[doc(hidden)]
     fn message_gist(_message: &Self::Message, _lang: Lang) -> String {
         String::new()
-    }
-
-    /// The sentence and the token of a message that plays as a beat. The default says who sends which kind to whom.
-    #[doc(hidden)]
-    fn cue(_message: &Self::Message, _from: &Parties, _to: &Parties, _lang: Lang) -> Option<Cue> {
-        None
-    }
-
-    /// A beat's outcome in about five words, if `who` have acted for this reason. It must be true with any rule broken.
-    /// By default, only a milestone has an outcome: the start of its narration.
-    #[doc(hidden)]
-    fn outcome(_why: &Self::Reason, _who: &Parties, _lang: Lang) -> Option<String> {
-        None
     }
 
     /// Where the nodes stand.

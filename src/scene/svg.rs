@@ -70,7 +70,7 @@ fn render_on((width, height): (f64, f64), font: Font, bench: &dyn Workbench, lan
     let mut list = draw::stage(&frame, circle.as_deref(), &view);
 
     let left = 1.1 * font.size;
-    let ink = if frame.annotations.violated().is_some() { Paint::Bad } else { Paint::Ink };
+    let ink = if frame.annotations.shows_harm() { Paint::Bad } else { Paint::Ink };
     let (mut head, mut baseline) = (Vec::new(), 0.5 * font.size);
     for line in font.wrap(frame.annotations.headline(&frame.stage), list.width - 2.0 * left) {
         baseline += 1.3 * font.size;

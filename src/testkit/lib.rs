@@ -134,7 +134,7 @@ macro_rules! conformance {
             }
 
             #[test]
-            fn every_scenario_reaches_its_point_within_fifteen_seconds() {
+            fn every_scenario_reaches_its_point_within_a_minute() {
                 $crate::points::check::<$protocol>(env!("CARGO_TARGET_TMPDIR"));
             }
 

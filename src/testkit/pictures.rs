@@ -94,6 +94,9 @@ impl Inspection {
             return;
         };
         let mut all = marks::of_family(picture);
+        if frame.annotations.hazard().is_some() && !frame.annotations.shows_harm() {
+            all.push("the headline omits a hazard".to_owned());
+        }
         for _ in 0..stages {
             self.next_stage = (self.next_stage + 1) % STAGES.len();
             let (width, height) = STAGES[self.next_stage];

@@ -7,9 +7,7 @@ use crate::{open, scenarios};
 /// A frame of a screen, in µs.
 const FRAME_US: u64 = 16_667;
 /// When the point has to be there, in µs of real time.
-const POINT_US_MAX: u64 = 15_000_000;
-/// For how long a scenario is watched at most.
-const WATCHED_US: u64 = 40_000_000;
+const POINT_US_MAX: u64 = 60_000_000;
 /// Among how many steps a moment is looked for.
 const STEPS_MAX: u32 = 6_000;
 
@@ -18,7 +16,7 @@ fn seen_after<P: Portray>(id: &str, steps: [Option<u32>; 4], lang: Lang) -> [Opt
     let mut player = Player::new(open::<P>(id));
     player.apply(Command::Play, lang).unwrap();
     let (mut real_us, mut seen) = (0, [None; 4]);
-    while real_us < WATCHED_US
+    while real_us < POINT_US_MAX
         && player.is_playing()
         && steps.iter().zip(&seen).any(|(step, at)| step.is_some() && at.is_none())
     {

@@ -242,7 +242,7 @@ fn cards_links_and_the_partition_line_can_be_hit() {
 fn a_narrow_stage_shows_fewer_charts() {
     let frame = frame(SMALL, 0, Lang::En);
     let counts =
-        [340.0, 510.0, 700.0].map(|width| find(picture(&frame, width, 400.0).items(), "line-chart").len());
+        [340.0, 510.0, 760.0].map(|width| find(picture(&frame, width, 400.0).items(), "line-chart").len());
     assert_eq!(counts, [1, 2, 3]);
 }
 
@@ -252,8 +252,13 @@ fn a_chart_shows_last_values_gaps_a_threshold_and_periods() {
     let [rates, latency] = ["chart0", "chart1"].map(|key| card(&list, key));
     assert_eq!(rates.tooltip, "requests/s; offered: 41; goodput: 8; errors: 34");
     assert_eq!((find([rates], "threshold").len(), &*find([rates], "period")[0].tooltip), (1, "n4 is slow"));
-    assert_eq!(text(find([latency], "value")[0]), "12");
-    assert_eq!(find([latency], "tick").into_iter().map(text).collect::<Vec<_>>(), ["0", "16", "8"]);
+    assert!(
+        latency.children().iter().any(|it| matches!(&it.shape, Shape::Text { text, .. } if text == "p99 12"))
+    );
+    assert_eq!(
+        find([latency], "tick").into_iter().map(text).collect::<Vec<_>>()[..4],
+        ["16", "8", "0", "0 s"]
+    );
     let line = find([latency], "series")[0].outline(0).unwrap();
     assert_eq!(line.segments().iter().filter(|segment| matches!(segment, Segment::Move(_))).count(), 2);
 }

@@ -146,8 +146,8 @@ pub(crate) fn pictures(
                 <figure>
                     <figcaption>
                         <strong>{ name }</strong>{ " " }
-                        <span class={classes!(frame.annotations.violated().map(|_| "is-violated"))} title={frame.stage.headline.clone()}>
-                            { frame.stage.headline.clone() }
+                        <span class={classes!(frame.annotations.shows_harm().then_some("is-violated"))} title={frame.stage.headline.clone()}>
+                            { frame.annotations.headline(&frame.stage).to_owned() }
                         </span>
                     </figcaption>
                     <BranchPicture frame={frame.clone()} circle={circle.clone()} {lang} {place} />

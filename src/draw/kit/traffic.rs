@@ -107,6 +107,8 @@ pub struct Stream {
     pub to: Address,
     /// What has stopped the latest of them.
     pub obstacle: Option<Obstacle>,
+    /// Under load, its recent requests per virtual second.
+    pub per_second: Option<u32>,
 }
 
 /// The part of a beat between two changes of state.

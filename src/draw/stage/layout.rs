@@ -7,9 +7,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::arrangement::Arrangement;
+use super::composed::insets;
 use super::composed::{self, Composed};
+use super::grid;
 use super::hash_ring::HashRing;
-use super::{charts, grid, timeline, tree};
 use crate::area::Area;
 use crate::circle::Circle;
 use crate::frame::Frame;
@@ -155,9 +156,10 @@ impl StageLayout {
             _ => 1,
         };
         let timeline_height =
-            timeline::height(inputs.timeline_rows, size.1).max(grid::height(inputs.grid_rows, size.1));
-        let room_width = size.0 - if inputs.has_tree { tree::width(size.0) } else { 0.0 };
-        let charts_height = if inputs.has_charts { charts::height(size.1 - timeline_height) } else { 0.0 };
+            insets::timeline_height(inputs.timeline_rows, size.1).max(grid::height(inputs.grid_rows, size.1));
+        let room_width = size.0 - if inputs.has_tree { insets::tree_width(size.0) } else { 0.0 };
+        let charts_height =
+            if inputs.has_charts { insets::charts_height(size.1 - timeline_height) } else { 0.0 };
         let room = (
             room_width,
             size.1 - f64::from(legend_rows) * LEGEND_ROW - 3.0 - timeline_height - charts_height,

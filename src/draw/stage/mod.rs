@@ -3,7 +3,6 @@
 mod annex;
 mod arrangement;
 mod cards;
-mod charts;
 mod composed;
 mod glyphs;
 mod grid;
@@ -19,8 +18,6 @@ mod queues;
 mod routes;
 mod screen_time;
 mod tiers;
-mod timeline;
-mod tree;
 mod wires;
 mod zones;
 
@@ -95,18 +92,10 @@ impl StageLayout {
             Layer::new("labels", labels),
             Layer::new("legend", legend::legend(self, frame, view.lang)),
         ]);
-        if let Some(bars) = frame.annotations.timeline() {
-            layers.push(Layer::new("timeline", timeline::timeline(self, bars, view.lang)));
-        }
         if let Some(cells) = frame.annotations.grid() {
             layers.push(Layer::new("grid", grid::grid(self, cells)));
         }
-        if let Some(tree) = frame.annotations.tree() {
-            layers.push(Layer::new("tree", tree::tree(self, tree)));
-        }
-        if !frame.annotations.charts().is_empty() {
-            layers.push(Layer::new("charts", charts::charts(self, frame.annotations.charts(), view.lang)));
-        }
+        layers.extend(composed::insets::layers(self, frame, view));
         layers
     }
 }

@@ -4,10 +4,12 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb};
 use lamplight_scene::model::{Field, Prompt, Tone};
-use lamplight_scene::portray::{Face, Portrait, Portray};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Label, Part, Peer, Picture, Symbol};
+use lamplight_scene::portray::{Cue, Face, Parties, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, meaning, say, word};
-use lamplight_sim::{Cluster, ClusterSetup};
+use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
 use crate::protocol::{
@@ -26,6 +28,38 @@ impl Portray for Counter {
     )];
     const VERBS: &'static [Verb] = &[];
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        let lang = moment.lang;
+        let peer = |id: NodeId| {
+            let portrait = moment.state(id).map(|node| node.portrait(id, moment.options(), lang));
+            Peer {
+                address: Address::Node(id),
+                name: id.to_string(),
+                tone: portrait.as_ref().map_or(Tone::Absent, |it| it.tone),
+                role: Label::or(portrait.as_ref().map_or("", |it| &it.role), ""),
+                detail: Label::or(portrait.as_ref().map_or("", |it| &it.figure), ""),
+                tag: Label::default(),
+                tag_tone: Tone::Plain,
+            }
+        };
+        let picture = Picture::new(Part::Peers(moment.node_ids().map(peer).collect()).into())
+            .headline(Self::headline_text(&Self::headline(moment.cluster), lang), Tone::Plain, "")
+            .explain(Symbol::Timer, word!(lang, "gossip timer", "gossip 计时器"));
+        Some(picture)
+    }
+
+    fn cue(Gossip(counts): &Gossip, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        let s = from.s();
+        let action = say!(lang, "{from} gossip{s} to {to}.", "{from} 向 {to} 传播计数。");
+        Some(Cue::new(action).face(format!("{counts:?}")))
+    }
+
+    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
+        let Reason::Merges(_, sum) = why else { return None };
+        let s = who.s();
+        Some(say!(lang, "{who} now read{s} {sum}.", "{who} 现在读到 {sum}。"))
+    }
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Counter", "计数器")

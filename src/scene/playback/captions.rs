@@ -4,7 +4,7 @@ use super::Parties;
 use super::log::{Event, EventKind, Flight, Log};
 use super::plan::{Beat, Plan, Topic};
 use super::traffic::Obstacle;
-use super::waves::Rank;
+use super::waves::{Rank, SLOW_US};
 use crate::sim::Address;
 use crate::sim::cluster::kind_code;
 use crate::{Lang, say, word};
@@ -104,7 +104,10 @@ fn faults(log: &Log, beat: Beat, lang: Lang) -> String {
     log.narrator.write(lang, &|names| {
         let who = Parties::new(events.iter().filter_map(|event| event.party).collect(), names);
         let cuts: Option<Vec<_>> = (beat.first..beat.end).map(|event| log.narrator.cut(event)).collect();
-        if let Some(cuts @ [(first, _), _, ..]) = cuts.as_deref() {
+        let is_long = || events.len() > 1 || words(&sentence(beat.first)) >= WORDS_MAX;
+        if let Some(cuts @ [(first, _), ..]) = cuts.as_deref()
+            && is_long()
+        {
             let [from, to] = Parties::ends(cuts.to_vec(), names);
             return match cuts.iter().all(|(other, _)| other == first) || to.either(true, false) {
                 true => say!(lang, "{from} can no longer reach {to}.", "{from} 无法再发送给 {to}。"),
@@ -112,6 +115,9 @@ fn faults(log: &Log, beat: Beat, lang: Lang) -> String {
             };
         }
         match events {
+            [Event { kind: EventKind::Fault(kind_code::OPERATION), .. }] => {
+                step(log, beat.first, &[beat.first], lang).text
+            }
             [] | [_] => sentence(beat.first),
             [Event { kind: EventKind::Fault(kind_code::CRASH), .. }, ..] => {
                 say!(lang, "{who} crash.", "{who} 崩溃。")
@@ -140,7 +146,10 @@ fn action(log: &Log, beat: Beat, told: &[usize], lang: Lang) -> Option<Line> {
     // A sender that has crashed or paused since cannot be said to send.
     let strikes_sender =
         |event: &Event| event.is_fault() && flights.iter().any(|flight| Some(flight.from) == event.party);
+    let is_overtaken = log.virtual_us_after(beat.first + 1) > log.virtual_us_after(after) + SLOW_US
+        && log.events.get(after..beat.first)?.iter().any(|event| event.is_stop);
     let is_old = flights.iter().any(|flight| flight.start > 0)
+        || (!log.shows_load && is_overtaken)
         || log.events.get(after..beat.first)?.iter().any(strikes_sender);
     let text = log.narrator.action(&indexes, lang).filter(|_| !is_old).unwrap_or_else(|| {
         log.narrator.write(lang, &|names| {
@@ -166,7 +175,7 @@ fn outcome(plan: &Plan, beat: Beat, wave: usize, lang: Lang) -> Option<Line> {
     // The action has already said what a client receives.
     let steps = || events().filter(|(_, event)| matches!(event.party, Some(Address::Node(_))));
     let importance = |(at, event): &(usize, &Event)| (plan.waves.rank(*at), event.weight);
-    let milestone = steps().filter(|(at, _)| plan.waves.rank(*at) >= Rank::Milestone).max_by_key(importance);
+    let milestone = steps().filter(|(at, _)| plan.waves.rank(*at) >= Rank::Minor).max_by_key(importance);
     let loss = || {
         let (last, event) = events().rfind(|(_, event)| !event.is_step())?;
         let lost = || {
@@ -186,6 +195,9 @@ fn outcome(plan: &Plan, beat: Beat, wave: usize, lang: Lang) -> Option<Line> {
             let is = to.either("is", "are");
             match count {
                 _ if event.kind == EventKind::Backlog => say!(lang, "{to} {is} paused.", "{to} 已暂停。"),
+                1 if plan.waves.all.get(wave).is_some_and(|wave| wave.size == 1) => {
+                    say!(lang, "The message is lost.", "消息丢失。")
+                }
                 1 => say!(lang, "The message to {to} is lost.", "发往 {to} 的消息丢失。"),
                 _ => say!(lang, "{count} messages are lost.", "{count} 条消息丢失。"),
             }

@@ -31,6 +31,10 @@ pub(super) struct Event {
     pub is_stop: bool,
     /// The weight of its leading reason.
     pub weight: u8,
+    /// Equal for steps whose leading reasons are of one kind.
+    pub reason_kind: Option<usize>,
+    /// Whether a rule that is broken on purpose affects it.
+    pub breaks_rule: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -68,8 +72,9 @@ pub(super) struct Flight {
     pub to: Address,
     pub kind: u8,
     pub is_response: bool,
-    /// Whether it is a heartbeat, the response to one, or internal to a replica group.
+    /// Whether it is a heartbeat, the response to one, part of a redirect, or internal to a replica group.
     pub is_routine: bool,
+    pub is_internal: bool,
     /// `None` if that happens outside the log.
     pub sent: Option<usize>,
     pub end: Option<usize>,
@@ -108,10 +113,21 @@ impl Log {
         if cursor <= self.from { 0 } else { self.events.partition_point(|event| event.cursor < cursor) + 1 }
     }
 
-    /// A completed sync continues the event that asked for it.
+    pub(super) fn flight_of(&self, event: &Event) -> Option<&Flight> {
+        self.flights.get(event.flight?)
+    }
+
+    /// The message that ends in an event, unless it only arrives within a replica group.
+    pub(super) fn outer_flight(&self, event: &Event) -> Option<usize> {
+        let is_internal = self.flight_of(event)?.is_internal;
+        event.flight.filter(|_| !is_internal || event.kind != EventKind::Arrival)
+    }
+
+    /// A completed sync continues the event that asked for it. So does replication within a group.
     pub(super) fn root(&self, mut event: usize) -> usize {
-        while let Some(Event { kind: EventKind::Sync, cause: Some(cause), .. }) = self.events.get(event) {
-            event = *cause;
+        let continues = |it: &&Event| it.kind == EventKind::Sync || it.flight != self.outer_flight(it);
+        while let Some(cause) = self.events.get(event).filter(continues).and_then(|it| it.cause) {
+            event = cause;
         }
         event
     }

@@ -93,7 +93,7 @@ impl Plan {
     }
 
     fn wave_at(&self, event: usize) -> Option<usize> {
-        self.waves.of_flight(self.log.events.get(event)?.flight?)
+        self.waves.of_flight(self.log.outer_flight(self.log.events.get(event)?)?)
     }
 
     fn rank(&self, event: usize) -> Rank {
@@ -120,7 +120,7 @@ impl Plan {
             let other = self.wave_at(at).and_then(|other| self.waves.all.get(other));
             let is_consequence =
                 other.is_some_and(|other| other.parent == Some(wave) && other.rank != Rank::Untold);
-            if is_consequence || self.rank(at) >= Rank::Milestone {
+            if is_consequence || self.rank(at) >= if event.is_stop { Rank::Minor } else { Rank::Milestone } {
                 break;
             }
             has_passed_other |= self.rank(at) != Rank::Untold;
@@ -158,10 +158,16 @@ impl Plan {
     }
 }
 
-/// Of equals, the earliest goes first. But the first waves of a run show how the protocol normally works.
+/// Of equals, the one that is furthest from a fault or the goal goes first. But the first waves of a run show how the
+/// protocol normally works.
 fn least_important(beats: &[Beat]) -> usize {
+    let anchors: Vec<usize> =
+        beats.iter().filter(|beat| beat.rank >= Rank::Fault).map(|beat| beat.first).collect();
     let order = |(at, beat): &(usize, &Beat)| {
-        (beat.rank, if beat.rank == Rank::New { beats.len() - at } else { *at })
+        let next = anchors.partition_point(|anchor| *anchor < beat.first);
+        let nearby = anchors.iter().skip(next.saturating_sub(1)).take(2);
+        let distance = nearby.map(|anchor| anchor.abs_diff(beat.first)).min().unwrap_or(0);
+        (beat.rank, std::cmp::Reverse(if beat.rank == Rank::New { *at } else { distance }))
     };
     beats.iter().enumerate().min_by_key(order).map_or(0, |(at, _)| at)
 }

@@ -1,5 +1,6 @@
 //! Replays a stretch of a run into a [`Log`].
 
+use std::mem::{Discriminant, discriminant};
 use std::ops::Range;
 
 use lamplight_draw::kit::traffic::{Obstacle, Progress, TokenLabel};
@@ -9,11 +10,14 @@ use super::{Parties, captions, still};
 use crate::detail::Detail;
 use crate::flow::heartbeats::Heartbeats;
 use crate::names::{self, Names, Roles};
+use crate::protocol::{Disposition, RuleName};
+use crate::scenario::json::value_of;
 use crate::sim::cluster::body_code;
 use crate::sim::recording::happening_code;
 use crate::sim::step::{self, Body, Envelope, Loss};
 use crate::sim::{Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Watcher};
 use crate::sorted::SortedMap;
+use crate::story::setup::broken_rules;
 use crate::{Lang, Portray, stage, telling};
 
 /// A log ends early once it has this many messages.
@@ -30,6 +34,8 @@ pub(crate) fn log<P: Portray>(recording: &Recording<P>, steps: Range<u32>, at_le
     let mut replay = Replay {
         recording: &recording,
         heartbeats: Heartbeats::of(&recording),
+        broken: broken_rules(P::RULES, &value_of(&cluster.setup().options)),
+        reason_kinds: Vec::new(),
         events: Vec::new(),
         flights: Vec::new(),
         envelopes: Vec::new(),
@@ -50,12 +56,17 @@ pub(crate) fn log<P: Portray>(recording: &Recording<P>, steps: Range<u32>, at_le
     }
     let Replay { events, flights, envelopes, notes, .. } = replay;
     let narrator = Box::new(Words { recording, envelopes, notes });
-    Log { from: steps.start, from_us, events, flights, shows_load: P::SHOWS_LOAD, narrator }
+    // A run without generated requests is told message by message, whatever its protocol.
+    let has_fired = |timer| events.iter().any(|event| event.kind == EventKind::Timer(P::timer_index(timer)));
+    let shows_load = P::SHOWS_LOAD && P::ARRIVAL_TIMER.is_none_or(has_fired);
+    Log { from: steps.start, from_us, events, flights, shows_load, narrator }
 }
 
 struct Replay<'a, P: Portray> {
     recording: &'a Recording<P>,
     heartbeats: Heartbeats,
+    broken: Vec<&'static RuleName>,
+    reason_kinds: Vec<Discriminant<P::Reason>>,
     events: Vec<Event>,
     flights: Vec<Flight>,
     /// One for each flight.
@@ -114,9 +125,17 @@ impl<P: Portray> Replay<'_, P> {
         let follows_heartbeat = || {
             self.recording.info(envelope.cause).is_some_and(|cause| self.heartbeats.is_periodic(cause.kind))
         };
+        let is_redirect = matches!(&envelope.body, Body::Answer { answer, .. } if matches!(P::disposition(answer), Disposition::Redirect(_)));
+        let is_internal = group(from).is_some() && group(from) == group(to);
         let is_routine = self.heartbeats.is_periodic(kind)
             || (is_response && to.node().is_some() && follows_heartbeat())
-            || (group(from).is_some() && group(from) == group(to));
+            || is_internal
+            || is_redirect;
+        // The attempt that reaches the right node is told instead.
+        let request = self.events.last().and_then(|event| self.flights.get_mut(event.flight?));
+        if let Some(request) = request.filter(|request| is_redirect && request.from == to) {
+            request.is_routine = true;
+        }
         let sent = self.events.len().checked_sub(1);
         let start = if self.has_resumed { AT_RECEIVER } else { 0 };
         self.flights.push(Flight {
@@ -126,6 +145,7 @@ impl<P: Portray> Replay<'_, P> {
             kind,
             is_response,
             is_routine,
+            is_internal,
             sent,
             end: None,
             obstacle: None,
@@ -133,6 +153,14 @@ impl<P: Portray> Replay<'_, P> {
         });
         self.envelopes.push(envelope.clone());
         self.flights.len() - 1
+    }
+
+    fn reason_kind(&mut self, why: &P::Reason) -> usize {
+        let kind = discriminant(why);
+        self.reason_kinds.iter().position(|known| *known == kind).unwrap_or_else(|| {
+            self.reason_kinds.push(kind);
+            self.reason_kinds.len() - 1
+        })
     }
 
     /// Ends a flight with the event that is added next.
@@ -156,6 +184,8 @@ impl<P: Portray> Replay<'_, P> {
             cause: None,
             is_stop: false,
             weight: 0,
+            reason_kind: None,
+            breaks_rule: false,
         });
     }
 }
@@ -199,6 +229,11 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
             cause: step.cause.and_then(|cause| self.step_events.get(&cause).copied()),
             is_stop: self.recording.info(step.index).is_some_and(|info| info.flags.is_worth_a_stop()),
             weight: reason.map_or(0, |why| P::reason_weight(&why)),
+            reason_kind: reason.map(|why| self.reason_kind(&why)),
+            breaks_rule: self
+                .broken
+                .iter()
+                .any(|rule| step.rules.iter().any(|reached| reached == rule.index)),
         };
         let cut = match step.happening {
             Happening::Intervention { act: Intervention::Cut { from, to, .. }, .. } => Some((*from, *to)),

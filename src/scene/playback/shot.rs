@@ -8,10 +8,12 @@ use super::log::{Flight, Log};
 use super::traffic::{Caption, Instant, Shot, Stream, Token, TokenState, Traffic};
 use crate::draw::Frame;
 use crate::model::Fate;
+use crate::sim::Address;
 use crate::sorted::SortedMap;
 
 /// How long a stream outlasts its last message, so that periodic traffic looks steady.
 const STREAM_US: u64 = 600_000;
+const SECOND_US: u64 = 1_000_000;
 
 impl Playback {
     /// The virtual time that is shown, while a beat is.
@@ -84,7 +86,24 @@ impl Playback {
     }
 }
 
+/// The requests on each link in the last whole second, so that the number stays long enough to be read.
+fn rates(log: &Log, done: usize) -> SortedMap<(Address, Address), u32> {
+    let mut counts = SortedMap::new();
+    let second = (log.virtual_us_after(done) / SECOND_US).checked_sub(1);
+    if let Some(second) = second.filter(|second| log.shows_load && second * SECOND_US >= log.from_us) {
+        let is_counted = |flight: &&Flight| {
+            let sent = flight.sent.map(|sent| log.virtual_us_after(sent + 1) / SECOND_US);
+            sent == Some(second) && !flight.is_response && !flight.is_routine
+        };
+        for flight in log.flights.iter().filter(is_counted) {
+            *counts.entry((flight.from, flight.to)).or_insert(0) += 1;
+        }
+    }
+    counts
+}
+
 fn streams(log: &Log, recent: usize, done: usize) -> Vec<Stream> {
+    let rates = rates(log, done);
     let mut links = SortedMap::new();
     for flight in
         log.flights.iter().take_while(|it| it.is_sent_before(done)).filter(|it| !it.ends_before(recent))
@@ -93,6 +112,7 @@ fn streams(log: &Log, recent: usize, done: usize) -> Vec<Stream> {
             from: flight.from,
             to: flight.to,
             obstacle: None,
+            per_second: rates.get(&(flight.from, flight.to)).copied(),
         });
         if flight.ends_before(done) {
             stream.obstacle = flight.obstacle;

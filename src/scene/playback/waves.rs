@@ -8,10 +8,14 @@ use crate::sorted::SortedMap;
 
 /// How many waves that lead to a milestone are told with it.
 const MILESTONE_CHAIN_MAX: usize = 3;
+/// Earlier waves on the way to the goal give way to milestones.
+const GOAL_CHAIN_MAX: usize = 4;
 /// Under load, this many waves show the way of a request, however long the run is.
 const FIRST_REQUEST_WAVES: usize = 4;
 /// A message that takes longer is new even if its kind is not, because much has happened since it was sent.
-const SLOW_US: u64 = 100_000;
+pub(super) const SLOW_US: u64 = 100_000;
+/// Timers that fire further apart start separate waves.
+const TIMER_SPREAD_US: u64 = 25_000;
 
 /// Why something is told. If time is short, the lowest ranks are left out first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -21,8 +25,11 @@ pub(super) enum Rank {
     /// The first of its kind since the last intervention.
     New,
     LeadsToMilestone,
-    Lost,
+    /// A further loss, a repeated milestone, or a fault of the setup.
+    Minor,
     Milestone,
+    /// A milestone that happens once, or the first effect of a fault or a broken rule.
+    Unique,
     LeadsToGoal,
     Fault,
     Goal,
@@ -33,6 +40,7 @@ pub(super) struct Wave {
     pub parent: Option<usize>,
     pub size: usize,
     pub rank: Rank,
+    from_us: u64,
     /// The last event at which one of its messages ends.
     last: usize,
 }
@@ -58,6 +66,7 @@ impl Waves {
         let mut waves =
             Waves { all: Vec::new(), of_flight: Vec::new(), ranks: vec![Rank::Untold; log.events.len()] };
         waves.group(log);
+        waves.rank_milestones(log, opening);
         waves.rank_events(log, opening);
         if let Some(goal) = log.events.len().checked_sub(1).filter(|_| has_goal) {
             waves.rank_chain(log, goal, Rank::LeadsToGoal);
@@ -91,13 +100,16 @@ impl Waves {
                 }
                 _ => root.map_or(Origin::BeforeLog, Origin::Event),
             };
+            let sent_us = log.virtual_us_after(flight.sent.map_or(0, |sent| sent + 1));
             let is_open = |wave: &usize| {
                 !matches!(origin, Origin::Timer(_))
-                    || self.all.get(*wave).is_some_and(|wave| flight.is_sent_before(wave.last))
+                    || self.all.get(*wave).is_some_and(|wave| {
+                        flight.is_sent_before(wave.last) && sent_us < wave.from_us + TIMER_SPREAD_US
+                    })
             };
             let at = open.get(&(origin, flight.kind)).copied().filter(is_open).unwrap_or(self.all.len());
             if at == self.all.len() {
-                self.all.push(Wave { parent, ..Wave::default() });
+                self.all.push(Wave { parent, from_us: sent_us, ..Wave::default() });
                 open.insert((origin, flight.kind), at);
             }
             if let Some(wave) = self.all.get_mut(at) {
@@ -108,41 +120,86 @@ impl Waves {
         }
     }
 
+    /// A milestone that happens once matters more than one that keeps happening.
+    fn rank_milestones(&mut self, log: &Log, opening: usize) {
+        let events =
+            || log.events.iter().enumerate().skip(opening).filter(|(_, it)| it.kind != EventKind::Boot);
+        let kind = |at: usize, event: &Event| {
+            let trigger = log.events.get(log.root(at)).and_then(|root| log.flight_of(root));
+            (event.party, event.reason_kind, trigger.map(|flight| flight.kind))
+        };
+        let mut counts = SortedMap::new();
+        for (at, event) in events().filter(|(_, it)| it.is_stop) {
+            *counts.entry(kind(at, event)).or_insert(0_u32) += 1;
+        }
+        let mut seen = Vec::new();
+        let mut has_told_bug = false;
+        for (at, event) in events() {
+            if event.is_fault() || event.kind == EventKind::Command {
+                seen.clear();
+                has_told_bug = false;
+            } else if event.breaks_rule && event.weight > 0 && !std::mem::replace(&mut has_told_bug, true) {
+                self.raise_event(at, Rank::Unique);
+                self.raise_wave(log, at, Rank::LeadsToMilestone);
+            } else if event.is_stop {
+                let kind = kind(at, event);
+                let is_unique = event.reason_kind.is_some() && counts.get(&kind) == Some(&1);
+                let rank = match seen.contains(&kind) {
+                    true => Rank::Minor,
+                    false if is_unique => Rank::Unique,
+                    false => Rank::Milestone,
+                };
+                seen.extend((rank != Rank::Minor).then_some(kind));
+                self.raise_event(at, rank);
+            }
+        }
+    }
+
     fn rank_events(&mut self, log: &Log, opening: usize) {
         let mut seen: Vec<(EventKind, Option<u8>, bool)> = Vec::new();
         let mut commanded = Vec::new();
+        let mut has_told_loss = false;
+        let mut command_rank = Rank::LeadsToGoal;
         for (at, event) in log.events.iter().enumerate() {
             let is_intervention = event.is_fault() || event.kind == EventKind::Command;
             if event.is_fault() {
                 // A fault at the very start is part of the setup.
-                self.raise_event(at, if event.virtual_us > 0 { Rank::Fault } else { Rank::Lost });
+                self.raise_event(at, if event.virtual_us > 0 { Rank::Fault } else { Rank::Minor });
             }
             commanded.extend(event.party.filter(|_| event.kind == EventKind::Command));
             // Under load, playback follows the first request and then streams.
             if is_intervention && !log.shows_load {
                 seen.clear();
+                has_told_loss = false;
             }
             if at < opening || is_intervention || event.kind == EventKind::Boot {
                 continue;
             }
             if event.is_stop {
-                self.raise_event(at, Rank::Milestone);
                 self.raise_wave(log, at, Rank::LeadsToMilestone);
                 if !log.shows_load {
                     self.rank_chain(log, at, Rank::LeadsToMilestone);
                 }
             }
-            let Some(flight) = event.flight.and_then(|flight| log.flights.get(flight)) else { continue };
+            let Some(flight) = log.flight_of(event) else { continue };
             let is_lost = event.kind != EventKind::Arrival;
             let parent = self.of_event(log, at).and_then(|wave| self.all.get(self.all.get(wave)?.parent?));
             let is_orphan = flight.is_response && parent.is_some_and(|parent| parent.rank == Rank::Untold);
+            // A told message is followed along a chain, such as a write pipeline.
+            let received = flight.sent.and_then(|sent| log.flight_of(log.events.get(log.root(sent))?));
+            let is_forwarded = received.is_some_and(|it| it.kind == flight.kind && it.from != flight.to)
+                && parent.is_some_and(|parent| parent.size == 1 && parent.rank != Rank::Untold);
             if (flight.is_routine && (!is_lost || flight.is_response)) || (is_orphan && !is_lost) {
                 continue;
+            }
+            if is_forwarded {
+                self.raise_wave(log, at, Rank::New);
             }
             // Someone has chosen this request, unlike one of the workload.
             if !log.shows_load && commanded.contains(&flight.from) {
                 commanded.retain(|client| *client != flight.from);
-                self.raise_wave(log, at, Rank::Milestone);
+                // The first one says what the story is about.
+                self.raise_wave(log, at, std::mem::replace(&mut command_rank, Rank::Milestone));
             }
             // One loss shows that a crashed node hears nothing.
             let kind = (flight.obstacle != Some(Obstacle::CrashedReceiver)).then_some(flight.kind);
@@ -157,8 +214,11 @@ impl Waves {
             seen.push((event.kind, kind, is_slow));
             let is_first_request = log.shows_load && seen.len() <= FIRST_REQUEST_WAVES;
             self.raise_wave(log, at, if is_first_request { Rank::LeadsToGoal } else { Rank::New });
-            if is_lost {
-                self.raise_event(at, Rank::Lost);
+            if is_lost || is_slow {
+                // The first real message that a fault stops or delays shows what the fault does.
+                let is_effect = !has_told_loss && !flight.is_routine && kind.is_some();
+                has_told_loss |= is_effect;
+                self.raise_event(at, if is_effect { Rank::Unique } else { Rank::Minor });
             }
         }
     }
@@ -168,7 +228,7 @@ impl Waves {
         let mut kinds = Vec::new();
         let mut next = Some(last);
         while let Some((at, event)) = next.and_then(|at| Some((at, log.events.get(at)?))) {
-            let flight = event.flight.and_then(|flight| log.flights.get(flight));
+            let flight = log.outer_flight(event).and_then(|flight| log.flights.get(flight));
             let is_remote = matches!(event.kind, EventKind::Timer(_))
                 || flight.is_some_and(|flight| flight.is_routine)
                 || kinds.len() >= MILESTONE_CHAIN_MAX;
@@ -180,7 +240,7 @@ impl Waves {
                     return;
                 }
                 kinds.push(flight.kind);
-                self.raise_wave(log, at, rank);
+                self.raise_wave(log, at, if kinds.len() > GOAL_CHAIN_MAX { Rank::Minor } else { rank });
             }
             next = event.cause;
         }

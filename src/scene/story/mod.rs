@@ -12,7 +12,7 @@ mod plot;
 mod relations;
 mod restored;
 mod select;
-mod setup;
+pub(crate) mod setup;
 mod topic;
 mod transit;
 

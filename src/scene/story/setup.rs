@@ -14,6 +14,15 @@ pub(super) const BREAK_RULES: &str = "break_rules";
 /// The summary only counts more changed options than this.
 const OPTIONS_MAX: usize = 3;
 
+/// The rules that some serialized options break.
+pub(crate) fn broken_rules(
+    rules: &'static [RuleName],
+    options: &serde_json::Value,
+) -> Vec<&'static RuleName> {
+    let switch = |rule: &RuleName| options.get(BREAK_RULES)?.get(rule.name)?.as_bool();
+    rules.iter().filter(|rule| switch(rule) == Some(true)).collect()
+}
+
 pub(super) struct Setup {
     nodes: u16,
     pub broken: Vec<&'static RuleName>,
@@ -24,18 +33,12 @@ pub(super) struct Setup {
 impl Setup {
     pub(super) fn of<P: Portray>(setup: &ClusterSetup<P>, lang: Lang) -> Setup {
         let (options, defaults) = (value_of(&setup.options), value_of(&P::Options::default()));
-        let is_broken =
-            |rule: &&RuleName| options.get(BREAK_RULES).and_then(|all| all.get(rule.name)).is_some();
         // A program is an option, but not one that a summary can show.
         let fields = options.as_object().filter(|_| !P::RUNS_PROGRAM).into_iter().flatten();
         let changed =
             fields.filter(|(name, value)| *name != BREAK_RULES && defaults.get(name) != Some(value));
         let changed = changed.map(|(name, value)| option(name, P::option_label(name, lang), value, lang));
-        Setup {
-            nodes: setup.nodes,
-            broken: P::RULES.iter().filter(is_broken).collect(),
-            changed: changed.collect(),
-        }
+        Setup { nodes: setup.nodes, broken: broken_rules(P::RULES, &options), changed: changed.collect() }
     }
 
     pub(super) fn broken_set(&self) -> RuleSet {

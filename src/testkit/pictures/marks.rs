@@ -18,7 +18,7 @@ pub(super) fn of_family(picture: &Picture) -> Vec<String> {
 /// The kinds of bar in a timeline join the key. An outlined bar looks like a filled tile.
 fn collect_bars(block: &Block, bars: &mut Vec<Symbol>) {
     match &block.part {
-        Part::Row(blocks) | Part::Column(blocks) | Part::Flow(blocks) => {
+        Part::Row(blocks) | Part::Column(blocks) => {
             blocks.iter().for_each(|block| collect_bars(block, bars));
         }
         Part::Timeline(_, timeline) => {
@@ -56,7 +56,7 @@ struct Key<'a>(Vec<&'a Symbol>);
 impl Key<'_> {
     fn check(&self, block: &Block, found: &mut Vec<Symbol>) {
         match &block.part {
-            Part::Row(blocks) | Part::Column(blocks) | Part::Flow(blocks) | Part::Wrap { blocks, .. } => {
+            Part::Row(blocks) | Part::Column(blocks) | Part::Wrap { blocks, .. } => {
                 blocks.iter().for_each(|block| self.check(block, found));
             }
             Part::Card(card) => card.body.iter().for_each(|block| self.check(block, found)),

@@ -29,7 +29,7 @@ impl Page {
             <section class="watch" aria-label={word!(lang, "Stage", "舞台")}>
                 <div class="watch-head">
                     <div class="watch-titles">
-                        <p class={classes!("headline", shot.annotations.violated().map(|_| "is-violated"))} title={headline.clone()}>{ headline.clone() }</p>
+                        <p class={classes!("headline", shot.annotations.violated().map(|_| "is-violated"), shot.annotations.shows_harm().then_some("is-harm"))} title={headline.clone()}>{ headline.clone() }</p>
                         if let Some(look_for) = look_for {
                             // It has one line, and opens to show the rest.
                             <details class="look-for" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>

@@ -130,7 +130,6 @@ pub enum PointerShape {
     /// A vertical line, for a threshold.
     Line,
     Triangle,
-    HollowTriangle,
 }
 
 /// A position between two columns.

@@ -12,10 +12,7 @@ mod slots;
 use serde::{Deserialize, Serialize};
 
 pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Tile};
-pub use parts::{
-    Card, CardStyle, Figure, Glyph, Group, Peer, Queue, Ring, RingArc, RingStop, Steps, StepsRow, Tally,
-    Text, Vote, VoteState,
-};
+pub use parts::{Card, CardStyle, Figure, Glyph, Group, Peer, Queue, Ring, RingArc, RingStop, Text};
 pub use plot::{Plot, Threshold};
 pub use slots::{Content, Slot, Slots};
 
@@ -28,7 +25,7 @@ use crate::sim::Address;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Picture {
     pub root: Block,
-    /// It replaces the stage's headline, unless a property is violated.
+    /// It replaces the stage's headline, unless a property is violated. It must state any hazard.
     #[serde(default)]
     pub headline: Option<Headline>,
     /// The family's marks with their meanings. The layout adds those of faults.
@@ -39,6 +36,9 @@ pub struct Picture {
     /// The faults so far, oldest first, such as `broker 1 crashed at 1.2 s`. *Why?* lists them.
     #[serde(default)]
     pub faults: Vec<Label>,
+    /// The rule that is broken on purpose. The engine sets it.
+    #[serde(default)]
+    pub bug: Option<Label>,
 }
 
 /// The most important true fact about the moment.
@@ -52,7 +52,7 @@ pub struct Headline {
 
 impl Picture {
     pub fn new(root: Block) -> Picture {
-        Picture { root, headline: None, key: Vec::new(), links: Vec::new(), faults: Vec::new() }
+        Picture { root, headline: None, key: Vec::new(), links: Vec::new(), faults: Vec::new(), bug: None }
     }
 
     pub fn headline(self, label: impl Into<Label>, tone: Tone, detail: impl Into<String>) -> Picture {
@@ -133,8 +133,6 @@ pub enum Part {
     /// Blocks side by side, centered vertically.
     Row(Vec<Block>),
     Column(Vec<Block>),
-    /// A row on a wide stage, and a column on a narrow one.
-    Flow(Vec<Block>),
     /// Equal blocks in as many columns as fit.
     Wrap {
         min_width: u16,
@@ -147,10 +145,8 @@ pub enum Part {
     Figure(Figure),
     Lanes(Lanes),
     Slots(Slots),
-    Tally(Tally),
     /// Equal peers on a ring, with their timers. It drops detail as their number grows.
     Peers(Vec<Peer>),
-    Steps(Steps),
     Queue(Queue),
     Plot(Plot),
     /// Its kinds of bar join the key. The first field is a title.
@@ -220,7 +216,7 @@ macro_rules! blocks_from {
     )*};
 }
 
-blocks_from!(Card, Text, Figure, Lanes, Slots, Tally, Steps, Queue, Plot, Ring);
+blocks_from!(Card, Text, Figure, Lanes, Slots, Queue, Plot, Ring);
 
 impl Block {
     pub fn row(blocks: Vec<Block>) -> Block {
@@ -229,10 +225,6 @@ impl Block {
 
     pub fn column(blocks: Vec<Block>) -> Block {
         Part::Column(blocks).into()
-    }
-
-    pub fn flow(blocks: Vec<Block>) -> Block {
-        Part::Flow(blocks).into()
     }
 
     pub fn wrap(min_width: u16, blocks: Vec<Block>) -> Block {

@@ -125,38 +125,6 @@ impl Figure {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum VoteState {
-    /// Solid, with a check mark.
-    Yes,
-    /// Outlined in the tally's color.
-    Pending,
-    /// Outlined in gray.
-    Silent,
-    /// Outlined in red, with a cross.
-    No,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Vote {
-    pub name: Label,
-    pub state: VoteState,
-    /// Up to two lines below it, which say what the state means: `granted`, `crashed`.
-    pub note: Label,
-}
-
-/// Votes that count toward a line, about 90 px high. The layout sorts them by state, and drops their text if they are many.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Tally {
-    pub title: Label,
-    pub votes: Vec<Vote>,
-    /// How many votes are before the line.
-    pub needed: u16,
-    /// The line's label, such as `majority: 3 of 5`.
-    pub threshold: Label,
-    pub tone: Tone,
-}
-
 /// One of several equal machines on a ring. Five of them need 190 px of height, and use up to 440.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Peer {
@@ -170,21 +138,6 @@ pub struct Peer {
     /// A remark beside it, such as `voted for n2`. Left out where it has no room.
     pub tag: Label,
     pub tag_tone: Tone,
-}
-
-/// Progress through named phases, with a row of 20 px for each machine.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Steps {
-    pub phases: Vec<Label>,
-    pub rows: Vec<StepsRow>,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct StepsRow {
-    pub name: String,
-    /// The index of its phase; `None` if it is in none.
-    pub phase: Option<u8>,
-    pub tone: Tone,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -96,6 +96,7 @@ impl Heading<'_> {
         let mut first = rect.take_top(if has_two_lines { rect.height * 0.55 } else { rect.height });
         let left = first.x;
         let ink = if sheet.is_down { Paint::Muted } else { Paint::Ink };
+        let is_down = party.is_some_and(|party| !party.up);
         let title = fit(self.title, TITLE, first.width);
         // Clients have no role names, so only their addresses tell them apart.
         let clients = sheet.frame.stage.parties.iter().filter(|party| party.address.node().is_none());
@@ -115,7 +116,8 @@ impl Heading<'_> {
         let title_width = first.x - left;
         first.take_left(8.0);
         let mut rest = if has_two_lines { rect } else { first };
-        if party.is_some_and(|party| !party.up) && rest.width >= CROSS {
+        if is_down {
+            // After a long name, the cross is in the padding.
             let place = rest.take_left(CROSS);
             sheet.push(crash_mark((place.x + 4.0, place.center().1)));
         }

@@ -1,7 +1,7 @@
 //! Marks the tiles that the current beat has changed, so that the eye finds where a message has landed.
 
 use super::rect::Rect;
-use crate::kit::picture::Tile;
+use crate::kit::picture::{Fill, Tile};
 use crate::kit::traffic::Shot;
 use crate::list::Item;
 use crate::palette::Paint;
@@ -36,7 +36,10 @@ impl Changes {
             let is_same = |(at, old): &(Rect, Tile)| {
                 at == rect && (&old.text, &old.corner, old.fill) == (&tile.text, &tile.corner, tile.fill)
             };
-            self.beat.is_some() && !tile.text.is_empty() && !self.before.iter().any(is_same)
+            self.beat.is_some()
+                && tile.fill != Fill::Bare
+                && !tile.text.is_empty()
+                && !self.before.iter().any(is_same)
         };
         let mark = |(rect, _): &(Rect, Tile)| {
             rect.inset(-1.5, -1.0).item(5.0).class("changed").stroke(Paint::Amber, 2.0)

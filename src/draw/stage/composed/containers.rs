@@ -2,7 +2,7 @@
 
 use super::rect::{Extent, Rect};
 use super::sheet::{LINE, Sheet};
-use super::{card, lanes, peers, plot, ring, slots, small_parts, tally, timeline};
+use super::{card, lanes, peers, plot, ring, slots, small_parts, timeline};
 use crate::kit::picture::{Block, Part, Shown};
 
 pub(super) fn shown<'a>(sheet: &Sheet<'_>, blocks: &'a [Block]) -> Vec<&'a Block> {
@@ -17,8 +17,7 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
     let (gap_x, gap_y) = (f64::from(block.gap_x), f64::from(block.gap_y));
     match &block.part {
         Part::Row(blocks) => row_extent(sheet, &row_widths(sheet, blocks, gap_x, width).0),
-        Part::Flow(blocks) if sheet.is_wide => row_extent(sheet, &row_widths(sheet, blocks, gap_x, width).0),
-        Part::Column(blocks) | Part::Flow(blocks) => column_extent(sheet, blocks, gap_y, width),
+        Part::Column(blocks) => column_extent(sheet, blocks, gap_y, width),
         Part::Wrap { min_width, blocks } => {
             let rows = grid_rows(sheet, blocks, f64::from(*min_width), gap_x, width);
             rows.iter().map(|row| row_extent(sheet, row)).sum::<Extent>() + gaps(gap_y, rows.len())
@@ -29,9 +28,7 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Figure(_) => small_parts::FIGURE,
         Part::Lanes(lanes) => lanes::extent(lanes, width, sheet.is_tight),
         Part::Slots(slots) => slots::extent(slots),
-        Part::Tally(_) => tally::extent(sheet),
         Part::Peers(peers) => peers::extent(peers, width, sheet.is_tight),
-        Part::Steps(steps) => small_parts::steps_extent(steps),
         Part::Queue(_) => small_parts::QUEUE,
         Part::Plot(_) => plot::EXTENT,
         Part::Timeline(title, timeline) => timeline::extent(title, timeline),
@@ -44,8 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
     let (gap_x, gap_y) = (f64::from(block.gap_x), f64::from(block.gap_y));
     match &block.part {
         Part::Row(blocks) => row(sheet, blocks, gap_x, rect),
-        Part::Flow(blocks) if sheet.is_wide => row(sheet, blocks, gap_x, rect),
-        Part::Column(blocks) | Part::Flow(blocks) => column(sheet, blocks, gap_y, rect),
+        Part::Column(blocks) => column(sheet, blocks, gap_y, rect),
         Part::Wrap { min_width, blocks } => {
             let share = extent(sheet, block, rect.width).share(rect.height);
             let mut rest = rect;
@@ -61,9 +57,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
         Part::Figure(figure) => small_parts::figure(sheet, figure, rect),
         Part::Lanes(lanes) => lanes::draw(sheet, lanes, rect),
         Part::Slots(slots) => slots::draw(sheet, slots, rect),
-        Part::Tally(tally) => tally::draw(sheet, tally, rect),
         Part::Peers(peers) => peers::draw(sheet, peers, rect),
-        Part::Steps(steps) => small_parts::steps(sheet, steps, rect),
         Part::Queue(queue) => small_parts::queue(sheet, queue, rect),
         Part::Plot(plot) => plot::draw(sheet, plot, rect),
         Part::Timeline(title, timeline) => timeline::draw(sheet, title, timeline, rect),

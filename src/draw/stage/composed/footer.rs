@@ -1,4 +1,4 @@
-//! What comes and goes beside the key: the marks of faults, and the violation.
+//! What comes and goes beside the key: the marks of faults, and the broken rule.
 //!
 //! It has a line of its own above the key, the rest of the key's last row, and rows below that, so it never moves the picture.
 
@@ -7,14 +7,14 @@ use super::key::{self, Entry, ROW, SYMBOL};
 use super::messages::OFFSTAGE_WIDTH;
 use super::partition::side_box;
 use super::rect::Rect;
-use super::sheet::{BOLD, Sheet, TEXT, line};
+use super::sheet::{Sheet, TEXT, fit, line};
 use super::walls::bricks;
 use crate::kit::picture::Label;
 use crate::list::{Anchor, Item};
-use crate::model::{Fate, Tone};
+use crate::model::Fate;
 use crate::palette::Paint;
 use crate::stage::glyphs;
-use crate::{say, word};
+use crate::word;
 
 const GAP: f64 = 10.0;
 
@@ -81,7 +81,7 @@ impl Composed {
             items
                 .push(line((OFFSTAGE_WIDTH, place.center().1), text, TEXT, Anchor::Start).fill(Paint::Muted));
         }
-        items.extend(banner(sheet, &mut strips));
+        items.extend(self.picture.bug.as_ref().map(|bug| bug_line(bug, &mut strips.own_line)));
         items.extend(self.entries_of_faults(sheet).into_iter().filter_map(|entry| strips.needed(entry)));
         Footer { items, height: strips.bottom() + 3.0 }
     }
@@ -113,26 +113,11 @@ impl Composed {
     }
 }
 
-/// Names the violation or hazard.
-fn banner(sheet: &Sheet<'_>, strips: &mut Strips) -> Option<Item> {
-    let (lang, annotations) = (sheet.view.lang, &sheet.frame.annotations);
-    let (long, short, tone, class) = match (annotations.violated(), annotations.hazard()) {
-        (Some(name), _) => {
-            let long = say!(lang, "Property “{name}” violated", "违反了性质“{name}”");
-            (long, say!(lang, "Violated: {name}", "违反：{name}"), Tone::Bad, "violation")
-        }
-        (None, hazard) => {
-            let hazard = hazard?;
-            (say!(lang, "Hazard: {hazard}", "隐患：{hazard}"), hazard.to_owned(), Tone::Leader, "hazard")
-        }
-    };
-    let (short, width) = (BOLD.fit(&short, strips.width - 12.0), |text: &str| BOLD.width(text) + 12.0);
-    let forms = [long.as_str(), short.as_str()];
-    let (text, place) = strips.first_of(&forms, width).or_else(|| {
-        strips.add_row();
-        strips.first_of(&forms, width)
-    })?;
-    // A hazard can name a user's file, which has any length.
-    let text = line(place.center(), text, BOLD, Anchor::Middle).class("value").fill(Paint::on(tone));
-    Some(Item::group(vec![place.item(5.0).fill(Paint::solid(tone)), text]).class(class))
+fn bug_line(bug: &Label, strip: &mut Rect) -> Item {
+    let text = fit(bug, TEXT, strip.width);
+    let place = strip.take_left(TEXT.width(&text) + GAP);
+    line((place.x, place.center().1), text, TEXT, Anchor::Start)
+        .class("value")
+        .fill(Paint::Bad)
+        .tooltip(&bug.text)
 }

@@ -63,7 +63,7 @@ fn extent(sheet: &Sheet<'_>, half: &[Stacked<'_>], width: f64) -> Extent {
 }
 
 fn flatten<'a>(sheet: &Sheet<'_>, (block, gap): Stacked<'a>, blocks: &mut Vec<Stacked<'a>>) {
-    let (Part::Column(children) | Part::Flow(children)) = &block.part else {
+    let Part::Column(children) = &block.part else {
         return blocks.push((block, gap));
     };
     for (at, child) in shown(sheet, children).into_iter().enumerate() {
@@ -74,9 +74,7 @@ fn flatten<'a>(sheet: &Sheet<'_>, (block, gap): Stacked<'a>, blocks: &mut Vec<St
 fn has_machine(sheet: &Sheet<'_>, block: &Block) -> bool {
     let any = |blocks: &[Block]| shown(sheet, blocks).into_iter().any(|block| has_machine(sheet, block));
     match &block.part {
-        Part::Row(blocks) | Part::Column(blocks) | Part::Flow(blocks) | Part::Wrap { blocks, .. } => {
-            any(blocks)
-        }
+        Part::Row(blocks) | Part::Column(blocks) | Part::Wrap { blocks, .. } => any(blocks),
         Part::Card(card) => !card.addresses.is_empty() || any(&card.body),
         Part::Lanes(lanes) => lanes.machines,
         Part::Peers(_) | Part::Ring(_) => true,

@@ -104,11 +104,9 @@ pub(super) fn lost(lang: Lang) -> Entry {
 }
 
 fn entries(sheet: &Sheet<'_>, picture: &Picture) -> Vec<Entry> {
-    let lang = sheet.view.lang;
     let mut parts = Vec::new();
     collect(sheet, &picture.root, &mut parts);
-    let has = |is_it: fn(&Part) -> bool| parts.iter().any(|part| is_it(part));
-    let has_timers = has(|part| matches!(part, Part::Peers(_)));
+    let has_timers = parts.iter().any(|part| matches!(part, Part::Peers(_)));
     let own = picture.key.iter().filter(|(symbol, _)| has_timers || *symbol != Symbol::Timer);
     let mut entries: Vec<Entry> = own
         .map(|(symbol, meaning)| {
@@ -120,17 +118,13 @@ fn entries(sheet: &Sheet<'_>, picture: &Picture) -> Vec<Entry> {
             entries.push(entry);
         }
     }
-    let rule = |tone| Symbol::Pointer(PointerShape::Line, tone);
-    if has(|part| matches!(part, Part::Plot(_) | Part::Timeline(..))) {
-        entries.push(entry(sheet, &rule(Tone::Leader), &word!(lang, "now", "当前时刻").into()));
-    }
     entries
 }
 
 /// Adds the parts that are shown.
 fn collect<'a>(sheet: &Sheet<'_>, block: &'a Block, parts: &mut Vec<&'a Part>) {
     let children = match &block.part {
-        Part::Row(blocks) | Part::Column(blocks) | Part::Flow(blocks) | Part::Wrap { blocks, .. } => blocks,
+        Part::Row(blocks) | Part::Column(blocks) | Part::Wrap { blocks, .. } => blocks,
         Part::Card(card) => &card.body,
         part => return parts.push(part),
     };

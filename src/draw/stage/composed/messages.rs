@@ -13,7 +13,7 @@ use crate::list::{Anchor, Item, Layer, Shape};
 use crate::model::{Cut, Stage};
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
-use crate::path::Point;
+use crate::path::{Path, Point};
 use crate::sim::{Address, EventId};
 use crate::stage::glyphs::{self, ORIGIN};
 use crate::view::View;
@@ -31,6 +31,7 @@ const NUDGES: [f64; 5] = [0.0, 6.0, 12.0, 20.0, 30.0];
 /// The distance between a stream's dots, and their speed in units per second.
 const STREAM_PITCH: f64 = 46.0;
 const STREAM_SPEED: f64 = 240.0;
+const RATES_MAX: usize = 6;
 
 /// The drawn messages.
 #[derive(Clone, Debug, Default)]
@@ -38,7 +39,7 @@ pub(super) struct Messages {
     /// They pass behind the parts.
     pub arrows: Vec<Item>,
     pub layer: Layer,
-    /// The labels of a still picture.
+    /// The labels that do not move.
     pub labels: Vec<Area>,
 }
 
@@ -59,7 +60,19 @@ impl Composed {
         for stream in &traffic.streams {
             let (route, wall) = self.path(stream.from, stream.to, &stage.cuts);
             drawn.arrows.extend(self.gate_on(&route).filter(|_| wall.is_none()));
+            let track = || Path::through(prefix(&route, length(&route) * wall.unwrap_or(1.0)));
+            let is_linked = || {
+                [(stream.from, stream.to), (stream.to, stream.from)]
+                    .iter()
+                    .any(|it| self.picture.links.contains(it))
+            };
+            drawn
+                .arrows
+                .extend((!dense && !is_linked()).then(|| Item::path(track()).stroke(Paint::Lane, 1.0)));
             drawn.layer.items.push(stream_item(stream, &route, wall, dense));
+            if let Some(rate) = stream.per_second.filter(|_| drawn.labels.len() < RATES_MAX) {
+                self.label_stream(rate, &route, &mut drawn);
+            }
         }
         drawn
             .arrows
@@ -70,6 +83,23 @@ impl Composed {
             self.draw_still(&placed, &mut drawn, stage, view);
         }
         drawn
+    }
+
+    /// Writes a stream's rate beside it, where that hides nothing.
+    fn label_stream(&self, per_second: u32, route: &[Point], drawn: &mut Messages) {
+        let text = format!("{per_second}/s");
+        let width = TEXT.width(&text);
+        let middle = midway(route, 0.6);
+        let (dx, dy) = direction(midway(route, 0.5), middle);
+        let distance = dy.abs() * width / 2.0 + dx.abs() * 6.0 + 5.0;
+        let area = Area::rect(moved(middle, (-dy, dx), distance), width, 12.0);
+        let mut taken = self.obstacles.iter().chain(&drawn.labels);
+        if area.is_within(self.routes.room()) && taken.all(|other| other.gap(area) > 0.0) {
+            drawn
+                .arrows
+                .push(line(area.centre, text, TEXT, Anchor::Middle).class("rate").fill(Paint::Member));
+            drawn.labels.push(area);
+        }
     }
 
     /// Whether the picture leaves out both ends of a message. It then travels above the key.
@@ -94,7 +124,7 @@ impl Composed {
 
     fn draw_beat(&self, placed: &[Placed<'_>], drawn: &mut Messages, stage: &Stage, view: &View) {
         let dense = drawn.layer.dense;
-        let pills = wave_pills(placed);
+        let pills = wave_pills(placed, &self.obstacles);
         let mut in_front = Vec::new();
         for it in placed {
             let pill = pills.iter().find(|(id, _)| *id == it.token.id).map(|(_, pill)| *pill);
@@ -174,6 +204,7 @@ impl Composed {
             contents.extend(self.keys.map(|keys| Area::circle(keys.centre, keys.radius + 34.0)));
             arrows.extend(placed.iter().filter_map(|it| it.arrow(true)));
         }
+        let mut dots: Vec<Area> = Vec::new();
         for it in placed {
             let is_free = |center: &Point, of: &[Area]| {
                 of.iter().all(|other| other.gap(Area::circle(*center, HIT_RADIUS)) > 0.0)
@@ -184,9 +215,11 @@ impl Composed {
                 .flat_map(|by| on_path().flat_map(move |point| SIDES.map(|side| moved(point, side, by))));
             let is_on_stage = |point: &Point| Area::circle(*point, DOT_RADIUS).is_within(self.size);
             let center = on_path()
-                .find(|point| is_free(point, &contents))
+                .find(|point| is_free(point, &contents) && is_free(point, &dots))
+                .or_else(|| on_path().find(|point| is_free(point, &contents)))
                 .or_else(|| nearby.find(|point| is_on_stage(point) && is_free(point, &texts)))
                 .unwrap_or_else(|| midway(&it.route, it.dot_span().1));
+            dots.extend((!*dense).then(|| Area::circle(center, DOT_RADIUS)));
             items.push(described(dot(it, |body| body.at(center), *dense, view), it.token, stage, view));
         }
         contents
@@ -210,8 +243,9 @@ impl Composed {
                     })
                 })
             });
-            let free =
-                spots.find(|(_, area)| pills.iter().chain(&contents).all(|other| other.gap(*area) >= 2.0));
+            let others = || placed.iter().zip(&dots).filter(|(other, _)| other.token.id != it.token.id);
+            let taken = || pills.iter().chain(&contents).chain(others().map(|(_, dot)| dot));
+            let free = spots.find(|(_, area)| taken().all(|other| other.gap(*area) >= 2.0));
             let Some((pill, area)) = free else { continue };
             let item = described(
                 Item::group(vec![pill_body(it, pill, view).at(area.centre)]),
@@ -243,7 +277,7 @@ fn stream_item(stream: &Stream, route: &[Point], wall: Option<f64>, dense: bool)
 }
 
 /// The pills of the told wave. The one with the longest way comes first and names it. The others show what has room.
-fn wave_pills<'a>(placed: &[Placed<'a>]) -> Vec<(EventId, Pill<'a>)> {
+fn wave_pills<'a>(placed: &[Placed<'a>], obstacles: &[Area]) -> Vec<(EventId, Pill<'a>)> {
     let way = |it: &Placed<'_>| it.length * it.wall.unwrap_or(1.0);
     let labeled = || placed.iter().filter_map(|it| Some((it, it.token.label.as_ref()?)));
     let Some(named) = labeled().max_by_key(|(it, _)| way(it) as u32) else { return Vec::new() };
@@ -259,13 +293,17 @@ fn wave_pills<'a>(placed: &[Placed<'a>]) -> Vec<(EventId, Pill<'a>)> {
         };
         let fits = |pill: &Pill<'_>| {
             let is_apart = |other: &[Area; 2]| other.iter().zip(places(*pill)).all(|(a, b)| a.gap(b) > 0.0);
+            let [middle, _] = places(*pill);
             *pill != Pill::default()
-                && pill.area().half.0 <= (0.5 * way(it)).max(34.0)
+                && (pill.area().half.0 <= (0.5 * way(it)).max(34.0)
+                    || obstacles.iter().all(|other| other.gap(middle) > 0.0))
                 && taken.iter().all(is_apart)
         };
+        // A response or a command is known by its content, and any other message by its kind.
+        let short = if it.token.is_response || it.token.from.node().is_none() { face } else { name };
         let pill = match pills.is_empty() {
-            true => [long, face].into_iter().find(fits).unwrap_or(name),
-            false => [face, name].into_iter().find(fits).unwrap_or_default(),
+            true => [long, short, face].into_iter().find(fits).unwrap_or(name),
+            false => Some(if face == Pill::default() { name } else { face }).filter(fits).unwrap_or_default(),
         };
         taken.push(places(pill));
         pills.push((it.token.id, pill));

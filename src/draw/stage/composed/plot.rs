@@ -12,10 +12,13 @@ use crate::stage::numbers::{ceiling, number};
 use crate::word;
 
 pub(super) const EXTENT: Extent = Extent::new(146.0, 280.0);
+const TICKS_MAX: f64 = 8.0;
 const AXIS_WIDTH: f64 = 38.0;
 const LABEL_HEIGHT: f64 = 13.0;
 /// The names of periods are above the plot area, where no line can strike them.
 const HEADROOM: f64 = 13.0;
+/// A lower chart leaves those names to tooltips.
+const LOW_HEIGHT: f64 = 100.0;
 
 /// Maps a window of virtual time to a horizontal range.
 #[derive(Clone, Copy)]
@@ -38,7 +41,7 @@ impl TimeAxis {
     /// Draws round times below the box, and the cursor across it.
     pub(super) fn draw(self, sheet: &mut Sheet<'_>) {
         let (now_us, lang) = (sheet.frame.stage.now_us, sheet.view.lang);
-        let least_us = (self.span_us() as f64 * 72.0 / self.rect.width.max(1.0)) as u64;
+        let least_us = (self.span_us() as f64 / (self.rect.width / 72.0).clamp(1.0, TICKS_MAX)) as u64;
         let unit = 10_u64.pow(least_us.max(1).ilog10());
         let step = [1, 2, 5]
             .map(|factor| unit.saturating_mul(factor))
@@ -94,11 +97,13 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
         sheet.write(head, &subtitle.into(), TEXT, Anchor::Start, Paint::Muted);
     }
     let ends_width = (rect.width * 0.34).min(150.0);
+    let is_low = rect.height < LOW_HEIGHT;
+    let headroom = if is_low { 3.0 } else { HEADROOM };
     let area = Rect::new(
         rect.x + AXIS_WIDTH,
-        rect.y + HEADROOM,
+        rect.y + headroom,
         rect.width - AXIS_WIDTH - ends_width,
-        rect.height - HEADROOM - LINE - 2.0,
+        rect.height - headroom - LINE - 2.0,
     );
     let axis = TimeAxis { from_us: chart.from_us, to_us: chart.to_us, rect: area };
     let is_visible = |point: &&(u64, Option<i64>)| (chart.from_us..=chart.to_us).contains(&point.0);
@@ -120,7 +125,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
     let amount = |value: i64| number(value, chart.decimals) + &plot.unit;
 
     sheet.last_plot = Some((rect, area));
-    periods(sheet, plot, axis);
+    periods(sheet, plot, axis, !is_low);
     let third = if bottom < 0 { Some(bottom) } else { (top % 2 == 0).then_some(top / 2) };
     let is_apart = |value: &i64| (y(*value) - y(0)).abs() > LINE;
     for value in std::iter::once(top).chain(third).filter(is_apart).chain([0]) {
@@ -185,7 +190,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plot: &Plot, mut rect: Rect) {
     label_ends(sheet, ends, Rect::new(left, area.y - 4.0, right - left, area.height + 1.0));
 }
 
-fn periods(sheet: &mut Sheet<'_>, plot: &Plot, axis: TimeAxis) {
+fn periods(sheet: &mut Sheet<'_>, plot: &Plot, axis: TimeAxis, has_names: bool) {
     let (area, mut free_from) = (axis.rect, axis.rect.x);
     for (from_us, to_us, tone, text) in
         plot.chart.periods.iter().filter(|period| period.1 >= axis.from_us && period.0 <= axis.to_us)
@@ -195,7 +200,7 @@ fn periods(sheet: &mut Sheet<'_>, plot: &Plot, axis: TimeAxis) {
         sheet.push(band.item(0.0).class("period").fill(Paint::solid(*tone)).opacity(0.14).tooltip(text));
         let (width, end) = (TEXT.width(text), axis.x(sheet.frame.stage.now_us));
         let left = band.x.min(end - width);
-        if left >= free_from {
+        if has_names && left >= free_from {
             sheet.push(line((left, area.y - 7.0), text, TEXT, Anchor::Start).fill(Paint::text(*tone)));
             free_from = left + width + 6.0;
         }
@@ -204,6 +209,7 @@ fn periods(sheet: &mut Sheet<'_>, plot: &Plot, axis: TimeAxis) {
 
 /// Writes each label as near to its line as the others allow.
 fn label_ends(sheet: &mut Sheet<'_>, mut ends: Vec<End>, room: Rect) {
+    ends.sort_by_key(|end| !end.is_series);
     ends.truncate((room.height / LABEL_HEIGHT) as usize);
     ends.sort_by(|a, b| a.y.total_cmp(&b.y));
     let height = |end: &End| if TEXT.width(&end.name) + TEXT.width(&end.value) + 4.0 > room.width { 2.0 } else { 1.0 } * LABEL_HEIGHT;

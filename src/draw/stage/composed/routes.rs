@@ -82,14 +82,18 @@ impl Routes {
 
     /// A short path between a machine and a party that the picture leaves out.
     pub(super) fn offstage(&self, machine: Area, is_outgoing: bool) -> Route {
-        let stubs = SIDES.map(|side| {
+        let stub = |(side, reach): (Point, f64)| {
             let start = side_port(machine, side, machine.centre);
-            let stub = vec![start, self.inside(moved(start, side, 1.5 * LENGTH_MIN))];
+            let to = |reach| vec![start, self.inside(moved(start, side, reach))];
+            let stub = to(reach);
             // Other messages use the middle of the stage.
             let outward = distance(midway(&stub, 1.0), (self.room.0 / 2.0, self.room.1 / 2.0));
-            (HIDDEN_COST * self.hidden(&stub) - length(&stub) - outward / 100.0, stub)
-        });
-        let mut line = cheapest(stubs.into());
+            // The party's name is beyond the end.
+            (HIDDEN_COST * self.hidden(&to(reach + CORNER_GAP)) - length(&stub) - outward / 4.0, stub)
+        };
+        let stubs =
+            SIDES.into_iter().flat_map(|side| [1.0, 1.5, 2.5].map(|times| (side, times * LENGTH_MIN)));
+        let mut line = cheapest(stubs.map(stub).collect());
         if !is_outgoing {
             line.reverse();
         }

@@ -141,13 +141,6 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// Like [`Sheet::write_lines`], but leaves the text out rather than cut it.
-    pub(super) fn write_whole_lines(&mut self, rect: Rect, label: &Label, style: Paragraph) {
-        if wrap_whole(label, style.font, rect.width, style.lines_in(rect)).is_some() {
-            self.write_lines(rect, label, style);
-        }
-    }
-
     /// Writes a title above a part, unless it is empty.
     pub(super) fn title(&mut self, rect: &mut Rect, title: &Label) {
         if !title.is_empty() {

@@ -57,11 +57,15 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, slots: &Slots, mut rect: Rect) {
     }
     if let Some((needed, label)) = &slots.threshold {
         let x = left(usize::from(*needed)) - (DIVIDE + GAP) / 2.0;
-        let text = whole(label, TEXT, rect.right() - x - 5.0).filter(|_| headers_end < x - 2.0);
+        // The label is above the slots that it counts, unless a header is in the way.
+        let before = whole(label, TEXT, x - headers_end - 15.0).map(|text| (text, x - 5.0, Anchor::End));
+        let after = whole(label, TEXT, rect.right() - x - 5.0).filter(|_| headers_end < x - 2.0);
+        let text =
+            before.filter(|_| headers.height > 0.0).or(after.map(|text| (text, x + 5.0, Anchor::Start)));
         let top = if text.is_some() { headers.y } else { rect.y };
         let rule = Item::line((x, top), (x, rect.bottom() + 1.0)).class("threshold");
         sheet.push(rule.stroke(Paint::Ink, 2.2).round().tooltip(&label.text));
-        sheet.items.extend(text.map(|text| line((x + 5.0, headers.y + 5.5), text, TEXT, Anchor::Start)));
+        sheet.items.extend(text.map(|(text, x, anchor)| line((x, headers.y + 5.5), text, TEXT, anchor)));
     }
     if slots.on_disk > 0 {
         sheet.marks.add(Symbol::Disk);

@@ -1,9 +1,10 @@
-//! Text, figures, phase tracks, queues and trees.
+//! Text, figures, queues and trees.
 
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, line, whole};
 use super::tiles::glyph;
-use crate::kit::picture::{Figure, Glyph, Headline, Label, Queue, Steps, Symbol, Text};
+use crate::frame::Frame;
+use crate::kit::picture::{Figure, Glyph, Headline, Label, Queue, Symbol, Text};
 use crate::kit::tree::{Marker, TreeView};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
@@ -14,18 +15,22 @@ use crate::say;
 pub(super) const FIGURE: Extent = Extent::fixed(26.0);
 pub(super) const QUEUE: Extent = Extent::new(22.0, 30.0);
 pub(super) const TREE: Extent = Extent::new(100.0, 260.0);
+const HEADLINE: Font = Font::bold(15.0);
 const TREE_ROW: f64 = 20.0;
 const INDENT: f64 = 14.0;
 
 /// Draws the headline at the top of the stage, and returns its height.
 pub(super) fn headline(sheet: &mut Sheet<'_>, headline: &Headline, left: f64, width: f64) -> f64 {
     let rect = Rect::new(left, 3.0, width, 28.0);
-    let paint = if headline.tone == Tone::Bad { Paint::Bad } else { Paint::Ink };
-    sheet.write_lines(
-        rect,
-        &headline.label,
-        Paragraph { font: BOLD, paint, ..Paragraph::note(Tone::Plain, Anchor::Start) },
-    );
+    let Frame { annotations, stage } = sheet.frame;
+    let text = annotations.headline(stage);
+    let label = match annotations.violated() {
+        Some(name) => Label::or(text, say!(sheet.view.lang, "“{name}” is violated.", "违反了“{name}”。")),
+        None => text.into(),
+    };
+    let font = if HEADLINE.width(text) <= width { HEADLINE } else { BOLD };
+    let paint = if annotations.shows_harm() { Paint::Bad } else { Paint::Ink };
+    sheet.write_lines(rect, &label, Paragraph { font, paint, ..Paragraph::note(Tone::Plain, Anchor::Start) });
     let lines = std::mem::take(&mut sheet.items);
     sheet.push(Item::group(lines).key("headline").tooltip(&headline.detail));
     sheet.occupy(rect);
@@ -64,52 +69,6 @@ pub(super) fn figure(sheet: &mut Sheet<'_>, figure: &Figure, mut rect: Rect) {
         Anchor::Start,
         Paint::Muted,
     );
-}
-
-pub(super) fn steps_extent(steps: &Steps) -> Extent {
-    Extent::fixed(LINE) + Extent::new(16.0, 24.0).times(steps.rows.len())
-}
-
-pub(super) fn steps(sheet: &mut Sheet<'_>, steps: &Steps, mut rect: Rect) {
-    sheet.occupy(rect);
-    let names =
-        steps.rows.iter().map(|row| BOLD.width(&row.name) + 6.0).fold(0.0, f64::max).min(rect.width / 3.0);
-    let (left, pitch) = (rect.x + names, (rect.width - names) / steps.phases.len().max(1) as f64);
-    let x = |phase: usize| left + pitch * (phase as f64 + 0.5);
-    let header = rect.take_top(LINE);
-    for (at, phase) in steps.phases.iter().enumerate() {
-        sheet.write(
-            Rect::around((x(at), header.center().1), pitch - 2.0, LINE),
-            phase,
-            TEXT,
-            Anchor::Middle,
-            Paint::Muted,
-        );
-    }
-    let height = rect.height / steps.rows.len().max(1) as f64;
-    for row in &steps.rows {
-        let strip = rect.take_top(height);
-        let (y, paint) = (strip.center().1, Paint::line(row.tone));
-        sheet.write(
-            Rect { width: names, ..strip },
-            &row.name.as_str().into(),
-            BOLD,
-            Anchor::Start,
-            Paint::Ink,
-        );
-        sheet.push(
-            Item::line((x(0), y), (x(steps.phases.len().saturating_sub(1)), y)).stroke(Paint::Edge, 2.0),
-        );
-        let reached = row.phase.map(usize::from);
-        sheet.items.extend(reached.map(|phase| Item::line((x(0), y), (x(phase), y)).stroke(paint, 2.0)));
-        for at in 0..steps.phases.len() {
-            sheet.push(match reached {
-                Some(phase) if at == phase => Item::circle((x(at), y), 6.5).fill(Paint::solid(row.tone)),
-                Some(phase) if at < phase => Item::circle((x(at), y), 3.0).fill(paint),
-                _ => Item::circle((x(at), y), 3.0).fill(Paint::Paper).stroke(Paint::Absent, 1.0),
-            });
-        }
-    }
 }
 
 pub(super) fn queue(sheet: &mut Sheet<'_>, queue: &Queue, mut rect: Rect) {
@@ -194,7 +153,8 @@ pub(super) fn tree(sheet: &mut Sheet<'_>, tree: &TreeView, mut rect: Rect) {
         let place = strip.take_left(BOLD.width(&name) + 8.0);
         let ink = if row.marker == Marker::Absent { Paint::Muted } else { Paint::Ink };
         sheet.push(line((place.x, y), name, BOLD, Anchor::Start).class("value").fill(ink).tooltip(&row.hint));
-        let observers = Label::from(format!("{}: {}", tree.observer_label, row.observers.join(", ")));
+        let observers = row.observers.join(", ");
+        let observers = Label::or(format!("{}: {observers}", tree.observer_label), observers);
         if let Some(text) = whole(&observers, TEXT, strip.width).filter(|_| !row.observers.is_empty()) {
             strip.width -= sheet.write(strip, &text.into(), TEXT, Anchor::End, Paint::Contender) + 6.0;
         }

@@ -93,7 +93,6 @@ pub(super) fn pointer(shape: PointerShape, tone: Tone, x: f64, top: f64, bottom:
     match shape {
         PointerShape::Line => Item::line((x, top), (x, bottom)).stroke(paint, 2.2).round(),
         PointerShape::Triangle => triangle.fill(paint).stroke(paint, 1.2),
-        PointerShape::HollowTriangle => triangle.fill(Paint::Raised).stroke(paint, 1.4),
     }
     .class("pointer")
 }

@@ -13,6 +13,8 @@ use crate::stage::marks::bar;
 
 const NAME_WIDTH_MAX: f64 = 130.0;
 const MARK_HEIGHT: f64 = 17.0;
+/// Lower rows have no text.
+const LABELED_ROW_MIN: f64 = 12.0;
 
 pub(super) fn extent(title: &Label, timeline: &Timeline) -> Extent {
     Extent::fixed(title_height(title) + LINE + 2.0) + Extent::new(20.0, 48.0).times(timeline.rows.len())
@@ -45,10 +47,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, title: &Label, timeline: &Timeline, mu
     let height = area.height / timeline.rows.len().max(1) as f64;
     for row in &timeline.rows {
         let name = names.take_top(height);
-        sheet.push(
-            line((name.x, name.center().1), BOLD.fit(&row.name, name.width - 4.0), BOLD, Anchor::Start)
-                .class("value"),
-        );
+        if height >= LABELED_ROW_MIN {
+            let text = BOLD.fit(&row.name, name.width - 4.0);
+            sheet.push(line((name.x, name.center().1), text, BOLD, Anchor::Start).class("value"));
+        }
         draw_row(sheet, timeline, row, axis, area.take_top(height));
     }
 }
@@ -73,13 +75,15 @@ fn draw_row(sheet: &mut Sheet<'_>, timeline: &Timeline, row: &TimelineRow, axis:
     for mark in row.marks.iter().rev().filter(|mark| mark.at_us >= timeline.from_us) {
         let (x, width) = (axis.x(mark.at_us), BOLD.width(&mark.text) + 8.0);
         let center = within(x, strip.x + width / 2.0, strip.right() + 10.0 - width / 2.0);
-        if !mark.text.is_empty() && center + width / 2.0 <= free_until {
+        if strip.height >= LABELED_ROW_MIN && !mark.text.is_empty() && center + width / 2.0 <= free_until {
             let tile = Tile::new(mark.text.as_str(), Fill::Filled, mark.tone).hint(&mark.hint);
             tiles::tile(sheet, &tile, Rect::around((center, y), width, MARK_HEIGHT));
+            // A mark moves with the axis, which is not a change of state.
+            sheet.tiles.pop();
             free_until = center - width / 2.0 - 2.0;
         } else if x <= free_until {
             sheet.push(
-                Rect::around((x, y), 2.0, MARK_HEIGHT)
+                Rect::around((x, y), 2.0, MARK_HEIGHT.min(strip.height))
                     .item(0.0)
                     .fill(Paint::line(mark.tone))
                     .tooltip(&mark.hint),

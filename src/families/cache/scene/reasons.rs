@@ -212,7 +212,7 @@ fn predicate(why: R, names: &dyn Names) -> String {
             it!("learns that {} refused the connection.", "得知{}拒绝了连接。", name(cache))
         }
 
-        R::Configures(operation) => it!("applies “{}”.", "应用“{}”。", operation_text(operation)),
+        R::Configures(operation) => it!("applies “{}”.", "执行“{}”。", operation_text(operation)),
         R::RefusesOperation => it!(
             "refuses the operation: it is for another role, or out of range.",
             "拒绝该操作：它不适用于这个角色，或超出范围。"

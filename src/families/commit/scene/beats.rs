@@ -53,7 +53,7 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
                 .tone(Tone::Contender)
         }
         Message::InDoubt { .. } => {
-            Cue::new(say!(lang, "{from} know{s} no decision.", "{from} 也不知道决定。"))
+            Cue::new(say!(lang, "{from} lack{s} the decision too.", "{from} 也不知道决定。"))
                 .face("")
                 .tone(Tone::Contender)
         }

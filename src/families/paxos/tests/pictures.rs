@@ -33,7 +33,11 @@ fn a_proposer_is_shown_to_adopt_a_reported_value() {
 fn a_violation_is_shown_with_its_cause() {
     assert_shows::<Synod>(
         "paxos/forgotten",
-        &["n3 no longer refuses ballots below 1.n2", "forgot its promise for 1.n2"],
+        &[
+            "n3 no longer refuses ballots below 1.n2",
+            "forgot its promise for 1.n2",
+            "Deliberate bug: A restarted",
+        ],
     );
     assert_shows::<MultiPaxos>(
         "multi-paxos/flexible-broken",

@@ -257,6 +257,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.disk.held.hold(until, Action::Campaign { term: self.term, began_us, leadership_transfer });
     }
 
+    /// Whether an election that is not a leadership transfer waits for the disk.
+    #[cfg(feature = "scene")]
+    pub(crate) fn holds_ordinary_campaign(&self) -> bool {
+        let is_it = |action: &Action| matches!(action, Action::Campaign { term, leadership_transfer: false, .. } if *term == self.term);
+        self.disk.held.iter().any(is_it)
+    }
+
     // Inlined, so that the response is built in the queue instead of being copied there.
     #[inline(always)]
     fn hold_response(

@@ -44,7 +44,10 @@ fn joint_consensus_shows_both_majorities() {
 
 #[test]
 fn a_stale_read_is_shown_with_its_cause() {
-    assert_states("raft/stale-read-broken", &["a = “old”", "“new” in entry 4"]);
+    assert_states(
+        "raft/stale-read-broken",
+        &["a = “old”", "“new” in entry 4", "Deliberate bug: read without round"],
+    );
 }
 
 #[test]

@@ -37,6 +37,7 @@ pub use self::message::{
 pub use self::monitor::{Invariants, Violation};
 pub use self::options::{BreakRules, Options, Rule};
 pub use self::reason::{Label, Reason, SyncKind};
+#[cfg(feature = "scene")]
 pub(crate) use self::server::Question;
 pub use self::server::{Log, Phase, Server};
 pub use self::session::{Event, Session, WATCHES_MAX};

@@ -81,9 +81,9 @@ fn has_just_won_pre_vote(now: &Situation<'_>, node: &Server) -> bool {
     };
     now.moment.options().pre_vote
         && node.role() == Role::Candidate
+        && others.all(|other| other.term() < node.term())
         // A leadership transfer skips the pre-vote.
-        && others.all(|other| other.term() < node.term() && other.transferring_to() != Some(id))
-        && (node.votes().is_some_and(|votes| votes.granted.is_empty()) || is_asking())
+        && (node.holds_ordinary_campaign() || is_asking())
 }
 
 fn count(now: &Situation<'_>, node: &Server) -> Count {

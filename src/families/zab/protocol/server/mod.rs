@@ -8,6 +8,7 @@ mod leader;
 mod log;
 mod store;
 mod synchronization;
+#[cfg(feature = "scene")]
 mod tally;
 
 use lamplight_protocol::channel::Segment;
@@ -20,6 +21,7 @@ use self::follower::Follower;
 use self::leader::Leader;
 pub use self::log::Log;
 use self::store::Store;
+#[cfg(feature = "scene")]
 pub(crate) use self::tally::Question;
 use super::{
     ClientPacket, Context, Message, Notification, Options, Packet, Reason, Record, State, Timer, Tree, Vote,
