@@ -113,6 +113,9 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Completes { error: Some(error), .. } | R::Fails(_, error) => {
             say!(lang, "{who} get{s} {error:?}.", "{who} 得到 {error:?}。")
         }
+        R::SyncsWithoutQuorum => {
+            say!(lang, "{who} skip{s} the leadership check.", "{who} 未确认自己是否仍是领导者。")
+        }
         R::SessionExpired => say!(lang, "{who} lose{s} the session.", "{who} 的会话已过期。"),
         R::Notified(..) => say!(lang, "{who}'s watch fires.", "{who} 的监视被触发。"),
         R::LostQuorum => say!(lang, "Without a quorum, {who} step{s} down.", "不足法定人数，{who} 退位。"),

@@ -27,7 +27,10 @@ fn assert_states(id: &str, facts: &[&str]) {
 
 #[test]
 fn a_skipped_truncation_is_shown_only_where_it_happened() {
-    assert_states("zab/late-joiner-broken", &["kept uncommitted 1:2", "1:2 ×", "Deliberate bug: "]);
+    assert_states(
+        "zab/late-joiner-broken",
+        &[r#"fill: Solid, tone: Bad, hint: "n3 kept uncommitted 1:2"#, "Deliberate bug: "],
+    );
     assert!(!picture_at_point("zab/late-joiner").contains("kept uncommitted"));
 }
 

@@ -27,7 +27,7 @@ fn of_packet(packet: &Packet, lang: Lang) -> String {
             say!(lang, "knows epoch {accepted_epoch}", "已知纪元 {accepted_epoch}")
         }
         Packet::LeaderInfo { epoch } => say!(lang, "new epoch {epoch}", "新纪元 {epoch}"),
-        Packet::NewLeader { epoch } => say!(lang, "of epoch {epoch}", "纪元 {epoch}"),
+        Packet::NewLeader { epoch } => say!(lang, "adopt epoch {epoch}", "采用纪元 {epoch}"),
         Packet::AckEpoch { last_zxid: zxid, .. } | Packet::AckNewLeader(zxid) | Packet::Ack(zxid) => {
             say!(lang, "has {zxid}", "已有 {zxid}")
         }
@@ -45,7 +45,7 @@ fn of_packet(packet: &Packet, lang: Lang) -> String {
         Packet::Commit(zxid) => zxid.to_string(),
         Packet::Proposal(txn) => txn.zxid.to_string(),
         Packet::Request { call: Call::Write(_, request), .. } => of_request(request),
-        Packet::Request { .. } => say!(lang, "session", "会话"),
+        Packet::Request { .. } => say!(lang, "session request", "会话请求"),
         Packet::Resolved { resolution, .. } => resolution_text(resolution, lang).to_owned(),
         Packet::Ping => say!(lang, "alive?", "存活？"),
         Packet::PingReply(_) => say!(lang, "alive", "存活"),
@@ -60,7 +60,7 @@ fn of_client_packet(packet: &ClientPacket, lang: Lang) -> String {
         ClientPacket::Request(request) => of_request(request),
         ClientPacket::Response { result, .. } => shorten(&result_text(result, lang)),
         ClientPacket::Event(event) => event_text(event, lang),
-        ClientPacket::Expired => say!(lang, "session", "会话"),
+        ClientPacket::Expired => say!(lang, "session over", "会话结束"),
         ClientPacket::Ping => say!(lang, "alive?", "存活？"),
         ClientPacket::PingReply => say!(lang, "alive", "存活"),
     }

@@ -1,4 +1,4 @@
-//! The servers' logs. A zxid has the same place in each, so that they can be compared.
+//! The servers' logs. They are aligned by position, so that a truncation changes only its own log.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
@@ -21,15 +21,16 @@ pub(super) fn slots(ensemble: &Ensemble<'_>, id: NodeId, is_wide: bool) -> Slots
         4 => NARROW_COLUMNS - 1,
         _ => NARROW_COLUMNS - 2,
     };
-    let latest = ensemble.zxids.len().saturating_sub(count);
+    let latest = columns(ensemble).saturating_sub(count);
     let first = flawed_column(ensemble).map_or(latest, |column| column.min(latest));
-    let tiles = (first..first + count).map(|column| tile(ensemble, id, *ensemble.zxids.get(column)?));
+    let row = row(ensemble, id);
+    let tiles = (first..first + count).map(|column| tile(ensemble, id, *row.get(column)?));
     Slots::new(72, tiles.map(|tile| Content::from(tile).into()))
 }
 
 pub(super) fn table(ensemble: &Ensemble<'_>) -> Lanes {
     let lane = |id: &NodeId| {
-        let tiles = ensemble.zxids.iter().map(|zxid| tile(ensemble, *id, *zxid)).collect();
+        let tiles = row(ensemble, *id).iter().map(|zxid| tile(ensemble, *id, *zxid)).collect();
         Lane::new(Some(Address::Node(*id)), id.to_string(), tiles)
     };
     let mut rows: Vec<Lane> = ensemble.shown.iter().map(lane).collect();
@@ -39,7 +40,7 @@ pub(super) fn table(ensemble: &Ensemble<'_>) -> Lanes {
     Lanes {
         focus: flawed_column(ensemble).map(|column| column as u16),
         // Empty columns keep the first tiles from changing their width as the history grows.
-        columns: vec![String::new(); ensemble.zxids.len().max(WIDE_COLUMNS)],
+        columns: vec![String::new(); columns(ensemble).max(WIDE_COLUMNS)],
         rows,
         name_width: 40,
         tile_width: (8 * longest(ensemble) as u16 + 10).max(36),
@@ -47,29 +48,39 @@ pub(super) fn table(ensemble: &Ensemble<'_>) -> Lanes {
     }
 }
 
+/// The zxid in each of a server's columns. Only a committed transaction that it has skipped leaves a gap.
+fn row(ensemble: &Ensemble<'_>, id: NodeId) -> Vec<Zxid> {
+    let Some(server) = ensemble.server(id) else { return Vec::new() };
+    let Some(log) = server.log() else { return Vec::new() };
+    let has_column = |zxid: &Zxid| {
+        log.get(*zxid).is_some()
+            || (ensemble.is_committed(*zxid) && *zxid <= log.last_zxid())
+            || ensemble.flaw(server, *zxid).is_some()
+    };
+    ensemble.zxids.iter().copied().filter(has_column).collect()
+}
+
+fn columns(ensemble: &Ensemble<'_>) -> usize {
+    ensemble.shown.iter().map(|id| row(ensemble, *id).len()).max().unwrap_or(0)
+}
+
 fn longest(ensemble: &Ensemble<'_>) -> usize {
     ensemble.zxids.iter().map(|zxid| zxid.to_string().len()).max().unwrap_or(0)
 }
 
 fn flawed_column(ensemble: &Ensemble<'_>) -> Option<usize> {
-    let (_, flawed, _) = ensemble.worst_flaw()?;
-    ensemble.zxids.iter().position(|zxid| *zxid == flawed)
+    let (_, flawed, id) = ensemble.worst_flaw()?;
+    row(ensemble, id).iter().position(|zxid| *zxid == flawed)
 }
 
 fn tile(ensemble: &Ensemble<'_>, id: NodeId, zxid: Zxid) -> Option<Tile> {
     let lang = ensemble.lang;
     let server = ensemble.server(id)?;
     let log = server.log()?;
-    if let Some(flaw) = ensemble.flaw(server, zxid) {
-        let crossed = Label::or(format!("{zxid} ×"), zxid.to_string());
-        let tile = match flaw {
-            Flaw::Missing => {
-                Tile::new(Label::or(word!(lang, "missing", "缺失"), "!"), Fill::Solid, Tone::Bad)
-            }
-            Flaw::Kept => Tile::new(crossed, Fill::Outlined, Tone::Bad),
-            Flaw::Surplus => Tile::new(crossed, Fill::Outlined, Tone::Contender),
-        };
-        return Some(tile.hint(flaw.text(id, zxid, lang)));
+    let flaw = ensemble.flaw(server, zxid);
+    if let Some(flaw @ Flaw::Missing) = flaw {
+        let text = Label::or(word!(lang, "missing", "缺失"), "!");
+        return Some(Tile::new(text, Fill::Solid, Tone::Bad).hint(flaw.text(id, zxid, lang)));
     }
     let era = Tone::Era(zxid.epoch.into());
     if zxid <= log.base() {
@@ -86,6 +97,10 @@ fn tile(ensemble: &Ensemble<'_>, id: NodeId, zxid: Zxid) -> Option<Tile> {
         Change::SetData { data, .. } => Label::or(format!("{zxid} “{data}”"), cell.text),
         _ => cell.text.into(),
     };
+    if let Some(flaw) = flaw.filter(|flaw| *flaw == Flaw::Kept || ensemble.is_up(id)) {
+        let tone = if flaw == Flaw::Kept { Tone::Bad } else { Tone::Contender };
+        return Some(Tile::new(text, Fill::Solid, tone).hint(flaw.text(id, zxid, lang)));
+    }
     // A disk does not record commits, so a crashed server's log shows what the ensemble has committed.
     let is_committed = cell.settled || (!ensemble.is_up(id) && ensemble.is_committed(zxid));
     Some(Tile::new(text, if is_committed { Fill::Filled } else { Fill::Outlined }, era).hint(cell.hint))

@@ -32,7 +32,7 @@ pub(super) fn of(moment: &Moment<'_, Zab>) -> Picture {
         .headline(headline, tone, "")
         .explain(Symbol::Tile(Fill::Filled, Tone::Era(1)), word!(lang, "committed", "已提交"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), word!(lang, "pending", "待确认"))
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Contender), word!(lang, "conflict", "冲突"))
+        .explain(Symbol::Tile(Fill::Solid, Tone::Contender), word!(lang, "conflict", "冲突"))
         .explain(Symbol::Tile(Fill::Solid, Tone::Member), word!(lang, "watch", "监视"));
     if (moment.options().committed_log as usize) < ensemble::COLUMNS {
         picture = picture.explain(Symbol::Sample("S".to_owned()), word!(lang, "snapshot", "快照"));
