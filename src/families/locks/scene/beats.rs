@@ -81,6 +81,8 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Acquires { token } => {
             say!(lang, "{who} lock{s} with token {token}.", "{who} 获得锁（令牌 {token}）。")
         }
+        R::SendsGet => say!(lang, "{who} check{s} the lock.", "{who} 检查锁是否空闲。"),
+        R::ReleasesEarly => say!(lang, "{who} unlock{s} before working.", "{who} 还没工作就解锁。"),
         R::LockIsTaken => say!(lang, "{who} fail{s} to lock.", "{who} 没有得到锁。"),
         R::Waits { .. } => say!(lang, "{who} wait{s} in the queue.", "{who} 排队等待。"),
         R::Works { .. } => say!(lang, "{who} start{s} to compute.", "{who} 开始计算。"),

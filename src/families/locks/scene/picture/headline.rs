@@ -8,7 +8,7 @@ use lamplight_scene::say;
 use super::{Moment, workers};
 use crate::protocol::Locks;
 use crate::protocol::history::{Event, State};
-use crate::protocol::worker::Worker;
+use crate::protocol::worker::{Phase, Worker};
 
 pub(super) fn headline(moment: &Moment) -> (String, Tone) {
     let lang = moment.lang;
@@ -52,7 +52,7 @@ pub(super) fn headline(moment: &Moment) -> (String, Tone) {
     }
     match monitor.believers.first().and_then(|id| Some(workers::loss(moment, id)?.sentence(id, lang))) {
         Some(text) => (text, Tone::Bad),
-        None => (ownership(moment), Tone::Plain),
+        None => (late_write(moment).unwrap_or_else(|| ownership(moment)), Tone::Plain),
     }
 }
 
@@ -67,6 +67,16 @@ fn last_access(moment: &Moment) -> Option<(NodeId, Event)> {
     periods
         .all(|period| period.state != State::Believes || period.from_us <= at_us)
         .then_some((worker, event))
+}
+
+fn late_write(moment: &Moment) -> Option<String> {
+    let phase = |id| Some(moment.cluster.node(id)?.worker()?.phase);
+    let n = moment.node_ids().find(|id| phase(*id) == Some(Phase::Unconfirmed))?.0 + 1;
+    Some(say!(
+        moment.lang,
+        "Worker {n} noticed the timeout only after sending its write.",
+        "工作节点 {n} 发出写入后才发现锁已超时。"
+    ))
 }
 
 fn ownership(moment: &Moment) -> String {

@@ -5,11 +5,12 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Card, Content, Fill, Label, Slot, Slots, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
+use lamplight_sim::step::{Body, Event};
 
 use super::loss::Loss;
 use super::{Moment, server_ids, worker_label};
 use crate::protocol::worker::{Phase, Worker};
-use crate::protocol::{Locks, Service};
+use crate::protocol::{Locks, Message, Outcome, Service};
 use crate::scene::facts;
 
 pub(super) fn card(moment: &Moment, id: NodeId) -> Card {
@@ -20,12 +21,14 @@ pub(super) fn card(moment: &Moment, id: NodeId) -> Card {
     let card = Card::new([Address::Node(id)], worker_label(id, lang));
     let lock = lock(moment, id, worker);
     let value = match phase {
-        Phase::Working(value) | Phase::Writing(value) => {
-            let text = Label::or(format!("{}→{value}", value.saturating_sub(1)), value.to_string());
-            Some(Tile::new(text, Fill::Filled, Tone::Plain))
-        }
+        Phase::Working(value) | Phase::Writing(value) => Some(value),
+        Phase::Unconfirmed => worker.and_then(|worker| value_in_flight(moment, worker)),
         _ => None,
     };
+    let value = value.map(|value| {
+        let text = Label::or(format!("{}→{value}", value.saturating_sub(1)), value.to_string());
+        Tile::new(text, Fill::Filled, Tone::Plain)
+    });
     if options.workers > 2 {
         let slots = [lock.content, value.into()].map(Slot::from);
         let narrow = Slots::new(68, slots.first().cloned());
@@ -44,27 +47,44 @@ pub(super) fn card(moment: &Moment, id: NodeId) -> Card {
     if options.service == Service::Redlock {
         return card.with(Block::row(vec![slots.weight(2), grants(moment, worker)]).gaps(4, 0));
     }
-    let status = if worker.is_some_and(Worker::believes) || phase == Phase::Unconfirmed {
-        facts::phase(phase, lang).1
-    } else {
-        ""
+    let status = match phase {
+        Phase::Idle | Phase::Acquiring | Phase::BackingOff => "",
+        Phase::Unconfirmed => facts::phase(Phase::Writing(0), lang).1,
+        _ => facts::phase(phase, lang).1,
     };
     card.status(status, Tone::Plain).with(slots)
+}
+
+/// A worker forgets its value when its lock lapses, but its write or the acknowledgment still carries it.
+fn value_in_flight(moment: &Moment, worker: &Worker) -> Option<u64> {
+    moment.cluster.queue().iter().find_map(|entry| {
+        let Event::Message(envelope) = &entry.event else { return None };
+        match &envelope.body {
+            Body::Peer(Message::Access(access)) if access.owner == worker.owner => access.write,
+            Body::Peer(Message::Outcome(owner, Outcome::Written(value))) if *owner == worker.owner => {
+                Some(*value)
+            }
+            _ => None,
+        }
+    })
 }
 
 /// A padlock is the worker's belief. It is red where the lock service disagrees.
 fn lock(moment: &Moment, id: NodeId, worker: Option<&Worker>) -> Slot {
     let lang = moment.lang;
     let title = word!(lang, "lock", "锁");
+    if worker.is_some_and(|worker| worker.phase == Phase::Unconfirmed) {
+        let text = Label::or(word!(lang, "timed out", "已超时"), "×");
+        return Content::Tile(Tile::new(text, Fill::Outlined, Tone::Bad)).under(title);
+    }
     if !worker.is_some_and(Worker::believes) {
         let tile =
             Tile::new(Label::or(word!(lang, "waiting", "等待中"), "?"), Fill::Outlined, Tone::Contender);
         return Content::from(worker.is_some_and(Worker::is_waiting).then_some(tile)).under(title);
     }
     match loss(moment, id) {
-        Some(loss) => {
-            Content::Lock(Tone::Bad, loss.sentence(id, lang)).under(Label::or(loss.word(lang), title))
-        }
+        Some(loss) => Content::Lock(Tone::Bad, loss.sentence(id, lang))
+            .under(Label::or(word!(lang, "believes", "自认持有"), title)),
         None if has_stolen(moment, id) => {
             Content::Lock(Tone::Member, say!(lang, "It holds a stolen lock", "持有抢来的锁")).under(title)
         }
