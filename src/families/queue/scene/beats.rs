@@ -6,8 +6,8 @@ use lamplight_scene::{Lang, say};
 
 use crate::protocol::{Error, Fetched, Message, Reason as R};
 
-pub(super) fn cue(message: &Message, from: &Parties, lang: Lang) -> Option<Cue> {
-    let cue = sentence(message, from, lang)?;
+pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+    let cue = sentence(message, from, to, lang)?;
     // A record travels under the name that it has in the logs.
     Some(match message {
         Message::Produce(produce) => cue.face(produce.item.to_string()),
@@ -21,23 +21,17 @@ pub(super) fn cue(message: &Message, from: &Parties, lang: Lang) -> Option<Cue> 
     })
 }
 
-fn sentence(message: &Message, from: &Parties, lang: Lang) -> Option<Cue> {
+fn sentence(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
     let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
     Some(Cue::new(match message {
-        Message::Produce(produce) => {
-            say!(lang, "{from} send{s} record {}.", "{from} 发送记录 {}。", produce.item)
+        // Different records share one sentence when they travel together, so only their tokens name them.
+        Message::Produce(_) => say!(lang, "{from} write{s} to {to}.", "{from} 向 {to} 发送记录。"),
+        Message::ProduceResponse(_, Ok(_)) => {
+            say!(lang, "{from} acknowledge{s} the write.", "{from} 确认写入。")
         }
-        Message::ProduceResponse(produce, Ok(_)) => {
-            say!(lang, "{from} acknowledge{s} record {}.", "{from} 确认记录 {}。", produce.item)
-        }
-        Message::ProduceResponse(produce, _) => {
-            return refusal(say!(
-                lang,
-                "{from} report{s} an error for {}.",
-                "{from} 对记录 {} 返回错误。",
-                produce.item
-            ));
+        Message::ProduceResponse(..) => {
+            return refusal(say!(lang, "{from} report{s} a write error.", "{from} 返回写入错误。"));
         }
         // This fetch asks for an offset instead of records.
         Message::Fetch(fetch) if fetch.consumer.is_some_and(|consumer| consumer.wants_latest) => return None,
@@ -83,6 +77,9 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Copies { .. } => say!(lang, "{who} append{s} the records.", "{who} 追加这些记录。"),
         R::Commits { high_watermark: mark, .. } => {
             say!(lang, "The high watermark reaches {mark}.", "高水位推进到 {mark}。")
+        }
+        R::ProposesIsr { joins: true, .. } => {
+            say!(lang, "{who} propose{s} a larger ISR.", "{who} 提议扩大 ISR。")
         }
         R::Diverges(_) => say!(lang, "The logs have diverged.", "日志出现分歧。"),
         R::Truncates { end, .. } => {

@@ -204,8 +204,8 @@ impl Portray for Queue {
         Some(picture::picture(moment))
     }
 
-    fn cue(message: &Message, from: &Parties, _to: &Parties, lang: Lang) -> Option<Cue> {
-        beats::cue(message, from, lang)
+    fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        beats::cue(message, from, to, lang)
     }
 
     fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {

@@ -63,6 +63,9 @@ fn harm(shown: &Shown<'_>) -> Option<String> {
         None if monitor.rewinds > 0 => {
             say!(lang, "{first}, and a consumer has rewound", "{first}，消费者已回退")
         }
+        None if counts.lost > 0 && shown.options.acks == Acks::One => {
+            say!(lang, "{first}; acks=1 waited only for the leader", "{first}；acks=1 只等领导者写入就确认")
+        }
         None if counts.lost > 0 => {
             say!(lang, "{first} despite being {}", "{first}（此前{}）", promise(shown))
         }
@@ -99,7 +102,11 @@ fn outage(shown: &Shown<'_>) -> Option<String> {
         return Some(say!(lang, "{leader}, the leader, is down", "领导者 {leader} 已宕机"));
     }
     if shown.leader().is_none() {
-        return Some(say!(lang, "{partition} has no active leader", "{partition}暂无可用的领导者"));
+        return Some(say!(
+            lang,
+            "{leader} is named leader, but has not taken over",
+            "{leader} 已被指定为领导者，但尚未接手"
+        ));
     }
     let shortage = match shown.state.isr.len() {
         count if count < shown.options.min_insync_replicas => {
