@@ -64,7 +64,11 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             "{who} 不经怀疑就将 {target} 记为死亡。"
         ),
         R::Declares(suspect) => {
-            say!(lang, "{who} declare{s} suspect {suspect} dead.", "怀疑超时，{who} 宣告 {suspect} 死亡。")
+            say!(
+                lang,
+                "The suspicion times out: {who} declare{s} {suspect} dead.",
+                "怀疑超时，{who} 宣告 {suspect} 死亡。"
+            )
         }
         R::Refutes(incarnation) => say!(
             lang,
@@ -78,6 +82,9 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             State::Left => say!(lang, "{who} learn{s} that {member} left.", "{who} 得知 {member} 已退出。"),
         },
         R::Clears => say!(lang, "{who} drop{s} the last accusation.", "{who} 撤销最后一项指控。"),
+        R::Writes(own) if own.state == State::Left => {
+            say!(lang, "{who} record{s} the departure on disk.", "{who} 把退出记入磁盘。")
+        }
         R::Leaves => say!(lang, "{who} leave{s} the group.", "{who} 退出成员组。"),
         _ => return None,
     })

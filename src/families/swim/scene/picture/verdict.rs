@@ -41,12 +41,12 @@ fn departure(group: &Group, subject: &Subject) -> (String, Tone) {
     let unaware = subject.alive_for.union(subject.suspected_by);
     let text = if unaware.is_empty() {
         return (say!(lang, "{fact}, and every member knows.", "{fact}，所有成员都已知道。"), Tone::Good);
-    } else if unaware != group.observers {
+    } else if group.observers.iter().any(|id| id != subject.id && !unaware.contains(id)) {
         say!(lang, "{fact}, but not every member knows yet.", "{fact}，但还有成员不知道。")
     } else if subject.suspected_by.is_empty() {
         say!(lang, "{fact}, but no member knows yet.", "{fact}，但还没有成员知道。")
     } else {
-        say!(lang, "{fact}, but is only a suspect so far.", "{fact}，但目前只是被怀疑。")
+        say!(lang, "{fact}, but stays a suspect until a timeout.", "{fact}，但超时之前只是被怀疑。")
     };
     (text, Tone::Contender)
 }
