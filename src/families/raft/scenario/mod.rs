@@ -41,11 +41,11 @@ impl Presets for Server {
         ("raft/slow-disk", "time > 500ms and n1.commit_index >= 4"),
         ("raft/snapshot", "delivers InstallSnapshot"),
         ("raft/duel", "answers >= 1"),
-        ("raft/stale-read", "2 nodes lead and time >= 3s"),
-        ("raft/stale-read-broken", "violated"),
+        ("raft/stale-read", "2 nodes lead and c2.answered >= 2"),
+        ("raft/stale-read-broken", "violated and c2.answered >= 2"),
         ("raft/lost-disk", "any node is kept out"),
         ("raft/disruptive", "not cluster.split and time > 1s and no node leads"),
-        ("raft/transfer", "any node leads and any node.term = 2"),
+        ("raft/transfer", "n2 leads and n2.term = 2"),
         ("raft/lost-answer", "c1.answered >= 2"),
         ("raft/lost-answer-broken", "c1.answered >= 2"),
         ("raft/first-election", "any node leads"),
@@ -60,7 +60,7 @@ impl Presets for Server {
         ("raft/removed-server-broken", "time > 750ms and no node leads"),
         ("raft/follower-read", "c2 was answered"),
         ("raft/lease-drift", "c2.answered >= 2"),
-        ("raft/lease-drift-broken", "violated"),
+        ("raft/lease-drift-broken", "violated and c2.answered >= 2"),
         ("raft/figure-16", "any node is down and any node leads and any node.term >= 2"),
     ];
 

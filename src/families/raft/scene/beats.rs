@@ -6,7 +6,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say, word};
 
 use crate::group::message::AppendResult::{Matched, OldTerm, Rejected};
-use crate::group::{BaseReason, Message, MessageOf, Reason};
+use crate::group::{BaseReason, ChangeStep, Message, MessageOf, Reason};
 
 pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
@@ -79,7 +79,24 @@ pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: 
 
 pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
-    let Reason::Base(why) = why else { return None };
+    Some(match why {
+        Reason::Base(why) => return base_outcome(why, who, lang),
+        Reason::LeaseRead { remaining_us: 0, .. } => {
+            say!(lang, "{who} trust{s} an expired lease.", "{who} 凭过期的租约直接读取。")
+        }
+        Reason::LeaseRead { .. } => say!(lang, "{who} trust{s} the lease.", "{who} 凭租约直接读取。"),
+        Reason::IgnoredNonVoter { .. } => {
+            say!(lang, "{who} ignore{s} the non-voter.", "{who} 不理会非投票成员。")
+        }
+        Reason::ConfigurationAppended { step: ChangeStep::Direct, .. } => {
+            say!(lang, "{who} skip{s} joint consensus.", "{who} 跳过联合共识，直接更换投票成员。")
+        }
+        _ => return None,
+    })
+}
+
+fn base_outcome(why: &BaseReason, who: &Parties, lang: Lang) -> Option<String> {
+    let s = who.s();
     Some(match why {
         BaseReason::ElectionTimedOut { .. } => {
             say!(lang, "{who} time{s} out.", "{who} 等待超时。")
@@ -90,6 +107,12 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
         BaseReason::StandsForElection { term } => {
             say!(lang, "{who} campaign{s} in term {term}.", "{who} 在任期 {term} 发起选举。")
         }
+        // After the first term, the new entry could be mistaken for a request to the previous leader.
+        BaseReason::BecameLeader { term: term @ 2.., .. } => say!(
+            lang,
+            "{who} win{s} term {term}, appending a no-op.",
+            "{who} 在任期 {term} 当选，追加空操作。"
+        ),
         BaseReason::BecameLeader { term, .. } => {
             say!(lang, "{who} win{s} term {term}.", "{who} 赢得任期 {term} 的选举。")
         }
@@ -131,6 +154,13 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
                 "条目 {index} 属于旧任期，不能按副本数提交。"
             )
         }
+        BaseReason::ReadConfirmed { round: 0, .. } => {
+            say!(lang, "{who} skip{s} the leadership check.", "{who} 未确认领导权就读取。")
+        }
+        BaseReason::TransferBegins { to, .. } => {
+            say!(lang, "{who} start{s} handing leadership to {to}.", "{who} 开始向 {to} 移交领导权。")
+        }
+        BaseReason::ToldToTimeOutNow { .. } => say!(lang, "{who} campaign{s} at once.", "{who} 随即参选。"),
         BaseReason::OnlyLeaderServes { .. } => {
             say!(lang, "Only a leader serves clients.", "只有领导者处理请求。")
         }

@@ -44,15 +44,15 @@ fn joint_consensus_shows_both_majorities() {
 
 #[test]
 fn a_stale_read_is_shown_with_its_cause() {
-    assert_states(
-        "raft/stale-read-broken",
-        &["a = “old”", "“new” in entry 4", "Deliberate bug: read without round"],
-    );
+    let picture = picture_when(PROTOCOLS, "scenario raft/stale-read-broken", "violated");
+    for fact in ["a = “old”", "“new” in entry 4", "Deliberate bug: read without round"] {
+        assert!(picture.contains(fact), "{fact}: {picture}");
+    }
 }
 
 #[test]
 fn a_replaced_leader_is_not_red_while_every_rule_holds() {
-    assert_states("raft/figure-10", &["old leader", "1×"]);
+    assert_states("raft/figure-10", &["old leader", "1!"]);
     assert!(!picture_at_point("raft/figure-10").contains("tone: Bad"));
 }
 

@@ -101,7 +101,10 @@ fn summary(now: &Situation<'_>, others: &[NodeId]) -> Lane {
 fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
     let lang = now.lang;
     let Some(subject) = now.subject else { return Vec::new() };
-    let (id, log, commit) = (subject.id(), subject.log(), subject.commit_index());
+    let id = subject.id();
+    let log = subject.log();
+    // Not the leader's commitIndex: a new leader may know of fewer commits, and the line would retreat.
+    let commit = now.moment.cluster.monitor().committed_index();
     let mut lines = Vec::new();
     let mut draw = |index: Index, tone: Tone, text: String, short: String| {
         if window.shows(index) || (index == 0 && window.shows(1)) {
@@ -114,13 +117,8 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
         }
     };
     if subject.is_leader() {
-        // A new leader may know of fewer commits than the old one, so the line names whose it is.
-        draw(
-            commit,
-            Tone::Good,
-            say!(lang, "{id}'s commitIndex", "{id} 的 commitIndex"),
-            say!(lang, "{id}'s commit", "{id} 的提交线"),
-        );
+        let text = say!(lang, "committed up to here", "已提交到此处");
+        draw(commit, Tone::Good, text, say!(lang, "commit line", "提交线"));
     } else {
         let text = say!(lang, "{id}'s log ends here", "{id} 的日志到此为止");
         draw(log.last_index(), Tone::Contender, text, say!(lang, "{id} ends", "{id} 的末尾"));
@@ -176,9 +174,9 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool) -> Opti
     let is_committed = index <= node.commit_index() || (is_down && was_committed());
     let fill = if is_committed { Fill::Filled } else { Fill::Outlined };
     let term = entry.term.to_string();
-    // The cross tells a conflict from a term of a similar color.
+    // The mark tells a conflict from a term of a similar color.
     let (text, tone) = if conflicts(now, index, entry.term) {
-        (Label::or(format!("{term}×"), term), now.outdated_tone())
+        (Label::or(format!("{term}!"), term), now.outdated_tone())
     } else {
         (term.into(), Tone::Era(entry.term))
     };

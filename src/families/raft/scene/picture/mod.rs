@@ -50,7 +50,7 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
             word!(lang, "committed, by term", "已提交（数字为任期）"),
         )
         .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), word!(lang, "pending", "待确认"))
-        .explain(Symbol::Tile(Fill::Outlined, now.outdated_tone()), word!(lang, "× conflict", "× 冲突"))
+        .explain(Symbol::Tile(Fill::Outlined, now.outdated_tone()), word!(lang, "! conflict", "! 冲突"))
         .explain(Symbol::Disk, word!(lang, "on disk", "已落盘"))
         .explain(Symbol::Timer, word!(lang, "timer", "计时器"));
     if (1..=FREQUENT_SNAPSHOT_ENTRIES).contains(&moment.options().snapshot_every_entries) {

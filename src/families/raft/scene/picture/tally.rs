@@ -8,7 +8,7 @@ use lamplight_scene::{say, word};
 use super::situation::{Situation, holders};
 use crate::Server;
 use crate::group::quorum::majority;
-use crate::group::{MessageOf, Role};
+use crate::group::{LogPayload, MessageOf, PayloadRef, Role};
 
 const VOTE_WIDTH: u16 = 42;
 
@@ -32,12 +32,15 @@ pub(super) fn of_node(now: &Situation<'_>, id: NodeId) -> Vec<Block> {
 
 /// Both majorities of a joint configuration, or else one tally for the subject and one for its rival.
 pub(super) fn of_contenders(now: &Situation<'_>) -> Block {
-    let askers = || now.subject.into_iter().chain(now.rival);
+    let mut askers: Vec<&Server> = now.subject.into_iter().chain(now.rival).collect();
+    let joint = askers.iter().copied().find(|node| node.configuration().is_joint());
+    // They keep their sides when the rival wins.
+    askers.sort_by_key(|node| node.id());
     let named = |node: &Server| tallies(now, node, &say!(now.lang, "{}: ", "{}：", node.id()));
-    Block::row(match askers().find(|node| node.configuration().is_joint()) {
+    Block::row(match joint {
         Some(node) => named(node),
         None if now.subject.is_none() => vec![blank()],
-        None => askers().flat_map(named).collect(),
+        None => askers.into_iter().flat_map(named).collect(),
     })
 }
 
@@ -130,10 +133,11 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     let index = if is_changing { node.configuration_index() } else { last };
     let yes = holders(node, index);
     let lacks = |id: &NodeId| now.moment.state(*id).is_some_and(|it| it.log().last_index() < index);
-    Count {
-        lost: yes.iter().filter(lacks).collect(),
-        ..of(&say!(lang, "#{index} stored", "条目 {index} 的副本"), Tone::Good, yes)
-    }
+    let title = match node.log().get(index).map(|entry| entry.payload.view()) {
+        Some(PayloadRef::NoOp) => say!(lang, "no-op #{index}", "空操作 {index}"),
+        _ => say!(lang, "#{index} stored", "条目 {index} 的副本"),
+    };
+    Count { lost: yes.iter().filter(lacks).collect(), ..of(&title, Tone::Good, yes) }
 }
 
 /// Grants fill it from the left, and refusals from the right.

@@ -87,7 +87,7 @@ fn election(now: &Situation<'_>) -> Verdict {
     if let Some(node) = now.subject.filter(|node| was_removed(now, node)).map(Server::id) {
         let text = say!(
             lang,
-            "No leader. {node} was removed from the voters without knowing, and seeks election.",
+            "No leader. {node} campaigns, unaware that it was removed.",
             "没有领导者。{node} 不知道自己已不是投票成员，仍在竞选。"
         );
         return (text, Tone::Bad);
@@ -202,12 +202,8 @@ fn no_quorum(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     if reaches_quorum(now, leader) {
         return None;
     }
-    let text = say!(
-        now.lang,
-        "The leader {} cannot reach the majority that it needs to commit new entries.",
-        "领导者 {} 联系不上提交新条目所需的多数派。",
-        leader.id()
-    );
+    let text =
+        say!(now.lang, "{} leads, but cannot reach a majority.", "领导者 {} 联系不上多数派。", leader.id());
     Some((text, Tone::Bad))
 }
 
@@ -223,31 +219,24 @@ fn rival(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
             ),
             Tone::Bad,
         )
-    } else if rival.is_leader() && !reaches_quorum(now, rival) {
-        let text = say!(
-            lang,
-            "{id} leads term {term}. {other} still acts as leader of term {their_term}, but is cut off from a majority.",
-            "{id} 领导任期 {term}。{other} 仍自认是任期 {their_term} 的领导者，但联系不上多数派。"
-        );
-        (text, Tone::Contender)
     } else if rival.is_leader() {
         let text = say!(
             lang,
-            "{id} leads term {term}. {other} still acts as leader of term {their_term}.",
-            "{id} 领导任期 {term}。{other} 仍自认是任期 {their_term} 的领导者。"
+            "{id} leads term {term}, but {other} still acts as leader.",
+            "{id} 是任期 {term} 的领导者，但 {other} 仍自认为是领导者。"
         );
         (text, Tone::Contender)
     } else if !leader.configuration().is_voter(other) {
         let text = say!(
             lang,
-            "{other} seeks election, but it is not a voter in the configuration of the leader {id}.",
+            "{other} campaigns, but is not a voter in {id}'s configuration.",
             "{other} 在竞选，但它不是领导者 {id} 的配置中的投票成员。"
         );
         (text, Tone::Contender)
     } else if !reaches_quorum(now, rival) {
         let text = say!(
             lang,
-            "{id} leads with a majority. {other} seeks election, but cannot reach one.",
+            "{id} leads. {other} campaigns, but cannot reach a majority.",
             "{id} 拥有多数派。{other} 在竞选，但联系不上多数派。"
         );
         (text, Tone::Plain)
