@@ -20,14 +20,14 @@ impl Presets for Synod {
         &[("proposers", FieldKind::Nodes), ("acceptors", FieldKind::Nodes), ("learners", FieldKind::Nodes)];
 
     const POINTS: &'static [(&'static str, &'static str)] = &[
-        ("paxos/calm", "any node.chosen != none"),
-        ("paxos/duel", "any node.ballot >= 2.n1"),
-        ("paxos/duel-back-off", "any node.chosen != none"),
+        ("paxos/calm", "c1 was answered"),
+        ("paxos/duel", "any node.ballot >= 3.n2"),
+        ("paxos/duel-back-off", "n2.chosen != none"),
         ("paxos/survivor", "any node learned tea"),
         ("paxos/restart", "any node learned coffee"),
         ("paxos/forgotten", "violated"),
-        ("paxos/minority", "cluster.split and any node.chosen != none"),
-        ("paxos/flexible", "3 nodes are down and cluster.chosen != none"),
+        ("paxos/minority", "cluster.split and n3.chosen != none"),
+        ("paxos/flexible", "3 nodes are down and n1.chosen != none"),
         ("paxos/flexible-broken", "violated"),
     ];
 

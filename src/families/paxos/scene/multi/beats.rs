@@ -20,18 +20,15 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::Promise { ballot, .. } => {
             say!(lang, "{from} promise{s} ballot {ballot}.", "{from} 承诺编号 {ballot}。")
         }
-        Message::Accept { slot, .. } => {
-            say!(lang, "{from} propose{s} slot {slot}'s value.", "{from} 为槽位 {slot} 提议一个值。")
+        // One wave can cover several slots, and needs one sentence. The tokens name the slots.
+        Message::Accept { .. } => {
+            say!(lang, "{from} ask{s} the acceptors to vote.", "{from} 请接受者对提案投票。")
         }
-        Message::Accepted { slot, .. } => {
-            say!(lang, "{from} acknowledge{s} slot {slot}'s proposal.", "{from} 确认槽位 {slot} 的提案。")
-        }
+        Message::Accepted { .. } => say!(lang, "{from} confirm{s} acceptance.", "{from} 确认已接受提案。"),
         Message::Refused { ballot, .. } => {
             return refusal(say!(lang, "{from} reject{s} ballot {ballot}.", "{from} 拒绝编号 {ballot}。"));
         }
-        Message::Decision { slot, .. } => {
-            say!(lang, "{from} announce{s} slot {slot}'s value.", "{from} 宣布槽位 {slot} 的值。")
-        }
+        Message::Decision { .. } => say!(lang, "{from} announce{s} what is chosen.", "{from} 宣布选定结果。"),
         Message::Heartbeat { .. } => say!(lang, "{from} send{s} a heartbeat.", "{from} 发送心跳。"),
         Message::StillFollowing { .. } => say!(lang, "{from} still follow{s} {to}.", "{from} 仍跟随 {to}。"),
         Message::CatchUp { .. } => {

@@ -10,7 +10,7 @@ use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol};
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::multi::{Leading, Message, MultiPaxos, Role, Slot, Value};
@@ -131,6 +131,10 @@ pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
     let state = Block::column(vec![tallies::both(log), nodes::table(log).block()]);
     let clients = Block::column(moment.client_cards(4)).gaps(0, 28).width(56);
     let wide = Block::row(vec![clients, ring.clone().weight(3), state.clone().gaps(0, 16).weight(2)]);
+    let mut clients = moment.client_cards(2);
+    clients.resize(2, Text::new("").lines(3).block());
+    // At the top and the bottom, their messages pass the nodes.
+    let ring = Block::row(vec![Block::column(clients).gaps(0, 220).width(48), ring]).gaps(4, 8);
     let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![ring, state.gaps(0, 6)]);
     let (headline, tone) = verdict::headline(log);
     Picture::new(Block::either(wide.gaps(40, 0), narrow.gaps(16, 4)))

@@ -102,9 +102,24 @@ fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
         false => Some(*own) != node.promised() || votes().any(|vote| vote.ballot != *own),
     };
     let corner = ballot.filter(stands_out).map(|it| it.to_string()).unwrap_or_default();
-    let text = if is_known && !is_contested { "✓".into() } else { tile_text(value, lang) };
+    let text = match ballot {
+        _ if is_known && !is_contested => "✓".into(),
+        // The proposer's tile keeps the value in view.
+        Some(ballot) if !is_known && ballot.node != id && is_saving(log, id, slot, ballot) => {
+            word!(lang, "saving", "写盘中").into()
+        }
+        _ => tile_text(value, lang),
+    };
     let fill = if is_known { Fill::Filled } else { Fill::Outlined };
     Some(Tile::new(text, fill, tone).corner(corner).hint(hint))
+}
+
+/// Whether a slot that is not chosen yet waits for this vote to reach the disk.
+fn is_saving(log: &Log, id: NodeId, slot: Slot, ballot: Ballot) -> bool {
+    let cluster = log.moment.cluster;
+    log.chosen(slot).is_none()
+        && cluster.node(id).is_some_and(|node| node.waiting_for_disk().len() > 0)
+        && !cluster.monitor().votes(slot).any(|(it, by)| it.ballot == ballot && by.contains(id))
 }
 
 fn chosen_tile(log: &Log, slot: Slot) -> Option<Tile> {

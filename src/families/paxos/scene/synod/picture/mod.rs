@@ -6,7 +6,7 @@ mod notes;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol, Text};
+use lamplight_scene::picture::{Block, Fill, Picture, Symbol, Text};
 use lamplight_scene::{Lang, say, word};
 
 use self::nodes::Form;
@@ -64,15 +64,17 @@ impl<'a> Decree<'a> {
         self.moment.cluster.monitor().votes()
     }
 
-    /// A ballot's proposal, with the acceptors that have accepted it durably or have announced it.
-    fn proposal(&self, ballot: Ballot) -> Option<(&'a Proposal, NodeSet)> {
-        let (proposal, announced) = self.votes().filter(|(proposal, _)| proposal.ballot == ballot).last()?;
+    fn proposal(&self, ballot: Ballot) -> Option<&'a Proposal> {
+        self.votes().map(|(proposal, _)| proposal).filter(|proposal| proposal.ballot == ballot).last()
+    }
+
+    /// Whether a running acceptor is still writing its vote to disk.
+    fn is_saving(&self, id: NodeId) -> bool {
         let cluster = self.moment.cluster;
-        let holds = |id: &NodeId| {
-            cluster.node(*id).is_some_and(|node| node.acceptor().accepted.as_ref() == Some(proposal))
-                && cluster.host(*id).is_some_and(|host| !host.disk.has_unsynced())
-        };
-        Some((proposal, announced.union(self.acceptors.iter().filter(holds).collect())))
+        let accepted = cluster.node(id).and_then(|node| node.acceptor().accepted.as_ref());
+        let is_announced = |own| self.votes().any(|(proposal, by)| proposal == own && by.contains(id));
+        accepted.is_some_and(|own| !is_announced(own))
+            && cluster.host(id).is_some_and(|host| host.disk.has_unsynced())
     }
 
     /// The ballot that a running acceptor has accepted, if its promise is now lower.
@@ -130,12 +132,16 @@ fn wide(decree: &Decree) -> Block {
 
 fn narrow(decree: &Decree) -> Block {
     let [main, others] = cards(decree, false);
-    let mut main = main.into_iter().map(|card| card.weight(4));
-    let space = || Some(Block::from(Part::Space));
-    let top =
-        if main.len() == 2 { [main.next(), space(), main.next()] } else { [space(), main.next(), space()] };
-    let top = top.into_iter().flatten().collect();
-    Block::column(vec![Block::row(top).gaps(0, 0), Block::row(others).gaps(8, 0)]).gaps(0, 80)
+    let mut clients = decree.moment.client_cards(2);
+    clients.resize(2, Text::new("").lines(3).block());
+    let clients = Block::column(clients).gaps(0, 8).width(44);
+    let others = Block::row(others).gaps(4, 0);
+    // The clients join the row that has room.
+    let rows = match main.len() {
+        2 => vec![Block::row(main).gaps(36, 0), Block::row(vec![clients, others]).gaps(20, 0)],
+        _ => vec![Block::row([clients].into_iter().chain(main).collect()).gaps(80, 0), others],
+    };
+    Block::column(rows).gaps(0, 80)
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {

@@ -33,17 +33,20 @@ pub(super) enum Form {
 pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
     let lang = decree.lang;
     let running = decree.moment.cluster.node(id);
-    let (status, tone) = running.map_or((Label::default(), Tone::Plain), |node| status(decree, node));
+    let (status, tone) = running.map_or((Label::default(), Tone::Plain), |node| status(decree, id, node));
     let mut card = Card::new([Address::Node(id)], id.to_string()).status(status, tone);
     if decree.acceptors.contains(id) {
-        let slot = |tile, header: &str| {
+        let slot = |tile, header: Label| {
             let slot =
-                Slot { header: (form != Form::Stacked).then(|| header.into()), content: Content::from(tile) };
+                Slot { header: (form != Form::Stacked).then_some(header), content: Content::from(tile) };
             Slots { is_tall: true, ..Slots::new(SLOT_WIDTH, [slot]) }.block()
         };
         let slots = vec![
-            slot(promised(decree, id), word!(lang, "promised", "已承诺")),
-            slot(accepted(decree, id), word!(lang, "accepted", "已接受")),
+            slot(
+                promised(decree, id),
+                Label::or(word!(lang, "promised", "已承诺"), word!(lang, "promise", "承诺")),
+            ),
+            slot(accepted(decree, id), word!(lang, "accepted", "已接受").into()),
         ];
         card = card.with(Block::wrap(SLOT_WIDTH_MIN, slots).gaps(4, 2));
     }
@@ -125,7 +128,7 @@ impl<'a> Round<'a> {
     }
 }
 
-fn status(decree: &Decree, node: &Synod) -> (Label, Tone) {
+fn status(decree: &Decree, id: NodeId, node: &Synod) -> (Label, Tone) {
     let lang = decree.lang;
     let with_value = |verb: &str, value: &str| Label::or(format!("{verb} {}", clipped(value)), verb);
     let wish = node.proposer().wish.as_deref();
@@ -142,6 +145,10 @@ fn status(decree: &Decree, node: &Synod) -> (Label, Tone) {
                 if is_right { Tone::Good } else { Tone::Bad },
             )
         }
+        (Phase::Idle, None) if decree.is_saving(id) => (
+            Label::or(word!(lang, "saving to disk", "正在写盘"), word!(lang, "saving", "写盘中")),
+            Tone::Contender,
+        ),
         (Phase::Idle, None) => (Label::default(), Tone::Plain),
         (Phase::BackingOff, _) => (word!(lang, "backs off", "退避中").into(), Tone::Contender),
         _ => (

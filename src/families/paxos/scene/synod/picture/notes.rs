@@ -11,18 +11,17 @@ use crate::scene::picture::{duel_note, quorum_note, quoted};
 pub(super) fn headline(decree: &Decree) -> (String, Tone) {
     let lang = decree.lang;
     let Some(chosen) = decree.chosen else {
-        let is_syncing = |id: NodeId| {
-            let accepted = decree.moment.cluster.node(id).and_then(|node| node.acceptor().accepted.as_ref());
-            accepted
-                .is_some_and(|it| decree.proposal(it.ballot).is_none_or(|(_, voters)| !voters.contains(id)))
+        let holders = |proposal| {
+            let states = decree.acceptors.iter().filter_map(|id| decree.moment.state(id));
+            states.filter(|node| node.acceptor().accepted.as_ref() == Some(proposal)).count()
         };
-        let text = match decree.acceptors.iter().any(is_syncing) {
-            true => say!(
-                lang,
-                "No value is chosen yet. A vote counts once on disk.",
-                "尚未选定任何值。投票落盘后才算数。"
-            ),
-            false => say!(lang, "No value is chosen yet.", "尚未选定任何值。"),
+        let looks_chosen = decree.votes().any(|(it, _)| holders(it) >= usize::from(decree.quorums.phase_2));
+        let text = if looks_chosen && decree.acceptors.iter().any(|id| decree.is_saving(id)) {
+            say!(lang, "No value is chosen until enough votes are saved.", "足够多的投票落盘后，值才算选定。")
+        } else if rivals(decree).len() > 1 {
+            say!(lang, "Proposers compete, and no value is chosen yet.", "提议者相互竞争，尚未选定任何值。")
+        } else {
+            say!(lang, "No value is chosen yet.", "尚未选定任何值。")
         };
         return (text, Tone::Plain);
     };
@@ -45,6 +44,11 @@ pub(super) fn headline(decree: &Decree) -> (String, Tone) {
     (text, Tone::Good)
 }
 
+fn rivals(decree: &Decree) -> NodeSet {
+    let is_busy = |id: &NodeId| decree.moment.cluster.node(*id).is_some_and(|node| node.proposer().is_busy());
+    decree.moment.node_ids().filter(is_busy).collect()
+}
+
 pub(super) fn cause(decree: &Decree) -> String {
     let (moment, lang) = (decree.moment, decree.lang);
     if let Some((id, ballot)) = decree.acceptors.iter().find_map(|id| Some((id, decree.forgotten(id)?))) {
@@ -54,8 +58,7 @@ pub(super) fn cause(decree: &Decree) -> String {
             "{id} 不再拒绝低于 {ballot} 的提案，一致性有危险。"
         );
     }
-    let is_busy = |id: &NodeId| moment.cluster.node(*id).is_some_and(|node| node.proposer().is_busy());
-    let rivals: NodeSet = moment.node_ids().filter(is_busy).collect();
+    let rivals = rivals(decree);
     if decree.chosen.is_none() && rivals.len() > 1 {
         return duel_note(rivals, moment.options().back_off, lang);
     }
@@ -66,7 +69,7 @@ pub(super) fn cause(decree: &Decree) -> String {
 pub(super) fn adoption(decree: &Decree) -> String {
     let lang = decree.lang;
     let Some(ballot) = decree.highest() else { return String::new() };
-    if let Some((proposal, _)) = decree.proposal(ballot) {
+    if let Some(proposal) = decree.proposal(ballot) {
         return proposed(decree, proposal);
     }
     let proposer = ballot.node;
