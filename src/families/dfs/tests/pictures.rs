@@ -75,6 +75,7 @@ fn hdfs_shows_lost_bytes_and_missing_replicas() {
         &["HARM A crash lost 1 byte", "[a] [b] [?]"],
         sound,
     );
+    assert_shows::<Hdfs>("hdfs/rack-lost", "step >= 201", &["b1 and b2 each have only 2 of 3"], sound);
     // The third replica of b2 exists, but is not reported yet.
     assert_shows::<Hdfs>(
         "hdfs/rack-lost",
@@ -94,7 +95,7 @@ fn gluster_tells_a_split_brain_from_an_unreachable_source() {
     assert_shows::<Gluster>(
         "gluster/split-brain",
         failed,
-        &["HARM Split brain", "[cat] blames [brick 2]", "[dog] blames [brick 1]"],
+        &["HARM Split brain: with no quorum required", "[cat] blames [brick 2]", "[dog] blames [brick 1]"],
         "agree",
     );
     assert_shows::<Gluster>(

@@ -9,7 +9,7 @@ use crate::protocol::gluster::{Error, Fop, Message as M, Reason as R};
 pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
     let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
-    Some(Cue::new(match *message {
+    let cue = Cue::new(match *message {
         M::Fop(_, Fop::Lookup) => {
             say!(lang, "{from} request{s} the file's changelogs.", "{from} 请求文件的变更日志。")
         }
@@ -56,7 +56,9 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
         M::Crawl => say!(lang, "{from} ask{s} which files need healing.", "{from} 询问哪些文件需要修复。"),
         M::Index(_) => say!(lang, "{from} list{s} files to heal.", "{from} 列出待修复的文件。"),
         _ => return None,
-    }))
+    });
+    // A short path has room for one word, and the operation says more than the file's name.
+    Some(if matches!(message, M::Fop(_, fop) if !matches!(fop, Fop::Write(_))) { cue.face("") } else { cue })
 }
 
 /// Blame keeps its narration, which names the bricks.

@@ -42,10 +42,14 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Reply(_, kind, Some(copy)) if *kind == Fop::Read.kind() => {
             format!("“{}”", copy.content.text)
         }
-        Message::Reply(_, kind, Some(_)) => say!(lang, "to {}", "响应 {}", kind_name(*kind)),
+        Message::Reply(_, kind, Some(_)) => match kind_name(*kind) {
+            "Lookup" => say!(lang, "changelog", "变更日志"),
+            "Lock" | "BlockingLock" => say!(lang, "locked", "已加锁"),
+            _ => say!(lang, "done", "完成"),
+        },
         Message::Crawl => String::new(),
         Message::Index(files) if files.len() > 1 => say!(lang, "{} files", "{} 个文件", files.len()),
-        Message::Fop(header, _) => say!(lang, "file {}", "文件 {}", header.file),
+        Message::Fop(header, _) => header.file.to_string(),
         Message::Reply(..) | Message::Index(_) => content(message, &lang),
     }
 }

@@ -9,7 +9,7 @@ use crate::protocol::hdfs::{Block, Call, Message as M, Reason as R, Response, St
 pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
     let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
-    Some(Cue::new(match *message {
+    let cue = Cue::new(match *message {
         M::Call(_, Call::Open) => {
             say!(lang, "{from} request{s} the file's lease.", "{from} 申请文件的租约。")
         }
@@ -94,7 +94,13 @@ pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Opti
             say!(lang, "{from} announce{s} the final length.", "{from} 告知块的最终长度。")
         }
         _ => return None,
-    }))
+    });
+    // A short path has room only for the face, and a file's name does not say what is asked.
+    Some(match message {
+        M::Call(_, Call::Complete(_)) => cue.face(say!(lang, "close file", "关闭文件")),
+        M::Call(..) => cue.face(""),
+        _ => cue,
+    })
 }
 
 /// A DataNode's failure or replacement keeps its narration, which names the DataNode.
@@ -132,6 +138,9 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::StoresCopy(Block { id, .. }) => say!(lang, "{who} store{s} {id}.", "{who} 存储 {id} 的副本。"),
         R::DeletesReplica(Block { id, stamp, .. }) => {
             say!(lang, "{who} delete{s} {id} (stamp {stamp}).", "{who} 删除 {id}（世代戳 {stamp}）。")
+        }
+        R::HasRead { block, length, .. } => {
+            say!(lang, "{who} read{s} {block} to length {length}.", "{who} 读到 {block}，长度为 {length}。")
         }
         R::DetectsCorruption(..) => say!(lang, "The replica fails its checksum.", "副本的校验和不符。"),
         R::RecordsReport(_) => say!(lang, "{who} update{s} its locations.", "{who} 更新块的位置。"),

@@ -56,6 +56,7 @@ impl Portray for Hdfs {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const ROUTINE_KINDS: &'static [&'static str] = &["RenewLease"];
     const NAMED_NODES: &'static [(&'static str, NodeId)] = &[("namenode", NAME_NODE)];
 
     fn title(_: Lang) -> &'static str {

@@ -15,10 +15,16 @@ pub(super) fn headline(moment: &Moment, sets: &[Set]) -> (String, Tone) {
     let file = sets.iter().filter_map(|set| set.file.as_ref()).max_by_key(|file| file.health);
     let split = file.filter(|file| file.health == Health::Split).map(|file| &file.name);
     if let Some(name) = moment.cluster.monitor().split.first().or(split) {
-        return (
-            say!(lang, "Split brain leaves no copy of {name} to trust.", "{name} 发生脑裂，没有可信的副本。"),
-            Tone::Bad,
-        );
+        let text = if moment.options().quorum || moment.options().break_rules != Default::default() {
+            say!(lang, "Split brain leaves no copy of {name} to trust.", "{name} 发生脑裂，没有可信的副本。")
+        } else {
+            say!(
+                lang,
+                "Split brain: with no quorum required, {name} took conflicting writes.",
+                "脑裂：不要求法定人数，{name} 接受了冲突的写入。"
+            )
+        };
+        return (text, Tone::Bad);
     }
     let mut mounts = (0..moment.options().mounts).map(NodeId);
     mounts

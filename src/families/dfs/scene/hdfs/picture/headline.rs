@@ -19,7 +19,7 @@ pub(super) fn headline(moment: &Moment, blocks: &Blocks) -> (String, Tone) {
     // An open block comes first, and then the one with the fewest replicas.
     let known = blocks.shown.iter().filter(|block| block.stamp.is_some());
     let text = obstacle(moment, blocks)
-        .or_else(|| known.min_by_key(|block| block.count()).map(|block| progress(moment, block)))
+        .or_else(|| known.min_by_key(|block| block.count()).map(|block| progress(moment, blocks, block)))
         .unwrap_or_else(|| say!(moment.lang, "The file system has no blocks.", "文件系统中没有数据块。"));
     (text, Tone::Plain)
 }
@@ -124,12 +124,21 @@ fn obstacle(moment: &Moment, blocks: &Blocks) -> Option<String> {
     })
 }
 
-fn progress(moment: &Moment, block: &Shown) -> String {
+/// How many running DataNodes have finalized a block.
+fn finalized(moment: &Moment, block: &Shown) -> usize {
+    let running = moment.node_ids().filter(|node| moment.cluster.node(*node).is_some());
+    running
+        .filter_map(|node| replica(moment, node, block.id))
+        .filter(|it| it.state == ReplicaState::Finalized)
+        .count()
+}
+
+fn progress(moment: &Moment, blocks: &Blocks, block: &Shown) -> String {
     let lang = moment.lang;
     let id = block.id;
     let running = moment.node_ids().filter(|node| moment.cluster.node(*node).is_some());
-    let held = running.filter_map(|node| Some((node, replica(moment, node, id)?)));
-    if let Some((node, _)) = held.clone().find(|(_, replica)| block.is_stale(replica)) {
+    let mut held = running.filter_map(|node| Some((node, replica(moment, node, id)?)));
+    if let Some((node, _)) = held.find(|(_, replica)| block.is_stale(replica)) {
         return say!(
             lang,
             "Its old stamp marks DataNode {}'s replica as stale.",
@@ -152,7 +161,11 @@ fn progress(moment: &Moment, block: &Shown) -> String {
     let bytes = block.acknowledged;
     let s = plural(bytes);
     let wanted = usize::from(moment.options().replication);
-    let live = held.filter(|(_, replica)| replica.state == ReplicaState::Finalized).count();
+    let live = finalized(moment, block);
+    let alike = blocks.shown.iter().filter(|it| it.count() == block.count() && finalized(moment, it) == live);
+    let ids = Vec::from_iter(alike.map(|it| it.id.to_string()));
+    let are_several = ids.len() > 1;
+    let ids = ids.join(word!(lang, " and ", " 和 "));
     match block.count() {
         None => say!(
             lang,
@@ -161,19 +174,23 @@ fn progress(moment: &Moment, block: &Shown) -> String {
         ),
         Some(known) if known > live => say!(
             lang,
-            "The NameNode still counts unavailable replicas of {id}.",
-            "NameNode 尚未发现 {id} 有副本不可用。"
+            "The NameNode still counts unavailable replicas of {ids}.",
+            "NameNode 尚未发现 {ids} 有副本不可用。"
+        ),
+        Some(_) if live < wanted && are_several => say!(
+            lang,
+            "Blocks {ids} each have only {live} of {wanted} replicas.",
+            "块 {ids} 各应有 {wanted} 个副本，现在都只有 {live} 个。"
         ),
         Some(_) if live < wanted => say!(
             lang,
             "Block {id} has only {live} of {wanted} replicas.",
             "块 {id} 应有 {wanted} 个副本，现在只有 {live} 个。"
         ),
-        Some(known) if known < wanted => say!(
-            lang,
-            "The NameNode knows {known} of {id}'s {live} replicas.",
-            "{id} 有 {live} 个副本，NameNode 只知道 {known} 个。"
-        ),
+        Some(known) if known < wanted => {
+            say!(lang, "Not all replicas of {ids} are reported yet.", "{ids} 还有副本未报告给 NameNode。")
+        }
+        Some(_) if are_several => say!(lang, "Blocks {ids} are fully replicated.", "块 {ids} 的副本齐全。"),
         Some(_) => say!(lang, "Block {id} is complete and fully replicated.", "块 {id} 已写完，副本齐全。"),
     }
 }
