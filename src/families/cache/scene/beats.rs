@@ -67,6 +67,8 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::RefusesSet(_, row) => {
             say!(lang, "Invalid lease: {who} refuse{s} {row}.", "租约已失效，{who} 拒绝 {row}。")
         }
+        R::Fills(key, row, _) => say!(lang, "{who} return{s} {key} {row}.", "{who} 返回 {key} {row}。"),
+        R::Scans => say!(lang, "{who} start{s} warming up.", "{who} 开始预热。"),
         R::Deletes(key) => say!(lang, "{who} delete{s} {key}.", "{who} 删除 {key}。"),
         R::Revokes(key) => say!(lang, "{who} cancel{s} {key}'s lease.", "{who} 撤销 {key} 的租约。"),
         R::DeletesNothing(_) => say!(lang, "The delete removes nothing.", "没有删掉任何内容。"),

@@ -56,9 +56,10 @@ pub(super) fn with_rows(moment: &Moment, keys: &[Key]) -> Block {
         [_] => Some(say!(lang, "read", "读取")),
         _ => Some(say!(lang, "{} queries", "{} 个查询", jobs.len())),
     };
+    // A bare count would look like a row's value.
     let work =
-        work.map(|text| Tile::new(Label::or(text, jobs.len().to_string()), Fill::Outlined, Tone::Member));
-    let slots = keys.iter().map(slot).chain([Content::from(work).under(word!(lang, "running", "执行中"))]);
+        work.map(|text| Tile::new(Label::or(text, word!(lang, "busy", "忙")), Fill::Outlined, Tone::Member));
+    let slots = keys.iter().map(slot).chain([Content::from(work).under(word!(lang, "work", "任务"))]);
     card(moment).with(Slots::new(SLOT_WIDTH, slots)).block()
 }
 

@@ -64,7 +64,7 @@ fn overload(moment: &Moment, database: &Database) -> Option<String> {
     } else if let stray @ 2.. = caches::moved(moment, cache_ids(moment)) {
         say!(
             lang,
-            "{stray} cached keys are stray, and the database is overloaded.",
+            "With {stray} keys on the wrong node, the database is overloaded.",
             "{stray} 个已缓存的键错位，数据库过载。"
         )
     } else {
