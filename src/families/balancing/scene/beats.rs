@@ -4,7 +4,7 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
 
-use crate::protocol::{AttemptKind, Failure, Message as M, Outcome, Reason as R};
+use crate::protocol::{AttemptKind, Basis, Failure, Message as M, Operation, Outcome, Reason as R};
 
 pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
@@ -45,6 +45,12 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
     Some(match *why {
         R::Picks { in_panic: true, .. } => {
             say!(lang, "Panic mode: {who} ignore{s} health.", "{who} 处于恐慌模式，不考虑健康状态。")
+        }
+        R::Picks { basis: Basis::Quota, .. } => {
+            say!(lang, "The chosen server has quota left.", "选中的服务器还有份额。")
+        }
+        R::Applies(Operation::Ready(0)) => {
+            say!(lang, "{who} now fail{s} health checks.", "{who} 现在无法通过健康检查。")
         }
         R::Reports { succeeded, failed, span_us, .. } => {
             let seconds = (span_us + 500_000) / 1_000_000;

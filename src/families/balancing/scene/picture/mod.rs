@@ -49,15 +49,13 @@ fn clients(view: &View) -> Block {
     let senders = (0..).zip(view.cluster.clients()).filter(|(_, client)| client.issued > 0);
     let addresses =
         [Address::Node(SOURCE)].into_iter().chain(senders.map(|(at, _)| Address::Client(ClientId(at))));
-    let rate = view.cluster.node(SOURCE).map_or(0, |source| source.settings.rate);
     let is_skewed = view.options.zipf_keys && view.options.keys > 1;
-    let status =
-        if is_skewed { word!(view.lang, "hot key", "热点键").to_owned() } else { format!("{rate}/s") };
+    let status = is_skewed.then(|| word!(view.lang, "hot key", "热点键").into());
     let outcomes = [
         Content::Number(metrics.succeeded as i64).under(word!(view.lang, "ok", "成功")),
         Content::Number(metrics.failed as i64).under(word!(view.lang, "failed", "失败")),
     ];
-    let card = Card::new(addresses, view.name(SOURCE)).status(status, Tone::Plain);
+    let card = Card { status, ..Card::new(addresses, view.name(SOURCE)) };
     card.with(Slots::new(60, outcomes)).block()
 }
 

@@ -91,17 +91,18 @@ fn latency(view: &View) -> Plot {
         window(&metrics.waited_us, at_us).sum::<u64>().checked_div(begun * 1_000).map(|ms| ms as i64)
     };
     let timeout_ms = (view.settings.timeout_us / 1_000) as i64;
+    let mut series = vec![
+        line(word!(lang, "slowest 1%:", "最慢 1%："), Tone::Plain, &metrics.p99_ms),
+        line(word!(lang, "median", "中位数"), Tone::Member, &metrics.p50_ms),
+    ];
     // The percentiles cover only successes, which are few or none once waits exceed the timeout.
-    let is_wait_only = wait_ms(now_us) > Some(timeout_ms);
-    let series = if is_wait_only {
+    let options = view.options;
+    if options.service_us * u64::from(options.queue_capacity)
+        > view.settings.timeout_us * u64::from(options.slots)
+    {
         let waits = seconds(now_us).map(|at_us| (at_us, wait_ms(at_us)));
-        vec![Series::new(word!(lang, "mean wait", "平均排队"), Tone::Bad, waits)]
-    } else {
-        vec![
-            line(word!(lang, "slowest 1%:", "最慢 1%："), Tone::Plain, &metrics.p99_ms),
-            line(word!(lang, "median", "中位数"), Tone::Member, &metrics.p50_ms),
-        ]
-    };
+        series.push(Series::new(word!(lang, "mean wait", "平均排队"), Tone::Leader, waits));
+    }
     let threshold = Threshold { value: timeout_ms, label: say!(lang, "timeout", "超时"), tone: Tone::Bad };
     let mut plot = plot(view, word!(lang, "Latency, ms", "延迟（ms）"), series, threshold);
     let slow_ms = servers::slow_service_ms(view).filter(|_| view.options.hedge_us > 0);

@@ -18,6 +18,8 @@ const ROW_MAX: usize = 3;
 /// No tray has room for more waiting attempts, and no card for more slots.
 const WAITING_MAX: usize = 64;
 const SLOTS_MAX: usize = 4;
+/// A phone's tray has room for this many attempts, or for half as many beside a count of the rest.
+const NARROW_PLACES: usize = 8;
 /// A shorter queue can be counted at a glance.
 const COUNTED_MIN: u32 = 5;
 
@@ -115,7 +117,12 @@ fn queue(view: &View, node: NodeId, is_wide: bool) -> Queue {
             Discipline::Fifo => jobs.take(WAITING_MAX).map(mark).collect(),
             _ => jobs.rev().take(WAITING_MAX).map(mark).collect(),
         };
-        queue.more = station.queue().len().saturating_sub(WAITING_MAX) as u32;
+        if !is_wide && view.settings.retries > 0 && queue.waiting.len() > NARROW_PLACES {
+            // The front of a long queue has timed out, and would hide the retries behind it.
+            let stride = (queue.waiting.len() - 1) / (NARROW_PLACES / 2 - 1);
+            queue.waiting = queue.waiting.into_iter().step_by(stride).collect();
+        }
+        queue.more = station.queue().len().saturating_sub(queue.waiting.len()) as u32;
         let slots = station.slots().iter().filter(|slot| is_wide || slot.is_some());
         queue.serving = slots.take(SLOTS_MAX).map(|slot| slot.as_ref().map(mark)).collect();
     }
