@@ -42,7 +42,7 @@ pub(crate) struct Alert {
     pub(crate) name: Name,
     pub(crate) labels: Labels,
     pub(crate) is_firing: bool,
-    since_ms: u64,
+    pub(crate) since_ms: u64,
     /// The first of the consecutive evaluations that did not return it.
     missing_since_ms: Option<u64>,
 }

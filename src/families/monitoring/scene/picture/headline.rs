@@ -8,7 +8,6 @@ use lamplight_scene::say;
 use super::{Subject, View};
 use crate::protocol::alerts::State;
 use crate::protocol::history::Seen;
-use crate::protocol::options::FIRST_SERVER;
 use crate::protocol::{INDEX, PAGER, PROMETHEUS, Role};
 use crate::scene::charts;
 
@@ -108,6 +107,8 @@ fn metrics(view: &View) -> (String, Tone) {
     let last = history.seen.last().copied().unwrap_or_default();
     let has_alerted = view.seen().any(|seen| seen.state != State::Inactive);
     let [rate, _] = last.values;
+    let faulty =
+        Vec::from_iter(view.servers().filter(|node| history.episodes.open.iter().any(|it| it.node == *node)));
     if !view.is_running(PROMETHEUS) && view.cluster.now_us() > 0 {
         let since_us = history.episodes.open.iter().find(|it| it.node == PROMETHEUS).map(|it| it.from_us);
         let pager = view.cluster.node(PAGER).map(|node| &node.role);
@@ -172,8 +173,17 @@ fn metrics(view: &View) -> (String, Tone) {
             say!(lang, "A counter was reset; rate() allows for it", "计数器曾被重置，rate() 会予以修正"),
             Tone::Good,
         )
-    } else if let Some(server) = history.episodes.open.iter().find(|it| it.node.0 >= FIRST_SERVER) {
-        let name = view.name(server.node);
+    } else if let count @ 2.. = faulty.len() {
+        (
+            say!(
+                lang,
+                "No alert is firing, although {count} servers have faults",
+                "{count} 个服务器有故障，却没有告警触发"
+            ),
+            Tone::Plain,
+        )
+    } else if let Some(server) = faulty.first() {
+        let name = view.name(*server);
         (
             say!(lang, "No alert is firing, although {name} has a fault", "{name} 有故障，却没有告警触发"),
             Tone::Plain,

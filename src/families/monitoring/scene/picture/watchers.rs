@@ -31,6 +31,16 @@ fn sample(view: &View, server: NodeId) -> Option<Tile> {
     Some(Tile::new(text, Fill::Filled, Tone::Plain).hint(view.name(server)))
 }
 
+/// How much of its `for` a pending rule had waited at the last evaluation.
+fn wait(view: &View, rule: &AlertRule) -> Option<String> {
+    let node = view.cluster.node(PROMETHEUS)?.prometheus()?;
+    let own = node.alerts.active.iter().filter(|alert| alert.name == Name::new(&rule.alert));
+    let waited_ms = node.tsdb.last()?.at_ms.saturating_sub(own.map(|alert| alert.since_ms).min()?);
+    let waited = (waited_ms / 100) as f64 / 10.0;
+    let needed = rule.for_us as f64 / 1e6;
+    Some(say!(view.lang, "pending {waited} of {needed} s", "待定 {waited}/{needed} 秒"))
+}
+
 /// The rules' states. Where not all have room, the most urgent are shown.
 fn rules(view: &View, most: usize) -> Slots {
     let lang = view.lang;
@@ -48,7 +58,11 @@ fn rules(view: &View, most: usize) -> Slots {
                 State::Pending => Fill::Outlined,
                 State::Firing => Fill::Solid,
             };
-            Tile::new(text, fill, tone).hint(&rule.expr)
+            let label = match wait(view, rule).filter(|_| state == State::Pending) {
+                Some(wait) => Label::or(wait, text),
+                None => text.into(),
+            };
+            Tile::new(label, fill, tone).hint(&rule.expr)
         });
         Content::from(tile).under(Label::or(&rule.alert, word!(lang, "alert", "告警")))
     };
@@ -61,12 +75,8 @@ fn prometheus(view: &View, is_wide: bool) -> Card {
         return card.style(CardStyle::Supporting);
     }
     let slots = servers::shown(view).map(|server| Content::from(sample(view, server)).into());
-    let samples = Slots::new(66, slots);
-    let card = card.with(if is_wide {
-        samples.titled(word!(view.lang, "scraped counts", "抓取到的计数")).block()
-    } else {
-        samples.block().aside()
-    });
+    let samples = Slots::new(66, slots).titled(word!(view.lang, "request counts", "请求计数")).block();
+    let card = card.with(if is_wide { samples } else { samples.aside() });
     if view.options.alerts.is_empty() { card } else { card.with(rules(view, if is_wide { 2 } else { 1 })) }
 }
 
