@@ -16,7 +16,7 @@ type Setup = ClusterSetup<ThreePhaseCommit>;
 impl Staged for ThreePhase {
     const CHECKER: Option<RunChecker<ThreePhaseCommit>> = Some(findings);
     const POINTS: &'static [(&'static str, &'static str)] = &[
-        ("three-phase-commit/commit", "n2 committed and n3 committed"),
+        ("three-phase-commit/commit", "3 nodes committed"),
         ("three-phase-commit/where-two-phase-blocks", "n1 is down and 3 nodes aborted"),
         ("three-phase-commit/committable", "n1 is down and 3 nodes committed"),
         ("three-phase-commit/half-told", "n1 is down and 3 nodes committed"),

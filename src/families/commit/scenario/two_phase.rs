@@ -23,10 +23,10 @@ impl Staged for TwoPhase {
     const CHECKER: Option<RunChecker<TwoPhaseCommit>> = Some(findings);
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("two-phase-commit/commit", "n2 committed and n3 committed"),
-        ("two-phase-commit/no-vote", "n2 aborted and n3 aborted"),
+        ("two-phase-commit/no-vote", "n2 aborted and n3 aborted and c1 was answered"),
         ("two-phase-commit/vote-timeout", "n2 aborted"),
         ("two-phase-commit/crash-before-decision", "n2 aborted and n3 aborted"),
-        ("two-phase-commit/crash-after-decision", "n2 committed and n3 committed"),
+        ("two-phase-commit/crash-after-decision", "n2 committed and n3 committed and c1 was answered"),
         // By step 47, the votes are lost and the banks have asked each other.
         ("two-phase-commit/everyone-in-doubt", "n1 is down and 3 nodes are in doubt and step >= 47"),
         ("two-phase-commit/cooperation", "n1 is down and 3 nodes committed"),
@@ -34,7 +34,7 @@ impl Staged for TwoPhase {
         ("two-phase-commit/abort-told-early", "violated"),
         ("two-phase-commit/presumed-abort", "n2 aborted"),
         ("two-phase-commit/presumed-commit", "n2 aborted"),
-        ("two-phase-commit/read-only", "any node committed"),
+        ("two-phase-commit/read-only", "2 nodes committed"),
         ("two-phase-commit/deadlock", "any node aborted"),
     ];
 
@@ -186,8 +186,8 @@ fn crash_before() -> Setup {
 fn crash_after_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "The coordinator crashes after its commit record reaches disk but before it tells any participant. It restarts and completes the commit.",
-        "协调者在提交记录落盘之后、通知参与者之前崩溃。重启后，它继续完成提交。"
+        "The coordinator crashes after it writes its commit record but before it tells any participant. It restarts and completes the commit.",
+        "协调者在写入提交记录之后、通知参与者之前崩溃。重启后，它继续完成提交。"
     )
 }
 

@@ -4,7 +4,7 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{Message, Outcome, Reason, Vote};
+use crate::protocol::{AbortCause, Message, NoVote, Outcome, Reason, Vote};
 
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
@@ -89,6 +89,9 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
             say!(lang, "{who} prepare{s} to commit.", "{who} 做好提交准备。")
         }
         Reason::PreCommits { .. } => say!(lang, "{who} may now pre-commit.", "{who} 可以预提交了。"),
+        Reason::VotesNo { why: NoVote::Overdrawn, .. } => {
+            say!(lang, "{who} find{s} insufficient funds.", "{who} 发现余额不足。")
+        }
         Reason::VotesNo { .. } => {
             say!(lang, "{who} cannot commit.", "{who} 无法提交。")
         }
@@ -110,8 +113,14 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
         Reason::Presumes { outcome: Outcome::Commit, .. } => {
             say!(lang, "No record means commit.", "没有记录即为提交。")
         }
+        Reason::DecidesAbort { cause: AbortCause::VotedNo { .. }, .. } => {
+            say!(lang, "One “no” means abort.", "一票反对即中止。")
+        }
         Reason::DecidesAbort { .. } | Reason::GivesWorkUp { .. } => {
             say!(lang, "{who} decide{s} to abort.", "{who} 决定中止。")
+        }
+        Reason::TellsDecision { outcome: Outcome::Abort, .. } => {
+            say!(lang, "{who} announce{s} the abort.", "{who} 通知中止。")
         }
         Reason::BreaksDeadlock { transaction, .. } => {
             say!(lang, "Aborting {transaction} breaks the deadlock.", "中止 {transaction} 以解除死锁。")

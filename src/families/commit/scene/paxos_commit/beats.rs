@@ -5,11 +5,12 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
 
 use crate::protocol::Outcome;
-use crate::protocol::paxos_commit::{Message, Reason as R};
+use crate::protocol::paxos_commit::{Ballot, Message, Reason as R};
 
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
-    let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
+    // The cards show a ballot without its leader.
+    let round = |ballot: &Ballot| say!(lang, "ballot {}", "提案 {}", ballot.round);
     let cue = Cue::new(match message {
         Message::Execute { .. } => {
             say!(lang, "{from} pass{} on the work.", "{from} 转交操作。{:.0}", from.either("es", ""))
@@ -37,7 +38,7 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::Decision { .. } => say!(lang, "{from} announce{s} the abort.", "{from} 通知中止。"),
         Message::TakeOver { .. } => say!(lang, "{from} nominate{s} {to}.", "{from} 请 {to} 接管。"),
         Message::Preempted { .. } => {
-            return refusal(say!(lang, "{from} reject{s} the ballot.", "{from} 拒绝该提案。"));
+            say!(lang, "{from} reject{s} the ballot.", "{from} 拒绝该提案。")
         }
         Message::Cleanup { .. } => {
             say!(lang, "{from} ask{s} which transactions are finished.", "{from} 询问哪些事务已完成。")
@@ -46,8 +47,10 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
     });
     Some(match message {
         Message::Execute { .. } | Message::Prepare { .. } | Message::Phase2b { .. } => cue.face(""),
+        Message::Phase1a { ballot, .. } => cue.face(round(ballot)),
         Message::Decision { outcome: Outcome::Commit, .. } => cue.tone(Tone::Good),
         Message::Decision { .. } => cue.tone(Tone::Plain),
+        Message::Preempted { promised, .. } => cue.face(round(promised)).tone(Tone::Plain),
         _ => cue,
     })
 }

@@ -1,7 +1,8 @@
 //! A bank's account with its lock, in the pictures of all three commit protocols.
 
+use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Content, Fill, Slot, Slots, Tile};
+use lamplight_scene::picture::{Block, Content, Fill, Label, Slot, Slots, Tile};
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::store::Store;
@@ -34,7 +35,13 @@ impl<'a> Account<'a> {
     }
 
     /// The balance, its pending change, the lock and its first waiter. The lock is red only if the headline is.
-    pub(crate) fn slots(&self, focus: Option<TransactionId>, headline: Tone, lang: Lang) -> [Slot; 4] {
+    pub(crate) fn slots(
+        &self,
+        site: NodeId,
+        focus: Option<TransactionId>,
+        headline: Tone,
+        lang: Lang,
+    ) -> [Slot; 4] {
         let cut = if self.key.chars().nth(KEY_CHARS_MAX).is_some() { "…" } else { "" };
         let name: String = self.key.chars().take(KEY_CHARS_MAX).chain(cut.chars()).collect();
         let tone = if headline == Tone::Bad { Tone::Bad } else { Tone::Member };
@@ -53,8 +60,10 @@ impl<'a> Account<'a> {
             let blocker = self.locks.waits_for(waiter).first().copied().unwrap_or(holder);
             let hint = say!(lang, "{waiter} waits for {blocker}", "{waiter} 等待 {blocker}");
             Content::Tile(Tile::new(waiter.to_string(), Fill::Outlined, Tone::Contender).hint(hint))
-                .under(word!(lang, "waits", "等待"))
+                .under(word!(lang, "queue", "排队"))
         });
+        // Captions quote commands, which name an account this way.
+        let name = Label::or(format!("{name}@{site}"), name);
         [Content::Number(self.committed).under(name), change.into(), lock.under(owner), waiting]
     }
 }

@@ -3,7 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Card, Content, Fill, Slots, Tile};
+use lamplight_scene::picture::{Block, Card, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
@@ -53,7 +53,8 @@ fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> 
         Content::from(focus.and_then(|focus| vote(moment, focus, *site)))
             .under(parts::initial(&roles::bank(*site, lang)))
     };
-    let threshold = Some((sites.len() as u16, word!(lang, "all votes", "全票").into()));
+    let threshold =
+        Some((sites.len() as u16, Label::or(word!(lang, "all votes", "全票"), word!(lang, "all", "全票"))));
     Slots { threshold, ..Slots::new(72, sites.iter().map(slot)) }
 }
 

@@ -32,6 +32,11 @@ pub(super) fn tail<V: Staged>(
 ) -> Block {
     let lang = moment.lang;
     let is_down = moment.cluster.node(id).is_none();
+    // A commit record can survive a killed process without an fsync. The monitor counts it only after one.
+    let is_unsynced = |record: &Record| {
+        let Record::Commit { transaction, .. } = record else { return false };
+        moment.cluster.monitor().accounts().get(transaction).is_some_and(|it| it.decided.is_empty())
+    };
     let mut tiles = Vec::new();
     if let Some(log) = moment.state(id).map(Node::log) {
         let first = log.len().saturating_sub(RECORDS_SEARCHED);
@@ -41,7 +46,8 @@ pub(super) fn tail<V: Staged>(
         let shown: Vec<_> =
             entries.filter_map(|(at, entry)| Some((at, entry, kind(&entry.record, lang)?))).collect();
         for (at, entry, kind) in shown.iter().skip(shown.len().saturating_sub(most)) {
-            let is_durable = is_down || *at < log.durable();
+            let is_durable =
+                *at < log.durable() || (entry.write == Write::Recovered && !is_unsynced(&entry.record));
             let (fill, tone) = match entry.record {
                 Record::Commit { .. } => (Fill::Solid, Tone::Good),
                 Record::Abort { .. } => (Fill::Solid, Tone::Plain),

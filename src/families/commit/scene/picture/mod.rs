@@ -23,6 +23,7 @@ use crate::scenario::Staged;
 const WIDE_CARDS: usize = 4;
 const NARROW_CARDS: usize = 3;
 const CLIENT_WIDTH: u16 = 110;
+const NARROW_CLIENT_WIDTH: u16 = 44;
 
 pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let lang = moment.lang;
@@ -40,11 +41,18 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     };
     let coordinator = |is_wide| coordinator::card(moment, focus, is_wide).block();
     let space = || Block::from(Part::Space);
-    let clients = Block::column(moment.client_cards(2)).width(CLIENT_WIDTH);
-    let top = vec![clients, space(), coordinator(true).width(380), space(), space().width(CLIENT_WIDTH)];
+    let clients = |width| Block::column(moment.client_cards(2)).width(width);
+    let top = vec![
+        clients(CLIENT_WIDTH),
+        space(),
+        coordinator(true).width(380),
+        space(),
+        space().width(CLIENT_WIDTH),
+    ];
     let gap_x = if sites.len() <= NARROW_CARDS { 130 } else { 30 };
     let wide = Block::column(vec![Block::row(top), banks(true).gaps(gap_x, 8)]).gaps(0, 100);
-    let narrow = Block::column(vec![coordinator(false), banks(false).gaps(6, 8)]).gaps(0, 100);
+    let top = Block::row(vec![clients(NARROW_CLIENT_WIDTH), coordinator(false)]).gaps(48, 0);
+    let narrow = Block::column(vec![top, banks(false).gaps(6, 8)]).gaps(0, 100);
     Picture::new(Block::either(wide, narrow))
         .headline(verdict.text, verdict.tone, verdict.detail)
         .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "on disk", "已落盘"))

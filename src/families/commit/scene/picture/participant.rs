@@ -41,7 +41,8 @@ pub(super) fn card<V: Staged>(
         false => (status, tone),
     };
     let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
-    let slots = site.and_then(account).map_or_else(account::blank, |it| it.slots(in_focus, verdict, lang));
+    let slots =
+        site.and_then(account).map_or_else(account::blank, |it| it.slots(id, in_focus, verdict, lang));
     Card::new([Address::Node(id)], roles::bank(id, lang))
         .status(status, tone)
         .with(account::block(slots))

@@ -52,7 +52,7 @@ pub(super) fn tallies(moment: &Moment<'_, PaxosCommit>, voters: &[NodeId]) -> Ve
         };
         let support = watch.map_or(0, |watch| watch.support(*site));
         let slots = (0..quorum).map(|at| Content::from((at < support).then(|| tile.clone())).into());
-        let label = if voters.first() == Some(site) { word!(lang, "majority", "多数派") } else { "" };
+        let label = if voters.last() == Some(site) { word!(lang, "majority", "多数派") } else { "" };
         let threshold = Some((quorum, label.into()));
         let title = say!(lang, "vote {}", "{} 的票", parts::initial(&name(moment, *site)));
         Slots { threshold, ..Slots::new(MAJORITY_WIDTH / quorum.max(1), slots) }.titled(title).block()
@@ -78,7 +78,8 @@ fn vote(moment: &Moment<'_, PaxosCommit>, id: NodeId, site: NodeId) -> Option<Ti
     let text = if is_prepared { "✓" } else { word!(lang, "no", "否") };
     let cell = accepted_cell(id, instances, site, &ByRole::new(moment.cluster, lang))?;
     let tile = match cell.settled {
-        false => Tile::new(text, Fill::Outlined, Tone::Member),
+        // A tick would suggest that the vote already counts.
+        false => Tile::new(if is_prepared { "…" } else { text }, Fill::Outlined, Tone::Member),
         true if is_chosen => Tile::new(text, Fill::Solid, tone(is_prepared)),
         true => Tile::new(text, Fill::Filled, Tone::Member),
     };

@@ -60,7 +60,7 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     Picture::new(Block::either(wide, narrow))
         .headline(verdict.text, verdict.tone, verdict.detail)
         .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "pending", "待定"))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "accepted", "已接受"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "on disk", "已落盘"))
         .explain(Symbol::Tile(Fill::Solid, Tone::Good), word!(lang, "chosen", "已选定"))
         .explain(Symbol::Corner("1".to_owned()), word!(lang, "ballot", "提案编号"))
 }
@@ -85,8 +85,9 @@ fn bank(moment: &Moment<'_, PaxosCommit>, site: NodeId, is_wide: bool, verdict: 
         moment.cluster.node(site).map_or((Label::default(), Tone::Plain), |node| bank_status(moment, node));
     let manager =
         moment.state(site).filter(|node| !matches!(node.duty, Duty::Out(_))).map(|node| &node.manager);
-    let slots =
-        manager.and_then(account).map_or_else(account::blank, |it| it.slots(focus(moment), verdict, lang));
+    let slots = manager
+        .and_then(account)
+        .map_or_else(account::blank, |it| it.slots(site, focus(moment), verdict, lang));
     // Stacked cards have no room for a second line, so they omit the lock's waiter.
     let body =
         if is_wide { account::block(slots) } else { Slots::new(64, slots.into_iter().take(3)).block() };
