@@ -23,7 +23,7 @@ impl Presets for Transactions {
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("transactions/transfer", "cluster.bob = 130"),
         ("transactions/crash-before-commit", "gateway 2.phase = read-only"),
-        ("transactions/crash-after-commit", "cluster.bob = 130"),
+        ("transactions/crash-after-commit", "cluster.bob = 130 and gateway 2.phase = read-only"),
         ("transactions/leader-crash", "gateway 1 committed"),
         ("transactions/late-prewrite", "any node.rollback_records >= 1 and sends KeyResponse to gateway 1"),
         ("transactions/write-conflict", "gateway 2 aborted"),

@@ -3,16 +3,20 @@
 use lamplight_protocol::Participant;
 use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
-use lamplight_scene::{Lang, say};
+use lamplight_scene::{Lang, say, word};
 
 use super::names;
 use crate::protocol::{AbortCause, Action, KeyRequest, KeyResponse as K, Message as M, Mutation};
 use crate::protocol::{Reason as R, Request, Response, Transactions, TxnStatus};
 
+/// The picture draws a group as one card, so captions do not name its replicas.
+fn shards(replicas: &Parties, lang: Lang) -> &'static str {
+    replicas.either(word!(lang, "The shard", "分片"), word!(lang, "The shards", "各分片"))
+}
+
 pub(super) fn cue(message: &M, from: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
-    // Two replicas' names would leave no room for the outcome.
-    let shards = from.either(say!(lang, "{from}", "{from} "), say!(lang, "The shards", "各分片"));
+    let shards = shards(from, lang);
     let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
     Some(Cue::new(match *message {
         M::Request { request: Request::Key(KeyRequest { start_ts: ts, action, .. }), .. } => match action {
@@ -40,18 +44,29 @@ pub(super) fn cue(message: &M, from: &Parties, lang: Lang) -> Option<Cue> {
                 say!(lang, "{from} ask{s} PD to reassign slots.", "{from} 请求重新分配槽位。")
             }
             Request::Freeze { .. } => {
-                say!(lang, "{from} ask{s} to freeze moving slots.", "{from} 要求冻结待迁移的槽位。")
+                say!(lang, "PD asks to freeze moving slots.", "PD 要求冻结待迁移的槽位。")
             }
             Request::Install(_) => {
-                say!(lang, "{from} forward{s} the slots' data.", "{from} 转交槽位的数据。")
+                say!(lang, "PD forwards the slots' data.", "PD 转交槽位的数据。")
             }
+            Request::Release { .. } => say!(lang, "PD asks to delete the old copy.", "PD 要求删除旧副本。"),
             Request::Collect { .. } => {
-                say!(lang, "{from} request{s} garbage collection.", "{from} 要求垃圾回收。")
+                say!(lang, "PD requests garbage collection.", "PD 要求垃圾回收。")
             }
             _ => return None,
         },
         M::Response { response: Response::Timestamp { ts, .. }, .. } => {
-            say!(lang, "{from} issue{s} timestamp {ts}.", "{from} 分配时间戳 {ts}。")
+            say!(lang, "PD issues timestamp {ts}.", "PD 分配时间戳 {ts}。")
+        }
+        M::Response { response: Response::Done, .. } => {
+            say!(lang, "The request is acknowledged.", "请求得到确认。")
+        }
+        M::Response { response: Response::NotLeader { .. }, .. } => {
+            return refusal(say!(
+                lang,
+                "Only a Raft leader can serve the request.",
+                "只有 Raft 领导者能处理该请求。"
+            ));
         }
         M::Response { response: Response::Frozen(_), .. } => {
             say!(lang, "{shards} send{s} the frozen data.", "{shards}交出冻结的数据。")
@@ -90,9 +105,10 @@ pub(super) fn cue(message: &M, from: &Parties, lang: Lang) -> Option<Cue> {
     }))
 }
 
-/// A rollback or a freeze keeps its narration, which gives the cause or the broken rule.
+/// The rollback of an expired lock keeps its narration, which gives the cause.
 pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
+    let shards = shards(who, lang);
     Some(match *why {
         R::Opens { start_ts, .. } => say!(lang, "{who} open{s} T{start_ts}.", "{who} 开启 T{start_ts}。"),
         R::Reads { start_ts: ts, .. } => {
@@ -118,12 +134,26 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         }
         R::Executes { request: KeyRequest { key, start_ts: ts, action }, response, has_changed } => {
             match (action, response) {
-                (Action::Prewrite { mutation: Mutation::Lock, .. }, K::Prewritten) => return None,
+                (Action::Prewrite { mutation: Mutation::Lock, .. }, K::Prewritten) => {
+                    say!(lang, "T{ts} locks {key}, which it only read.", "T{ts} 锁住只读过的 {key}。")
+                }
+                (Action::Prewrite { .. }, K::Status(TxnStatus::RolledBack)) => {
+                    say!(lang, "T{ts} is already rolled back.", "T{ts} 已被回滚。")
+                }
+                (Action::Rollback | Action::ResolveLock { .. }, K::Status(TxnStatus::RolledBack)) => {
+                    say!(lang, "T{ts} is rolled back at {key}.", "T{ts} 在 {key} 处已回滚。")
+                }
+                (_, K::WrongShard) => {
+                    say!(lang, "This shard is not serving {key}.", "该分片现在不负责 {key}。")
+                }
                 (_, K::Prewritten) if has_changed => {
-                    say!(lang, "{who} lock{s} {key} for T{ts}.", "{who} 为 T{ts} 锁住 {key}。")
+                    say!(lang, "{shards} lock{s} {key} for T{ts}.", "{shards}为 T{ts} 锁住 {key}。")
                 }
                 (_, K::Status(TxnStatus::Committed { .. })) if has_changed => {
-                    say!(lang, "{who} commit{s} {key} for T{ts}.", "{who} 为 T{ts} 提交 {key}。")
+                    say!(lang, "{shards} commit{s} {key} for T{ts}.", "{shards}为 T{ts} 提交 {key}。")
+                }
+                (_, K::Status(TxnStatus::Committed { .. })) => {
+                    say!(lang, "Key {key} has T{ts}'s commit record.", "{key} 上有 T{ts} 的提交记录。")
                 }
                 (_, K::Status(TxnStatus::Pending)) => {
                     say!(lang, "T{ts} is still undecided.", "T{ts} 尚未决定。")
@@ -145,13 +175,19 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
                 _ => return None,
             }
         }
+        R::Freezes { .. } => say!(lang, "The handover begins.", "交接开始。"),
         R::Installs { keys, locks, .. } => {
             let keys = names::key_count(keys.into(), lang);
             let locks = names::lock_count(locks.into(), lang);
-            say!(lang, "{who} install{s} {keys} and {locks}.", "{who} 收下 {keys}、{locks}。")
+            say!(lang, "{shards} install{s} {keys} and {locks}.", "{shards}收下 {keys}、{locks}。")
         }
         R::Collects { deleted, .. } => {
-            say!(lang, "{who} delete{s} {}.", "{who} 删除 {}。", names::record_count(deleted as usize, lang))
+            say!(
+                lang,
+                "{shards} delete{s} {}.",
+                "{shards}删除 {}。",
+                names::record_count(deleted as usize, lang)
+            )
         }
         R::Publishes(_) => say!(lang, "PD publishes the new routes.", "PD 发布新的路由。"),
         _ => return None,

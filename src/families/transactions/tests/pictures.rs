@@ -57,8 +57,8 @@ fn a_transfer_locks_both_keys_and_commits_its_primary_first() {
     assert_tells(
         "transfer",
         &[
-            &["alice\n100→70\nbob\n100→130", "primary\nT1: 70", "→ alice\nT1: 130", "T1 is undecided"],
-            &["70 @2", "→ alice\nT1: 130", "T1 is committed at alice"],
+            &["alice\n100→70\nbob\n100→130", "primary\nT1: 70", "see alice\nT1: 130", "T1 is undecided"],
+            &["70 @2", "see alice\nT1: 130", "T1 is committed at alice"],
             &["70 @2", "130 @2", "no key is locked"],
         ],
     );
@@ -77,7 +77,7 @@ fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
         "crash-before-commit",
         &[
             &["No gateway runs T1", "blocked by T1", "its locks remain"],
-            &["primary · expired\nT1: 70", "→ alice · expired\nT1: 130", "a reader may abort it"],
+            &["primary · expired\nT1: 70", "see alice · expired\nT1: 130", "a reader may abort it"],
             &["alice\n100 @0\nT1 ×", "bob\n100 @0\nT1 ×", "lock on bob was rolled back"],
         ],
     );
@@ -125,7 +125,7 @@ fn a_read_that_misses_a_committed_lock_is_a_violation_at_once() {
             picture.contains("T6 read bob = 130, but its snapshot has bob = 160 (commit timestamp 5)."),
             "{picture}"
         );
-        assert!(picture.contains("T4: 160") && picture.contains("→ alice"), "{picture}");
+        assert!(picture.contains("T4: 160") && picture.contains("see alice"), "{picture}");
     }
 }
 
@@ -143,7 +143,7 @@ fn a_commit_that_a_read_has_missed_is_a_violation_at_the_primary() {
     assert!(read.contains("T1 is undecided"), "{read}");
     let committed = picture_of(script, "cluster.alice = 70");
     assert!(committed.contains("T3 read bob = 100, but its snapshot has bob = 130"), "{committed}");
-    assert!(committed.contains("T1: 130") && committed.contains("→ alice"), "{committed}");
+    assert!(committed.contains("T1: 130") && committed.contains("see alice"), "{committed}");
 }
 
 #[test]

@@ -101,7 +101,7 @@ fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> Block {
         let role = if key == lock.primary {
             say!(lang, "primary", "主键")
         } else {
-            format!("→ {}", lock.primary)
+            say!(lang, "see {}", "见 {}", lock.primary)
         };
         let expired = word!(lang, "expired", "已过期");
         let header = if store.has_expired(lock) {
