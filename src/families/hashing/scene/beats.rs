@@ -28,9 +28,11 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::HandoffAnswer { .. } => {
             say!(lang, "{from} acknowledge{s} the handoff.", "{from} 确认移交。")
         }
-        Message::Fetch { .. } => say!(lang, "{from} ask{s} {to} for keys.", "{from} 向 {to} 拉取键。"),
+        Message::Fetch { .. } => {
+            say!(lang, "{from} ask{s} {to} for copies of keys.", "{from} 向 {to} 拉取键的副本。")
+        }
         Message::Range { .. } => {
-            say!(lang, "{from} send{s} keys to {to}.", "{from} 向 {to} 发送一批键。")
+            say!(lang, "{from} send{s} copies to {to}.", "{from} 向 {to} 发送一批副本。")
         }
         Message::Tree { .. } => {
             say!(lang, "{from} send{s} Merkle hashes to {to}.", "{from} 向 {to} 发送 Merkle 哈希。")
@@ -60,6 +62,9 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
                 "{who} count{s} {have} of {needed} needed.",
                 "{who} 已收到 {have} 个，需要 {needed} 个。"
             )
+        }
+        Reason::ReadBeforeWrite { .. } => {
+            say!(lang, "{who} start{s} the write.", "{who} 读取完毕，开始写入。")
         }
         Reason::ReadRepair { to, .. } => {
             say!(lang, "{who} find{s} {to} stale.", "{who} 发现 {to} 的数据过期。")

@@ -86,11 +86,13 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::ReadAnswer { siblings, .. } => siblings_text(siblings),
         Message::Offer { keys: offered, .. } => keys(offered.len()),
         Message::OfferAnswer { wanted, .. } => say!(lang, "needs {}", "需要 {} 个", wanted.len()),
-        Message::Handoff { items, .. } | Message::Range { items, .. } | Message::Leaves { items, .. } => {
-            keys(items.len())
+        Message::Range { items, .. } if items.is_empty() => keys(0),
+        // A chunk has keys of any replica, so its size would contradict the bars, which count primaries.
+        Message::Fetch { .. } | Message::Range { .. } | Message::Handoff { .. } => {
+            say!(lang, "copies", "副本")
         }
+        Message::Leaves { items, .. } => keys(items.len()),
         Message::WriteAnswer { .. } | Message::HandoffAnswer { .. } => say!(lang, "stored", "已保存"),
-        Message::Fetch { .. } => say!(lang, "keys", "键"),
         Message::Tree { level: 0, .. } => say!(lang, "root", "根"),
         Message::Tree { level, .. } => say!(lang, "level {level}", "第 {level} 层"),
         Message::Gossip { .. } => say!(lang, "member list", "成员列表"),

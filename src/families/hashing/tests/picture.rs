@@ -23,7 +23,10 @@ fn a_note_appears_only_in_the_scenario_that_it_describes() {
         ("missed-write", "hinted-handoff", "stale: “milk” [n1: 1]"),
         ("broken-handover", "join", "still lacks"),
         ("hot-key", "hot-key-bounded", "is a hot spot"),
-        ("modulo", "ring", "95 of 120 keys moved; the ideal is 24."),
+        ("modulo", "ring", "95 of 120 keys moved; 24 would be enough."),
+        ("join", "modulo", "Only 17 of 120 keys moved, all to n5."),
+        ("join", "leave", "10 to n5"),
+        ("siblings", "replica-down", "or milk"),
         ("weights", "one-point", "With weight 4, n1 owns 187 of 400 keys."),
         ("modulo", "ring", "4: n5"),
     ] {
@@ -78,4 +81,16 @@ fn a_write_counts_its_responses_toward_the_quorum() {
     let picture = picture_when(lamplight_hashing::PROTOCOLS, script, "n5.keys >= 1");
     assert!(picture.contains("n4 writes cart") && picture.contains("threshold: Some((2,"), "{picture}");
     assert!(picture.contains("✓ n4") && !picture.contains("✓ n5"), "n5's response is yet to arrive");
+}
+
+#[test]
+fn concurrent_writes_are_not_stale_and_a_reached_quorum_stays_visible() {
+    let mut bench = open::<Dynamo>("consistent-hashing/siblings");
+    let condition = bench.condition("c3 was answered").unwrap();
+    bench.until(&condition, 1, 1_000).unwrap();
+    for (step, text) in [(37, "2 versions"), (47, "n2 wrote cart"), (98, "read complete")] {
+        bench.seek(step);
+        let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
+        assert!(picture.contains(text) && !picture.contains(": stale"), "{picture}");
+    }
 }

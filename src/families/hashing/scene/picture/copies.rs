@@ -8,6 +8,9 @@ use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::store::{Dynamo, Held, Place, Ring, Siblings, Version};
 
+/// The colors before it resemble those of the latest and stale versions.
+const FIRST_SIBLING_COLOR: u16 = 2;
+
 pub(super) struct Copies<'a> {
     /// The preference list.
     pub replicas: Vec<NodeId>,
@@ -39,6 +42,20 @@ impl<'a> Copies<'a> {
             .any(|version| self.on(node).is_none_or(|held| !held.siblings.include(&version.dot)))
     }
 
+    /// Whether a node holds a superseded version. Lacking a sibling does not make its own version stale.
+    pub(super) fn is_stale(&self, node: NodeId) -> bool {
+        self.on(node).is_some_and(|held| held.siblings.iter().any(|it| self.version_tone(it) == Tone::Bad))
+    }
+
+    /// Each sibling has its own color.
+    pub(super) fn version_tone(&self, version: &Version) -> Tone {
+        match self.latest.iter().position(|other| other.dot == version.dot) {
+            None => Tone::Bad,
+            Some(_) if self.latest.len() == 1 => Tone::Member,
+            Some(place) => Tone::Owner(FIRST_SIBLING_COLOR + place as u16),
+        }
+    }
+
     /// The superseded versions that some node still holds, each once.
     pub(super) fn stale(&self) -> Vec<&'a Version> {
         let mut stale: Vec<&Version> = Vec::new();
@@ -58,7 +75,7 @@ impl<'a> Copies<'a> {
     pub(super) fn tone(&self, node: NodeId) -> Tone {
         match self.on(node) {
             Some(held) if !held.hints.is_empty() => Tone::Contender,
-            _ if self.is_behind(node) => Tone::Bad,
+            _ if self.is_stale(node) => Tone::Bad,
             _ => Tone::Member,
         }
     }
@@ -79,7 +96,10 @@ pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], no
                     let replica = hints.first()?;
                     say!(lang, "for {replica}", "替 {replica}").into()
                 }
-                Some(_) if copies.is_behind(node) => word!(lang, "stale", "过时").into(),
+                Some(_) if copies.is_stale(node) => word!(lang, "stale", "过时").into(),
+                Some(held) if copies.is_behind(node) => {
+                    format!("{}/{}", held.siblings.len(), copies.latest.len()).into()
+                }
                 Some(_) => "✓".into(),
                 None if !copies.replicas.contains(&node) => return None,
                 None if copies.latest.is_empty() => return None,

@@ -4,11 +4,11 @@ use lamplight_scene::circle::{Placed, ratio_text};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::{say, word};
+use lamplight_scene::say;
 
 use super::walk::Walk;
 use super::{requests, shares};
-use crate::protocol::store::{Dynamo, Place};
+use crate::protocol::store::{Dynamo, Place, Status};
 use crate::scene::headline;
 
 pub(super) fn detail(moment: &Moment<'_, Dynamo>) -> String {
@@ -84,20 +84,39 @@ fn change(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<(String, Tone)
         };
         return Some((text, Tone::Plain));
     }
+    placed.has_change().then(|| moves(moment, placed))
+}
+
+fn moves(moment: &Moment<'_, Dynamo>, placed: &Placed) -> (String, Tone) {
+    let lang = moment.lang;
     let moved = placed.moved;
     let keys = placed.keys.len();
     let ideal = placed.ideal.round();
     let has_arrived = moment.circle.is_some_and(|circle| circle.moved_and_arrived() == moved);
-    let verb =
-        if has_arrived { word!(lang, "moved", "已迁移") } else { word!(lang, "must move", "需迁移") };
-    let text = say!(
-        lang,
-        "{moved} of {keys} keys {verb}; the ideal is {ideal}.",
-        "{keys} 个键中 {moved} 个{verb}，理想值为 {ideal} 个。"
-    );
+    let count = match has_arrived && placed.members.now == placed.members.then {
+        true => say!(lang, "{moved} of {keys} keys moved", "{keys} 个键中 {moved} 个已迁移"),
+        false => say!(lang, "{moved} of {keys} keys move", "{keys} 个键中 {moved} 个需迁移"),
+    };
     // Twice the ideal number of moves is more than randomness explains.
-    let tone = if moved as f64 > 2.0 * placed.ideal { Tone::Bad } else { Tone::Plain };
-    placed.has_change().then_some((text, tone))
+    if moved as f64 > 2.0 * placed.ideal {
+        return (
+            say!(lang, "{count}; {ideal} would be enough.", "{count}，其实 {ideal} 个就够了。"),
+            Tone::Bad,
+        );
+    }
+    let is_joining = |id| moment.cluster.node(id).is_some_and(|node| node.entry().status == Status::Joining);
+    let only = if 4 * moved <= keys { "Only " } else { "" };
+    let text = match (shares::sole(placed, |it| it.then), shares::sole(placed, |it| it.before)) {
+        (Some(id), _) if has_arrived && is_joining(id) && moment.options().replicas > 1 => say!(
+            lang,
+            "{id} has its own keys, and is fetching copies of others.",
+            "{id} 自己的键已到齐，还在拉取其他键的副本。"
+        ),
+        (Some(id), _) => say!(lang, "{only}{count}, all to {id}.", "{count}，全部迁往 {id}。"),
+        (_, Some(id)) => say!(lang, "{only}{count}, all from {id}.", "{count}，全部来自 {id}。"),
+        _ => say!(lang, "{only}{count}.", "{count}。"),
+    };
+    (text, Tone::Plain)
 }
 
 fn balance(moment: &Moment<'_, Dynamo>, placed: &Placed) -> String {

@@ -27,7 +27,7 @@ use crate::protocol::store::{Dynamo, Place, key_name};
 const NAMED_KEYS_MAX: usize = 6;
 /// The least width of each half of a widget.
 const HALF_MIN: u16 = 300;
-const CLIENTS_MAX: usize = 3;
+const CLIENTS_MAX: usize = 4;
 const CLIENT_WIDTH: u16 = 96;
 /// The room for messages beside the nodes of a wide stage.
 const CORRIDOR: u16 = 110;
@@ -52,7 +52,7 @@ fn halves(left: Block, right: Block) -> Block {
 }
 
 fn clients(moment: &Moment<'_, Dynamo>) -> Block {
-    Block::column(moment.client_cards(CLIENTS_MAX)).gaps(0, 36).width(CLIENT_WIDTH)
+    Block::column(moment.client_cards(CLIENTS_MAX)).gaps(0, 20).width(CLIENT_WIDTH)
 }
 
 /// The first distinct keys that the scenario's commands name.
@@ -81,11 +81,9 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
     let wide = vec![keys.clone().weight(4), clients(moment), corridor, shares.clone().weight(5)];
     let mut picture = Picture::new(Block::either(Block::row(wide).gaps(8, 4), halves(keys, shares)));
     if is_ring {
-        // A crowded ring draws its virtual nodes as ticks.
-        picture = picture.explain(Symbol::Glyph(Glyph::Dot, Tone::Plain), word!(lang, "key", "键")).explain(
-            Symbol::Glyph(Glyph::HollowDot, Tone::Plain),
-            word!(lang, "or tick: node", "或刻度：节点"),
-        );
+        picture = picture
+            .explain(Symbol::Glyph(Glyph::Dot, Tone::Plain), word!(lang, "key", "键"))
+            .explain(Symbol::Glyph(Glyph::HollowDot, Tone::Plain), word!(lang, "node", "节点"));
     }
     let (headline, tone) = headline::of_spread(moment, placed);
     picture
@@ -94,7 +92,7 @@ fn spread(moment: &Moment<'_, Dynamo>) -> Picture {
             Symbol::Tile(Fill::Filled, shares::kept_tone(moment, NodeId(0))),
             word!(lang, "kept", "不迁移"),
         )
-        .explain(Symbol::Tile(Fill::Solid, shares::MOVED), word!(lang, "moved here", "已迁入"))
+        .explain(Symbol::Tile(Fill::Solid, shares::MOVED), word!(lang, "moves", "迁移"))
         .explain(Symbol::Tile(Fill::Outlined, shares::MOVED), word!(lang, "yet to arrive", "尚未到达"))
         .explain(Symbol::Pointer(PointerShape::Line, Tone::Plain), word!(lang, "mean", "平均"))
 }

@@ -37,12 +37,11 @@ impl Walk<'_> {
     pub(super) fn versions(&self) -> Block {
         let latest = &self.copies.latest;
         let lang = self.moment.lang;
-        let stale = self.copies.stale().into_iter().map(|version| (version, Tone::Bad));
-        let mut versions = latest.iter().map(|version| (version, Tone::Member)).chain(stale);
+        let mut versions = latest.iter().chain(self.copies.stale());
         let title = if latest.is_empty() { "" } else { word!(lang, "version vectors", "版本向量") };
         let mut rows = vec![Text::new(title).block()];
         rows.extend((0..VERSIONS_MAX).map(|_| {
-            let Some((version, tone)) = versions.next() else { return Slots::default().block() };
+            let Some(version) = versions.next() else { return Slots::default().block() };
             // Of two siblings with one coordinator, the higher counter would seem to supersede the lower.
             let peers = latest.iter().filter(|other| other.dot.writer == version.dot.writer);
             let vector = if peers.count() > 1 {
@@ -52,6 +51,7 @@ impl Walk<'_> {
             } else {
                 vector_text(&Siblings::of(version.clone()).context())
             };
+            let tone = self.copies.version_tone(version);
             let age = if tone == Tone::Bad { word!(lang, "stale: ", "过时：") } else { "" };
             let name = format!("{age}“{}”", self.name(version));
             let tile = Tile::new(Label::or(format!("{name} {vector}"), name), Fill::Filled, tone);

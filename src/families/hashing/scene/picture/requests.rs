@@ -3,10 +3,11 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Text, Tile};
-use lamplight_scene::{say, word};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::step::{Body, Event};
 
 use super::walk::Walk;
-use crate::protocol::store::{Dynamo, Message, Request, Siblings};
+use crate::protocol::store::{Answer, Dynamo, Message, Request, Siblings};
 
 const SLOT_WIDTH: u16 = 84;
 /// A longer value does not fit in the line about a stale read on a phone.
@@ -47,17 +48,49 @@ fn shown<'a>(walk: &Walk<'a>) -> Option<Open<'a>> {
 /// Without a request, it keeps its space.
 pub(super) fn tally(walk: &Walk<'_>) -> Block {
     let lang = walk.moment.lang;
-    let (title, slots) = match shown(walk) {
-        Some(open) => {
+    let open = shown(walk);
+    let has_quorum = open.as_ref().is_some_and(|it| it.request.is_answered());
+    let (title, slots) = match (finished(walk).filter(|_| !has_quorum), open) {
+        (Some(finished), _) => finished,
+        (None, Some(open)) => {
             let action =
                 if open.is_write { word!(lang, "writes", "写入") } else { word!(lang, "reads", "读取") };
             let short = format!("{} {action}", open.coordinator.id());
             let title = Text::new(Label::or(format!("{short} {}", open.request.place.key), short));
             (title, responses(walk, &open))
         }
-        None => (Text::new(""), Slots::new(SLOT_WIDTH, []).titled("")),
+        (None, None) => (Text::new(""), Slots::new(SLOT_WIDTH, []).titled("")),
     };
     Block::column(vec![title.bold().block(), slots.block()]).gaps(0, 1)
+}
+
+/// A coordinator forgets a request at its last response, so a result in flight stands for the quorum that it reached.
+fn finished(walk: &Walk<'_>) -> Option<(Text, Slots)> {
+    let cluster = walk.moment.cluster;
+    let options = walk.moment.options();
+    let lang = walk.moment.lang;
+    // A workload's results are mostly for other keys, and with a broken rule a result proves no quorum.
+    if cluster.workload().is_some() || options.break_rules != Default::default() {
+        return None;
+    }
+    let (title, needed) = cluster.queue().iter().find_map(|entry| {
+        let Event::Message(envelope) = &entry.event else { return None };
+        let (Body::Answer { answer, .. } | Body::Peer(Message::ForwardAnswer { answer, .. })) =
+            &envelope.body
+        else {
+            return None;
+        };
+        match answer {
+            Answer::Written { place, dot } => Some((
+                say!(lang, "{} wrote {}", "{} 已写入 {}", dot.writer.node, place.key),
+                options.write_quorum,
+            )),
+            Answer::Versions { .. } => Some((say!(lang, "read complete", "读取完成"), options.read_quorum)),
+            Answer::TooManySiblings | Answer::Unavailable => None,
+        }
+    })?;
+    let tiles = (0..needed).map(|_| Tile::new("✓", Fill::Solid, Tone::Member));
+    Some((Text::new(title), toward_quorum(tiles, 0, needed, lang)))
 }
 
 fn responses(walk: &Walk<'_>, &Open { coordinator, request, is_write }: &Open<'_>) -> Slots {
@@ -74,8 +107,12 @@ fn responses(walk: &Walk<'_>, &Open { coordinator, request, is_write }: &Open<'_
         Tile::new(Label::or(format!("{name}: {values}"), name), Fill::Filled, tone)
     });
     let (_, needed) = coordinator.quorum(request, walk.moment.options());
+    toward_quorum(tiles, request.slots.len(), needed, lang)
+}
+
+fn toward_quorum(tiles: impl Iterator<Item = Tile>, asked: usize, needed: u16, lang: Lang) -> Slots {
     let mut slots = Slots::new(SLOT_WIDTH, tiles.map(|tile| Content::Tile(tile).into()));
-    slots.slots.resize(request.slots.len().max(needed.into()), Content::Empty.into());
+    slots.slots.resize(asked.max(needed.into()), Content::Empty.into());
     slots.threshold = Some((needed, word!(lang, "quorum", "法定人数").into()));
     slots.titled(word!(lang, "responses", "响应"))
 }

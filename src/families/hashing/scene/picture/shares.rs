@@ -1,10 +1,11 @@
 //! Each node's share of the keys or of the requests, as a bar of tiles.
 
-use std::cmp::{Ordering, Reverse};
+use std::cmp::Reverse;
 use std::iter::repeat_n;
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::circle::{Placed, ratio_text};
+use lamplight_scene::circle::{Owners, Placed, ratio_text};
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{
@@ -23,7 +24,7 @@ const CARDS_MAX: u16 = 6;
 const WIDE_ROWS_MAX: usize = 12;
 const NARROW_ROWS_MAX: usize = 5;
 /// The room for messages beside the rows.
-const NARROW_CORRIDOR: u16 = 36;
+const NARROW_CORRIDOR: u16 = 92;
 
 /// The keys of which a node is the primary, before and after the membership change.
 #[derive(Clone, Copy, Default)]
@@ -32,6 +33,8 @@ pub(super) struct Share {
     arrived: usize,
     awaited: usize,
     given_up: usize,
+    /// Given-up keys that their new primary still awaits.
+    outgoing: usize,
     /// Awaited keys of which it is the primary already.
     pub missing: usize,
     /// Kept keys that it has yet to fetch again after losing its disk.
@@ -39,6 +42,10 @@ pub(super) struct Share {
 }
 
 impl Share {
+    fn before(self) -> usize {
+        self.kept + self.given_up
+    }
+
     fn after(self) -> usize {
         self.kept + self.arrived + self.awaited
     }
@@ -61,9 +68,16 @@ pub(super) fn shares(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Vec<Share>
         }
         if let Some(share) = shares.get_mut(owners.before.index()) {
             share.given_up += usize::from(owners.moves());
+            share.outgoing += usize::from(is_awaited);
         }
     }
     shares
+}
+
+/// The node at one end of every move, if there is just one.
+pub(super) fn sole(placed: &Placed, end: fn(Owners) -> NodeId) -> Option<NodeId> {
+    let mut nodes = placed.keys.iter().map(|key| key.owners).filter(Owners::moves).map(end);
+    nodes.next().filter(|first| nodes.all(|node| node == *first))
 }
 
 /// The color of keys that move, as on the ring.
@@ -78,20 +92,13 @@ fn mean(total: usize, members: usize) -> Option<usize> {
     (total + members / 2).checked_div(members).filter(|_| total > 0)
 }
 
-/// Rounds the running total rather than each segment, so that equal totals give equally long bars. It rounds away from
-/// the mean, so that a bar ends on the correct side of the mean's line.
-fn bar(segments: &[(usize, Fill, Tone)], unit: usize, mean: Option<usize>) -> Vec<Option<Tile>> {
-    let sum: usize = segments.iter().map(|(count, ..)| count).sum();
-    let bias = match mean.map(|mean| sum.cmp(&mean)) {
-        Some(Ordering::Less) => 0,
-        Some(Ordering::Greater) => unit - 1,
-        Some(Ordering::Equal) | None => unit / 2,
-    };
+/// Rounds the running total rather than each segment, so that equal totals give equally long bars.
+fn bar(segments: &[(usize, Fill, Tone)], unit: usize) -> Vec<Option<Tile>> {
     let mut tiles = Vec::new();
     let mut total = 0;
     for &(count, fill, tone) in segments {
         total += count;
-        let length = ((total + bias) / unit).saturating_sub(tiles.len());
+        let length = ((total + unit / 2) / unit).saturating_sub(tiles.len());
         tiles.extend(repeat_n(Some(Tile::new("", fill, tone)), length));
     }
     tiles
@@ -141,22 +148,29 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
     let shares = shares(moment, placed);
     let keys = placed.keys.len();
     let members = placed.members.then.len();
-    let longest = shares.iter().map(|share| share.after()).max().unwrap_or(0);
+    // Room for twice the mean lets most membership changes keep the scale.
+    let room = mean(2 * keys, shares.len()).unwrap_or(0);
+    let longest = shares.iter().map(|share| share.before().max(share.after())).fold(room, usize::max);
+    let receiver = sole(placed, |owners| owners.then);
     let unit = longest.div_ceil(COLUMNS).max(1);
     let row = |(id, share): (NodeId, &Share)| {
+        let gained = share.arrived + share.awaited;
         let segments = [
             (share.kept - share.unfilled, Fill::Filled, kept_tone(moment, id)),
             (share.arrived, Fill::Solid, MOVED),
             (share.awaited + share.unfilled, Fill::Outlined, MOVED),
+            // A bar with both incoming and outgoing keys would be longer than the share ever is.
+            (if gained == 0 { share.outgoing } else { 0 }, Fill::Solid, MOVED),
         ];
-        let before = share.kept + share.given_up;
+        let before = share.before();
         let after = share.after();
         let count = if placed.has_change() { format!("{before} → {after}") } else { after.to_string() };
         let (note, tone) = condition(moment, placed, id, *share).unwrap_or_else(|| {
             let ratio = ratio_text(after, keys, members);
             let weight = options.weight(id);
-            let text = if placed.has_change() {
-                let gained = after - share.kept;
+            let text = if let Some(to) = receiver.filter(|_| share.given_up > 0) {
+                say!(lang, "{} to {to}", "{} 个迁往 {to}", share.given_up)
+            } else if placed.has_change() {
                 let given_up = share.given_up;
                 let changes = [('+', gained), ('−', given_up)].into_iter().filter(|(_, count)| *count > 0);
                 changes.map(|(sign, count)| format!("{sign}{count}")).collect::<Vec<_>>().join(" ")
@@ -170,7 +184,7 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
             (Label::or(text, ""), Tone::Plain)
         });
         let count = Label::or(count, after.to_string());
-        let tiles = bar(&segments, unit, mean(keys, members));
+        let tiles = bar(&segments, unit);
         Lane::new(Some(Address::Node(id)), id.to_string(), tiles).status(count, Tone::Plain).note(note, tone)
     };
     let rows: Vec<Lane> = moment.node_ids().zip(&shares).map(row).collect();
@@ -201,13 +215,11 @@ fn title(moment: &Moment<'_, Dynamo>, placed: &Placed, unit: usize) -> Label {
             "{keys} 个键按第一个副本计，每格约 {unit} 个"
         ),
     };
-    match options.settings().virtual_nodes {
-        Some(count) => Label::or(
-            say!(lang, "{counted} · virtual nodes: {count}", "{counted} · 虚拟节点：{count}"),
-            counted,
-        ),
-        None => counted.into(),
-    }
+    let long = match options.settings().virtual_nodes {
+        Some(count) => say!(lang, "{counted} · virtual nodes: {count}", "{counted} · 虚拟节点：{count}"),
+        None => counted,
+    };
+    Label::or(long, say!(lang, "≈{unit} key{} per tile", "每格约 {unit} 个键{:.0}", plural(unit)))
 }
 
 fn empty() -> Lanes {
@@ -245,7 +257,7 @@ fn narrow(moment: &Moment<'_, Dynamo>, mut lanes: Lanes) -> Block {
     shorten(moment, &mut lanes, NARROW_ROWS_MAX);
     // The nodes appear nowhere else in this arrangement.
     lanes.rows.iter_mut().for_each(|row| row.is_selectable = row.address.is_some());
-    let lanes = Lanes { name_width: 104, tile_width: 4, ..lanes };
+    let lanes = Lanes { name_width: 88, tile_width: 4, ..lanes };
     Block::row(vec![Block::from(Part::Space).width(NARROW_CORRIDOR), lanes.block()]).gaps(0, 0)
 }
 
@@ -259,7 +271,7 @@ pub(super) fn of_requests(moment: &Moment<'_, Dynamo>, nodes: &[NodeId], members
         let count = requests(id);
         let is_hot = is_hot(count as u64, total as u64, members);
         let (fill, tone) = if is_hot { (Fill::Solid, Tone::Bad) } else { (Fill::Filled, Tone::Plain) };
-        let tiles = bar(&[(count, fill, tone)], unit, mean(total, members));
+        let tiles = bar(&[(count, fill, tone)], unit);
         let note = if is_hot { word!(lang, "hot spot", "热点") } else { "" };
         Lane::new(Some(Address::Node(id)), format!("{id}: {count}"), tiles).note(note, Tone::Bad)
     };

@@ -52,6 +52,7 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
             word!(lang, "replica order", "副本顺序"),
         )
         .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "latest", "最新"))
+        .explain(Symbol::Tile(Fill::Filled, Tone::Owner(0)), word!(lang, "siblings", "并发版本"))
         .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "stale", "过时"));
     if !options.sloppy_quorum || walk.shows_load {
         return picture;
@@ -70,14 +71,10 @@ pub(super) struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    /// The key is at the top, and takes a place like a node.
+    /// The key is at the top, between two nodes, which leaves the longest paths for messages.
     fn position(&self, node: NodeId) -> Option<u16> {
         let place = self.order.iter().position(|other| *other == node)?;
-        // A triangle gives three nodes the longest paths for their messages.
-        if self.order.len() == 3 {
-            return Some(((2 * place + 1) * (1 << 16) / 6) as u16);
-        }
-        Some(((place + 1) * (1 << 16) / (self.order.len() + 1)) as u16)
+        Some(((2 * place + 1) * (1 << 15) / self.order.len()) as u16)
     }
 
     fn ring(&self) -> Ring {
@@ -121,7 +118,7 @@ impl Walk<'_> {
                 ),
                 Tone::Bad,
             ),
-            (Some(rank), _) if copies.is_behind(node) && held.is_some() => (
+            (Some(rank), _) if copies.is_stale(node) => (
                 Label::or(
                     say!(lang, "replica {rank}: stale", "副本 {rank}：过时"),
                     word!(lang, "stale", "过时"),
@@ -139,12 +136,18 @@ impl Walk<'_> {
             (None, None) if self.members.contains(&node) => (Label::default(), Tone::Plain),
             (None, None) => (Label::or(word!(lang, "not a member", "不是成员"), ""), Tone::Absent),
         };
-        let tile = |text: &str| Tile::new(text, Fill::Filled, copies.tone(node));
+        let tile = |(place, version)| {
+            let name = self.name(version);
+            let text = if place == 0 { name.clone() } else { say!(lang, "or {name}", "或 {name}") };
+            let tone = if hint.is_some() { Tone::Contender } else { copies.version_tone(version) };
+            Tile::new(Label::or(text, name), Fill::Filled, tone)
+        };
         let mut tiles: Vec<Tile> = match held.map(|held| &held.siblings) {
             Some(siblings) if siblings.len() > 2 => {
-                vec![tile(&say!(lang, "{} values", "{} 个值", siblings.len()))]
+                let text = say!(lang, "{} values", "{} 个值", siblings.len());
+                vec![Tile::new(text, Fill::Filled, copies.tone(node))]
             }
-            Some(siblings) => siblings.iter().map(|version| tile(&self.name(version))).collect(),
+            Some(siblings) => siblings.iter().enumerate().map(tile).collect(),
             None if rank.is_some() && copies.is_behind(node) => {
                 vec![Tile::new(word!(lang, "missing", "缺失"), Fill::Outlined, Tone::Absent)]
             }
