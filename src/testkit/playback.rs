@@ -24,21 +24,10 @@ const AFTERMATH_STEPS: u64 = 80;
 pub fn check<P: Portray>(folder: &str) {
     let mut transcript = String::new();
     let mut late = Vec::new();
-    for (seed, (id, point)) in (0..).zip(P::POINTS) {
-        let mut bench = open::<P>(id);
-        let condition = bench.condition(point).unwrap();
-        let point = bench.until(&condition, 1, STEPS_MAX).unwrap();
-        let mut viewer = Viewer {
-            bench,
-            playback: Playback::default(),
-            place: (*id).to_owned(),
-            transcript: String::new(),
-        };
+    for (seed, (id, _)) in (0..).zip(P::POINTS) {
+        let (mut viewer, point) = Viewer::open::<P>(id);
         for lang in [Lang::En, Lang::Zh] {
-            viewer.bench.seek(0);
-            viewer.playback = Playback::default();
-            viewer.playback.set_manner(Manner { goal: Some(Goal::Point(point)), lang, ..Manner::default() });
-            viewer.watch_until(point);
+            viewer.watch_from_start(point, lang);
             let seconds = viewer.playback.screen_us() as f64 / 1e6;
             writeln!(transcript, "# {id}: {seconds:.0} s\n{}", std::mem::take(&mut viewer.transcript))
                 .unwrap();
@@ -50,6 +39,13 @@ pub fn check<P: Portray>(folder: &str) {
     }
     std::fs::write(format!("{folder}/beats-{}.txt", P::NAME), transcript).unwrap();
     assert!(late.is_empty(), "these reach their points too late: {late:?}");
+}
+
+/// The English captions of a scenario up to its point.
+pub fn captions<P: Portray>(id: &str) -> String {
+    let (mut viewer, point) = Viewer::open::<P>(id);
+    viewer.watch_from_start(point, Lang::En);
+    viewer.transcript
 }
 
 /// The messages in flight that a still picture does not draw.
@@ -68,6 +64,25 @@ struct Viewer {
 }
 
 impl Viewer {
+    /// Also returns the step of the scenario's point.
+    fn open<P: Portray>(id: &str) -> (Viewer, u32) {
+        let mut bench = open::<P>(id);
+        let (_, point) = P::POINTS.iter().find(|(name, _)| *name == id).unwrap();
+        let condition = bench.condition(point).unwrap();
+        let point = bench.until(&condition, 1, STEPS_MAX).unwrap();
+        (
+            Viewer { bench, playback: Playback::default(), place: id.to_owned(), transcript: String::new() },
+            point,
+        )
+    }
+
+    fn watch_from_start(&mut self, point: u32, lang: Lang) {
+        self.bench.seek(0);
+        self.playback = Playback::default();
+        self.playback.set_manner(Manner { goal: Some(Goal::Point(point)), lang, ..Manner::default() });
+        self.watch_until(point);
+    }
+
     fn intervene_at_random(&mut self, stream: &mut Stream) {
         for _ in 0..INTERVENTIONS {
             let action = match (self.bench.traffic().last().map(|message| message.id), stream.between(0, 7)) {

@@ -4,7 +4,7 @@ use super::Parties;
 use super::log::{Event, EventKind, Flight, Log};
 use super::plan::{Beat, Plan, Topic};
 use super::traffic::Obstacle;
-use super::waves::{Rank, SLOW_US};
+use super::waves::Rank;
 use crate::sim::Address;
 use crate::sim::cluster::kind_code;
 use crate::{Lang, say, word};
@@ -92,14 +92,26 @@ pub(super) fn lines(plan: &Plan, beat: Beat, told: &[usize], lang: Lang) -> [Lin
         }
         Topic::Step => [Line::default(), step(log, beat.first, &[beat.first], lang)],
         Topic::Wave(wave) => [
-            action(log, beat, told, lang).unwrap_or_default(),
+            action(log, beat, told, is_retold(plan, beat, told), lang).unwrap_or_default(),
             outcome(plan, beat, wave, lang).unwrap_or_default(),
         ],
     }
 }
 
+/// Whether an earlier beat has already said that these messages were sent.
+fn is_retold(plan: &Plan, beat: Beat, told: &[usize]) -> bool {
+    let mut earlier = plan.beats.iter().filter(|other| other.topic == beat.topic && other.end <= beat.first);
+    earlier.any(|other| {
+        told.iter().filter_map(|at| plan.log.flights.get(*at)).all(|it| it.is_sent_before(other.first))
+    })
+}
+
 fn faults(log: &Log, beat: Beat, lang: Lang) -> String {
     let events = log.events.get(beat.first..beat.end).unwrap_or_default();
+    let all: Vec<usize> = (beat.first..beat.end).collect();
+    let outcome = |event: usize| log.narrator.outcome(event, &[], lang);
+    let is_one_operation =
+        all.iter().skip(1).all(|at| outcome(*at).is_some() && outcome(*at) == outcome(beat.first));
     let sentence = |event| log.narrator.sentence(event, lang);
     log.narrator.write(lang, &|names| {
         let who = Parties::new(events.iter().filter_map(|event| event.party).collect(), names);
@@ -115,8 +127,8 @@ fn faults(log: &Log, beat: Beat, lang: Lang) -> String {
             };
         }
         match events {
-            [Event { kind: EventKind::Fault(kind_code::OPERATION), .. }] => {
-                step(log, beat.first, &[beat.first], lang).text
+            [Event { kind: EventKind::Fault(kind_code::OPERATION), .. }, ..] if is_one_operation => {
+                step(log, beat.first, &all, lang).text
             }
             [] | [_] => sentence(beat.first),
             [Event { kind: EventKind::Fault(kind_code::CRASH), .. }, ..] => {
@@ -137,7 +149,7 @@ fn faults(log: &Log, beat: Beat, lang: Lang) -> String {
     })
 }
 
-fn action(log: &Log, beat: Beat, told: &[usize], lang: Lang) -> Option<Line> {
+fn action(log: &Log, beat: Beat, told: &[usize], is_retold: bool, lang: Lang) -> Option<Line> {
     let flights = told.iter().filter_map(|at| Some((*at, log.flights.get(*at)?)));
     let (indexes, flights): (Vec<usize>, Vec<&Flight>) =
         flights.filter(|(_, it)| it.is_sent_before(beat.first)).unzip();
@@ -146,11 +158,13 @@ fn action(log: &Log, beat: Beat, told: &[usize], lang: Lang) -> Option<Line> {
     // A sender that has crashed or paused since cannot be said to send.
     let strikes_sender =
         |event: &Event| event.is_fault() && flights.iter().any(|flight| Some(flight.from) == event.party);
-    let is_overtaken = log.virtual_us_after(beat.first + 1) > log.virtual_us_after(after) + SLOW_US
-        && log.events.get(after..beat.first)?.iter().any(|event| event.is_stop);
-    let is_old = flights.iter().any(|flight| flight.start > 0)
-        || (!log.shows_load && is_overtaken)
-        || log.events.get(after..beat.first)?.iter().any(strikes_sender);
+    let since = log.events.get(after..beat.first)?;
+    let is_overtaken =
+        flights.iter().any(|flight| log.is_slow(flight)) && since.iter().any(|event| event.is_stop);
+    let is_old = is_retold
+        || is_overtaken
+        || flights.iter().any(|flight| flight.start > 0)
+        || since.iter().any(strikes_sender);
     let text = log.narrator.action(&indexes, lang).filter(|_| !is_old).unwrap_or_else(|| {
         log.narrator.write(lang, &|names| {
             let [from, to] = Parties::ends(flights.iter().map(|it| (it.from, it.to)).collect(), names);
@@ -198,7 +212,10 @@ fn outcome(plan: &Plan, beat: Beat, wave: usize, lang: Lang) -> Option<Line> {
                 1 if plan.waves.all.get(wave).is_some_and(|wave| wave.size == 1) => {
                     say!(lang, "The message is lost.", "消息丢失。")
                 }
-                1 => say!(lang, "The message to {to} is lost.", "发往 {to} 的消息丢失。"),
+                1 if arrivals().any(|other| lost().all(|it| it.to == other.to)) => {
+                    say!(lang, "One message is lost.", "1 条消息丢失。")
+                }
+                1 => say!(lang, "It never reaches {to}.", "发往 {to} 的消息丢失。"),
                 _ => say!(lang, "{count} messages are lost.", "{count} 条消息丢失。"),
             }
         });

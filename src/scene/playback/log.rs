@@ -5,6 +5,8 @@ use lamplight_draw::kit::traffic::{Obstacle, Progress, TokenLabel};
 use crate::Lang;
 use crate::sim::{Address, EventId};
 
+const SLOW_US: u64 = 100_000;
+
 /// The steps and losses of a stretch, in their recorded order, and its messages.
 pub struct Log {
     /// The cursor and the virtual time before the first event.
@@ -111,6 +113,13 @@ impl Log {
     /// How many events have happened when the cursor has just arrived here.
     pub(super) fn events_until(&self, cursor: u32) -> usize {
         if cursor <= self.from { 0 } else { self.events.partition_point(|event| event.cursor < cursor) + 1 }
+    }
+
+    /// Whether so much time passes before it ends that a reader would forget it.
+    pub(super) fn is_slow(&self, flight: &Flight) -> bool {
+        let is_slow =
+            |(sent, end)| self.virtual_us_after(end + 1) > self.virtual_us_after(sent + 1) + SLOW_US;
+        !self.shows_load && flight.sent.zip(flight.end).is_some_and(is_slow)
     }
 
     pub(super) fn flight_of(&self, event: &Event) -> Option<&Flight> {

@@ -44,6 +44,7 @@ impl Plan {
     /// With a goal, the log ends there or on the way to it.
     pub(super) fn new(log: Log, goal: Option<Goal>) -> Plan {
         let opening = if matches!(goal, Some(Goal::Point(_))) { opening(&log) } else { 0 };
+        let opening = log.events.iter().take(opening).position(|event| event.breaks_rule).unwrap_or(opening);
         let mut plan = Plan { waves: Waves::of(&log, goal.is_some(), opening), log, beats: Vec::new() };
         let mut told = plan.told_beats();
         if let Some(goal) = goal {

@@ -15,7 +15,9 @@ use crate::scenario::json::value_of;
 use crate::sim::cluster::body_code;
 use crate::sim::recording::happening_code;
 use crate::sim::step::{self, Body, Envelope, Loss};
-use crate::sim::{Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Watcher};
+use crate::sim::{
+    Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Unsynced, Watcher,
+};
 use crate::sorted::SortedMap;
 use crate::story::setup::broken_rules;
 use crate::{Lang, Portray, stage, telling};
@@ -307,8 +309,15 @@ impl<P: Portray> Narrator for Words<P> {
 
     fn sentence(&self, event: usize, lang: Lang) -> String {
         let names = self.names(lang);
-        match self.notes.get(&event).and_then(|note| Detail::of(&self.recording, note.step)) {
-            Some(Detail { happening: Happening::Intervention { act, .. }, .. }) => {
+        let Some(note) = self.notes.get(&event) else { return String::new() };
+        match Detail::of(&self.recording, note.step) {
+            Some(Detail { happening: Happening::Intervention { mut act, .. }, .. }) => {
+                // The fate of unsynced writes would only mislead if there are none.
+                if let Intervention::Crash { node, unsynced, .. } = &mut act
+                    && self.recording.at(note.step).host(*node).is_some_and(|host| !host.disk.has_unsynced())
+                {
+                    *unsynced = Unsynced::Torn;
+                }
                 telling::named_act::<P>(&act, &names)
             }
             // The headline reports a violation.

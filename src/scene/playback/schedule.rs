@@ -7,6 +7,7 @@ use lamplight_draw::kit::traffic::{ARRIVED, HALFWAY, Obstacle, Progress, Token, 
 use super::captions::{self, Line, reading_us};
 use super::log::{Event, Flight, Log};
 use super::plan::{Beat, Plan, Topic};
+use super::waves::Rank;
 use crate::Lang;
 use crate::sim::EventId;
 use crate::sorted::SortedMap;
@@ -102,7 +103,12 @@ impl Schedule {
         schedule.time_events(log, &told, start.is_late);
         for (at, flight) in alive() {
             let Flight { id, from, to, is_response, .. } = *flight;
-            let label = told.binary_search(&at).ok().and_then(|_| log.narrator.label(at, start.lang));
+            // A delayed message that will matter stays named while others overtake it.
+            let is_awaited = log.is_slow(flight)
+                && flight.end.is_some_and(|end| end >= beat.end && plan.waves.rank(end) >= Rank::Unique);
+            let label = (is_awaited || told.binary_search(&at).is_ok())
+                .then(|| log.narrator.label(at, start.lang))
+                .flatten();
             let position = start.positions.get(&id).copied().unwrap_or(flight.start);
             let travel = schedule.travel(log, flight, position, label.is_some());
             let obstacle = flight.obstacle.filter(|_| flight.ends_before(beat.end));

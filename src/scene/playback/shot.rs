@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::Playback;
 use super::captions::Line;
 use super::log::{Flight, Log};
+use super::plan::Topic;
 use super::traffic::{Caption, Instant, Shot, Stream, Token, TokenState, Traffic};
 use crate::draw::Frame;
 use crate::model::Fate;
@@ -13,6 +14,8 @@ use crate::sorted::SortedMap;
 
 /// How long a stream outlasts its last message, so that periodic traffic looks steady.
 const STREAM_US: u64 = 600_000;
+/// A rate stays this long, so that it can be read.
+const RATE_STEP_US: u64 = 500_000;
 const SECOND_US: u64 = 1_000_000;
 
 impl Playback {
@@ -50,10 +53,13 @@ impl Playback {
     /// The current beat's messages.
     pub fn traffic(&self) -> Option<Traffic> {
         let (plan, schedule) = self.current()?;
+        let has_struck = schedule.beat.topic == Topic::Faults && self.done > schedule.beat.first;
         let token = |(flight, token): &(Flight, Token)| {
             let state = match token.obstacle {
                 _ if !flight.is_sent_before(self.done) => return None,
                 _ if !flight.ends_before(self.done) => TokenState::Flying,
+                // The fault may have removed the wall at which it died.
+                Some(_) if has_struck && flight.ends_before(schedule.beat.first) => return None,
                 Some(_) => TokenState::Lost,
                 None => token.label.as_ref().map(|_| TokenState::Landed)?,
             };
@@ -86,14 +92,17 @@ impl Playback {
     }
 }
 
-/// The requests on each link in the last whole second, so that the number stays long enough to be read.
+/// The requests on each link in the last second.
 fn rates(log: &Log, done: usize) -> SortedMap<(Address, Address), u32> {
     let mut counts = SortedMap::new();
-    let second = (log.virtual_us_after(done) / SECOND_US).checked_sub(1);
-    if let Some(second) = second.filter(|second| log.shows_load && second * SECOND_US >= log.from_us) {
+    let to_us = log.virtual_us_after(done) / RATE_STEP_US * RATE_STEP_US;
+    if let Some(from_us) =
+        to_us.checked_sub(SECOND_US).filter(|from_us| log.shows_load && *from_us >= log.from_us)
+    {
         let is_counted = |flight: &&Flight| {
-            let sent = flight.sent.map(|sent| log.virtual_us_after(sent + 1) / SECOND_US);
-            sent == Some(second) && !flight.is_response && !flight.is_routine
+            let is_recent =
+                flight.sent.is_some_and(|sent| (from_us..to_us).contains(&log.virtual_us_after(sent + 1)));
+            is_recent && !flight.is_response && !flight.is_routine
         };
         for flight in log.flights.iter().filter(is_counted) {
             *counts.entry((flight.from, flight.to)).or_insert(0) += 1;

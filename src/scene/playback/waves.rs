@@ -12,8 +12,6 @@ const MILESTONE_CHAIN_MAX: usize = 3;
 const GOAL_CHAIN_MAX: usize = 4;
 /// Under load, this many waves show the way of a request, however long the run is.
 const FIRST_REQUEST_WAVES: usize = 4;
-/// A message that takes longer is new even if its kind is not, because much has happened since it was sent.
-pub(super) const SLOW_US: u64 = 100_000;
 /// Timers that fire further apart start separate waves.
 const TIMER_SPREAD_US: u64 = 25_000;
 
@@ -183,6 +181,10 @@ impl Waves {
             }
             let Some(flight) = log.flight_of(event) else { continue };
             let is_lost = event.kind != EventKind::Arrival;
+            // Its retries are told too, until it has a response.
+            if !is_lost && !flight.is_routine {
+                commanded.retain(|client| *client != flight.to);
+            }
             let parent = self.of_event(log, at).and_then(|wave| self.all.get(self.all.get(wave)?.parent?));
             let is_orphan = flight.is_response && parent.is_some_and(|parent| parent.rank == Rank::Untold);
             // A told message is followed along a chain, such as a write pipeline.
@@ -196,18 +198,13 @@ impl Waves {
                 self.raise_wave(log, at, Rank::New);
             }
             // Someone has chosen this request, unlike one of the workload.
-            if !log.shows_load && commanded.contains(&flight.from) {
-                commanded.retain(|client| *client != flight.from);
+            if !log.shows_load && !is_lost && commanded.contains(&flight.from) {
                 // The first one says what the story is about.
                 self.raise_wave(log, at, std::mem::replace(&mut command_rank, Rank::Milestone));
             }
             // One loss shows that a crashed node hears nothing.
             let kind = (flight.obstacle != Some(Obstacle::CrashedReceiver)).then_some(flight.kind);
-            let is_slow = !is_lost
-                && !log.shows_load
-                && flight
-                    .sent
-                    .is_some_and(|sent| event.virtual_us > log.virtual_us_after(sent + 1) + SLOW_US);
+            let is_slow = !is_lost && log.is_slow(flight);
             if seen.contains(&(event.kind, kind, is_slow)) || (log.shows_load && log.from_us > 0) {
                 continue;
             }

@@ -280,7 +280,11 @@ fn stream_item(stream: &Stream, route: &[Point], wall: Option<f64>, dense: bool)
 fn wave_pills<'a>(placed: &[Placed<'a>], obstacles: &[Area]) -> Vec<(EventId, Pill<'a>)> {
     let way = |it: &Placed<'_>| it.length * it.wall.unwrap_or(1.0);
     let labeled = || placed.iter().filter_map(|it| Some((it, it.token.label.as_ref()?)));
-    let Some(named) = labeled().max_by_key(|(it, _)| way(it) as u32) else { return Vec::new() };
+    let Some(named) =
+        labeled().max_by_key(|(it, _)| (it.token.travel.to > it.token.travel.from, way(it) as u32))
+    else {
+        return Vec::new();
+    };
     let others = labeled().filter(|(it, _)| it.token.id != named.0.token.id);
     let mut taken: Vec<[Area; 2]> = Vec::new();
     let mut pills = Vec::new();

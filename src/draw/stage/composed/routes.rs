@@ -84,12 +84,12 @@ impl Routes {
     pub(super) fn offstage(&self, machine: Area, is_outgoing: bool) -> Route {
         let stub = |(side, reach): (Point, f64)| {
             let start = side_port(machine, side, machine.centre);
-            let to = |reach| vec![start, self.inside(moved(start, side, reach))];
-            let stub = to(reach);
+            let stub = vec![start, self.inside(moved(start, side, reach))];
             // Other messages use the middle of the stage.
             let outward = distance(midway(&stub, 1.0), (self.room.0 / 2.0, self.room.1 / 2.0));
-            // The party's name is beyond the end.
-            (HIDDEN_COST * self.hidden(&to(reach + CORNER_GAP)) - length(&stub) - outward / 4.0, stub)
+            let name = Area::rect(moved(midway(&stub, 1.0), side, 10.0), 30.0, 20.0);
+            let covered = self.obstacles.iter().filter(|other| other.gap(name) <= 0.0).count() as f64;
+            (HIDDEN_COST * (self.hidden(&stub) + covered * LENGTH_MIN) - length(&stub) - outward / 4.0, stub)
         };
         let stubs =
             SIDES.into_iter().flat_map(|side| [1.0, 1.5, 2.5].map(|times| (side, times * LENGTH_MIN)));

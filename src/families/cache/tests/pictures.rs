@@ -46,3 +46,9 @@ fn leases_are_named_beside_jitter() {
 fn a_start_is_not_called_a_recovery() {
     assert!(!Cache::reason_text(&Reason::Recovers, NodeId(0), Lang::En).contains("recovers"));
 }
+
+#[test]
+fn playback_tells_the_delayed_response() {
+    let captions = lamplight_testkit::playback::captions::<lamplight_cache::Cache>("cache/stale-set");
+    assert!(captions.contains("Earlier, database sent"), "{captions}");
+}

@@ -104,3 +104,9 @@ fn the_winning_promises_stay_in_both_layouts() {
     let count = |rest: &str| rest.split_once("threshold").unwrap().0.matches('✓').count();
     assert_eq!(picture.split("\"promises\"").skip(1).map(count).collect::<Vec<_>>(), [3, 3]);
 }
+
+#[test]
+fn playback_tells_a_decisive_loss_and_no_redirect() {
+    let captions = lamplight_testkit::playback::captions::<MultiPaxos>("multi-paxos/gap");
+    assert!(captions.contains("4 messages are lost") && !captions.contains("Only a leader"), "{captions}");
+}

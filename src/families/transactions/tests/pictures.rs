@@ -251,3 +251,11 @@ fn open_groups_are_legible() {
         }
     }
 }
+
+#[test]
+fn playback_tells_requests_instead_of_their_replication() {
+    let captions = lamplight_testkit::playback::captions::<lamplight_transactions::Transactions>(
+        "transactions/crash-before-commit",
+    );
+    assert!(captions.contains("sends T1's prewrite") && !captions.contains("Followers"), "{captions}");
+}
