@@ -23,7 +23,7 @@ impl Presets for Synod {
         ("paxos/calm", "c1 was answered"),
         ("paxos/duel", "any node.ballot >= 3.n2"),
         ("paxos/duel-back-off", "n2.chosen != none"),
-        ("paxos/survivor", "any node learned tea"),
+        ("paxos/survivor", "any node learned tea and c2 was answered"),
         ("paxos/restart", "any node learned coffee"),
         ("paxos/forgotten", "violated"),
         ("paxos/minority", "cluster.split and n3.chosen != none"),

@@ -2,7 +2,7 @@
 
 use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, say};
 
 use super::ballot_tone;
 use crate::protocol::synod::{Message, Proposal, Reason};
@@ -40,7 +40,7 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         }
         Message::Refused { ballot, .. } => {
             Cue::new(say!(lang, "{from} refuse{s} ballot {ballot}.", "{from} 拒绝编号 {ballot}。"))
-                .face(word!(lang, "too low", "编号过低"))
+                .face(say!(lang, "{ballot} too low", "{ballot} 过低"))
                 .tone(Tone::Plain)
         }
         Message::Ask { .. } => {
