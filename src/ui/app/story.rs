@@ -81,7 +81,7 @@ impl Page {
         );
     }
 
-    /// The view whose top bar and menu are shown. A story has those of Watch.
+    /// The view whose layout is used. A story has that of Watch.
     pub(super) fn shown_mode(&self) -> Mode {
         if self.telling.is_some() { Mode::Watch } else { self.mode }
     }

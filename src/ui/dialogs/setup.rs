@@ -15,7 +15,7 @@ use crate::scene::settings::{Setting, SettingValue};
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::option_names::{Labels, with_plain_names};
 use crate::wire::WrongSetting;
-use crate::{say, word};
+use crate::word;
 
 /// What the dialog is drawn from.
 #[derive(Properties, PartialEq)]

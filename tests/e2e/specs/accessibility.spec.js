@@ -4,7 +4,7 @@
 // family, and `make soak` at everything.
 
 import { isProtocolInTier } from "../../tier.mjs";
-import { chooseScenario, drawn, expect, expectContrast, expectNoAxeViolations, goOn, isSoak, openMenu, openPage, sampleProtocols, settled, stepBy, test } from "../support/lamplight.js";
+import { chooseMore, chooseScenario, drawn, expect, expectContrast, expectNoAxeViolations, goOn, isSoak, openMenu, openPage, sampleProtocols, settled, stepBy, test } from "../support/lamplight.js";
 
 const themes = ["light", "dark"];
 const widths = [1280, 768, 375, 320];
@@ -85,8 +85,10 @@ for (const [at, width] of widths.entries()) {
         await page.keyboard.press("Enter");
         await expect(page.locator("[data-key=n3]")).toHaveClass(/is-down/);
         const seen = new Set();
-        for (const opener of await page.locator("[aria-haspopup=dialog]:enabled:visible").all()) {
-          await opener.click();
+        const buttons = await page.locator("[aria-haspopup=dialog]:enabled:visible:not(.top-bar *)").all();
+        const items = [/^(Analyze|分析)/, /^(Break|破坏)/, /^(Cluster|集群)/, /^(Share|分享)/, /^(Settings|设置)/, /^(Help|帮助)/];
+        for (const opener of [...buttons, ...items]) {
+          await (opener instanceof RegExp ? chooseMore(page, opener) : opener.click());
           const dialog = page.getByRole("dialog");
           const name = await dialog.getAttribute("aria-label");
           seen.add(name);
@@ -101,8 +103,7 @@ for (const [at, width] of widths.entries()) {
           await page.keyboard.press("Escape");
           await expect(dialog).toHaveCount(0);
         }
-        // A narrow top bar has no button for the analysis tools.
-        expect(seen.size, [...seen].join(", ")).toBe(width === 1280 ? 11 : 10);
+        expect(seen.size, [...seen].join(", ")).toBe(12);
       });
     });
   }

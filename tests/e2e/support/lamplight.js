@@ -143,7 +143,15 @@ export async function openPage(page, address = "./") {
 
 /** Chooses a built-in scenario by what the protocol and the scenario are called, or by the values of the lists. */
 export async function chooseScenario(page, protocol, scenario) {
-  const [name] = await page.locator(".protocol-picker select").selectOption(protocol);
+  const picker = page.locator(".protocol-picker select");
+  if (await picker.isHidden()) {
+    // A phone has one list for all protocols.
+    const first = await page.locator(`.scenario option[value^="${protocol}/"]`).first().getAttribute("value");
+    await page.locator(".scenario select").selectOption(scenario ?? first);
+    await expect(picker).toHaveValue(protocol);
+    return settled(page);
+  }
+  const [name] = await picker.selectOption(protocol);
   // The engine of another protocol has to be fetched first.
   await expect(page.locator(`.scenario option[value^="${name}/"]`)).not.toHaveCount(0);
   await settled(page);

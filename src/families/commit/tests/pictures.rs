@@ -33,7 +33,7 @@ fn two_phase_commit_shows_why_it_blocks_or_aborts() {
     );
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/abort-told-early",
-        &["both committed and aborted", "forgot its abort"],
+        &["both committed and aborted", "forgot its abort", "Deliberate bug"],
     );
 }
 
