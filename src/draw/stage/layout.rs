@@ -7,7 +7,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::arrangement::Arrangement;
-use super::composed::insets;
 use super::composed::{self, Composed};
 use super::grid;
 use super::hash_ring::HashRing;
@@ -156,10 +155,9 @@ impl StageLayout {
             _ => 1,
         };
         let timeline_height =
-            insets::timeline_height(inputs.timeline_rows, size.1).max(grid::height(inputs.grid_rows, size.1));
-        let room_width = size.0 - if inputs.has_tree { insets::tree_width(size.0) } else { 0.0 };
-        let charts_height =
-            if inputs.has_charts { insets::charts_height(size.1 - timeline_height) } else { 0.0 };
+            timeline_height(inputs.timeline_rows, size.1).max(grid::height(inputs.grid_rows, size.1));
+        let room_width = size.0 - if inputs.has_tree { tree_width(size.0) } else { 0.0 };
+        let charts_height = if inputs.has_charts { charts_height(size.1 - timeline_height) } else { 0.0 };
         let room = (
             room_width,
             size.1 - f64::from(legend_rows) * LEGEND_ROW - 3.0 - timeline_height - charts_height,
@@ -450,4 +448,19 @@ fn details(nodes: &[&Party], has_ring: bool, (width, height): Point) -> Vec<Deta
         }
     }
     details
+}
+
+/// The height that a timeline with this many rows takes from a stage.
+fn timeline_height(rows: usize, stage_height: f64) -> f64 {
+    let row = (stage_height * 0.08).clamp(18.0, 26.0);
+    if rows == 0 { 0.0 } else { (40.0 + rows as f64 * row).min(stage_height * 0.42) }
+}
+
+/// A very low stage has no charts.
+fn charts_height(stage_height: f64) -> f64 {
+    if stage_height < 190.0 { 0.0 } else { (stage_height * 0.33).clamp(80.0, 170.0) }
+}
+
+fn tree_width(stage_width: f64) -> f64 {
+    (stage_width * 0.36).min(190.0)
 }

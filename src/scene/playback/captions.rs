@@ -191,7 +191,8 @@ fn outcome(plan: &Plan, beat: Beat, wave: usize, lang: Lang) -> Option<Line> {
     let importance = |(at, event): &(usize, &Event)| (plan.waves.rank(*at), event.weight);
     let milestone = steps().filter(|(at, _)| plan.waves.rank(*at) >= Rank::Minor).max_by_key(importance);
     let loss = || {
-        let (last, event) = events().rfind(|(_, event)| !event.is_step())?;
+        let (_, event) = events().rfind(|(_, event)| !event.is_step())?;
+        let (last, _) = events().rfind(|(_, event)| log.outer_flight(event).is_some())?;
         let lost = || {
             events()
                 .filter(|(_, other)| other.kind == event.kind)
@@ -199,23 +200,31 @@ fn outcome(plan: &Plan, beat: Beat, wave: usize, lang: Lang) -> Option<Line> {
         };
         let count = lost().count();
         // That a broadcast misses a crashed node goes without saying.
-        let arrivals = || steps().filter_map(|(_, event)| log.flights.get(event.flight?));
+        let arrivals = || steps().filter_map(|(_, event)| log.flights.get(log.outer_flight(event)?));
         let is_broadcast = |flight: &Flight| arrivals().any(|other| other.from == flight.from);
         if lost().all(|flight| flight.obstacle == Some(Obstacle::CrashedReceiver) && is_broadcast(flight)) {
             return None;
         }
+        let size = plan.waves.all.get(wave)?.size;
+        let is_settled = count + arrivals().count() == size;
+        let has_one_sender =
+            lost().all(|it| arrivals().all(|other| other.from == it.from && other.to != it.to));
         let text = log.narrator.write(lang, &|names| {
             let to = Parties::new(lost().map(|flight| flight.to).collect(), names);
             let is = to.either("is", "are");
             match count {
                 _ if event.kind == EventKind::Backlog => say!(lang, "{to} {is} paused.", "{to} 已暂停。"),
-                1 if plan.waves.all.get(wave).is_some_and(|wave| wave.size == 1) => {
+                1 if size == 1 => {
                     say!(lang, "The message is lost.", "消息丢失。")
                 }
                 1 if arrivals().any(|other| lost().all(|it| it.to == other.to)) => {
                     say!(lang, "One message is lost.", "1 条消息丢失。")
                 }
                 1 => say!(lang, "It never reaches {to}.", "发往 {to} 的消息丢失。"),
+                _ if is_settled && matches!(arrivals().count(), 1 | 2) && has_one_sender => {
+                    let to = Parties::new(arrivals().map(|flight| flight.to).collect(), names);
+                    say!(lang, "It reaches only {to}.", "只有 {to} 收到。")
+                }
                 _ => say!(lang, "{count} messages are lost.", "{count} 条消息丢失。"),
             }
         });

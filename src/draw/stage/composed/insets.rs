@@ -19,21 +19,6 @@ const CHARTS_MAX: usize = 3;
 /// A smaller inset is left empty.
 const SIZE_MIN: (f64, f64) = (90.0, 40.0);
 
-/// The height that a timeline with this many rows takes from a stage.
-pub(crate) fn timeline_height(rows: usize, stage_height: f64) -> f64 {
-    let row = (stage_height * 0.08).clamp(18.0, 26.0);
-    if rows == 0 { 0.0 } else { (40.0 + rows as f64 * row).min(stage_height * 0.42) }
-}
-
-/// A very low stage has no charts.
-pub(crate) fn charts_height(stage_height: f64) -> f64 {
-    if stage_height < 190.0 { 0.0 } else { (stage_height * 0.33).clamp(76.0, 170.0) }
-}
-
-pub(crate) fn tree_width(stage_width: f64) -> f64 {
-    (stage_width * 0.36).min(190.0)
-}
-
 pub(crate) fn layers(layout: &StageLayout, frame: &Frame, view: &View) -> Vec<Layer> {
     let (right, bottom) = layout.room;
     let width = layout.size.0;

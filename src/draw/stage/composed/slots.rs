@@ -1,9 +1,9 @@
 //! A row of boxes with their headers.
 
 use super::rect::{Extent, Rect};
-use super::sheet::{BOLD, Sheet, TEXT, line, whole};
+use super::sheet::{BOLD, Sheet, TEXT, fit, line, whole};
 use super::tiles;
-use crate::kit::picture::{Content, Slots, Symbol};
+use crate::kit::picture::{Content, Label, Slots, Symbol};
 use crate::list::{Anchor, Font, Item};
 use crate::palette::Paint;
 use crate::path::Path;
@@ -58,10 +58,13 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, slots: &Slots, mut rect: Rect) {
     if let Some((needed, label)) = &slots.threshold {
         let x = left(usize::from(*needed)) - (DIVIDE + GAP) / 2.0;
         // The label is above the slots that it counts, unless a header is in the way.
-        let before = whole(label, TEXT, x - headers_end - 15.0).map(|text| (text, x - 5.0, Anchor::End));
-        let after = whole(label, TEXT, rect.right() - x - 5.0).filter(|_| headers_end < x - 2.0);
-        let text =
-            before.filter(|_| headers.height > 0.0).or(after.map(|text| (text, x + 5.0, Anchor::Start)));
+        let before = whole(label, TEXT, x - headers_end - 15.0).filter(|_| headers.height > 0.0);
+        let room = rect.right() - x - 5.0;
+        // Without the arrow, it would seem to name the slots beyond the line.
+        let after = whole(label, TEXT, room).filter(|text| !text.is_empty() && headers_end < x - 2.0);
+        let after = after
+            .map(|text| (fit(&Label::or(format!("← {text}"), text), TEXT, room), x + 5.0, Anchor::Start));
+        let text = before.map(|text| (text.to_owned(), x - 5.0, Anchor::End)).or(after);
         let top = if text.is_some() { headers.y } else { rect.y };
         let rule = Item::line((x, top), (x, rect.bottom() + 1.0)).class("threshold");
         sheet.push(rule.stroke(Paint::Ink, 2.2).round().tooltip(&label.text));
