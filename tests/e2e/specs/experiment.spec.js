@@ -42,7 +42,7 @@ test("a long experiment is canceled on a phone, in Chinese, without workers", as
   await page.addInitScript(() => delete globalThis.Worker);
   await page.setViewportSize({ width: 375, height: 667 });
   await openPage(page, "./#raft/calm");
-  await page.getByRole("button", { name: /^文 \/ A/ }).click();
+  await chooseMore(page, "中文");
   await page.getByRole("button", { name: "更多", exact: true }).click();
   await page.getByRole("menuitem", { name: "混沌实验……" }).click();
   const dialog = page.getByRole("dialog", { name: "混沌实验" });

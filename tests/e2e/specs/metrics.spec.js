@@ -1,7 +1,7 @@
 // What an operator would chart, by pointer and by key, in both languages.
 
 import { readFile } from "node:fs/promises";
-import { expect, expectNoAxeViolations, openPage, sample, stepNow, test } from "../support/lamplight.js";
+import { chooseMore, expect, expectNoAxeViolations, openPage, sample, stepNow, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": { tab: "Metrics", before: "Inspector", save: "Save for Prometheus", share: "Share run",
@@ -109,7 +109,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
           expect(wide).toBeLessThanOrEqual(room);
           const [inner, outer] = await page.locator(".metrics").evaluate((panel) => [panel.scrollWidth, panel.clientWidth]);
           expect(inner).toBeLessThanOrEqual(outer);
-          await page.getByRole("button", { name: word.share }).click();
+          await chooseMore(page, new RegExp(`^${word.share}`));
           await expect(page.getByRole("dialog")).toBeVisible();
           await expectNoAxeViolations(page);
         });
