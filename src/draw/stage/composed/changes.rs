@@ -1,14 +1,27 @@
 //! Marks the tiles that the current beat has changed, so that the eye finds where a message has landed.
 
 use super::rect::Rect;
+use crate::area::Area;
 use crate::kit::picture::{Fill, Tile};
 use crate::kit::traffic::Shot;
 use crate::list::Item;
+use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
+use crate::path::Point;
+use crate::stage::glyphs::ORIGIN;
 
 /// More changes than this mean that the tiles have scrolled.
 const MARKS_MAX: usize = 10;
 const TILES_MAX: usize = 400;
+/// How long a mark takes from the end of a message's path to its tile. It arrives before the beat settles.
+const GLIDE_US: u64 = 280_000;
+
+/// Where and when a told message has reached a card or a row.
+pub(super) struct Landing {
+    pub receiver: Area,
+    pub point: Point,
+    pub screen_us: u64,
+}
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes {
@@ -31,7 +44,8 @@ impl Changes {
         Changes { beat, before, now }
     }
 
-    pub(super) fn marks(&self) -> Vec<Item> {
+    /// A mark takes over from the first message that has landed at its machine.
+    pub(super) fn marks(&self, landings: &[Landing]) -> Vec<Item> {
         let is_new = |(rect, tile): &&(Rect, Tile)| {
             let is_same = |(at, old): &(Rect, Tile)| {
                 at == rect && (&old.text, &old.corner, old.fill) == (&tile.text, &tile.corner, tile.fill)
@@ -42,7 +56,19 @@ impl Changes {
                 && !self.before.iter().any(is_same)
         };
         let mark = |(rect, _): &(Rect, Tile)| {
-            rect.inset(-1.5, -1.0).item(5.0).class("changed").stroke(Paint::Amber, 2.0)
+            let area = rect.inset(-1.5, -1.0).area(5.0);
+            let outline = Area { centre: ORIGIN, ..area }.item().stroke(Paint::Amber, 2.0);
+            let mark = Item::group(vec![outline]).class("changed");
+            let own = landings.iter().filter(|it| it.receiver.gap(Area::circle(area.centre, 0.0)) <= 0.0);
+            match own.min_by_key(|it| it.screen_us) {
+                Some(Landing { point, screen_us, .. }) => mark.motion(Motion::new(
+                    Effect::Travel,
+                    &[*point, area.centre],
+                    *screen_us,
+                    screen_us + GLIDE_US,
+                )),
+                None => mark.at(area.centre),
+            }
         };
         let marks: Vec<Item> = self.now.iter().filter(is_new).map(mark).collect();
         if marks.len() > MARKS_MAX { Vec::new() } else { marks }

@@ -1,6 +1,7 @@
 //! Draws every message of a picture on its path. Where space is short, labels are left out, never messages.
 
 use super::Composed;
+use super::changes::Landing;
 use super::pills::{DOT_RADIUS, Pill};
 use super::polyline::{direction, length, midway, moved, prefix};
 use super::rect::within;
@@ -148,6 +149,21 @@ impl Composed {
             items.push(described(item, it.token, stage, view));
         }
         drawn.layer.items.extend(in_front);
+        drawn.layer.items.extend(self.changes.marks(&self.landings(placed)));
+    }
+
+    fn landings(&self, placed: &[Placed<'_>]) -> Vec<Landing> {
+        let mut landings = Vec::new();
+        for it in placed.iter().filter(|it| it.token.state == TokenState::Landed) {
+            for (_, receiver) in self.places().filter(|(party, _)| *party == it.token.to) {
+                landings.push(Landing {
+                    receiver,
+                    point: midway(&it.route, 1.0),
+                    screen_us: it.token.travel.to_us,
+                });
+            }
+        }
+        landings
     }
 
     /// Names the end of a path that the picture leaves out.

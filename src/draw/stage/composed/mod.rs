@@ -265,7 +265,6 @@ impl Composed {
             let border = Rect::new(0.0, 0.0, self.size.0, self.size.1).inset(1.0, 1.0);
             labels.push(border.item(9.0).key("border").stroke(Paint::Bad, 2.0));
         }
-        labels.extend(self.changes.marks());
         let messages = self.message_layer();
         let links = std::iter::once(self.usual_links()).chain(self.walls.iter().map(Wall::item));
         layers.extend([
