@@ -33,7 +33,7 @@ pub(super) struct Event {
     pub is_stop: bool,
     /// The weight of its leading reason.
     pub weight: u8,
-    /// Equal for steps whose leading reasons are of one kind.
+    /// Equal for milestones whose leading reasons are of one kind.
     pub reason_kind: Option<usize>,
     /// Whether a rule that is broken on purpose affects it.
     pub breaks_rule: bool,

@@ -1,6 +1,5 @@
 //! Replays a stretch of a run into a [`Log`].
 
-use std::mem::{Discriminant, discriminant};
 use std::ops::Range;
 
 use lamplight_draw::kit::traffic::{Obstacle, Progress, TokenLabel};
@@ -68,7 +67,8 @@ struct Replay<'a, P: Portray> {
     recording: &'a Recording<P>,
     heartbeats: Heartbeats,
     broken: Vec<&'static RuleName>,
-    reason_kinds: Vec<Discriminant<P::Reason>>,
+    /// The first reason of each kind.
+    reason_kinds: Vec<P::Reason>,
     events: Vec<Event>,
     flights: Vec<Flight>,
     /// One for each flight.
@@ -158,9 +158,8 @@ impl<P: Portray> Replay<'_, P> {
     }
 
     fn reason_kind(&mut self, why: &P::Reason) -> usize {
-        let kind = discriminant(why);
-        self.reason_kinds.iter().position(|known| *known == kind).unwrap_or_else(|| {
-            self.reason_kinds.push(kind);
+        self.reason_kinds.iter().position(|known| P::is_same_milestone(known, why)).unwrap_or_else(|| {
+            self.reason_kinds.push(*why);
             self.reason_kinds.len() - 1
         })
     }
@@ -222,6 +221,7 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
         let reason = telling::leading_effect(step.effects).map(|effect| effect.why);
         self.has_resumed =
             matches!(step.happening, Happening::Intervention { act: Intervention::Resume { .. }, .. });
+        let is_stop = self.recording.info(step.index).is_some_and(|info| info.flags.is_worth_a_stop());
         let event = Event {
             kind,
             cursor: step.index + 1,
@@ -229,9 +229,9 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
             party: step.party,
             flight,
             cause: step.cause.and_then(|cause| self.step_events.get(&cause).copied()),
-            is_stop: self.recording.info(step.index).is_some_and(|info| info.flags.is_worth_a_stop()),
+            is_stop,
             weight: reason.map_or(0, |why| P::reason_weight(&why)),
-            reason_kind: reason.map(|why| self.reason_kind(&why)),
+            reason_kind: reason.filter(|_| is_stop).map(|why| self.reason_kind(&why)),
             breaks_rule: self
                 .broken
                 .iter()

@@ -155,16 +155,19 @@ impl Waves {
 
     fn rank_events(&mut self, log: &Log, opening: usize) {
         let mut seen: Vec<(EventKind, Option<u8>, bool)> = Vec::new();
-        let mut commanded = Vec::new();
+        // The clients with a command that someone has chosen, and the rank of their next attempt.
+        let mut commanded = SortedMap::new();
         let mut has_told_loss = false;
-        let mut command_rank = Rank::LeadsToGoal;
+        let mut has_told_command = false;
         for (at, event) in log.events.iter().enumerate() {
             let is_intervention = event.is_fault() || event.kind == EventKind::Command;
             if event.is_fault() {
                 // A fault at the very start is part of the setup.
                 self.raise_event(at, if event.virtual_us > 0 { Rank::Fault } else { Rank::Minor });
             }
-            commanded.extend(event.party.filter(|_| event.kind == EventKind::Command));
+            if let (EventKind::Command, Some(client)) = (event.kind, event.party) {
+                commanded.insert(client, Rank::Unique);
+            }
             // Under load, playback follows the first request and then streams.
             if is_intervention && !log.shows_load {
                 seen.clear();
@@ -182,8 +185,8 @@ impl Waves {
             let Some(flight) = log.flight_of(event) else { continue };
             let is_lost = event.kind != EventKind::Arrival;
             // Its retries are told too, until it has a response.
-            if !is_lost && !flight.is_routine {
-                commanded.retain(|client| *client != flight.to);
+            if !is_lost && !flight.is_routine && commanded.remove(&flight.to).is_some() && !log.shows_load {
+                self.raise_wave(log, at, Rank::Milestone);
             }
             let parent = self.of_event(log, at).and_then(|wave| self.all.get(self.all.get(wave)?.parent?));
             let is_orphan = flight.is_response && parent.is_some_and(|parent| parent.rank == Rank::Untold);
@@ -197,10 +200,11 @@ impl Waves {
             if is_forwarded {
                 self.raise_wave(log, at, Rank::New);
             }
-            // Someone has chosen this request, unlike one of the workload.
-            if !log.shows_load && !is_lost && commanded.contains(&flight.from) {
+            if let Some(rank) = commanded.get_mut(&flight.from).filter(|_| !log.shows_load && !is_lost) {
+                let rank = std::mem::replace(rank, Rank::Milestone);
                 // The first one says what the story is about.
-                self.raise_wave(log, at, std::mem::replace(&mut command_rank, Rank::Milestone));
+                let is_first = !std::mem::replace(&mut has_told_command, true);
+                self.raise_wave(log, at, if is_first { Rank::LeadsToGoal } else { rank });
             }
             // One loss shows that a crashed node hears nothing.
             let kind = (flight.obstacle != Some(Obstacle::CrashedReceiver)).then_some(flight.kind);

@@ -107,3 +107,10 @@ fn a_won_pre_vote_stays_until_a_node_votes() {
     let voting = picture_when(PROTOCOLS, "scenario raft/calm", "every node.term >= 1");
     assert!(!voting.contains("pre-votes"), "{voting}");
 }
+
+#[test]
+fn playback_tells_the_read_at_the_deposed_leader() {
+    let captions = lamplight_testkit::playback::captions::<Server>("raft/stale-read");
+    let (_, partitioned) = captions.split_once("A partition").unwrap();
+    assert!(partitioned.contains("c2 sends “get a” to n1"), "{captions}");
+}

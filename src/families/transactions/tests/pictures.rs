@@ -258,4 +258,5 @@ fn playback_tells_requests_instead_of_their_replication() {
         "transactions/crash-before-commit",
     );
     assert!(captions.contains("sends T1's prewrite") && !captions.contains("Followers"), "{captions}");
+    assert!(captions.contains("rolled back at alice"), "{captions}");
 }
