@@ -7,7 +7,8 @@ use lamplight_check::judge::DiskReader;
 use lamplight_check::run::{Finding, Plan, Subject, run};
 use lamplight_check::step_checker::{Checkers, StepChecker};
 use lamplight_protocol::{Effect, EffectBody, NodeId};
-use lamplight_scene::Portray;
+use lamplight_scene::registry::{line, run_script};
+use lamplight_scene::{Lang, Portray};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Chaos, Cluster, ClusterSetup, Doer, Intervention, Scratch, Step, Watcher};
 
@@ -62,6 +63,17 @@ pub fn accept_the_scenarios<P: Checkable + Portray>() {
     });
     let false_alarms: Vec<_> = false_alarms.collect();
     assert!(false_alarms.is_empty(), "{}: {false_alarms:#?}", P::NAME);
+}
+
+/// Runs a script that makes a step checker stop following a node. The review must be undecided for that reason.
+#[track_caller]
+pub fn expect_undecided<P: Portray>(script: &str) {
+    let report = run_script(&[line::<P>()], script, None, Lang::En);
+    assert_eq!(report.error.map(|error| error.text), None);
+    let run = report.run.unwrap();
+    let review = run.review(run.cursor(), Lang::En);
+    let has_paused = review.undecided.iter().any(|gap| gap.contains("lost track of a node"));
+    assert!(has_paused && review.verdicts.is_empty(), "{review:#?}");
 }
 
 /// Alters an effect, or removes it by returning false.

@@ -3,6 +3,7 @@
 
 use std::ops::RangeInclusive;
 
+use lamplight_check::audit::Audit;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{EffectBody, Input, NodeId};
@@ -186,11 +187,14 @@ impl Turn<'_> {
 }
 
 /// Applies the rules of a role to each of its nodes. After a finding, a node is checked again from its next start.
-pub(super) struct EachNode<R>(Vec<Option<(R, Settings)>>);
+pub(super) struct EachNode<R> {
+    nodes: Vec<Option<(R, Settings)>>,
+    has_paused: bool,
+}
 
 impl<R> Default for EachNode<R> {
     fn default() -> Self {
-        EachNode(Vec::new())
+        EachNode { nodes: Vec::new(), has_paused: false }
     }
 }
 
@@ -199,15 +203,22 @@ impl<R: Rules> StepChecker<Balancing> for EachNode<R> {
         true
     }
 
+    fn audit(&self, audit: &mut Audit) {
+        if self.has_paused {
+            audit.paused("protocol rules", "a node was restarted before its first boot");
+        }
+    }
+
     fn step(&mut self, cluster: &Cluster<Balancing>, step: &Step<'_, Balancing>) -> Option<String> {
         let options = &cluster.setup().options;
         let node = step.party?.node().filter(|node| R::applies_to(*node, options))?;
         let (host, state) = (cluster.host(node)?, cluster.node(node)?);
-        self.0.resize_with(cluster.nodes().len(), || None);
-        let known = self.0.get_mut(node.index())?;
+        self.nodes.resize_with(cluster.nodes().len(), || None);
+        let known = self.nodes.get_mut(node.index())?;
         let (input, settings) = match step.happening {
             // A restart before the first boot leaves timers that the booted process did not set.
             Happening::Boot if host.life > 1 => {
+                self.has_paused = true;
                 *known = None;
                 return None;
             }

@@ -3,6 +3,7 @@
 
 use std::ops::RangeInclusive;
 
+use lamplight_check::audit::Audit;
 use lamplight_check::evidence;
 pub(super) use lamplight_check::node_step::{agree, agree_in_words};
 use lamplight_check::step_checker::StepChecker;
@@ -266,21 +267,30 @@ fn is_report(why: &Reason) -> bool {
 }
 
 /// Applies the rules of a role to each of its nodes. After a finding, a node is checked again from its next start.
-pub(super) struct EachNode<R>(Vec<Option<R>>);
+pub(super) struct EachNode<R> {
+    nodes: Vec<Option<R>>,
+    has_paused: bool,
+}
 
 impl<R> Default for EachNode<R> {
     fn default() -> Self {
-        EachNode(Vec::new())
+        EachNode { nodes: Vec::new(), has_paused: false }
     }
 }
 
 impl<R: Rules> StepChecker<Cache> for EachNode<R> {
+    fn audit(&self, audit: &mut Audit) {
+        if self.has_paused {
+            audit.paused("protocol rules", "a node was restarted before its first boot");
+        }
+    }
+
     fn step(&mut self, cluster: &Cluster<Cache>, step: &Step<'_, Cache>) -> Option<String> {
         let setup = cluster.setup();
         let node = step.party?.node().filter(|node| R::applies_to(*node, setup))?;
         let (host, state) = (cluster.host(node)?, cluster.node(node)?);
-        self.0.resize_with(setup.nodes.into(), || None);
-        let known = self.0.get_mut(node.index())?;
+        self.nodes.resize_with(setup.nodes.into(), || None);
+        let known = self.nodes.get_mut(node.index())?;
         let not_timers =
             step.effects.iter().filter(|effect| !matches!(effect.body, EffectBody::SetTimer { .. }));
         let turn = &mut Turn {
@@ -301,6 +311,7 @@ impl<R: Rules> StepChecker<Cache> for EachNode<R> {
         let verdict = match step.happening {
             // A restart before the first boot leaves timers that the booted process did not set.
             Happening::Boot if host.life > 1 => {
+                self.has_paused = true;
                 *known = None;
                 return None;
             }

@@ -254,7 +254,7 @@ impl<P: Contracted> StepChecker<P> for RoleChecker<P> {
         const PROPERTY: &str = "rules of each role";
         match self.overflows {
             0 => audit.checked(PROPERTY),
-            _ => audit.skipped(
+            _ => audit.paused(
                 PROPERTY,
                 "a slow disk made a node drop responses, and it went unchecked until its restart",
             ),

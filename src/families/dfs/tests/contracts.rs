@@ -9,7 +9,7 @@ use lamplight_dfs::{Gluster, Hdfs};
 use lamplight_protocol::{Effect, EffectBody, NodeId};
 use lamplight_scene::Portray;
 use lamplight_sim::{Cluster, Scratch, Step, Watcher};
-use lamplight_testkit::step_checkers::findings;
+use lamplight_testkit::step_checkers::{expect_undecided, findings};
 
 const STEPS: u32 = 300;
 
@@ -135,4 +135,32 @@ fn a_repeated_effect_is_noticed() {
 fn a_misdirected_message_is_noticed() {
     is_always_noticed::<Hdfs>(misdirect);
     is_always_noticed::<Gluster>(misdirect);
+}
+
+#[test]
+fn a_name_node_that_drops_responses_leaves_the_run_undecided() {
+    expect_undecided::<Hdfs>(
+        r#"protocol hdfs
+        nodes 8
+        clients 4
+        set options.writers = 4
+        set workload = {"keys": 4, "think_us_mean": "10ms"}
+        wait 100ms
+        disk n1 sync_us_min=10s sync_us_max=10s
+        wait 5s"#,
+    );
+}
+
+#[test]
+fn a_brick_that_drops_responses_leaves_the_run_undecided() {
+    expect_undecided::<Gluster>(
+        r#"protocol gluster
+        nodes 8
+        clients 4
+        set options.mounts = 4
+        set workload = {"keys": 4, "think_us_mean": "10ms"}
+        wait 100ms
+        disk n6 sync_us_min=10s sync_us_max=10s
+        wait 8s"#,
+    );
 }

@@ -4,7 +4,7 @@ use lamplight_hashing::protocol::store::{Dynamo, Message, Operation, Options, Re
 use lamplight_protocol::NodeId;
 use lamplight_protocol::{Effect, EffectBody};
 use lamplight_sim::{ClusterSetup, Intervention, Scripted, Workload};
-use lamplight_testkit::step_checkers::finding_without;
+use lamplight_testkit::step_checkers::{expect_undecided, finding_without};
 
 type Choice = fn(&Effect<Dynamo>) -> bool;
 
@@ -49,4 +49,17 @@ fn every_mechanism_notices_a_missing_effect() {
             "{expected}: {finding}"
         );
     }
+}
+
+#[test]
+fn an_overloaded_node_leaves_the_run_undecided() {
+    expect_undecided::<Dynamo>(
+        r#"protocol consistent-hashing
+        nodes 3
+        clients 4
+        set workload = {"keys": 100, "think_us_mean": "1ms"}
+        wait 100ms
+        disk n3 sync_us_min=30s sync_us_max=30s
+        wait 5s"#,
+    );
 }

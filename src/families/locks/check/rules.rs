@@ -116,7 +116,7 @@ impl StepChecker<Locks> for Rules {
     fn audit(&self, audit: &mut Audit) {
         const PROPERTY: &str = "protocol rules";
         match self.lacks_inputs {
-            true => audit.skipped(PROPERTY, "the run was watched without its inputs"),
+            true => audit.paused(PROPERTY, "the run was watched without its inputs"),
             false => audit.checked(PROPERTY),
         }
     }

@@ -289,7 +289,7 @@ impl StepChecker<Swim> for DetectorChecker {
 
     fn audit(&self, audit: &mut Audit) {
         if self.has_overflowed {
-            audit.skipped(DETECTOR_RULES, "a slow node's send queue overflowed");
+            audit.paused(DETECTOR_RULES, "a slow node's send queue overflowed");
         } else {
             audit.checked(DETECTOR_RULES);
         }

@@ -6,7 +6,7 @@ use lamplight_protocol::{Effect, EffectBody};
 use lamplight_sim::{Cluster, ClusterSetup, Doer, Intervention, LinkOptions, Scratch};
 use lamplight_swim::Swim;
 use lamplight_swim::protocol::{Kind, Message, Timer};
-use lamplight_testkit::step_checkers::{Doctored, finding_without};
+use lamplight_testkit::step_checkers::{Doctored, expect_undecided, finding_without};
 use serde_json::json;
 
 type Choice = fn(&Effect<Swim>) -> bool;
@@ -67,4 +67,16 @@ fn a_failed_probe_in_a_calm_run_is_reported() {
         cluster.step(&mut scratch, &mut observer).unwrap();
     }
     assert!(observer.findings.first().is_some_and(|finding| finding.contains("without a fault")));
+}
+
+#[test]
+fn a_full_send_queue_leaves_the_run_undecided() {
+    expect_undecided::<Swim>(
+        r#"protocol swim
+        nodes 5
+        set options.detector = "heartbeat"
+        wait 100ms
+        n1 slow 10000 1
+        wait 7s"#,
+    );
 }

@@ -95,7 +95,7 @@ impl StepChecker<Zab> for Rules {
 
     fn audit(&self, audit: &mut Audit) {
         match self.undecided {
-            Some(reason) => audit.skipped(PROPERTY, reason),
+            Some(reason) => audit.paused(PROPERTY, reason),
             None => audit.checked(PROPERTY),
         }
     }

@@ -3,7 +3,7 @@
 use lamplight_check::{Checkable, FaultModel};
 use lamplight_sim::random::Stream;
 use lamplight_testkit::soak;
-use lamplight_testkit::step_checkers::{assert_found, doubles, first_finding};
+use lamplight_testkit::step_checkers::{assert_found, doubles, expect_undecided, first_finding};
 use lamplight_zab::Zab;
 use lamplight_zab::protocol::{Options, Reason, Timer};
 
@@ -43,4 +43,21 @@ fn json_lists_the_later_rule_under_break_rules() {
     assert!(options.break_rules.elect_by_id);
     assert!(serde_json::to_string(&options).unwrap().ends_with(&json[1..]));
     assert!(serde_json::from_str::<Options>(r#"{"forget_accepted_epoch":true}"#).is_err());
+}
+
+#[test]
+fn a_leader_with_too_many_calls_leaves_the_run_undecided() {
+    expect_undecided::<Zab>(
+        "protocol zab
+        nodes 9
+        clients 8
+        set options.servers = 1
+        set options.sync_limit = 100
+        set options.session_timeout_us = 200000
+        wait until n1 leads
+        wait 100ms
+        disk n1 sync_us_min=30s sync_us_max=30s
+        workload keys=4
+        wait 5s",
+    );
 }

@@ -143,7 +143,7 @@ impl StepChecker<Dynamo> for RuleChecker {
 
     fn audit(&self, audit: &mut Audit) {
         if self.was_overloaded {
-            audit.skipped(STORE_RULES, "a node had a backlog of 1,000 requests or disk operations");
+            audit.paused(STORE_RULES, "a node had a backlog of 1,000 requests or disk operations");
         } else {
             audit.checked(STORE_RULES);
         }

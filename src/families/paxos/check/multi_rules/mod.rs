@@ -122,7 +122,7 @@ impl NodeRules<MultiPaxos> for Rules {
     fn audit(chosen: &Chosen, audit: &mut Audit) {
         const PROPERTY: &str = "replicas apply the chosen log";
         match chosen.has_forgotten {
-            true => audit.skipped(PROPERTY, "a replica lagged further than the checker remembers"),
+            true => audit.paused(PROPERTY, "a replica lagged further than the checker remembers"),
             false => audit.checked(PROPERTY),
         }
     }

@@ -184,7 +184,7 @@ impl StepChecker<Server> for Rules {
     fn audit(&self, audit: &mut Audit) {
         match self.has_forgotten_requests {
             true => {
-                audit.skipped(RESPONSES, "a slow disk held back more responses than the checker remembers")
+                audit.paused(RESPONSES, "a slow disk held back more responses than the checker remembers")
             }
             false => audit.checked(RESPONSES),
         }
