@@ -5,6 +5,7 @@ use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 use lamplight_sim::Cluster;
 
+use crate::protocol::gateway::Phase;
 use crate::protocol::{GroupId, Machine, Options, Slots, Transactions};
 
 /// Only garbage collection removes a lock that no transaction meets. A check does not wait for rarer rounds than this.
@@ -24,6 +25,11 @@ pub(super) fn check(cluster: &Cluster<Transactions>) -> Verdict {
             "{node} 仍有未完成的 RPC"
         );
     }
+    // A transaction that its client has left open keeps garbage collection away from younger locks.
+    let gateways = (0..options.gateways).filter_map(|node| cluster.node(NodeId(node))?.gateway());
+    let open =
+        gateways.flat_map(|gateway| gateway.transactions.values()).filter(|it| it.phase == Phase::Open);
+    let held_ts = open.filter_map(|it| it.start_ts()).min().filter(|_| options.hold_safe_point);
     let (pd, machine) = agreed_state(cluster, GroupId::Pd)?;
     let directory = machine.directory().ok_or_else(|| not_bootstrapped(pd))?;
     for id in options.shard_ids() {
@@ -37,7 +43,9 @@ pub(super) fn check(cluster: &Cluster<Transactions>) -> Verdict {
             "the slots of {leader} are not yet where {pd} wants them",
             "{leader} 的槽尚未按 {pd} 的要求迁移完毕"
         );
-        let locked = shard.rows().find(|(_, row)| row.lock.is_some());
+        let locked = shard
+            .rows()
+            .find(|(_, row)| row.lock.is_some_and(|lock| held_ts.is_none_or(|ts| lock.start_ts <= ts)));
         if let Some((key, _)) = locked.filter(|_| options.gc_lifetime_us <= GC_LIFETIME_US_MAX) {
             return Err(evidence!("{key} is still locked at {leader}", "{leader} 上的 {key} 仍被锁住"));
         }

@@ -34,7 +34,7 @@ fn one_of<T: Copy>(first: T, others: &[T], stream: &mut Stream) -> T {
 /// Few shards and short periods are favored, because heartbeats take up the steps of a run otherwise.
 pub(super) fn setup(replicas: u16, stream: &mut Stream) -> ClusterSetup<Transactions> {
     let shards = one_of(2, &[1, 1, 2, 2, 2, 2, 2, 3, 3, 4], stream);
-    let options = Options {
+    let mut options = Options {
         isolation: one_of(Isolation::Snapshot, &[Isolation::Serializable], stream),
         gateways: one_of(2, &[1, 2, 3, 4], stream),
         shards,
@@ -48,6 +48,9 @@ pub(super) fn setup(replicas: u16, stream: &mut Stream) -> ClusterSetup<Transact
         ..Options::default()
     };
     let workload = Workload { think_us_mean: one_of(1_000, &[5_000, 30_000], stream), ..Workload::default() };
+    // With a shorter lifetime, the reports would use up the steps of the run.
+    options.hold_safe_point = stream.chance(500_000) && options.gc_lifetime_us >= 40_000;
+    options.probe_destination = stream.chance(500_000);
     let nodes = options.nodes(replicas.clamp(1, 5));
     ClusterSetup { nodes, clients: 3, options, workload: Some(workload), ..ClusterSetup::default() }
 }
@@ -252,7 +255,7 @@ pub(super) fn command(
             last.command,
             Command::Begin | Command::Get { .. } | Command::Put { .. } | Command::Delete { .. }
         );
-        is_step && !matches!(last.answered, Some((_, Answer::Aborted(_))))
+        is_step && !matches!(last.answered, Some((_, Answer::Aborted(_) | Answer::NoTransaction)))
     });
     if stream.chance(if may_be_open { 950_000 } else { 50_000 }) {
         return Some(match stream.between(0, 11) {

@@ -6,13 +6,15 @@ mod history;
 mod meaning;
 mod steps;
 
-use lamplight_check::audit::Audit;
+use lamplight_check::audit::{Audit, LIVENESS_AFTER_REPAIR};
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::faults::LateMessages;
 use lamplight_check::history::OperationOf;
+use lamplight_check::run::Plan;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
 use lamplight_protocol::{ClientId, NodeId};
+use lamplight_raft::group;
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup};
 
@@ -21,12 +23,36 @@ use crate::protocol::{
 };
 
 const MONITOR_COVERAGE: &str = "invariants of every read and record";
+const WRITE_LIVENESS: &str = "liveness of writes";
 /// A transfer takes five round trips to Raft groups, each with a round of replication.
 const ROUND_TRIPS_PER_TRANSACTION: u64 = 10;
 
 /// How many replicas of one group may fail.
 fn minority(setup: &ClusterSetup<Transactions>) -> u16 {
     setup.options.replicas(setup.nodes).saturating_sub(1) / 2
+}
+
+/// An election takes a round trip each for PreVote and RequestVote, and the groups have Raft's default timeouts.
+fn can_elect(setup: &ClusterSetup<Transactions>) -> bool {
+    setup.options.replicas(setup.nodes) == 1
+        || round_trip_us(setup).saturating_mul(2) <= group::Options::default().election_timeout_us_max
+}
+
+/// Reads alone satisfy the common liveness properties. Writes may all be declined or meet full keys, so their absence is
+/// not a violation.
+fn audit_writes(clients: u16, history: &[OperationOf<Transactions>], audit: &mut Audit) {
+    if audit.property(LIVENESS_AFTER_REPAIR).is_none_or(|tally| tally.checked == 0) {
+        return audit.skipped(WRITE_LIVENESS, "liveness was skipped, so no write had to commit");
+    }
+    // At least this many commands were served after the repair.
+    let required = Plan::of::<Transactions>().progress as usize * usize::from(clients);
+    let answers = history.iter().rev().filter_map(|each| Some(&each.answered.as_ref()?.1));
+    let mut served = answers.filter(|answer| Transactions::serves(answer)).take(required);
+    if served.any(|answer| matches!(answer, Answer::Committed { commit_ts: Some(_), .. })) {
+        audit.checked(WRITE_LIVENESS);
+    } else {
+        audit.skipped(WRITE_LIVENESS, "no write was among the last commands served");
+    }
 }
 
 impl Checkable for Transactions {
@@ -62,7 +88,7 @@ impl Checkable for Transactions {
                 _ => false,
             },
             Message::Response { response, .. } => matches!(response, Response::Routes(_)),
-            Message::Raft(_) => false,
+            Message::Raft(_) | Message::MinStartTs { .. } => false,
         }
     }
 
@@ -112,7 +138,9 @@ impl Checkable for Transactions {
     /// A transaction must be able to finish before its client gives up and before its snapshot is collected.
     fn promises_progress(setup: &ClusterSetup<Self>) -> bool {
         let needed_us = round_trip_us(setup).saturating_mul(ROUND_TRIPS_PER_TRANSACTION);
-        needed_us <= setup.client.timeout_us && needed_us / 3 <= setup.options.gc_lifetime_us
+        can_elect(setup)
+            && needed_us <= setup.client.timeout_us
+            && needed_us / 3 <= setup.options.gc_lifetime_us
     }
 
     /// An optimistic transaction can lose every conflict.
@@ -132,7 +160,7 @@ impl Checkable for Transactions {
     }
 
     fn serves(answer: &Answer) -> bool {
-        !matches!(answer, Answer::Aborted(_) | Answer::Unknown)
+        !matches!(answer, Answer::Aborted(_) | Answer::NoTransaction | Answer::Unknown)
     }
 
     fn is_crippled(cluster: &Cluster<Self>) -> bool {
@@ -158,6 +186,7 @@ impl Checkable for Transactions {
         } else {
             audit.skipped(MONITOR_COVERAGE, "the monitor had forgotten an old transaction or version");
         }
+        audit_writes(cluster.setup().clients, history, audit);
         audit.hazard("write skew under snapshot isolation", cluster.monitor().write_skews());
         let is_serializable = cluster.setup().options.isolation == Isolation::Serializable;
         audit.count("runs at the serializable level", is_serializable.into());

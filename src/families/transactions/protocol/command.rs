@@ -151,6 +151,8 @@ pub enum Answer {
     Aborted(AbortCause),
     /// The client timed out, or the record of the outcome was garbage collected. The transaction may have committed.
     Unknown,
+    /// The node is not a gateway, or the client has no open transaction there. Its last one may have committed.
+    NoTransaction,
 }
 
 /// Why a transaction did not commit.
@@ -177,7 +179,7 @@ pub enum AbortCause {
     TooLarge,
     /// The client gave up on a request, or one of its requests was lost.
     Abandoned,
-    /// The node is not a gateway, or the client has no open transaction there.
+    /// Not sent: [`Answer::NoTransaction`] replaces it.
     NoTransaction,
 }
 

@@ -51,9 +51,12 @@ impl Directory {
     }
 
     /// The next move toward the wanted owners: all misplaced slots with the same source and destination as the first.
-    pub(super) fn next_move(&self) -> Option<Move> {
+    /// `destination` restricts it to the moves to one shard.
+    pub(super) fn next_move(&self, destination: Option<ShardId>) -> Option<Move> {
         let ends = |slot| (self.routes.owner(slot), self.wanted.owner(slot));
-        let (from, to) = Slot::all().map(ends).find(|(from, to)| from != to)?;
+        let (from, to) = Slot::all()
+            .map(ends)
+            .find(|(from, to)| from != to && destination.is_none_or(|only| only == *to))?;
         let slots = Slot::all().filter(|slot| ends(*slot) == (from, to)).collect();
         Some(Move { epoch: self.routes.epoch + 1, slots, from, to })
     }
@@ -84,12 +87,12 @@ mod tests {
     fn a_repeated_or_late_entry_does_not_change_a_move() {
         let mut pd = Directory::new(Routes::on_ring(2));
         pd.wanted = Routes::on_ring(3);
-        let first = pd.next_move().unwrap();
+        let first = pd.next_move(None).unwrap();
         assert_eq!(pd.publish(first.epoch), None);
         assert!(pd.begin(first));
         assert!(!pd.begin(Move { to: first.from, ..first }));
         assert_eq!(pd.publish(first.epoch), Some(first));
-        let second = pd.next_move().unwrap();
+        let second = pd.next_move(None).unwrap();
         assert!(!pd.begin(first) && pd.begin(second));
         assert_eq!((pd.publish(first.epoch), pd.moving()), (None, Some(second)));
     }

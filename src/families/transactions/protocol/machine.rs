@@ -158,6 +158,7 @@ fn execute_on_shard(
         Request::Collect { safe_point } => {
             (Response::Done, Reason::Collects { safe_point, deleted: shard.collect(safe_point) as u32 })
         }
+        Request::Probe => (Response::Done, Reason::AcknowledgesProbe),
         Request::Timestamp | Request::Routes | Request::Place { .. } => return None,
     })
 }

@@ -3,7 +3,7 @@
 use lamplight_raft::group;
 use serde::{Deserialize, Serialize};
 
-use super::{Action, CallId, Machine, Request, Response};
+use super::{Action, CallId, Machine, Request, Response, Timestamp};
 
 /// A message between two nodes.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -16,6 +16,8 @@ pub enum Message {
     Response { id: CallId, response: Response },
     /// A message within a Raft group.
     Raft(group::Message<Machine>),
+    /// From a gateway to PD: the start timestamp of its oldest open transaction.
+    MinStartTs { start_ts: Timestamp },
 }
 
 const OWN_KINDS: &[&str] = &[
@@ -43,8 +45,10 @@ const OWN_KINDS: &[&str] = &[
     "NotLeader",
 ];
 pub(crate) const FIRST_RAFT_KIND: u8 = OWN_KINDS.len() as u8;
-pub(super) const KINDS: [&str; OWN_KINDS.len() + group::MESSAGE_KINDS.len()] =
-    concat(OWN_KINDS, group::MESSAGE_KINDS);
+/// Later kinds follow Raft's, because saved runs depend on the positions.
+pub(crate) const PROBE_KIND: u8 = FIRST_RAFT_KIND + group::MESSAGE_KINDS.len() as u8;
+pub(super) const KINDS: [&str; PROBE_KIND as usize + 2] =
+    concat(OWN_KINDS, group::MESSAGE_KINDS, &["Probe", "MinStartTs"]);
 
 impl Message {
     pub(super) fn kind(&self) -> u8 {
@@ -61,6 +65,7 @@ impl Message {
                 Response::NotLeader { .. } => 21,
             },
             Message::Raft(message) => FIRST_RAFT_KIND + message.kind(),
+            Message::MinStartTs { .. } => PROBE_KIND + 1,
         }
     }
 }
@@ -85,6 +90,7 @@ impl Request {
             Request::Release { .. } => 11,
             Request::ScanLocks { .. } => 12,
             Request::Collect { .. } => 13,
+            Request::Probe => PROBE_KIND,
         }
     }
 }
@@ -99,11 +105,13 @@ pub enum Timer {
     Collect,
     /// A timer of Raft.
     Raft(group::Timer),
+    /// A gateway reports its oldest open transaction to PD.
+    Report,
 }
 
 const OWN_TIMERS: &[&str] = &["retry", "garbage collection"];
-pub(super) const TIMERS: [&str; OWN_TIMERS.len() + group::Timer::NAMES.len()] =
-    concat(OWN_TIMERS, group::Timer::NAMES);
+pub(super) const TIMERS: [&str; OWN_TIMERS.len() + group::Timer::NAMES.len() + 1] =
+    concat(OWN_TIMERS, group::Timer::NAMES, &["report"]);
 
 impl Timer {
     pub(super) fn index(self) -> u8 {
@@ -111,15 +119,22 @@ impl Timer {
             Timer::Retry(_) => 0,
             Timer::Collect => 1,
             Timer::Raft(timer) => OWN_TIMERS.len() as u8 + timer.position(),
+            Timer::Report => TIMERS.len() as u8 - 1,
         }
     }
 }
 
-const fn concat<const N: usize>(first: &[&'static str], second: &[&'static str]) -> [&'static str; N] {
+const fn concat<const N: usize>(
+    first: &[&'static str],
+    second: &[&'static str],
+    third: &[&'static str],
+) -> [&'static str; N] {
     let mut all = [""; N];
-    let (front, back) = all.split_at_mut(first.len());
+    let (front, rest) = all.split_at_mut(first.len());
+    let (middle, back) = rest.split_at_mut(second.len());
     front.copy_from_slice(first);
-    back.copy_from_slice(second);
+    middle.copy_from_slice(second);
+    back.copy_from_slice(third);
     all
 }
 

@@ -122,6 +122,12 @@ impl Participant for Transactions {
         })
     }
 
+    fn set_wall_clock(&mut self, wall_us: i64) {
+        if let Role::Replica(replica) = &mut self.0 {
+            replica.wall_us = u64::try_from(wall_us).unwrap_or(0);
+        }
+    }
+
     fn handle(
         &mut self,
         setup: Setup<'_, Options>,

@@ -53,7 +53,8 @@ pub struct Options {
     /// How long after its prewrite a lock may be rolled back by another transaction, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub lock_ttl_us: u64,
-    /// How long old versions are kept at least, in µs. A transaction that runs for longer may be aborted.
+    /// How long old versions are kept at least, in µs. A transaction that runs for longer may be aborted, unless
+    /// `hold_safe_point` is set.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub gc_lifetime_us: u64,
     /// How long a node waits for the first response of a Raft group before it tries another replica, in µs.
@@ -62,6 +63,13 @@ pub struct Options {
     /// The number of applied entries between two Raft snapshots.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = SNAPSHOT_ENTRIES_MAX)))]
     pub snapshot_every_entries: u32,
+    /// Whether an open transaction holds the safe point of garbage collection below its start timestamp, as in TiDB.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub hold_safe_point: bool,
+    /// Whether PD waits for a response from a move's destination before it freezes the slots. Otherwise they are
+    /// unavailable for as long as the destination is.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub probe_destination: bool,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
 }
@@ -80,6 +88,8 @@ impl Default for Options {
             gc_lifetime_us: 5_000_000,
             rpc_timeout_us: 150_000,
             snapshot_every_entries: 200,
+            hold_safe_point: false,
+            probe_destination: false,
             break_rules: BreakRules::default(),
         }
     }

@@ -4,7 +4,9 @@ use lamplight_protocol::{ClientId, NodeId};
 use lamplight_raft::group;
 use serde::Serialize;
 
-use super::{AbortCause, GroupId, Key, KeyRequest, KeyResponse, Lock, Move, Slots, Timestamp, TxnStatus};
+use super::{
+    AbortCause, GroupId, Key, KeyRequest, KeyResponse, Lock, Move, ShardId, Slots, Timestamp, TxnStatus,
+};
 
 /// A rule, with the values that it was applied to. A transaction is named by its start timestamp.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize)]
@@ -158,6 +160,19 @@ pub enum Reason {
     Ignores,
     /// A step of the node's Raft group.
     Raft(group::Reason),
+
+    /// A gateway with an open transaction sets the timer for its next report.
+    SchedulesReport,
+    /// A gateway tells PD of its oldest open transaction, if it has one.
+    ReportsOldest { start_ts: Option<Timestamp> },
+    /// The leader of PD keeps the next safe point below this transaction.
+    HoldsSafePoint { start_ts: Timestamp },
+    /// The leader of PD checks that the destination of a move is available.
+    Probes { shard: ShardId },
+    /// A shard has committed a probe.
+    AcknowledgesProbe,
+    /// Garbage collection stops waiting for a shard that owns no slots.
+    SkipsShard { shard: ShardId },
 }
 
 impl From<group::Reason> for Reason {

@@ -12,8 +12,8 @@ use lamplight_raft::group::{self, Embedded, Group};
 
 use super::driver::Driver;
 use super::{
-    AbortCause, Answer, CallId, Context, Entry, GroupId, Machine, Message, Operation, Options, Output,
-    Reason, Record, Request, Response, Rule, Timer, Transactions,
+    Answer, CallId, Context, Entry, GroupId, Machine, Message, Operation, Options, Output, Reason, Record,
+    Request, Response, Rule, Timer, Transactions,
 };
 
 #[derive(Clone, PartialEq, Debug)]
@@ -21,6 +21,8 @@ pub(crate) struct Replica {
     pub id: GroupId,
     pub raft: Group<Machine>,
     raft_options: Arc<group::Options>,
+    /// The wall clock at the latest input, in µs.
+    pub(super) wall_us: u64,
     /// Set while it leads and has applied the entries of earlier terms.
     leadership: Option<Leadership>,
 }
@@ -53,7 +55,7 @@ impl Replica {
         let raft_options = Arc::new(raft_options(id, cx.nodes, cx.options));
         let setup = Setup { id: cx.id, nodes: cx.nodes, options: &*raft_options };
         let raft = Group::open(setup, disk, cx.surroundings, &mut Embedded::new(cx.effects));
-        Replica { id, raft, raft_options, leadership: None }
+        Replica { id, raft, raft_options, wall_us: 0, leadership: None }
     }
 
     pub(super) fn handle(&mut self, input: Input<Transactions>, cx: &mut Context) {
@@ -69,8 +71,14 @@ impl Replica {
             }
             (Input::Timer(Timer::Raft(timer)), _) => self.step(group::Input::Timer(timer), cx),
             (Input::Synced(sync), _) => self.step(group::Input::Synced(sync), cx),
-            (Input::Message { from, message: Message::Response { id, response } }, Some((driver, _))) => {
-                driver.on_response(from, id, response, cx);
+            (
+                Input::Message { from, message: Message::Response { id, response } },
+                Some((driver, directory)),
+            ) => {
+                driver.on_response(from, id, response, directory, cx);
+            }
+            (Input::Message { message: Message::MinStartTs { start_ts }, .. }, Some((driver, _))) => {
+                driver.hold_safe_point(start_ts, cx);
             }
             (Input::Timer(timer), Some((driver, directory))) => driver.on_timer(timer, directory, cx),
             (Input::Operation(Operation::Readmit), _) => {
@@ -78,8 +86,7 @@ impl Replica {
             }
             (Input::Operation(_), _) => cx.effects.note(Reason::RefusesOperation),
             (Input::Request { client, request, .. }, _) => {
-                let answer = Answer::Aborted(AbortCause::NoTransaction);
-                cx.effects.reply(client, request, answer, Reason::RefusesCommand { client });
+                cx.effects.reply(client, request, Answer::NoTransaction, Reason::RefusesCommand { client });
             }
             (Input::Message { message: Message::Response { .. }, .. }, None) => {
                 cx.effects.note(Reason::IgnoresResponse)
@@ -190,7 +197,8 @@ impl Replica {
             driver: None,
         });
         if let Some(directory) = self.raft.state().directory() {
-            let driver = leadership.driver.get_or_insert_with(|| Box::new(Driver::start(directory, cx)));
+            let driver =
+                leadership.driver.get_or_insert_with(|| Box::new(Driver::start(directory, self.wall_us, cx)));
             if let Some((entry, why)) = driver.advance(directory, cx)
                 && self.propose(entry, why, cx)
                 && let Some(Leadership { driver: Some(driver), .. }) = &mut self.leadership

@@ -35,6 +35,8 @@ pub enum Request {
     ScanLocks { safe_point: Timestamp },
     /// To a shard: delete the records that no snapshot above the safe point needs.
     Collect { safe_point: Timestamp },
+    /// To the destination of a move: commit an entry that changes nothing, to show that a majority is up.
+    Probe,
 }
 
 /// A step of one transaction at one key.

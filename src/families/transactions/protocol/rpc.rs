@@ -5,7 +5,8 @@ use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedMap;
 
 use super::{
-    CallId, Context, GroupId, Key, KeyResponse, Lock, Message, Reason, Request, Response, Routes, Slot, Timer,
+    CallId, Context, GroupId, Key, KeyResponse, Lock, Message, Reason, Request, Response, Routes, ShardId,
+    Slot, Timer,
 };
 
 const BACKOFF_US_MIN: u64 = 10_000;
@@ -16,6 +17,8 @@ const TIMEOUT_DOUBLINGS_MAX: u32 = 3;
 /// A replica is passed over after this many cancellations without any response from it. Otherwise clients that give up
 /// before an RPC times out would keep a gateway at a dead replica forever.
 const CANCELLATIONS_MAX: u8 = 3;
+/// A group that refuses an RPC this often has had time for several elections.
+const REFUSALS_MAX: u32 = 12;
 
 /// What a response is needed for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,6 +36,7 @@ pub(crate) enum Task {
     RefreshRoutes,
     Placement,
     Move,
+    Probe(ShardId),
     Collection,
 }
 
@@ -53,6 +57,13 @@ pub(crate) struct Call {
     pub asked: Option<NodeId>,
     timeouts: u32,
     refusals: u32,
+}
+
+impl Call {
+    /// Whether so many attempts have failed that the group seems to have no majority.
+    pub(super) fn is_stalled(&self) -> bool {
+        self.timeouts >= TIMEOUT_DOUBLINGS_MAX || self.refusals >= REFUSALS_MAX
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]

@@ -222,6 +222,7 @@ pub(super) fn answer_text(answer: &Answer, lang: Lang) -> String {
             say!(lang, "declined ({})", "已拒绝（{}）", reads_text(reads, lang))
         }
         Answer::Aborted(cause) => say!(lang, "aborted ({})", "已中止（{}）", abort_text(*cause, lang)),
+        Answer::NoTransaction => say!(lang, "refused (no open transaction)", "未执行（没有已开启的事务）"),
         Answer::Unknown => say!(lang, "outcome unknown", "结果未知"),
     }
 }
@@ -239,6 +240,7 @@ pub(super) fn result_text(answer: &Answer) -> String {
         Answer::Committed { .. } => "committed".to_owned(),
         Answer::Declined { .. } => "declined".to_owned(),
         Answer::Aborted(_) => "aborted".to_owned(),
+        Answer::NoTransaction => "refused".to_owned(),
         Answer::Unknown => "unknown".to_owned(),
     }
 }

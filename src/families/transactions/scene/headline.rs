@@ -158,11 +158,9 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
     let balances = headline.balances.iter().map(|(key, value)| names::assignment(*key, *value, lang));
     let balances = names::list(balances, lang);
     match headline.write_skew {
-        Some(WriteSkew { first, second, .. }) => say!(
-            lang,
-            "T{first} and T{second} committed with write skew. Balances: {balances}.",
-            "T{first} 和 T{second} 都已提交，发生了写偏斜。余额：{balances}。"
-        ),
+        Some(skew) => {
+            say!(lang, "{} Balances: {balances}.", "{}余额：{balances}。", names::write_skew(skew, lang))
+        }
         None => say!(lang, "No key is locked. Balances: {balances}.", "没有键被锁住。余额：{balances}。"),
     }
 }

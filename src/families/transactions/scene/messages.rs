@@ -8,7 +8,7 @@ use lamplight_scene::{Lang, say, word};
 
 use super::names::{self, key_count, lock_count, message_kind, transaction};
 use super::reasons::move_text;
-use crate::protocol::message::FIRST_RAFT_KIND;
+use crate::protocol::message::{FIRST_RAFT_KIND, PROBE_KIND};
 use crate::protocol::{Action, Entry, Handover, KeyRequest, KeyResponse, Machine, Message, Mutation, Record};
 use crate::protocol::{Request, Response, Timer, TxnStatus};
 
@@ -16,7 +16,7 @@ use crate::protocol::{Request, Response, Timer, TxnStatus};
 pub(super) fn face(kind: u8) -> Face {
     let name = message_kind(kind);
     let (letter, tone) = match name {
-        _ if kind >= FIRST_RAFT_KIND => (None, Tone::Plain),
+        _ if (FIRST_RAFT_KIND..PROBE_KIND).contains(&kind) => (None, Tone::Plain),
         "Commit" => (None, Tone::Good),
         "GetTimestamp" => (Some('T'), Tone::Member),
         "Get" | "Prewrite" | "Rollback" | "KeyResponse" | "Timestamp" => (None, Tone::Member),
@@ -106,7 +106,7 @@ fn request_fields(request: &Request, lang: Lang) -> Vec<Field> {
     let slot_count = |count: usize| field(word!(lang, "slots", "槽位数"), count);
     match *request {
         Request::Key(request) => key_request_fields(request, lang),
-        Request::Timestamp | Request::Routes => Vec::new(),
+        Request::Timestamp | Request::Routes | Request::Probe => Vec::new(),
         Request::Place { ref owners } => {
             vec![slot_count(owners.iter().map(|(_, slots)| slots.iter().count()).sum())]
         }
@@ -166,6 +166,9 @@ pub(super) fn fields(message: &Message, names: &dyn Names) -> Vec<Field> {
         Message::Request { request, .. } => request_fields(request, names.lang()),
         Message::Response { response, .. } => response_fields(response, names),
         Message::Raft(message) => raft_fields(message, names.lang()),
+        Message::MinStartTs { start_ts } => {
+            vec![field(word!(names.lang(), "transaction", "事务"), transaction(*start_ts))]
+        }
     }
 }
 
@@ -196,7 +199,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             Request::Install(ref handover) => key_count(handover.rows.len(), lang),
             Request::Release { epoch: number } => epoch(number),
             Request::ScanLocks { safe_point } | Request::Collect { safe_point } => format!("≤ {safe_point}"),
-            Request::Timestamp | Request::Routes | Request::Place { .. } => String::new(),
+            Request::Timestamp | Request::Routes | Request::Place { .. } | Request::Probe => String::new(),
         },
         Message::Response { response, .. } => match response {
             Response::Key(response) => key_response_text(*response, lang),
@@ -207,12 +210,14 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             Response::Done | Response::Stale | Response::NotLeader { .. } => String::new(),
         },
         Message::Raft(message) => say!(lang, "term {}", "任期 {}", message.term()),
+        Message::MinStartTs { start_ts } => transaction(*start_ts),
     }
 }
 
 pub(super) fn timer_name(timer: Timer, lang: Lang) -> &'static str {
     match timer {
         Timer::Retry(_) => word!(lang, "RPC retry", "RPC 重试"),
+        Timer::Report => word!(lang, "transaction report", "事务上报"),
         Timer::Collect => word!(lang, "garbage collection", "垃圾回收"),
         Timer::Raft(group::Timer::Election) => word!(lang, "election", "选举"),
         Timer::Raft(group::Timer::Heartbeat) => word!(lang, "heartbeat", "心跳"),

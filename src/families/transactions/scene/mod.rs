@@ -23,6 +23,7 @@ use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
+use lamplight_scene::settings::SettingValue;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
@@ -62,6 +63,21 @@ impl Portray for Transactions {
         )
     }
 
+    /// Only moves change the routes. Every other fact changes only if transactions run.
+    fn counts_requests(fact: &str) -> bool {
+        matches!(
+            fact,
+            "write_skews" | "locked" | "timestamp" | "safe_point" | "alice" | "bob" | "carol" | "dave"
+        )
+    }
+
+    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
+        vec![
+            ("hold_safe_point", SettingValue::Switch(false)),
+            ("probe_destination", SettingValue::Switch(false)),
+        ]
+    }
+
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         Some(match field {
             "isolation" => word!(lang, "Isolation level", "隔离级别"),
@@ -76,6 +92,10 @@ impl Portray for Transactions {
             "snapshot_every_entries" => {
                 word!(lang, "Entries between Raft snapshots", "Raft 快照间隔（条目数）")
             }
+            "hold_safe_point" => {
+                word!(lang, "Open transactions hold the safe point", "未结束的事务阻止安全点推进")
+            }
+            "probe_destination" => word!(lang, "Probe the destination before a move", "迁移前探测目标分片"),
             _ => return None,
         })
     }

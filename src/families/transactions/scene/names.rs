@@ -4,7 +4,7 @@ use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::lang::plural;
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{GroupId, Key, Options, ShardId, Slots, Timestamp, Transactions};
+use crate::protocol::{GroupId, Key, Options, ShardId, Slots, Timestamp, Transactions, WriteSkew};
 
 /// `gateway 1`, `PD 2` or `shard 1a`. A shard's replicas have letters, because its number is taken.
 pub(super) fn node(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> String {
@@ -85,6 +85,21 @@ fn counted(count: usize, noun: &str, lang: Lang) -> String {
 
 pub(super) fn list<T: ToString>(items: impl IntoIterator<Item = T>, lang: Lang) -> String {
     Vec::from_iter(items.into_iter().map(|item| item.to_string())).join(word!(lang, ", ", "、"))
+}
+
+pub(super) fn write_skew(WriteSkew { first, second, others, .. }: WriteSkew, lang: Lang) -> String {
+    match others {
+        None => say!(
+            lang,
+            "T{first} and T{second} committed with write skew.",
+            "T{first} 和 T{second} 都已提交，发生了写偏斜。"
+        ),
+        Some(others) => say!(
+            lang,
+            "T{first}, T{second} and {others} more committed with write skew.",
+            "T{first}、T{second} 和另外 {others} 个事务发生了写偏斜。"
+        ),
+    }
 }
 
 pub(super) fn lost_update(first: Timestamp, second: Timestamp, key: Key, lang: Lang) -> String {

@@ -28,8 +28,8 @@ fn invariant(name: &str, lang: Lang) -> Option<Property> {
         "Serializability" => invariant!(
             "Serializability",
             "可串行化",
-            "No two concurrent transactions both commit if each wrote a key that the other read.",
-            "若两个并发事务各自写了对方读过的键，它们不会都提交。"
+            "The dependencies between committed transactions form no cycle, as when each wrote a key that the next read.",
+            "已提交事务之间的依赖不会成环，例如各自写了下一个事务读过的键。"
         )
         .client_visible(),
         "BankTotal" => invariant!(
@@ -193,12 +193,13 @@ fn contradiction(violation: &Violation, names: &dyn Names) -> String {
             assignment(key, returned, lang),
             assignment(key, expected, lang)
         ),
-        Violation::Serializability(WriteSkew { first, first_wrote, second, second_wrote })
+        Violation::Serializability(skew) if skew.others.is_some() => names::write_skew(skew, lang),
+        Violation::Serializability(WriteSkew { first, first_wrote, second, second_wrote, .. })
             if first_wrote == second_wrote =>
         {
             names::lost_update(first, second, first_wrote, lang)
         }
-        Violation::Serializability(WriteSkew { first, first_wrote, second, second_wrote }) => say!(
+        Violation::Serializability(WriteSkew { first, first_wrote, second, second_wrote, .. }) => say!(
             lang,
             "T{first} wrote {first_wrote} and T{second} wrote {second_wrote}. Each had read the other's key, and both committed.",
             "T{first} 写了 {first_wrote}，T{second} 写了 {second_wrote}。两者都读过对方写的键，却都提交了。"

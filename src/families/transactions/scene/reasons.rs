@@ -371,6 +371,35 @@ fn predicate(why: &R, names: &dyn Names) -> String {
         ),
         R::EndsMove(last) => it!("has finished moving {}.", "已迁移完{}。", moved(last)),
 
+        R::SchedulesReport => it!(
+            "schedules a report of its oldest open transaction.",
+            "设置定时器，以便上报最早的未结束事务。"
+        ),
+        R::ReportsOldest { start_ts: None } => {
+            it!("has no open transaction to report.", "没有需要上报的未结束事务。")
+        }
+        R::ReportsOldest { start_ts: Some(ts) } => it!(
+            "tells PD that T{ts} is its oldest open transaction.",
+            "向 PD 上报：最早的未结束事务是 T{ts}。"
+        ),
+        R::HoldsSafePoint { start_ts } => it!(
+            "keeps the next safe point below {start_ts}, because T{start_ts} was reported as open.",
+            "得知 T{start_ts} 尚未结束，让下一个安全点小于 {start_ts}。"
+        ),
+        R::Probes { shard } => it!(
+            "checks that {} is available before it moves slots there.",
+            "在迁入槽位之前，先探测{} 是否可用。",
+            names::shard(shard, lang)
+        ),
+        R::AcknowledgesProbe => it!(
+            "has committed PD's probe, so its shard can take slots.",
+            "已提交 PD 的探测请求，说明本分片可以接收槽位。"
+        ),
+        R::SkipsShard { shard } => it!(
+            "stops waiting for {}, which owns no slots to collect.",
+            "不再等待{}，因为它没有需要回收的槽位。",
+            names::shard(shard, lang)
+        ),
         R::MarksTimestamp { ts } => it!(
             "notes the latest timestamp, {ts}, as the safe point for the next round of garbage collection.",
             "记下最新的时间戳 {ts}，作为下一轮垃圾回收的安全点。"
@@ -487,8 +516,12 @@ pub(super) fn weight(why: &R) -> u8 {
         | R::Collects { .. }
         | R::StopsDriving => 4,
         R::Raft(reason) if reason.is_milestone() => 3,
-        R::Raft(_) | R::MarksTimestamp { .. } | R::IgnoresResponse | R::Ignores => 2,
-        R::EndsCall => 1,
+        R::Raft(_)
+        | R::MarksTimestamp { .. }
+        | R::ReportsOldest { start_ts: None }
+        | R::IgnoresResponse
+        | R::Ignores => 2,
+        R::EndsCall | R::SchedulesReport => 1,
         _ => 5,
     }
 }

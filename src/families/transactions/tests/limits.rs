@@ -48,7 +48,7 @@ fn an_oversized_transaction_is_aborted() {
     store.execute(0, Command::Begin);
     let answers: Vec<_> = keys.iter().map(|&key| store.execute(0, Command::Put { key, value: 1 })).collect();
     assert_eq!(answers[15..], [Answer::Buffered, Answer::Aborted(AbortCause::TooLarge)]);
-    assert_eq!(store.execute(0, Command::Commit), Answer::Aborted(AbortCause::NoTransaction));
+    assert_eq!(store.execute(0, Command::Commit), Answer::NoTransaction);
     assert_eq!(store.read(&keys[..1]), [None]);
 }
 

@@ -7,6 +7,7 @@ mod headlines;
 mod limits;
 mod oracle;
 mod pictures;
+mod regressions;
 mod scenarios;
 mod store;
 

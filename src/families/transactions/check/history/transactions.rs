@@ -82,7 +82,7 @@ pub(super) fn assemble(history: &[OperationOf<Transactions>]) -> Result<Vec<Tran
         }
         let Some(mut transaction) = current else {
             require!(
-                matches!(answer, Answer::Aborted(_) | Answer::Unknown),
+                matches!(answer, Answer::Aborted(_) | Answer::NoTransaction | Answer::Unknown),
                 "{client} has no open transaction, but request {} succeeded",
                 "{client} 没有进行中的事务，请求 {} 却成功了",
                 operation.request.0
@@ -94,7 +94,7 @@ pub(super) fn assemble(history: &[OperationOf<Transactions>]) -> Result<Vec<Tran
             command,
             Command::Begin | Command::Get { .. } | Command::Put { .. } | Command::Delete { .. }
         );
-        if is_step && !matches!(answer, Answer::Aborted(_)) {
+        if is_step && !matches!(answer, Answer::Aborted(_) | Answer::NoTransaction) {
             open.insert(client, transaction);
         } else {
             ended.push(transaction);
@@ -132,7 +132,7 @@ impl Transaction {
             C::Transfer { .. } | C::Withdraw { .. } | C::Read { .. } | C::Run { .. } | C::Commit
         );
         let (start_ts, results) = match (command, answer) {
-            (_, Answer::Aborted(_) | Answer::Unknown)
+            (_, Answer::Aborted(_) | Answer::NoTransaction | Answer::Unknown)
             | (C::Put { .. } | C::Delete { .. }, Answer::Buffered) => (None, None),
             (C::Begin, Answer::Begun { start_ts }) => (Some(*start_ts), None),
             (C::Get { .. }, Answer::Value(read)) => (None, Some(std::slice::from_ref(read))),

@@ -10,7 +10,8 @@ use lamplight_protocol::{EffectBody, Input, NodeId};
 use super::placement::{Owners, group_of, members, slot_of};
 use super::{Shared, Step, words};
 use crate::protocol::{
-    Action, CallId, GroupId, Key, KeyRequest, KeyResponse, Lock, Message, Request, Response, Timer, TxnStatus,
+    Action, CallId, GroupId, Key, KeyRequest, KeyResponse, Lock, Message, Request, Response, ShardId, Slots,
+    Timer, TxnStatus,
 };
 
 /// The longest backoff after the first, second, … failure, in µs. The last one repeats.
@@ -24,6 +25,7 @@ pub(super) enum Job {
     Routes,
     Placement,
     Move,
+    Probe(ShardId),
     Collection,
 }
 
@@ -141,6 +143,17 @@ impl Caller {
                 self.suspect(group, replica, step);
             }
         }
+    }
+
+    /// Ends a call of garbage collection to a shard without slots, if it is due again after 3 timeouts or 12 refusals.
+    pub(super) fn give_up(&mut self, step: &Step<'_>) -> Option<Call> {
+        let Input::Timer(Timer::Retry(id)) = step.input? else { return None };
+        let number = id.0.checked_sub(self.first_id?)?;
+        let call =
+            self.calls.get(&number).filter(|call| call.job == Job::Collection && call.obstacle.is_none())?;
+        let is_spare = matches!(call.group, GroupId::Shard(id) if self.routes.slots(id) == Slots::default());
+        let has_failed = call.timeout_factor == TIMEOUT_FACTOR_MAX || call.refusals >= 12;
+        if is_spare && has_failed { self.calls.remove(&number) } else { None }
     }
 
     /// Follows the step's timeout or response. Returns the call that it completes, and the response.

@@ -7,7 +7,7 @@ use super::caller::{Call, Caller, Job, Resolution};
 use super::placement::{Owners, slots_where};
 use super::{Shared, Step, words};
 use crate::protocol::{
-    Directory, Entry, GroupId, Key, Lock, Move, Request, Response, ShardId, Slots, Timer, Timestamp,
+    Directory, Entry, GroupId, Key, Lock, Message, Move, Request, Response, ShardId, Slots, Timer, Timestamp,
 };
 
 pub(super) struct Driver {
@@ -50,9 +50,12 @@ fn check_timer(step: &Step<'_>, due: Option<Option<u64>>) -> Verdict {
 
 impl Driver {
     pub(super) fn new(directory: &Directory, step: &Step<'_>) -> Driver {
+        let wall_us =
+            step.cluster.host(step.id).map_or(0, |host| host.clock.reading_us(step.cluster.now_us()));
+        let floor_us = if directory.last_ts > 0 { wall_us.max(0).unsigned_abs() } else { 0 };
         Driver {
             caller: Caller::new(Owners::copy(&directory.routes)),
-            origin_us: (directory.clock_us, step.clock_us()),
+            origin_us: (directory.clock_us.max(floor_us), step.clock_us()),
             awaits: None,
             released_epoch: 0,
             mark: None,
@@ -67,6 +70,7 @@ impl Driver {
 
     pub(super) fn stop(mut self, step: &Step<'_>, shared: &mut Shared) -> Verdict {
         self.caller.cancel(Job::Move, step);
+        (0..step.options.shards).for_each(|shard| self.caller.cancel(Job::Probe(ShardId(shard)), step));
         self.caller.cancel(Job::Collection, step);
         self.caller.check(step, shared)?;
         check_timer(step, Some(None))
@@ -79,8 +83,13 @@ impl Driver {
         step: &Step<'_>,
         shared: &mut Shared,
     ) -> Result<Option<Entry>, String> {
-        let mut entry = None;
-        match self.caller.receive(step) {
+        if let Some((_, Message::MinStartTs { start_ts })) = step.message() {
+            self.mark = self.mark.min(Some(start_ts.saturating_sub(1)));
+        }
+        let (mut entry, mut probed) = (None, None);
+        let skipped = self.caller.give_up(step).map(|call| (call, &Response::Done));
+        match skipped.or_else(|| self.caller.receive(step)) {
+            Some((Call { job: Job::Probe(shard), .. }, _)) => probed = Some(shard),
             Some((Call { job: Job::Move, .. }, response)) => entry = self.continue_move(response, step),
             Some((call, response)) => self.continue_round(&call, response, step),
             None => {}
@@ -98,7 +107,7 @@ impl Driver {
         if directory.routes.epoch != self.caller.routes.epoch {
             self.caller.routes = Owners::copy(&directory.routes);
         }
-        let entry = entry.or_else(|| self.follow_directory(directory, step));
+        let entry = entry.or_else(|| self.follow_directory(directory, probed, step));
         self.caller.check(step, shared).map(|()| entry)
     }
 
@@ -129,7 +138,12 @@ impl Driver {
         None
     }
 
-    fn follow_directory(&mut self, directory: &Directory, step: &Step<'_>) -> Option<Entry> {
+    fn follow_directory(
+        &mut self,
+        directory: &Directory,
+        probed: Option<ShardId>,
+        step: &Step<'_>,
+    ) -> Option<Entry> {
         let published = directory.routes.epoch;
         match self.awaits {
             Some(Awaits::Begin(moved)) if directory.last_move == Some(moved) => {}
@@ -147,7 +161,17 @@ impl Driver {
             }
             _ => {
                 let ends = |slot| (directory.routes.owner(slot), directory.wanted.owner(slot));
-                let (from, to) = ends(slots_where(|slot| ends(slot).0 != ends(slot).1).iter().next()?);
+                let misplaced = slots_where(|slot| ends(slot).0 != ends(slot).1);
+                let wanted = || misplaced.iter().map(ends);
+                let next = wanted().find(|(_, to)| !step.options.probe_destination || probed == Some(*to));
+                let Some((from, to)) = next else {
+                    for shard in (0..step.options.shards).map(ShardId) {
+                        if wanted().any(|(_, to)| to == shard) && self.caller.count(Job::Probe(shard)) == 0 {
+                            self.caller.call(Job::Probe(shard), GroupId::Shard(shard), Request::Probe, step);
+                        }
+                    }
+                    return None;
+                };
                 let moved = Move {
                     epoch: published + 1,
                     slots: slots_where(|slot| ends(slot) == (from, to)),

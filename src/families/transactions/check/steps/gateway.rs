@@ -2,16 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::node_step::Verdict;
+use lamplight_check::node_step::{Verdict, timer_change};
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{ClientId, EffectBody, Input, RequestId};
 
 use super::caller::{Caller, Job};
-use super::placement::{Owners, slot_of, slots_where};
+use super::placement::{Owners, members, slot_of, slots_where};
 use super::transaction::{Outputs, Reply, Transaction};
 use super::{Shared, Step, words};
 use crate::check::meaning::continues;
-use crate::protocol::{AbortCause, Answer, Command, GroupId, Operation, Request, Response, ShardId};
+use crate::protocol::{
+    AbortCause, Answer, Command, GroupId, Message, Operation, Request, Response, ShardId, Timer,
+};
 
 const TRANSACTIONS_MAX: usize = 32;
 const PLACEMENTS_MAX: usize = 8;
@@ -24,13 +26,14 @@ pub(super) struct Gateway {
     /// Each client's latest transaction.
     latest: BTreeMap<ClientId, u64>,
     begun: u64,
+    awaits_report: bool,
 }
 
 impl Gateway {
     pub(super) fn new(step: &Step<'_>) -> Gateway {
         let out = Outputs { caller: Caller::new(Owners::initial(step.options)), replies: Vec::new() };
         let (transactions, last_requests, latest) = Default::default();
-        Gateway { out, transactions, last_requests, latest, begun: 0 }
+        Gateway { out, transactions, last_requests, latest, begun: 0, awaits_report: false }
     }
 
     pub(super) fn step(&mut self, step: &Step<'_>, shared: &mut Shared) -> Verdict {
@@ -44,6 +47,7 @@ impl Gateway {
         self.transactions
             .retain(|number, own| !own.is_done() || self.latest.get(&own.client) == Some(number));
         self.check_replies(step)?;
+        self.check_report(step)?;
         self.out.caller.check(step, shared)?;
         let kept = step.node.gateway().map_or(0, |gateway| gateway.transactions.len());
         require!(
@@ -51,6 +55,25 @@ impl Gateway {
             "keeps {kept} transactions in memory, but needs only {}",
             "在内存中保留了 {kept} 个事务，但只需要 {} 个",
             self.transactions.len()
+        );
+        Ok(())
+    }
+
+    fn check_report(&mut self, step: &Step<'_>) -> Verdict {
+        let snapshots = self.transactions.values().filter_map(Transaction::snapshot_ts);
+        let oldest = snapshots.min().filter(|_| step.options.hold_safe_point);
+        let fired = step.fired(Timer::Report);
+        let due = members(GroupId::Pd, step).filter_map(|to| Some((to, oldest.filter(|_| fired)?)));
+        let sent = step.sends().filter_map(|(to, message)| match message {
+            Message::MinStartTs { start_ts } => Some((to.0, *start_ts)),
+            _ => None,
+        });
+        let is_set = timer_change(step.effects, Timer::Report) == Some(Some(step.options.gc_lifetime_us / 4));
+        self.awaits_report = is_set || self.awaits_report && !fired;
+        require!(
+            sent.eq(due) && (self.awaits_report || oldest.is_none()),
+            "does not report its oldest open transaction to PD on schedule",
+            "没有按时向 PD 上报最早的未结束事务"
         );
         Ok(())
     }
@@ -87,19 +110,19 @@ impl Gateway {
             return;
         }
         self.last_requests.insert(client, request);
-        let mut refusal = AbortCause::NoTransaction;
+        let mut refusal = Answer::NoTransaction;
         if let Some(latest) = self.latest.get(&client).and_then(|number| self.transactions.get_mut(number)) {
             if latest.is_open() && continues(command) {
                 // After a gap in the request numbers, a write may be missing.
                 if last.is_some_and(|last| last.0 + 1 == request.0) {
                     return latest.on_command(request, command, &mut self.out, step);
                 }
-                refusal = AbortCause::Abandoned;
+                refusal = Answer::Aborted(AbortCause::Abandoned);
             }
             latest.abandon(&mut self.out, step);
         }
         if continues(command) {
-            return self.out.replies.push((client, request, Answer::Aborted(refusal)));
+            return self.out.replies.push((client, request, refusal));
         }
         let oldest =
             self.transactions.iter().find(|(number, own)| self.latest.get(&own.client) != Some(number));

@@ -12,9 +12,7 @@ use lamplight_raft::group::{self, Payload};
 use super::driver::Driver;
 use super::groups::{Group, Rpc};
 use super::{Shared, Step, caller, words};
-use crate::protocol::{
-    AbortCause, Action, Answer, Entry, GroupId, KeyRequest, Machine, Message, Request, Response,
-};
+use crate::protocol::{Action, Answer, Entry, GroupId, KeyRequest, Machine, Message, Request, Response};
 
 type Raft = group::Group<Machine>;
 
@@ -86,7 +84,7 @@ impl Replica {
         self.check_proposals(raft, &due)?;
         if let Some(Input::Request { client, request, .. }) = step.input {
             require!(
-                step.reply(*client, *request) == Some(&Answer::Aborted(AbortCause::NoTransaction)),
+                step.reply(*client, *request) == Some(&Answer::NoTransaction),
                 "is not a gateway, but does not refuse the command of {client}",
                 "不是网关，却没有拒绝 {client} 的命令"
             );

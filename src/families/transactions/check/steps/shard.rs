@@ -180,7 +180,7 @@ impl Shard {
                 let released = std::mem::take(&mut self.frozen);
                 self.cells.retain(|key, _| !released.contains(slot_of(*key)));
             }
-            Request::Install(_) | Request::Release { .. } => {}
+            Request::Install(_) | Request::Release { .. } | Request::Probe => {}
             Request::ScanLocks { safe_point } => {
                 self.raise(Horizon { safe_point, collected: 0 });
                 let served = self.cells.iter().filter(|(key, _)| self.serving.contains(slot_of(**key)));

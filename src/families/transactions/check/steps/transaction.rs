@@ -75,6 +75,11 @@ impl Transaction {
         self.stage == Stage::Open
     }
 
+    /// Its start timestamp, while it needs its snapshot.
+    pub(super) fn snapshot_ts(&self) -> Option<Timestamp> {
+        (self.start_ts > 0 && self.stage != Stage::Ended).then_some(self.start_ts)
+    }
+
     pub(super) fn is_done(&self) -> bool {
         self.stage == Stage::Ended && self.outstanding.is_empty()
     }

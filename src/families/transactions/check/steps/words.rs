@@ -138,6 +138,7 @@ pub(super) fn request(request: &Request) -> String {
         Request::Key(step) => key_request(*step),
         Request::Timestamp => "GetTimestamp".into(),
         Request::Routes => "GetRoutes".into(),
+        Request::Probe => "Probe".into(),
         Request::Place { owners } => {
             let share = |(id, owned): &(ShardId, Slots)| {
                 evidence!("slots {} to {}", "槽位 {} 归{}", slots(*owned), shard(*id))
@@ -247,6 +248,7 @@ pub(super) fn answer(answer: &Answer) -> String {
         Answer::Declined { start_ts, reads } => {
             with_reads(evidence!("T{start_ts} declined", "T{start_ts} 已拒绝"), reads)
         }
+        Answer::NoTransaction => abort_cause(AbortCause::NoTransaction),
         Answer::Aborted(cause) => evidence!("aborted: {}", "已中止：{}", abort_cause(*cause)),
         Answer::Unknown => evidence!("outcome unknown", "结果未知"),
     };

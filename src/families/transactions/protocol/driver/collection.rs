@@ -4,12 +4,12 @@
 use crate::protocol::resolver::{self, Progress};
 use crate::protocol::rpc::{Call, Client, Task};
 use crate::protocol::{
-    Context, Directory, GroupId, Key, Lock, Reason, Request, Response, Rule, Slots, Timer, Timestamp,
+    CallId, Context, Directory, GroupId, Key, Lock, Reason, Request, Response, Rule, Slots, Timer, Timestamp,
 };
 
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Collector {
-    /// The latest timestamp when the timer was set, which is one lifetime old when it fires.
+    /// The latest timestamp when the timer was set, which is one lifetime old when it fires. Open transactions lower it.
     mark: Timestamp,
     /// The safe point of the last complete round.
     collected: Timestamp,
@@ -48,6 +48,28 @@ impl Collector {
             call_shards(&Request::ScanLocks { safe_point }, Reason::StartsCollection { safe_point }, rpc, cx);
         }
         self.mark = Self::mark(directory, cx);
+    }
+
+    /// Like TiDB's store/gcworker/gc_worker.go, it stays one below the oldest start timestamp. A report counts for one
+    /// round, so a dead gateway holds nothing back.
+    pub(super) fn hold(&mut self, start_ts: Timestamp, cx: &mut Context) {
+        self.mark = self.mark.min(start_ts.saturating_sub(1));
+        cx.effects.note(Reason::HoldsSafePoint { start_ts });
+    }
+
+    /// Retries an RPC, unless the round can do without it. If the skipped shard has slots after all, the scan is incomplete
+    /// and the round is postponed.
+    pub(super) fn on_retry(&mut self, id: CallId, rpc: &mut Client, cx: &mut Context) {
+        if let Some(call) = rpc.calls.get(&id).filter(|call| call.is_stalled())
+            && matches!(call.request, Request::ScanLocks { .. } | Request::Collect { .. })
+            && let GroupId::Shard(shard) = call.group
+            && rpc.routes.slots_of(shard) == Slots::default()
+            && let Some(call) = rpc.calls.remove(&id)
+        {
+            cx.effects.note(Reason::SkipsShard { shard });
+            return self.on_response(call, Response::Done, rpc, cx);
+        }
+        rpc.on_timer(id, cx);
     }
 
     pub(super) fn on_response(&mut self, call: Call, response: Response, rpc: &mut Client, cx: &mut Context) {

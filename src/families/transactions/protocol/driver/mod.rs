@@ -24,12 +24,15 @@ pub(crate) struct Driver {
 }
 
 impl Driver {
-    pub(super) fn start(directory: &Directory, cx: &mut Context) -> Driver {
+    pub(super) fn start(directory: &Directory, wall_us: u64, cx: &mut Context) -> Driver {
+        // Gateways have kept counting since the last logged reading. So a new leader takes the later of that and its wall
+        // clock, like `SyncTimestamp` in PD's pkg/tso/tso.go. Before the first timestamp, no gateway has a reading.
+        let oracle_us = if directory.last_ts == 0 { 0 } else { directory.clock_us.max(wall_us) };
         Driver {
             rpc: Client::new(directory.routes.clone(), cx),
             mover: Mover::default(),
             collector: Collector::start(directory, cx),
-            took_over_us: (directory.clock_us, cx.now_us()),
+            took_over_us: (oracle_us, cx.now_us()),
             unlogged_ts: 0,
         }
     }
@@ -39,7 +42,7 @@ impl Driver {
         self.rpc.cancel(|_| true, cx);
     }
 
-    /// The oracle's clock continues from the last logged reading, so it never goes back or jumps with a wall clock.
+    /// The oracle's clock does not jump with the wall clock during a term.
     pub(super) fn clock_us(&self, cx: &Context) -> u64 {
         let (oracle_us, local_us) = self.took_over_us;
         oracle_us + cx.since_us(local_us)
@@ -63,16 +66,28 @@ impl Driver {
         self.mover.on_proposed();
     }
 
+    pub(super) fn hold_safe_point(&mut self, start_ts: Timestamp, cx: &mut Context) {
+        self.collector.hold(start_ts, cx);
+    }
+
     pub(super) fn on_timer(&mut self, timer: Timer, directory: &Directory, cx: &mut Context) {
         match timer {
-            Timer::Retry(id) => self.rpc.on_timer(id, cx),
+            Timer::Retry(id) => self.collector.on_retry(id, &mut self.rpc, cx),
             _ => self.collector.on_timer(directory, &mut self.rpc, cx),
         }
     }
 
-    pub(super) fn on_response(&mut self, from: NodeId, id: CallId, response: Response, cx: &mut Context) {
+    pub(super) fn on_response(
+        &mut self,
+        from: NodeId,
+        id: CallId,
+        response: Response,
+        directory: &Directory,
+        cx: &mut Context,
+    ) {
         let Some(call) = self.rpc.on_response(from, id, &response, cx) else { return };
         match call.purpose.task {
+            Task::Probe(shard) => self.mover.on_probed(shard, directory),
             Task::Move => self.mover.on_response(response, &mut self.rpc, cx),
             _ => self.collector.on_response(call, response, &mut self.rpc, cx),
         }

@@ -4,7 +4,7 @@
 //! Lamplight's own design. TiKV moves a Region by changing the members of its Raft group.
 
 use crate::protocol::rpc::{Client, Task};
-use crate::protocol::{Context, Directory, Entry, GroupId, Move, Reason, Request, Response};
+use crate::protocol::{Context, Directory, Entry, GroupId, Move, Reason, Request, Response, ShardId};
 
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub(super) struct Mover {
@@ -63,7 +63,24 @@ impl Mover {
             self.stage = Stage::Releasing(last);
             let why = Reason::RequestsRelease(last);
             rpc.call(GroupId::Shard(last.from), Request::Release { epoch: last.epoch }, Task::Move, why, cx);
-        } else if let Some(next) = directory.next_move() {
+        } else if cx.options.probe_destination {
+            // A move cannot be undone once its Install may have arrived. A dead destination must not delay the others.
+            for shard in cx.options.shard_ids() {
+                if rpc.count(Task::Probe(shard)) == 0 && directory.next_move(Some(shard)).is_some() {
+                    let why = Reason::Probes { shard };
+                    rpc.call(GroupId::Shard(shard), Request::Probe, Task::Probe(shard), why, cx);
+                }
+            }
+        } else if let Some(next) = directory.next_move(None) {
+            self.stage = Stage::Planned(next);
+        }
+    }
+
+    /// A shard that responds during another move is probed again after it.
+    pub(super) fn on_probed(&mut self, shard: ShardId, directory: &Directory) {
+        if self.stage == Stage::Idle
+            && let Some(next) = directory.next_move(Some(shard))
+        {
             self.stage = Stage::Planned(next);
         }
     }

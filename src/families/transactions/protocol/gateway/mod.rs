@@ -12,13 +12,15 @@ pub(crate) use transaction::{Phase, Transaction};
 use super::rpc::{Client, Task};
 use super::{
     AbortCause, Answer, CallId, Command, Context, GroupId, Message, Operation, Reason, Request, Response,
-    Routes, Slot, Slots, Timer, Transactions,
+    Routes, Slot, Slots, Timer, Timestamp, Transactions,
 };
 
 /// The most transactions of one gateway. Each client has one; the others only finish their commit or rollback.
 const TRANSACTIONS_MAX: usize = 32;
 /// The most placements that wait for PD.
 const PLACEMENTS_MAX: usize = 8;
+/// PD needs one report in each lifetime of old versions. The others allow for loss and delay.
+const REPORTS_PER_LIFETIME: u64 = 4;
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Gateway {
@@ -27,6 +29,7 @@ pub(crate) struct Gateway {
     pub transactions: SortedMap<u64, Transaction>,
     pub sessions: SortedMap<ClientId, Session>,
     last_number: u64,
+    has_report_timer: bool,
 }
 
 /// A client's connection.
@@ -46,6 +49,7 @@ impl Gateway {
             transactions: SortedMap::new(),
             sessions: SortedMap::new(),
             last_number: 0,
+            has_report_timer: false,
         }
     }
 
@@ -56,6 +60,7 @@ impl Gateway {
                 self.on_response(from, id, response, cx);
             }
             Input::Timer(Timer::Retry(id)) => self.rpc.on_timer(id, cx),
+            Input::Timer(Timer::Report) => self.report(cx),
             Input::Operation(operation) => self.on_operation(operation, cx),
             _ => cx.effects.note(Reason::Ignores),
         }
@@ -65,6 +70,26 @@ impl Gateway {
                 sessions.get(&transaction.client).is_some_and(|own| own.transaction == Some(*number));
             is_latest || !transaction.is_finished()
         });
+        if cx.options.hold_safe_point && !self.has_report_timer && self.min_start_ts().is_some() {
+            self.has_report_timer = true;
+            let after_us = cx.options.gc_lifetime_us / REPORTS_PER_LIFETIME;
+            cx.effects.set_timer(Timer::Report, after_us, Reason::SchedulesReport);
+        }
+    }
+
+    fn min_start_ts(&self) -> Option<Timestamp> {
+        self.transactions.values().filter(|it| !it.has_ended()).filter_map(Transaction::start_ts).min()
+    }
+
+    /// Every replica of PD gets the report, so that it reaches a new leader too.
+    fn report(&mut self, cx: &mut Context) {
+        self.has_report_timer = false;
+        let start_ts = self.min_start_ts();
+        let why = Reason::ReportsOldest { start_ts };
+        let Some(start_ts) = start_ts else { return cx.effects.note(why) };
+        for replica in cx.options.members(GroupId::Pd, cx.nodes) {
+            cx.effects.send(NodeId(replica), Message::MinStartTs { start_ts }, why);
+        }
     }
 
     fn on_command(&mut self, client: ClientId, request: RequestId, command: Command, cx: &mut Context) {
@@ -76,14 +101,14 @@ impl Gateway {
             Session { last_request: request, transaction: previous.and_then(|session| session.transaction) };
         // After a gap, the transaction may lack a write. It ends, as it would with a broken connection.
         let is_next = previous.is_some_and(|session| request.0 - session.last_request.0 == 1);
-        let mut cause = AbortCause::NoTransaction;
+        let mut refusal = Answer::NoTransaction;
         if let Some(latest) = session.transaction.and_then(|number| self.transactions.get_mut(&number)) {
             if latest.phase == Phase::Open && !command.starts_transaction() {
                 if is_next {
                     self.sessions.insert(client, session);
                     return latest.resume(request, command, &mut self.rpc, cx);
                 }
-                cause = AbortCause::Abandoned;
+                refusal = Answer::Aborted(AbortCause::Abandoned);
             }
             latest.abandon(&mut self.rpc, cx);
         }
@@ -96,7 +121,7 @@ impl Gateway {
             session.transaction = Some(self.last_number);
         } else {
             let why = Reason::RefusesCommand { client };
-            cx.effects.reply(client, request, Answer::Aborted(cause), why);
+            cx.effects.reply(client, request, refusal, why);
         }
         self.sessions.insert(client, session);
     }

@@ -100,10 +100,12 @@ impl Transaction {
         self.start.map(|start| start.ts)
     }
 
+    pub(super) fn has_ended(&self) -> bool {
+        matches!(self.phase, Phase::Committed | Phase::ReadOnly | Phase::Aborted(_) | Phase::Unknown)
+    }
+
     pub(crate) fn is_finished(&self) -> bool {
-        let has_ended =
-            matches!(self.phase, Phase::Committed | Phase::ReadOnly | Phase::Aborted(_) | Phase::Unknown);
-        has_ended && self.waiting.is_empty()
+        self.has_ended() && self.waiting.is_empty()
     }
 
     pub(crate) fn task(&self) -> Task {

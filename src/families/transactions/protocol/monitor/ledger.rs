@@ -1,5 +1,7 @@
 //! The recent transactions, and the invariants that relate them to the rows.
 
+use std::collections::VecDeque;
+
 use lamplight_protocol::sorted::{SharedMap, SortedMap, SortedSet};
 
 use super::keys::{KeyHistory, Version, only_in, timestamps};
@@ -49,11 +51,28 @@ impl Transaction {
         self.committed.get(&self.primary?).copied()
     }
 
+    fn written(&self) -> impl Iterator<Item = Key> {
+        self.mutations.iter().filter(|(_, mutation)| **mutation != Mutation::Lock).map(|(key, _)| *key)
+    }
+
     /// A key that it writes and the other has read.
     fn overwrites(&self, other: &Transaction) -> Option<Key> {
-        let mut written = self.mutations.iter().filter(|(_, mutation)| **mutation != Mutation::Lock);
-        written.find(|(key, _)| other.reads.contains(*key)).map(|(key, _)| *key)
+        self.written().find(|key| other.reads.contains(key))
     }
+}
+
+/// A key that puts one committed transaction before another in every serial order: the first missed the second's write,
+/// or the second read or replaced the first's.
+fn dependency(
+    (first_ts, first): (Timestamp, &Transaction),
+    (second_ts, second): (Timestamp, &Transaction),
+) -> Option<Key> {
+    if second.commit_ts()? <= first_ts {
+        return None;
+    }
+    let is_visible = first.commit_ts()? < second_ts;
+    let is_used = |key: &Key| second.reads.contains(key) || second.mutations.contains_key(key);
+    second.overwrites(first).or_else(|| first.written().find(|key| is_visible && is_used(key)))
 }
 
 impl Ledger {
@@ -160,9 +179,11 @@ impl Ledger {
         for start_ts in touched.iter() {
             checked = checked.and(self.check_transaction(*start_ts));
         }
+        let mut searched = SortedSet::default();
         for start_ts in decided {
+            searched.insert(start_ts);
             checked = checked.and(self.check_secondaries(start_ts));
-            checked = checked.and(self.check_total(start_ts)).and(self.check_write_skew(start_ts));
+            checked = checked.and(self.check_total(start_ts)).and(self.check_write_skew(start_ts, &searched));
         }
         checked
     }
@@ -309,19 +330,28 @@ impl Ledger {
         Ok(())
     }
 
-    fn check_write_skew(&mut self, second: Timestamp) -> Checked {
-        let Some(own) = self.transactions.get(&second) else { return Ok(()) };
-        let skew = self.transactions.iter().find_map(|(&first, other)| {
-            let overlap = first != second && other.commit_ts()? > second && own.commit_ts()? > first;
-            let (first_wrote, second_wrote) =
-                overlap.then(|| other.overwrites(own).zip(own.overwrites(other)))??;
-            Some(WriteSkew { first, first_wrote, second, second_wrote })
-        });
-        // If one step commits both transactions, each finds the other.
-        let is_new = |skew: &WriteSkew| {
-            self.last_write_skew.is_none_or(|last| (last.first, last.second) != (skew.second, skew.first))
-        };
-        let Some(skew) = skew.filter(is_new) else { return Ok(()) };
+    /// The shortest dependency cycle through a transaction that has just committed. If one step commits several members of
+    /// a cycle, only the first finds it, because the later searches avoid those in `searched`.
+    fn find_cycle(&self, second: Timestamp, searched: &SortedSet<Timestamp>) -> Option<WriteSkew> {
+        let own = self.transactions.get(&second)?;
+        let (mut seen, mut queue) = (searched.clone(), VecDeque::from([((second, own), None, 0)]));
+        while let Some((last, first_edge, edges)) = queue.pop_front() {
+            for (&ts, next) in self.transactions.iter() {
+                let Some(key) = dependency(last, (ts, next)).filter(|_| seen.insert(ts)) else { continue };
+                let (first, first_wrote) = first_edge.unwrap_or((ts, key));
+                if dependency((ts, next), (second, own)).is_some() {
+                    let second_wrote = own.overwrites(next).or(own.primary)?;
+                    let others = (edges > 0).then_some(edges);
+                    return Some(WriteSkew { first, first_wrote, second, second_wrote, others });
+                }
+                queue.push_back(((ts, next), Some((first, first_wrote)), edges + 1));
+            }
+        }
+        None
+    }
+
+    fn check_write_skew(&mut self, start_ts: Timestamp, searched: &SortedSet<Timestamp>) -> Checked {
+        let Some(skew) = self.find_cycle(start_ts, searched) else { return Ok(()) };
         self.write_skews += 1;
         self.last_write_skew = Some(skew);
         match self.isolation {

@@ -47,7 +47,7 @@ pub enum Violation {
     BankTotal { expected: i64, actual: i64 },
 }
 
-/// Two concurrent transactions that both committed, although each wrote a key that the other had read.
+/// Committed transactions whose dependencies form a cycle. With two, each wrote a key that the other had read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct WriteSkew {
@@ -57,8 +57,11 @@ pub struct WriteSkew {
     pub first_wrote: Key,
     /// The start timestamp of the other transaction.
     pub second: Timestamp,
-    /// The key that it wrote and the first read.
+    /// The key that it wrote and the first read. In a longer cycle, another transaction may have read it, or none.
     pub second_wrote: Key,
+    /// How many further transactions are in the dependency cycle, if these two do not form one alone.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub others: Option<u8>,
 }
 
 impl Violation {

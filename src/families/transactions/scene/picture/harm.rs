@@ -4,28 +4,25 @@ use lamplight_scene::{Portray, say};
 
 use super::store::{Store, latest_version};
 use crate::protocol::{Key, Mutation, Slot, Timestamp, Transactions, Violation, Write, WriteSkew};
+use crate::scene::names;
 
 pub(super) fn sentence(store: &Store<'_>) -> Option<String> {
     let lang = store.lang;
     if let Some(violation) = &store.history.first_violation {
         return Some(Transactions::violation_text(violation, lang).1);
     }
-    let WriteSkew { first, first_wrote: a, second, second_wrote: b } = store.write_skew()?;
+    let skew @ WriteSkew { first, first_wrote: a, second, second_wrote: b, others } = store.write_skew()?;
     let value = |key| match store.row(key).and_then(latest_version)? {
         Write::Commit { mutation: Mutation::Put(value), .. } => Some(i128::from(value)),
         _ => None,
     };
     Some(match value(a).zip(value(b)).map(|(a, b)| a + b) {
-        Some(sum @ ..0) => say!(
+        Some(sum @ ..0) if others.is_none() => say!(
             lang,
             "Write skew by T{first} and T{second} leaves {a} + {b} = {sum}.",
             "T{first} 和 T{second} 发生写偏斜，{a} + {b} = {sum}。"
         ),
-        _ => say!(
-            lang,
-            "T{first} and T{second} committed with write skew.",
-            "T{first} 和 T{second} 都已提交，发生了写偏斜。"
-        ),
+        _ => names::write_skew(skew, lang),
     })
 }
 
