@@ -1,17 +1,22 @@
 //! Checks each node against a model that is built from its disk, its inputs and its effects.
 
+mod adapter;
+mod claims;
+mod driver;
+
 use std::collections::BTreeSet;
 
-use super::audit::Audit;
-use super::step_checker::StepChecker;
+pub use self::adapter::{Adapted, EachNode, NodeRules};
+pub use self::claims::{Claimable, Claims};
+pub use self::driver::{NodeModel, PROTOCOL_RULES, PerNode, Stop};
 use crate::protocol::wal::{self, Recovered};
 use crate::protocol::{ClientId, Effect, EffectBody, Input, NodeId, NodeSet, Participant, RequestId};
 use crate::sim::host::Host;
-use crate::sim::{Cluster, ClusterSetup, Happening, Step};
+use crate::sim::{Cluster, Happening, Intervention, Step};
 use crate::{evidence, require};
 
 /// A broken rule, as a sentence without its subject, which is the node.
-pub type Verdict = Result<(), String>;
+pub type Verdict<T = ()> = Result<T, String>;
 
 /// Fails unless the node's state has the value that the rules derive.
 pub fn agree<T: PartialEq + ToString>(what: &str, has: T, derived: T) -> Verdict {
@@ -28,6 +33,22 @@ pub fn agree_in_words<T: PartialEq>(what: &str, has: T, derived: T, text: impl F
         text(derived)
     );
     Ok(())
+}
+
+/// The first item that `actual` has too often, and the first that it lacks. Order does not matter.
+pub fn extra_and_missing<'a, T: PartialEq>(actual: &'a [T], due: &'a [T]) -> (Option<&'a T>, Option<&'a T>) {
+    let count = |all: &[T], one: &T| all.iter().filter(|other| *other == one).count();
+    let surplus = |of: &'a [T], over: &[T]| of.iter().find(|it| count(of, it) > count(over, it));
+    (surplus(actual, due), surplus(due, actual))
+}
+
+/// What a step does last to a timer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum TimerChange {
+    Unchanged,
+    /// To this duration, in µs.
+    Set(u64),
+    Canceled,
 }
 
 /// The last of these effects on a timer: its new duration, or `Some(None)` if it is cancelled.
@@ -50,10 +71,48 @@ pub struct NodeStep<'a, P: Participant> {
     /// `None` when the node starts.
     pub input: Option<&'a Input<P>>,
     pub effects: &'a [Effect<P>],
-    host: &'a Host<P>,
+    /// The node's machine, before the effects are applied.
+    pub host: &'a Host<P>,
+    /// The number of the step.
+    pub index: u32,
+    /// Whether an intervention chose the moment of the input.
+    pub is_chosen: bool,
+    happening: &'a Happening<P>,
+    reported: Vec<Stop>,
 }
 
 impl<'a, P: Participant> NodeStep<'a, P> {
+    /// `None` for any other kind of step.
+    pub fn of(cluster: &'a Cluster<P>, step: &Step<'a, P>) -> Option<Self> {
+        let input = match step.happening {
+            Happening::Input { input, .. } => Some(input.as_ref()?),
+            Happening::Boot | Happening::Intervention { act: Intervention::Restart { .. }, .. } => None,
+            _ => return None,
+        };
+        let (id, setup) = (step.party?.node()?, cluster.setup());
+        Some(NodeStep {
+            id,
+            node: cluster.node(id)?,
+            cluster,
+            options: &setup.options,
+            nodes: setup.nodes,
+            input,
+            effects: step.effects,
+            host: cluster.host(id)?,
+            index: step.index,
+            is_chosen: step.chosen,
+            happening: step.happening,
+            reported: Vec::new(),
+        })
+    }
+
+    /// Reports a finding or a gap after which the model can still follow the node. A step's first finding counts.
+    pub fn report(&mut self, verdict: Result<(), impl Into<Stop>>) {
+        if let Err(stop) = verdict {
+            self.reported.push(stop.into());
+        }
+    }
+
     pub fn message(&self) -> Option<(NodeId, &'a P::Message)> {
         match self.input? {
             Input::Message { from, message } => Some((*from, message)),
@@ -107,11 +166,62 @@ impl<'a, P: Participant> NodeStep<'a, P> {
         self.timers_set().any(|(set, _)| set == timer)
     }
 
+    pub fn timer(&self, timer: P::Timer) -> TimerChange {
+        timer_change(self.effects, timer)
+            .map_or(TimerChange::Unchanged, |us| us.map_or(TimerChange::Canceled, TimerChange::Set))
+    }
+
+    /// The duration to which the step last sets a timer, even if it then cancels it.
+    pub fn timer_set(&self, timer: P::Timer) -> Option<u64> {
+        self.timers_set().filter(|(set, _)| *set == timer).last().map(|(_, us)| us)
+    }
+
+    /// The duration of a timer that the step sets and leaves running.
+    pub fn timer_started(&self, timer: P::Timer) -> Option<u64> {
+        timer_change(self.effects, timer).flatten()
+    }
+
+    /// Whether the timer runs before the step's effects are applied.
+    pub fn was_running(&self, timer: P::Timer) -> bool {
+        self.host.timer(timer).is_some()
+    }
+
+    /// Whether the timer runs after them.
+    pub fn is_running(&self, timer: P::Timer) -> bool {
+        timer_change(self.effects, timer).map_or_else(|| self.was_running(timer), |us| us.is_some())
+    }
+
+    /// Whether the step postpones or shortens a timer that was running.
+    pub fn restarts(&self, timer: P::Timer) -> bool {
+        self.sets(timer) && self.was_running(timer)
+    }
+
+    /// The timer must run. The step must set it to `restart_us`, or leave it alone if that is `None`.
+    pub fn must_keep(&self, timer: P::Timer, name: &str, restart_us: Option<u64>) -> Verdict {
+        // Chinese puts spaces around a Latin word.
+        let space = if name.is_ascii() { " " } else { "" };
+        require!(
+            self.is_running(timer),
+            "needs its {name} timer, which is not running",
+            "需要{space}{name}{space}定时器，但它没有运行"
+        );
+        match restart_us {
+            _ if self.timer_started(timer) == restart_us => Ok(()),
+            Some(us) => Err(evidence!(
+                "does not set its {name} timer to {us} µs",
+                "没有把{space}{name}{space}定时器设为 {us} µs"
+            )),
+            None => Err(evidence!(
+                "restarts its {name} timer without a reason",
+                "无故重启了{space}{name}{space}定时器"
+            )),
+        }
+    }
+
     /// Requires that the timer runs once the step's effects are carried out.
     pub fn must_run(&self, wanted: P::Timer) -> Verdict {
-        let last = timer_change(self.effects, wanted).map(|change| change.is_some());
         require!(
-            last.unwrap_or_else(|| self.host.timer(wanted).is_some()),
+            self.is_running(wanted),
             "needs its {} timer, which is not running",
             "需要 {} 定时器，但它没有运行",
             P::TIMERS.get(usize::from(P::timer_index(wanted))).copied().unwrap_or_default()
@@ -122,6 +232,11 @@ impl<'a, P: Participant> NodeStep<'a, P> {
     /// The process's own clock, in µs.
     pub fn clock_us(&self) -> u64 {
         self.host.process_us(self.cluster.now_us())
+    }
+
+    /// The node's wall clock, which an intervention can also set.
+    pub fn wall_us(&self) -> i64 {
+        self.host.clock.reading_us(self.cluster.now_us())
     }
 
     /// What a starting process finds on its disk.
@@ -214,60 +329,5 @@ impl<T: std::fmt::Debug> Obligations<T> {
             "的日志已持久化，却没有发送等待 fsync 的消息"
         );
         Ok(())
-    }
-}
-
-/// The rules for one incarnation of one node.
-pub trait NodeRules<P: Participant>: Sized {
-    /// What the rules know of the whole cluster.
-    type Shared: Default;
-
-    fn start(step: &NodeStep<'_, P>) -> Self;
-
-    /// Checks a step, including the one that starts the node.
-    fn step(&mut self, step: &NodeStep<'_, P>, shared: &mut Self::Shared) -> Verdict;
-
-    fn audit(_shared: &Self::Shared, _audit: &mut Audit) {}
-}
-
-/// Applies [`NodeRules`] to every node.
-pub struct EachNode<P: Participant, R: NodeRules<P>> {
-    /// Each node's incarnation and model. A finding discards the model, which no longer describes the node.
-    nodes: Vec<(u32, Option<R>)>,
-    shared: R::Shared,
-}
-
-impl<P: Participant, R: NodeRules<P> + 'static> EachNode<P, R> {
-    pub fn boxed(setup: &ClusterSetup<P>) -> Box<dyn StepChecker<P>> {
-        Box::new(Self { nodes: (0..setup.nodes).map(|_| (0, None)).collect(), shared: R::Shared::default() })
-    }
-}
-
-impl<P: Participant, R: NodeRules<P>> StepChecker<P> for EachNode<P, R> {
-    fn checks_disks(&self) -> bool {
-        true
-    }
-
-    fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<String> {
-        let id = step.party?.node()?;
-        let (node, host, setup) = (cluster.node(id)?, cluster.host(id)?, cluster.setup());
-        let (life, rules) = self.nodes.get_mut(id.index())?;
-        let input = match step.happening {
-            Happening::Input { input, .. } => Some(input.as_ref()?),
-            _ if *life != host.life => None,
-            _ => return None,
-        };
-        let (options, nodes, effects) = (&setup.options, setup.nodes, step.effects);
-        let step = NodeStep { id, node, cluster, options, nodes, input, effects, host };
-        if input.is_none() {
-            (*life, *rules) = (host.life, Some(R::start(&step)));
-        }
-        let finding = rules.as_mut()?.step(&step, &mut self.shared).err()?;
-        *rules = None;
-        Some(format!("{id} {finding}"))
-    }
-
-    fn audit(&self, audit: &mut Audit) {
-        R::audit(&self.shared, audit);
     }
 }

@@ -1,0 +1,145 @@
+//! Gives each incarnation of a node a model, and records where a model stops following its node.
+
+use super::NodeStep;
+use crate::audit::Audit;
+use crate::judge::Replacement;
+use crate::protocol::{NodeId, Participant};
+use crate::sim::{Cluster, ClusterSetup, Happening, Step};
+use crate::step_checker::StepChecker;
+
+/// The property under which a gap is reported if the model names none.
+pub const PROTOCOL_RULES: &str = "protocol rules";
+
+/// Why a model cannot accept a step.
+pub enum Stop {
+    /// The step breaks a rule.
+    Violated(String),
+    /// The rules do not describe the step. The reason is a lowercase clause, as for [`Audit::skipped`].
+    Undecided(&'static str),
+}
+
+impl From<String> for Stop {
+    fn from(finding: String) -> Self {
+        Stop::Violated(finding)
+    }
+}
+
+/// The rules for one incarnation of one node.
+///
+/// An error drops the model until the node restarts, because it no longer describes the node. A model that can go on
+/// calls [`NodeStep::report`] instead.
+pub trait NodeModel<P: Participant>: Sized {
+    /// What the models know of the whole cluster, and of each node across its restarts.
+    type Shared;
+
+    /// The property that a run counts as checked unless it has a gap.
+    const PROPERTY: Option<&'static str> = None;
+    /// See [`StepChecker::checks_disks`].
+    const CHECKS_DISKS: bool = true;
+    /// Whether findings are whole sentences. Otherwise the driver adds the node as their subject.
+    const NAMES_NODE: bool = false;
+    /// Whether an error drops all models permanently, because each relies on what the others add to `Shared`.
+    const STOPS_ALL: bool = false;
+
+    /// Returns `None` if the rules do not apply to this incarnation, such as one with another role. `earlier` is the
+    /// model of the previous incarnation, unless it was dropped.
+    fn start(
+        step: &mut NodeStep<'_, P>,
+        earlier: Option<Self>,
+        shared: &mut Self::Shared,
+    ) -> Result<Option<Self>, Stop>;
+
+    /// Checks a step, including the one that starts the node.
+    fn step(&mut self, step: &mut NodeStep<'_, P>, shared: &mut Self::Shared) -> Result<(), Stop>;
+
+    /// Sees every step of the run before any model does, including faults and the steps of clients.
+    fn observe(_shared: &mut Self::Shared, _cluster: &Cluster<P>, _step: &Step<'_, P>) {}
+
+    /// See [`StepChecker::durable`].
+    fn durable(_shared: &mut Self::Shared, _node: NodeId, _record: &P::Record) {}
+
+    /// See [`StepChecker::replaced`].
+    fn replaced(_shared: &mut Self::Shared, _node: NodeId) {}
+
+    /// Adds counters to the audit.
+    fn audit(_shared: &Self::Shared, _audit: &mut Audit) {}
+}
+
+/// Applies a [`NodeModel`] to every node.
+pub struct PerNode<P: Participant, M: NodeModel<P>> {
+    models: Vec<Option<M>>,
+    shared: M::Shared,
+    /// The first reason for which a step went unchecked.
+    gap: Option<&'static str>,
+}
+
+impl<P: Participant, M: NodeModel<P> + 'static> PerNode<P, M> {
+    pub fn boxed(setup: &ClusterSetup<P>) -> Box<dyn StepChecker<P>>
+    where
+        M::Shared: Default,
+    {
+        Self::sharing(setup, M::Shared::default())
+    }
+
+    /// For shared knowledge that depends on the setup.
+    pub fn sharing(setup: &ClusterSetup<P>, shared: M::Shared) -> Box<dyn StepChecker<P>> {
+        Box::new(Self { models: (0..setup.nodes).map(|_| None).collect(), shared, gap: None })
+    }
+
+    fn follow(model: &mut Option<M>, step: &mut NodeStep<'_, P>, shared: &mut M::Shared) -> Result<(), Stop> {
+        if step.input.is_none() {
+            *model = M::start(step, model.take(), shared)?;
+        }
+        model.as_mut().map_or(Ok(()), |model| model.step(step, shared))
+    }
+}
+
+impl<P: Participant, M: NodeModel<P> + 'static> StepChecker<P> for PerNode<P, M> {
+    fn checks_disks(&self) -> bool {
+        M::CHECKS_DISKS
+    }
+
+    fn durable(&mut self, node: NodeId, record: &P::Record) {
+        M::durable(&mut self.shared, node, record);
+    }
+
+    fn replaced(&mut self, node: NodeId, _: Replacement) {
+        M::replaced(&mut self.shared, node);
+    }
+
+    fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<String> {
+        M::observe(&mut self.shared, cluster, step);
+        let id = step.party?.node()?;
+        let model = self.models.get_mut(id.index())?;
+        let (stop, mut reported) = if matches!(step.happening, Happening::Input { input: None, .. }) {
+            (Some(Stop::Undecided("the run was watched without its inputs")), Vec::new())
+        } else {
+            let mut step = NodeStep::of(cluster, step)?;
+            (Self::follow(model, &mut step, &mut self.shared).err(), step.reported)
+        };
+        if let Some(stop) = stop {
+            reported.push(stop);
+            *model = None;
+            if M::STOPS_ALL {
+                self.models.clear();
+            }
+        }
+        let mut first = None;
+        for stop in reported {
+            match stop {
+                Stop::Violated(finding) => first = first.or(Some(finding)),
+                Stop::Undecided(reason) => self.gap = self.gap.or(Some(reason)),
+            }
+        }
+        first.map(|finding| if M::NAMES_NODE { finding } else { format!("{id} {finding}") })
+    }
+
+    fn audit(&self, audit: &mut Audit) {
+        match (self.gap, M::PROPERTY) {
+            (Some(reason), property) => audit.paused(property.unwrap_or(PROTOCOL_RULES), reason),
+            (None, Some(property)) => audit.checked(property),
+            (None, None) => {}
+        }
+        M::audit(&self.shared, audit);
+    }
+}
