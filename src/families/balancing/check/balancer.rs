@@ -8,11 +8,11 @@ use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
 use super::breaker::Circuit;
 use super::health::Health;
-use super::obligations::{Rules, Turn, Verdict, agree};
+use super::obligations::{Turn, Verdict, agree};
 use super::picks::{Pick, Picks};
 use super::words;
 use crate::protocol::{
-    AttemptId, AttemptKind, Balancing, Command, Failure, Message, Options, Outcome, Reason, Request, Timer,
+    AttemptId, AttemptKind, Balancing, Command, Failure, Message, Outcome, Reason, Request, Timer,
 };
 
 /// The retry budget is kept in hundredths of a token.
@@ -45,12 +45,8 @@ struct InFlight {
     sent_us: u64,
 }
 
-impl Rules for BalancerRules {
-    fn applies_to(node: NodeId, options: &Options) -> bool {
-        (1..=options.balancers).contains(&node.0)
-    }
-
-    fn start(earlier: Option<Self>, turn: &mut Turn<'_>) -> Verdict<Self> {
+impl BalancerRules {
+    pub(super) fn start(earlier: Option<Self>, turn: &mut Turn<'_>) -> Verdict<Self> {
         let health = Health::start(turn)?;
         Ok(BalancerRules {
             unanswered: BTreeMap::new(),
@@ -64,7 +60,7 @@ impl Rules for BalancerRules {
         })
     }
 
-    fn input(&mut self, input: &Input<Balancing>, turn: &mut Turn<'_>) -> Verdict {
+    pub(super) fn input(&mut self, input: &Input<Balancing>, turn: &mut Turn<'_>) -> Verdict {
         match *input {
             Input::Request { client, request, command: Command::Get(key) } => {
                 self.accept(Request::Client(client, request), key, turn)?;
@@ -99,7 +95,7 @@ impl Rules for BalancerRules {
             _ => {}
         }
         let balancer =
-            turn.state.balancer().ok_or(evidence_word!("does not act as a balancer", "没有充当均衡器"))?;
+            turn.node.balancer().ok_or(evidence_word!("does not act as a balancer", "没有充当均衡器"))?;
         agree(
             || evidence!("its requests in progress", "处理中的请求数"),
             balancer.calls.len(),
@@ -113,9 +109,7 @@ impl Rules for BalancerRules {
         self.circuit.compare(balancer.breaker)?;
         self.health.compare(turn)
     }
-}
 
-impl BalancerRules {
     fn has_token(&self, turn: &Turn<'_>) -> bool {
         turn.settings.budget_percent == 0 || self.budget >= TOKEN
     }
@@ -214,7 +208,7 @@ impl BalancerRules {
         self.health.of(server)?.picked(turn);
         self.circuit.sent(id);
         call.tried.insert(server);
-        call.in_flight.push(InFlight { id, server, sent_us: turn.now_us });
+        call.in_flight.push(InFlight { id, server, sent_us: turn.clock_us() });
         turn.must_set_to(
             Timer::Timeout(id),
             turn.settings.timeout_us,
@@ -239,7 +233,7 @@ impl BalancerRules {
     fn release(&mut self, attempt: InFlight, turn: &mut Turn<'_>) -> Verdict {
         let server = self.health.of(attempt.server)?;
         server.in_flight = server.in_flight.saturating_sub(1);
-        server.sample_latency(turn.now_us.saturating_sub(attempt.sent_us), turn)?;
+        server.sample_latency(turn.clock_us().saturating_sub(attempt.sent_us), turn)?;
         turn.must_cancel(Timer::Timeout(attempt.id), evidence_word!("that attempt has ended", "该尝试已结束"))
     }
 

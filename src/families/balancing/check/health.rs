@@ -45,15 +45,15 @@ impl Evidence {
 
     pub(super) fn picked(&mut self, turn: &Turn<'_>) {
         self.in_flight += 1;
-        if turn.now_us > self.tested_at_us + turn.options.fail_timeout_us {
-            self.tested_at_us = turn.now_us;
+        if turn.clock_us() > self.tested_at_us + turn.options.fail_timeout_us {
+            self.tested_at_us = turn.clock_us();
         }
     }
 
     /// Peak EWMA jumps to a higher sample, and approaches a lower one exponentially. The balancer approximates the
     /// exponential, so its estimate is accepted if it is close enough.
     pub(super) fn sample_latency(&mut self, sample_us: u64, turn: &Turn<'_>) -> Verdict {
-        let elapsed_us = turn.now_us.saturating_sub(self.estimated_at_us);
+        let elapsed_us = turn.clock_us().saturating_sub(self.estimated_at_us);
         let excess_us = self.estimate_us.saturating_sub(sample_us) as f64;
         let exact_us =
             sample_us as f64 + excess_us * (-(elapsed_us as f64) / turn.options.ewma_decay_us as f64).exp();
@@ -65,14 +65,14 @@ impl Evidence {
                 self.id
             ));
         }
-        (self.estimate_us, self.estimated_at_us) = (has_us, turn.now_us);
+        (self.estimate_us, self.estimated_at_us) = (has_us, turn.clock_us());
         Ok(())
     }
 
     /// The balancer's own record of this server, after the step.
     pub(super) fn peer<'a>(&self, turn: &Turn<'a>) -> Verdict<&'a Peer> {
         let index = usize::from(self.id.0 - turn.options.balancers - 1);
-        let peer = turn.state.balancer().and_then(|balancer| balancer.pool.peers.get(index));
+        let peer = turn.node.balancer().and_then(|balancer| balancer.pool.peers.get(index));
         peer.ok_or_else(|| evidence!("has no record of {}", "没有 {} 的记录", self.id))
     }
 
@@ -82,13 +82,13 @@ impl Evidence {
         if !passed && count >= turn.options.check_fall {
             self.is_healthy = false;
         } else if passed && !self.is_healthy && count >= turn.options.check_rise {
-            (self.is_healthy, self.slow_start_ends_us) = (true, turn.now_us + turn.options.slow_start_us);
+            (self.is_healthy, self.slow_start_ends_us) = (true, turn.clock_us() + turn.options.slow_start_us);
         }
     }
 
     pub(super) fn readmit(&mut self, turn: &Turn<'_>) {
-        (self.is_ejected, self.failures_in_a_row, self.readmitted_at_us) = (false, 0, turn.now_us);
-        self.slow_start_ends_us = turn.now_us + turn.options.slow_start_us;
+        (self.is_ejected, self.failures_in_a_row, self.readmitted_at_us) = (false, 0, turn.clock_us());
+        self.slow_start_ends_us = turn.clock_us() + turn.options.slow_start_us;
     }
 
     fn compare(&self, turn: &Turn<'_>) -> Verdict {
@@ -150,28 +150,27 @@ impl Health {
             )?;
         }
         let weights = options.weights.iter().map(|weight| u32::from(*weight)).chain(std::iter::repeat(1));
-        let servers =
-            (options.balancers + 1..turn.cluster.setup().nodes).zip(weights).map(|(id, weight)| Evidence {
-                id: NodeId(id),
-                weight,
-                effective_weight: weight,
-                current_weight: 0,
-                in_flight: 0,
-                reported_load: 0,
-                estimate_us: 30_000,
-                estimated_at_us: 0,
-                fails: 0,
-                failed_at_us: 0,
-                tested_at_us: 0,
-                is_healthy: true,
-                owes_response: false,
-                equal_checks: (true, 0),
-                is_ejected: false,
-                failures_in_a_row: 0,
-                ejection_multiple: 0,
-                readmitted_at_us: 0,
-                slow_start_ends_us: 0,
-            });
+        let servers = (options.balancers + 1..turn.nodes).zip(weights).map(|(id, weight)| Evidence {
+            id: NodeId(id),
+            weight,
+            effective_weight: weight,
+            current_weight: 0,
+            in_flight: 0,
+            reported_load: 0,
+            estimate_us: 30_000,
+            estimated_at_us: 0,
+            fails: 0,
+            failed_at_us: 0,
+            tested_at_us: 0,
+            is_healthy: true,
+            owes_response: false,
+            equal_checks: (true, 0),
+            is_ejected: false,
+            failures_in_a_row: 0,
+            ejection_multiple: 0,
+            readmitted_at_us: 0,
+            slow_start_ends_us: 0,
+        });
         Ok(Health { servers: servers.collect(), round: 0 })
     }
 
@@ -189,7 +188,7 @@ impl Health {
         let is_in_panic = 100 * available / self.servers.len().max(1) < options.panic_percent as usize;
         let is_eligible = |server: &&Evidence| {
             let has_failed = options.max_fails > 0 && server.fails >= options.max_fails;
-            let is_suspended = has_failed && turn.now_us <= server.tested_at_us + options.fail_timeout_us;
+            let is_suspended = has_failed && turn.clock_us() <= server.tested_at_us + options.fail_timeout_us;
             !is_suspended && (is_in_panic || server.is_available())
         };
         self.servers.iter().filter(is_eligible).map(|server| server.id).collect()
@@ -210,7 +209,7 @@ impl Health {
         }
         if options.max_fails > 0 && servers > 1 {
             server.fails += 1;
-            (server.failed_at_us, server.tested_at_us) = (turn.now_us, turn.now_us);
+            (server.failed_at_us, server.tested_at_us) = (turn.clock_us(), turn.clock_us());
             server.effective_weight =
                 server.effective_weight.saturating_sub(server.weight / options.max_fails);
         }
@@ -221,7 +220,7 @@ impl Health {
             return Ok(());
         }
         let periods_in_service =
-            turn.now_us.saturating_sub(server.readmitted_at_us) / options.ejection_us.max(1);
+            turn.clock_us().saturating_sub(server.readmitted_at_us) / options.ejection_us.max(1);
         server.ejection_multiple = server.ejection_multiple.saturating_sub(periods_in_service).min(9) + 1;
         server.is_ejected = true;
         let for_us = server.ejection_multiple * options.ejection_us;

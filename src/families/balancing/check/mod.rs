@@ -20,6 +20,7 @@ use std::collections::BTreeMap;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::load::{Discipline, Distribution};
@@ -27,7 +28,6 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, Workload};
 
-use self::obligations::EachNode;
 use crate::protocol::{Balancing, Command, Operation, Options, Outcome, Policy, Request, Role};
 
 const BALANCERS: u16 = 2;
@@ -106,11 +106,9 @@ impl Checkable for Balancing {
     const STEPS: u32 = 2_000;
     const OPERATION_KINDS: &'static [&'static str] = &["change of load", "change of policy", "server fault"];
 
-    fn step_checkers(_: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
+    fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
         vec![
-            Box::new(EachNode::<source::SourceRules>::default()),
-            Box::new(EachNode::<balancer::BalancerRules>::default()),
-            Box::new(EachNode::<server::ServerRules>::default()),
+            PerNode::<Self, obligations::Model>::boxed(setup),
             Box::new(statistics::StatisticsChecker::default()),
         ]
     }

@@ -44,7 +44,7 @@ impl Picks {
             first_candidate: Odds::default(),
             last_candidate: Odds::default(),
         });
-        Picks { turn_index: (turn.node.index() - 1) % health.servers.len().max(1), ..earlier }
+        Picks { turn_index: (turn.id.index() - 1) % health.servers.len().max(1), ..earlier }
     }
 
     pub(super) fn judge(&mut self, pick: Pick, health: &mut Health, turn: &Turn<'_>) -> Verdict {
@@ -55,7 +55,7 @@ impl Picks {
                 "选择了 {picked}，但它已被尝试过，或者不健康、已摘除或已暂停使用"
             ));
         }
-        let warming = health.servers.iter().filter(|server| server.slow_start_ends_us > turn.now_us);
+        let warming = health.servers.iter().filter(|server| server.slow_start_ends_us > turn.clock_us());
         // These take part in the pick whatever slow start draws.
         let certain = eligible.without(warming.map(|server| server.id).collect());
         let takes_part = |id: NodeId| id == picked || certain.contains(id);
@@ -132,7 +132,7 @@ impl Picks {
         turn: &Turn<'_>,
     ) -> Verdict<Option<NodeId>> {
         let Pick { server: picked, eligible, .. } = pick;
-        let other = turn.step.effects.iter().find_map(|effect| match effect.why {
+        let other = turn.effects.iter().find_map(|effect| match effect.why {
             Reason::Picks {
                 basis: Basis::LowerLoad { other, .. } | Basis::LowerCost { other, .. }, ..
             } => Some(other),
@@ -188,7 +188,7 @@ impl Picks {
     }
 
     fn observe_slow_start(&mut self, server: &Evidence, takes_part: bool, turn: &Turn<'_>) -> Verdict {
-        let left_us = server.slow_start_ends_us.saturating_sub(turn.now_us);
+        let left_us = server.slow_start_ends_us.saturating_sub(turn.clock_us());
         let percent = (90 * left_us).checked_div(turn.options.slow_start_us).unwrap_or(0);
         self.sits_out.observe(
             !takes_part,

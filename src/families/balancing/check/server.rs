@@ -8,9 +8,9 @@ use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::load::Discipline;
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
-use super::obligations::{Rules, Turn, Verdict, agree};
+use super::obligations::{Turn, Verdict, agree};
 use super::words;
-use crate::protocol::{AttemptId, Balancing, Failure, Message, Operation, Options, Outcome, Timer};
+use crate::protocol::{AttemptId, Balancing, Failure, Message, Operation, Outcome, Timer};
 
 #[derive(Default)]
 pub(super) struct ServerRules {
@@ -40,20 +40,16 @@ impl Job {
     }
 }
 
-impl Rules for ServerRules {
-    fn applies_to(node: NodeId, options: &Options) -> bool {
-        node.0 > options.balancers
-    }
-
-    fn start(_: Option<Self>, turn: &mut Turn<'_>) -> Verdict<Self> {
-        let cold_until_us = if turn.settings.is_warm { 0 } else { turn.now_us + turn.options.warmup_us };
+impl ServerRules {
+    pub(super) fn start(turn: &mut Turn<'_>) -> Verdict<Self> {
+        let cold_until_us = if turn.settings.is_warm { 0 } else { turn.clock_us() + turn.options.warmup_us };
         Ok(ServerRules { cold_until_us, ..ServerRules::default() })
     }
 
-    fn input(&mut self, input: &Input<Balancing>, turn: &mut Turn<'_>) -> Verdict {
+    pub(super) fn input(&mut self, input: &Input<Balancing>, turn: &mut Turn<'_>) -> Verdict {
         match *input {
             Input::Message { from: balancer, message: Message::Attempt(attempt, key, _) } => {
-                self.admit(Job { balancer, attempt, key, arrived_us: turn.now_us }, turn)?;
+                self.admit(Job { balancer, attempt, key, arrived_us: turn.clock_us() }, turn)?;
             }
             Input::Message { from, message: Message::Cancel(attempt) } => {
                 if let Some(at) =
@@ -75,13 +71,11 @@ impl Rules for ServerRules {
             Input::Operation(Operation::Fail(percent @ 0..=100)) => self.fail_percent = percent,
             Input::Operation(Operation::Ready(ready @ 0..=1)) => self.fails_checks = ready == 0,
             Input::Operation(Operation::Running(0)) => self.stop(turn)?,
-            Input::Operation(Operation::Running(1)) if self.is_stopped => {
-                *self = ServerRules::start(None, turn)?
-            }
+            Input::Operation(Operation::Running(1)) if self.is_stopped => *self = ServerRules::start(turn)?,
             _ => {}
         }
         let server =
-            turn.state.server().ok_or(evidence_word!("does not act as a server", "没有充当服务器"))?;
+            turn.node.server().ok_or(evidence_word!("does not act as a server", "没有充当服务器"))?;
         agree(
             || evidence!("its queue length", "队列长度"),
             server.station.queue().len(),
@@ -90,9 +84,7 @@ impl Rules for ServerRules {
         agree(|| evidence!("its received attempts", "收到的尝试数"), server.received, self.received)?;
         agree(|| evidence!("its executed attempts", "已执行的尝试数"), server.executed, self.executed)
     }
-}
 
-impl ServerRules {
     fn admit(&mut self, job: Job, turn: &mut Turn<'_>) -> Verdict {
         if self.is_stopped {
             return job.must_fail(
@@ -141,7 +133,7 @@ impl ServerRules {
                 words::attempt(job.attempt)
             ));
         }
-        let cold_us = self.cold_until_us.saturating_sub(turn.now_us);
+        let cold_us = self.cold_until_us.saturating_sub(turn.clock_us());
         let penalty_us = (4 * options.service_us * cold_us).checked_div(options.warmup_us).unwrap_or(0);
         let mean_us = (options.service_us + penalty_us) * u64::from(turn.settings.slow_percent) / 100;
         self.service_times.observe_duration(
@@ -155,11 +147,11 @@ impl ServerRules {
     fn finish(&mut self, slot: u16, turn: &mut Turn<'_>) -> Verdict {
         let Some(job) = self.in_service.remove(&slot) else { return Ok(()) };
         self.executed += 1;
-        let result = Message::Result(job.attempt, Outcome::Served(turn.node, job.key));
+        let result = Message::Result(job.attempt, Outcome::Served(turn.id, job.key));
         turn.must_send(job.balancer, result, evidence_word!("its service time is over", "其处理时间已结束"))?;
         let is_lifo = turn.options.discipline == Discipline::Lifo;
         while let Some(next) = if is_lifo { self.waiting.pop_back() } else { self.waiting.pop_front() } {
-            if !(1..turn.now_us.saturating_sub(next.arrived_us)).contains(&turn.options.shed_after_us) {
+            if !(1..turn.clock_us().saturating_sub(next.arrived_us)).contains(&turn.options.shed_after_us) {
                 return self.begin(next, turn);
             }
             next.must_fail(

@@ -28,7 +28,7 @@ pub(super) fn at_start(node: NodeId, cluster: &Cluster<Balancing>) -> Settings {
 }
 
 pub(super) fn apply(operation: Operation, turn: &mut Turn<'_>) {
-    let (is_source, is_server) = (turn.node.0 == 0, turn.node.0 > turn.options.balancers);
+    let (is_source, is_server) = (turn.id.0 == 0, turn.id.0 > turn.options.balancers);
     let (is_balancer, settings) = (!is_source && !is_server, &mut turn.settings);
     match operation {
         Operation::Rate(rate @ 0..=10_000) if is_source => settings.rate = rate,
@@ -47,10 +47,10 @@ pub(super) fn must_be_saved(before: Settings, turn: &mut Turn<'_>) -> Verdict {
             evidence_word!("its settings have changed", "它的设置已改变"),
         )?;
         let is_synced =
-            matches!(turn.step.effects.last(), Some(last) if matches!(last.body, EffectBody::Sync { .. }));
+            matches!(turn.effects.last(), Some(last) if matches!(last.body, EffectBody::Sync { .. }));
         turn.take(|body| matches!(body, EffectBody::Sync { .. }).then_some(()))
             .filter(|()| is_synced)
             .ok_or(evidence_word!("does not sync its settings after writing them", "写入设置之后没有同步"))?;
     }
-    agree_in_words(|| evidence!("its settings", "设置"), turn.state.settings, turn.settings, words::settings)
+    agree_in_words(|| evidence!("its settings", "设置"), turn.node.settings, turn.settings, words::settings)
 }

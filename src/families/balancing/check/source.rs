@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use lamplight_check::odds::{Odds, top_key_probability};
 use lamplight_check::{evidence, evidence_word};
-use lamplight_protocol::{EffectBody, Input, NodeId};
+use lamplight_protocol::{EffectBody, Input};
 
-use super::obligations::{Rules, Turn, Verdict};
+use super::obligations::{Turn, Verdict};
 use super::words;
-use crate::protocol::{Balancing, Message, Operation, Options, Outcome, Reason, Request, Timer};
+use crate::protocol::{Balancing, Message, Operation, Outcome, Reason, Request, Timer};
 
 const REPORT_US: u64 = 2_000_000;
 const OPEN_MAX: usize = 16_384;
@@ -42,12 +42,8 @@ struct Interval {
     latency_sum_us: u64,
 }
 
-impl Rules for SourceRules {
-    fn applies_to(node: NodeId, _: &Options) -> bool {
-        node.0 == 0
-    }
-
-    fn start(earlier: Option<Self>, turn: &mut Turn<'_>) -> Verdict<Self> {
+impl SourceRules {
+    pub(super) fn start(earlier: Option<Self>, turn: &mut Turn<'_>) -> Verdict<Self> {
         let mut rules = SourceRules {
             open: BTreeMap::new(),
             has_sent: false,
@@ -61,7 +57,7 @@ impl Rules for SourceRules {
         Ok(rules)
     }
 
-    fn input(&mut self, input: &Input<Balancing>, turn: &mut Turn<'_>) -> Verdict {
+    pub(super) fn input(&mut self, input: &Input<Balancing>, turn: &mut Turn<'_>) -> Verdict {
         let oldest = self.open.keys().next().copied();
         match *input {
             Input::Timer(Timer::Arrival) => self.arrive(turn)?,
@@ -76,7 +72,7 @@ impl Rules for SourceRules {
         match self.open.first_key_value() {
             next if next.map(|(request, _)| *request) == oldest => Ok(()),
             Some((_, open)) => {
-                let left_us = (open.sent_us + turn.options.deadline_us).saturating_sub(turn.now_us);
+                let left_us = (open.sent_us + turn.options.deadline_us).saturating_sub(turn.clock_us());
                 turn.must_set_to(
                     Timer::Deadline,
                     left_us,
@@ -88,9 +84,7 @@ impl Rules for SourceRules {
             }
         }
     }
-}
 
-impl SourceRules {
     fn await_arrival(&mut self, turn: &mut Turn<'_>) -> Verdict {
         if turn.settings.rate == 0 {
             return turn.must_cancel(Timer::Arrival, evidence_word!("its rate is 0", "它的速率为 0"));
@@ -147,7 +141,7 @@ impl SourceRules {
             evidence_word!("picks the first balancer", "选择第一个均衡器"),
         )?;
         self.interval.sent += 1;
-        self.open.insert(request, Open { key, sent_us: turn.now_us });
+        self.open.insert(request, Open { key, sent_us: turn.clock_us() });
         if self.open.len() > OPEN_MAX {
             self.abandon(turn)?;
         }
@@ -164,7 +158,7 @@ impl SourceRules {
         let Some(Open { key, sent_us }) = self.open.remove(&request) else { return Ok(()) };
         match outcome {
             Outcome::Served(_, served_key) => {
-                let latency_us = turn.now_us.saturating_sub(sent_us);
+                let latency_us = turn.clock_us().saturating_sub(sent_us);
                 self.interval.succeeded += 1;
                 self.interval.latency_sum_us += latency_us;
                 turn.must_report(Reason::Succeeds { request, latency_us, key, served_key })
@@ -177,12 +171,12 @@ impl SourceRules {
     }
 
     fn report(&mut self, turn: &mut Turn<'_>) -> Verdict {
-        let next = Interval { start_us: turn.now_us, ..Interval::default() };
+        let next = Interval { start_us: turn.clock_us(), ..Interval::default() };
         let Interval { start_us, sent, succeeded, failed, latency_sum_us } =
             std::mem::replace(&mut self.interval, next);
         if (sent, succeeded, failed) != (0, 0, 0) {
             self.reports += 1;
-            let span_us = turn.now_us.saturating_sub(start_us);
+            let span_us = turn.clock_us().saturating_sub(start_us);
             let mean_us = latency_sum_us.checked_div(succeeded.into()).unwrap_or(0);
             turn.must_report(Reason::Reports {
                 number: self.reports,

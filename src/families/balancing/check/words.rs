@@ -88,21 +88,27 @@ pub(super) fn timer(timer: Timer) -> String {
     }
 }
 
-pub(super) fn effect(body: &EffectBody<Balancing>) -> String {
+pub(super) fn action(body: &EffectBody<Balancing>) -> String {
     match *body {
-        EffectBody::Send { to, message: sent } => evidence!("{} to {to}", "发给 {to} 的{}", message(sent)),
-        EffectBody::Reply { client, request: number, answer } => {
-            message(Message::Response(Request::Client(client, number), answer))
+        EffectBody::Send { to, message: sent } => {
+            evidence!("send {} to {to}", "向 {to} 发送{}", message(sent))
         }
-        EffectBody::SetTimer { timer: set, .. } => evidence!("a start of {}", "对{}的设置", timer(set)),
+        EffectBody::Reply { client, request: number, answer } => {
+            evidence!(
+                "send {}",
+                "发送{}",
+                message(Message::Response(Request::Client(client, number), answer))
+            )
+        }
+        EffectBody::SetTimer { timer: set, .. } => evidence!("set {}", "设置{}", timer(set)),
         EffectBody::CancelTimer { timer: canceled } => {
-            evidence!("a cancellation of {}", "对{}的取消", timer(canceled))
+            evidence!("cancel {}", "取消{}", timer(canceled))
         }
         EffectBody::Append { .. } | EffectBody::Rewrite { .. } => {
-            evidence!("a write of its settings", "对设置的写入")
+            evidence!("write its settings", "写入设置")
         }
-        EffectBody::Sync { .. } => evidence!("an fsync", "一次 fsync"),
-        EffectBody::Note => evidence!("a note", "一条说明"),
+        EffectBody::Sync { .. } => evidence!("start an fsync", "发起 fsync"),
+        EffectBody::Note => evidence!("emit a note", "产生一条说明"),
     }
 }
 

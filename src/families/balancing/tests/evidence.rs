@@ -17,7 +17,7 @@ fn a_finding_is_in_both_languages() {
         })
     });
     assert!(english.contains("n2 does not set the timeout of attempt "), "{english}");
-    assert!(chinese.contains("的超时定时器，然而它已发出该尝试"), "{chinese}");
+    assert!(chinese.contains("的超时定时器，尽管它已发出该尝试"), "{chinese}");
 }
 
 /// With `timeouts_skip_budget`, the balancer's own count still has tokens, and the retry is only scheduled.
