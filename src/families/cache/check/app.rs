@@ -7,9 +7,8 @@ use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::load::Distribution;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
-use lamplight_sim::ClusterSetup;
 
-use super::obligations::{Fresh, Rules, Turn, Verdict, agree, agree_in_words};
+use super::obligations::{Fresh, Turn, TurnExt, Verdict, agree, agree_in_words};
 use super::routing::Routing;
 use super::settings::Configured;
 use super::words;
@@ -119,12 +118,12 @@ fn invalidation(turn: &Turn<'_>) -> Option<Invalidation> {
     (turn.options.mode == Mode::CacheAside).then_some(turn.options.invalidation)
 }
 
-impl Rules for AppRules {
-    fn applies_to(node: NodeId, setup: &ClusterSetup<Cache>) -> bool {
-        node.0 < setup.options.apps
-    }
-
-    fn start(earlier: Option<Self>, disk: Recovered<Record>, turn: &mut Turn<'_>) -> Verdict<Self> {
+impl AppRules {
+    pub(super) fn start(
+        earlier: Option<Self>,
+        disk: Recovered<Record>,
+        turn: &mut Turn<'_>,
+    ) -> Verdict<Self> {
         let (routing, mut calls, arrivals) =
             earlier.map(|rules| (rules.routing.restart(), rules.calls, rules.arrivals)).unwrap_or_default();
         calls.restart();
@@ -135,7 +134,7 @@ impl Rules for AppRules {
         Ok(rules)
     }
 
-    fn input(&mut self, input: &Input<Cache>, turn: &mut Turn<'_>) -> Verdict {
+    pub(super) fn input(&mut self, input: &Input<Cache>, turn: &mut Turn<'_>) -> Verdict {
         match *input {
             Input::Request { client, request, command } => {
                 let client = Some((client, request));
@@ -166,7 +165,7 @@ impl Rules for AppRules {
             }
             _ => {}
         }
-        let Role::App(app) = &turn.state.role else {
+        let Role::App(app) = &turn.node.role else {
             return Err(evidence!("does not act as an application server", "没有充当应用服务器"));
         };
         agree(
@@ -182,9 +181,7 @@ impl Rules for AppRules {
         )?;
         self.settings.compare(&app.settings)
     }
-}
 
-impl AppRules {
     fn await_arrival(&mut self, turn: &mut Turn<'_>) -> Verdict {
         if self.settings.rate == 0 {
             return turn.must_cancel(Timer::Arrival, evidence_word!("its rate is 0", "它的请求速率为 0"));
@@ -209,7 +206,7 @@ impl AppRules {
             .reports
             .iter()
             .find_map(|why| if let Reason::BeginsRead(_, key) = why { Some(*key) } else { None });
-        let written = turn.effects.iter().find_map(|body| match body {
+        let written = turn.unclaimed.iter().find_map(|body| match body {
             EffectBody::Send { message: Message::Write(_, key, _) | Message::Delete(_, key, _), .. } => {
                 Some(*key)
             }
@@ -283,7 +280,7 @@ impl AppRules {
             }
         };
         let request =
-            Request { client, key, goal, retries_until_us: turn.now_us + 2 * turn.options.timeout_us };
+            Request { client, key, goal, retries_until_us: turn.clock_us() + 2 * turn.options.timeout_us };
         match (invalidation(turn), goal) {
             (None, _) => {
                 let owner = self
@@ -315,14 +312,14 @@ impl AppRules {
                 options.cache_timeout_us,
             ),
             Awaited::Query(_) | Awaited::Commit => {
-                (turn.must_call(turn.database, |call| request.access(call), because)?, options.timeout_us)
+                (turn.must_call(turn.database(), |call| request.access(call), because)?, options.timeout_us)
             }
             Awaited::CacheNode(cache) => (
                 turn.must_call(cache, |call| request.access(call), because)?,
                 options.timeout_us + options.cache_timeout_us,
             ),
             Awaited::EndOfBackoff => {
-                let call = turn.effects.iter().find_map(|body| match body {
+                let call = turn.unclaimed.iter().find_map(|body| match body {
                     EffectBody::SetTimer { timer: Timer::Timeout(call), .. } => Some(*call),
                     _ => None,
                 });
@@ -393,7 +390,7 @@ impl AppRules {
                 _ if lookup == Lookup::Miss || !turn.options.leases => {
                     self.query(request, Some(Fill { cache, token: None }), turn)
                 }
-                _ if turn.now_us < request.retries_until_us => {
+                _ if turn.clock_us() < request.retries_until_us => {
                     self.must_await(request, Awaited::EndOfBackoff, turn)
                 }
                 _ => request.must_fail(turn),
@@ -481,7 +478,7 @@ impl AppRules {
                 self.query(request, None, turn)
             }
             Awaited::Query(fill) => self.end_query(request, fill, None, turn),
-            Awaited::Deletion { committed, .. } if turn.now_us < request.retries_until_us => {
+            Awaited::Deletion { committed, .. } if turn.clock_us() < request.retries_until_us => {
                 self.invalidate(request, committed, turn)
             }
             Awaited::Commit if invalidation(turn) == Some(Invalidation::DeleteAfter) => {

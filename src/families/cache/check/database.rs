@@ -7,9 +7,8 @@ use lamplight_check::odds::Odds;
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{EffectBody, Input, NodeId};
-use lamplight_sim::ClusterSetup;
 
-use super::obligations::{Rules, Turn, Verdict, agree, agree_on_list};
+use super::obligations::{Turn, Verdict, agree, agree_on_list};
 use super::words;
 use crate::protocol::{Cache, Call, Invalidation, Key, Message, Mode, Operation, Reason, Record, Row, Timer};
 
@@ -91,13 +90,9 @@ fn must_reject(from: NodeId, query: &Message, because: &str, turn: &mut Turn<'_>
     turn.must_send(from, rejection, because)
 }
 
-impl Rules for DatabaseRules {
-    fn applies_to(node: NodeId, setup: &ClusterSetup<Cache>) -> bool {
-        node.0 + 1 == setup.nodes
-    }
-
-    fn start(_: Option<Self>, disk: Recovered<Record>, turn: &mut Turn<'_>) -> Verdict<Self> {
-        let host = turn.cluster.host(turn.node).ok_or(evidence_word!("has no host", "没有主机"))?;
+impl DatabaseRules {
+    pub(super) fn start(disk: Recovered<Record>, turn: &mut Turn<'_>) -> Verdict<Self> {
+        let host = turn.host;
         if disk.records.is_empty() || matches!(disk.tail, Tail::Damaged { .. }) {
             return match host.disk.harms() {
                 0 => Err(evidence!(
@@ -118,7 +113,7 @@ impl Rules for DatabaseRules {
             )?;
         }
         let mut rules = DatabaseRules {
-            acknowledged: (turn.options.apps..turn.node.0)
+            acknowledged: (turn.options.apps..turn.id.0)
                 .map(|cache| (NodeId(cache), log.invalidated))
                 .collect(),
             committed: log.clone(),
@@ -133,7 +128,7 @@ impl Rules for DatabaseRules {
         Ok(rules)
     }
 
-    fn input(&mut self, input: &Input<Cache>, turn: &mut Turn<'_>) -> Verdict {
+    pub(super) fn input(&mut self, input: &Input<Cache>, turn: &mut Turn<'_>) -> Verdict {
         match *input {
             Input::Message { from, message: Message::Invalidated(position) } => {
                 self.acknowledge(from, position, turn)?
@@ -179,7 +174,7 @@ impl Rules for DatabaseRules {
             _ => {}
         }
         let database =
-            turn.state.database().ok_or(evidence_word!("does not act as the database", "没有充当数据库"))?;
+            turn.node.database().ok_or(evidence_word!("does not act as the database", "没有充当数据库"))?;
         agree(
             evidence_word!("its queue length", "队列长度"),
             database.station.queue().len(),
@@ -194,12 +189,10 @@ impl Rules for DatabaseRules {
             self.written.invalidated,
         )
     }
-}
 
-impl DatabaseRules {
     fn compare(&self, turn: &Turn<'_>) -> Verdict {
         let database =
-            turn.state.database().ok_or(evidence_word!("does not act as the database", "没有充当数据库"))?;
+            turn.node.database().ok_or(evidence_word!("does not act as the database", "没有充当数据库"))?;
         agree_on_rows(evidence_word!("its rows", "各行数据"), database.rows.iter(), &self.committed.rows)?;
         agree(evidence_word!("its log position", "日志位置"), database.committed, self.committed.end())
     }

@@ -33,7 +33,7 @@ pub(super) enum Lifetime {
 
 impl Lifetime {
     pub(super) fn of(ttl_us: u64, turn: &Turn<'_>) -> Lifetime {
-        if ttl_us == 0 { Lifetime::Forever } else { Lifetime::Until { at_us: turn.now_us + ttl_us } }
+        if ttl_us == 0 { Lifetime::Forever } else { Lifetime::Until { at_us: turn.clock_us() + ttl_us } }
     }
 
     fn end_us(self) -> Option<u64> {
@@ -95,7 +95,7 @@ impl Entries {
         let excess = self.held.len().saturating_sub(turn.options.capacity.into());
         self.held.drain(..excess).try_for_each(|held| turn.must_report(Reason::Evicts(held.key)))?;
         let entries = turn
-            .state
+            .node
             .server()
             .ok_or(evidence_word!("does not act as a cache node", "没有充当缓存节点"))?
             .keys
@@ -120,7 +120,7 @@ impl Entries {
             _ if std::mem::replace(&mut self.timer_us, next_us) == next_us => Ok(()),
             Some(at_us) => turn.must_set_to(
                 Timer::Expiry,
-                at_us.saturating_sub(turn.now_us),
+                at_us.saturating_sub(turn.clock_us()),
                 evidence_word!("an entry will expire", "有条目将会过期"),
             ),
             None => turn.must_cancel(Timer::Expiry, evidence_word!("no entry will expire", "没有条目会过期")),

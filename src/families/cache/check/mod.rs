@@ -17,6 +17,7 @@ mod words;
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::NodeId;
@@ -24,7 +25,6 @@ use lamplight_protocol::load::Distribution;
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
-use self::obligations::EachNode;
 use crate::protocol::options;
 use crate::protocol::{
     Answer, Cache, Command, Guarantee, Invalidation, Key, Mode, Operation, Options, Placement, Role,
@@ -64,12 +64,10 @@ impl Checkable for Cache {
     const OPERATION_KINDS: &'static [&'static str] =
         &["setting", "slow database", "warm-up", "stop or start of a process"];
 
-    fn step_checkers(_: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
+    fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
         vec![
             Box::new(durability::DurabilityChecker::default()),
-            Box::new(EachNode::<app::AppRules>::default()),
-            Box::new(EachNode::<server::ServerRules>::default()),
-            Box::new(EachNode::<database::DatabaseRules>::default()),
+            PerNode::<Self, obligations::Model>::boxed(setup),
             Box::new(statistics::StatisticsChecker::default()),
         ]
     }

@@ -4,7 +4,7 @@ use lamplight_check::evidence_word;
 use lamplight_hashing::protocol::{self as hashing, HashRing, Modulo, Node, Roster};
 use lamplight_protocol::{NodeId, NodeSet};
 
-use super::obligations::{Turn, Verdict};
+use super::obligations::{Turn, TurnExt, Verdict};
 use crate::protocol::{Key, Placement, Timer};
 
 #[derive(Default)]
@@ -26,7 +26,7 @@ impl Routing {
                 Placement::Ring => Box::new(HashRing::new(64).ok()?),
                 Placement::Modulo => Box::new(Modulo::new()),
             };
-            let caches: NodeSet = (turn.options.apps..turn.database.0).map(NodeId).collect();
+            let caches: NodeSet = (turn.options.apps..turn.database().0).map(NodeId).collect();
             let members = caches.without(self.ejected).iter().map(|id| Node::new(id.0, id.to_string()));
             placement.set_roster(Roster::new(members).ok()?).ok()?;
             self.placement = Some((self.ejected, placement));

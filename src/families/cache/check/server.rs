@@ -4,10 +4,9 @@
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{EffectBody, Input, NodeId};
-use lamplight_sim::ClusterSetup;
 
 use super::entries::{Content, Entries, Lifetime};
-use super::obligations::{Fresh, Rules, Turn, Verdict};
+use super::obligations::{Fresh, Turn, TurnExt, Verdict};
 use super::routing::Routing;
 use super::settings::Configured;
 use super::through::{Through, Waiter};
@@ -21,12 +20,12 @@ pub(super) struct ServerRules {
     is_stopped: bool,
 }
 
-impl Rules for ServerRules {
-    fn applies_to(node: NodeId, setup: &ClusterSetup<Cache>) -> bool {
-        (setup.options.apps..setup.nodes - 1).contains(&node.0)
-    }
-
-    fn start(earlier: Option<Self>, disk: Recovered<Record>, turn: &mut Turn<'_>) -> Verdict<Self> {
+impl ServerRules {
+    pub(super) fn start(
+        earlier: Option<Self>,
+        disk: Recovered<Record>,
+        turn: &mut Turn<'_>,
+    ) -> Verdict<Self> {
         let (mut tokens, mut through) =
             earlier.map(|rules| (rules.tokens, rules.through)).unwrap_or_default();
         tokens.restart();
@@ -35,9 +34,9 @@ impl Rules for ServerRules {
         Ok(ServerRules { settings, entries: Entries::default(), through, tokens, is_stopped: false })
     }
 
-    fn input(&mut self, input: &Input<Cache>, turn: &mut Turn<'_>) -> Verdict {
+    pub(super) fn input(&mut self, input: &Input<Cache>, turn: &mut Turn<'_>) -> Verdict {
         use Message as M;
-        self.entries.expire(turn.now_us);
+        self.entries.expire(turn.clock_us());
         match *input {
             Input::Message {
                 from,
@@ -70,20 +69,18 @@ impl Rules for ServerRules {
         }
         self.entries.end_step(&mut self.settings, turn)?;
         let server =
-            turn.state.server().ok_or(evidence_word!("does not act as a cache node", "没有充当缓存节点"))?;
+            turn.node.server().ok_or(evidence_word!("does not act as a cache node", "没有充当缓存节点"))?;
         self.through.compare(server)?;
         self.settings.compare(&server.settings)
     }
-}
 
-impl ServerRules {
     /// A command with a token applies only while that lease is outstanding.
     fn permits(&self, key: Key, token: Option<u64>) -> bool {
         token.is_none_or(|token| self.entries.peek(key) == Some(Content::Lease { token }))
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, turn: &mut Turn<'_>) -> Verdict {
-        let now_us = turn.now_us;
+        let now_us = turn.clock_us();
         let waiter = |call, write| Waiter { app: from, call, write, arrived_us: now_us };
         match *message {
             Message::Get(call, key, wants_lease) => self.get(from, call, key, wants_lease, turn)?,
@@ -142,7 +139,7 @@ impl ServerRules {
                 (Lookup::Wait, evidence_word!("a lease on the key is outstanding", "该键的租约已经发出"))
             }
             None if wants_lease => {
-                let token = turn.effects.iter().find_map(|body| match body {
+                let token = turn.unclaimed.iter().find_map(|body| match body {
                     EffectBody::Send { message: Message::Lookup(.., Lookup::Lease(token)), .. } => {
                         Some(*token)
                     }
@@ -169,7 +166,7 @@ impl ServerRules {
     /// A scan replaces the previous one. It takes leases on the node's own clean keys, as many as fit.
     fn scan(&mut self, turn: &mut Turn<'_>) -> Verdict {
         let scan = turn.must_call(
-            turn.database,
+            turn.database(),
             Message::Scan,
             evidence_word!("an operator asked it to warm up", "运维人员要求它预热"),
         )?;
@@ -178,7 +175,7 @@ impl ServerRules {
         let mut routing = Routing::default();
         let keys = (1..=turn.options.keys).map(|key| Key(key as u8));
         let own =
-            keys.filter(|key| routing.owner(*key, turn) == Some(turn.node) && !self.through.is_dirty(*key));
+            keys.filter(|key| routing.owner(*key, turn) == Some(turn.id) && !self.through.is_dirty(*key));
         for key in own.take(turn.options.capacity.into()) {
             if self.entries.look_up(key).is_none() {
                 self.entries.put(key, Content::Warming { scan }, Lifetime::of(turn.options.timeout_us, turn));

@@ -7,7 +7,7 @@ use lamplight_check::evidence_word;
 use lamplight_protocol::NodeId;
 
 use super::entries::{Content, Entries};
-use super::obligations::{Fresh, Turn, Verdict, agree_on_list};
+use super::obligations::{Fresh, Turn, TurnExt, Verdict, agree_on_list};
 use super::words;
 use crate::protocol::server::Server;
 use crate::protocol::{Call, Key, Message, Mode, Reason, Row, Timer};
@@ -117,7 +117,7 @@ impl Through {
             _ => Message::Read(call, key),
         };
         let query = self.calls.require(
-            turn.must_call(turn.database, request, because)?,
+            turn.must_call(turn.database(), request, because)?,
             evidence_word!("call number", "调用编号"),
         )?;
         self.lines.insert(key, Line { query, waiters });
@@ -151,7 +151,7 @@ impl Through {
                     Message::Row(waiter.call, key, row, false),
                     evidence_word!("its query has returned", "它的查询已返回"),
                 )?;
-            } else if turn.now_us.saturating_sub(waiter.arrived_us) > turn.options.timeout_us / 2 {
+            } else if turn.clock_us().saturating_sub(waiter.arrived_us) > turn.options.timeout_us / 2 {
                 waiter.must_fail(
                     evidence_word!(
                         "that write has waited for half of the timeout",
@@ -207,10 +207,10 @@ impl Through {
 
     pub(super) fn flush(&mut self, turn: &mut Turn<'_>) -> Verdict {
         for (key, dirty) in &mut self.unflushed {
-            if dirty.sent_us.is_none_or(|sent_us| turn.now_us >= sent_us + turn.options.timeout_us) {
-                dirty.sent_us = Some(turn.now_us);
+            if dirty.sent_us.is_none_or(|sent_us| turn.clock_us() >= sent_us + turn.options.timeout_us) {
+                dirty.sent_us = Some(turn.clock_us());
                 turn.must_send(
-                    turn.database,
+                    turn.database(),
                     Message::Flush(*key, dirty.row, dirty.base),
                     evidence_word!("that row is due", "该行应当回写"),
                 )?;
