@@ -175,7 +175,7 @@ impl Elections {
 
     fn campaign(&mut self, turn: &Turn, old_term: Term, is_transfer: bool) -> Standing {
         (self.poll, self.is_transfer) = (Poll::default(), is_transfer);
-        (self.consecutive, self.began_us) = (self.consecutive + 1, turn.now_us);
+        (self.consecutive, self.began_us) = (self.consecutive + 1, turn.clock_us());
         Standing { role: Role::Candidate, term: old_term + 1, vote: Some(turn.id), leader: None }
     }
 
@@ -225,7 +225,7 @@ impl Elections {
         let campaigns = after.role == Role::Candidate && after.term > before.term;
         let (min_us, max_us) = (turn.options.election_timeout_us_min, turn.options.election_timeout_us_max);
         // A candidate whose own disk was slow allows the voters as much time for theirs.
-        let elapsed_us = turn.now_us.saturating_sub(self.began_us);
+        let elapsed_us = turn.clock_us().saturating_sub(self.began_us);
         let waited_for_disk = asks && elapsed_us >= min_us / 4;
         let awaits_votes = campaigns || waited_for_disk;
         let is_due = turn.leader_heard().or(granted_candidate(turn)).is_some() || awaits_votes;

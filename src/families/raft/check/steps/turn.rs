@@ -1,16 +1,17 @@
 //! One step of one node: its state before and after, its input and its effects.
 
+use std::ops::Deref;
+
+use lamplight_check::node_step::NodeStep;
 use lamplight_check::require;
 use lamplight_protocol::key_value::Store;
-use lamplight_protocol::{Effect, EffectBody, Input, NodeId};
+use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::Verdict;
 use super::history::History;
 use super::log_copy::LogCopy;
 use super::quorum::{describe, members, voters};
-use crate::group::{
-    Configuration, Index, Membership, MessageOf, Operation, Options, ReadPolicy, Role, Server, Term, Timer,
-};
+use crate::group::{Configuration, Index, Membership, MessageOf, Operation, ReadPolicy, Role, Server, Term};
 
 pub(super) type Message = crate::group::Message<Store>;
 
@@ -83,24 +84,24 @@ impl State {
 }
 
 pub(super) struct Turn<'a> {
-    pub(super) id: NodeId,
-    pub(super) nodes: u16,
-    pub(super) options: &'a Options,
-    /// The node's own clock.
-    pub(super) now_us: u64,
+    pub(super) step: &'a NodeStep<'a, Server>,
     /// How long ago, before this step, it started or heard from a leader.
     pub(super) silent_us: u64,
     pub(super) is_stalled: bool,
     /// Whether a file that replaces its log was still waiting for a sync when it handled the input.
     pub(super) is_rewriting: bool,
-    /// `None` when it starts.
-    pub(super) input: Option<&'a Input<Server>>,
-    pub(super) effects: &'a [Effect<Server>],
-    pub(super) node: &'a Server,
     pub(super) before: State,
     pub(super) after: State,
     pub(super) old_log: &'a LogCopy,
     pub(super) history: &'a History,
+}
+
+impl<'a> Deref for Turn<'a> {
+    type Target = NodeStep<'a, Server>;
+
+    fn deref(&self) -> &Self::Target {
+        self.step
+    }
 }
 
 impl<'a> Turn<'a> {
@@ -116,27 +117,8 @@ impl<'a> Turn<'a> {
         Some(operation)
     }
 
-    pub(super) fn fired(&self, timer: Timer) -> bool {
-        matches!(self.input, Some(Input::Timer(fired)) if *fired == timer)
-    }
-
-    pub(super) fn sends(&self) -> impl Iterator<Item = (NodeId, &'a Message)> + use<'a> {
-        self.effects.iter().filter_map(|effect| match &effect.body {
-            EffectBody::Send { to, message } => Some((*to, message)),
-            _ => None,
-        })
-    }
-
     pub(super) fn rewrites(&self) -> bool {
         self.effects.iter().any(|effect| matches!(effect.body, EffectBody::Rewrite { .. }))
-    }
-
-    /// The duration to which this step last sets a timer.
-    pub(super) fn timer_set(&self, wanted: Timer) -> Option<u64> {
-        self.effects.iter().rev().find_map(|effect| match effect.body {
-            EffectBody::SetTimer { timer, after_us } if timer == wanted => Some(after_us),
-            _ => None,
-        })
     }
 
     pub(super) fn is_elected(&self) -> bool {

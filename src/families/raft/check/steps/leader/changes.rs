@@ -96,12 +96,12 @@ impl Changes {
     fn accept(&mut self, turn: &Turn, target: Configuration) {
         let is_replaceable = |request: &Request| {
             request.target != target
-                && turn.now_us.saturating_sub(request.since_us) > turn.options.election_timeout_us_max
+                && turn.clock_us().saturating_sub(request.since_us) > turn.options.election_timeout_us_max
         };
         if target == turn.before.configuration {
             self.request = None;
         } else if self.request.as_ref().is_none_or(is_replaceable) {
-            self.request = Some(Request { target, since_us: turn.now_us, goal: None, rounds: 0 });
+            self.request = Some(Request { target, since_us: turn.clock_us(), goal: None, rounds: 0 });
         }
     }
 
@@ -125,14 +125,15 @@ impl Changes {
             };
             newcomers.iter().all(has_caught_up) && peers.confirmed_round(turn, &target) >= goal.heartbeat
         };
-        let is_slow = turn.now_us.saturating_sub(request.since_us) >= turn.options.election_timeout_us_min;
+        let is_slow =
+            turn.clock_us().saturating_sub(request.since_us) >= turn.options.election_timeout_us_min;
         if request.goal.is_none_or(|goal| is_slow && is_reached(goal)) {
             if request.rounds >= SLOW_ROUNDS_MAX {
                 self.request = None;
                 return Ok(None);
             }
             request.goal = Some(Goal { index: turn.after.end.index, heartbeat: peers.round });
-            (request.since_us, request.rounds) = (turn.now_us, request.rounds + 1);
+            (request.since_us, request.rounds) = (turn.clock_us(), request.rounds + 1);
             require!(
                 peers.round > peers.previous_round,
                 "{} began no round of heartbeats for its membership change",

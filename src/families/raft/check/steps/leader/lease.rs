@@ -40,11 +40,11 @@ impl Lease {
         }
         let (id, expires_us) = (turn.id, turn.node.lease_expires_us().unwrap_or(0));
         require!(
-            expires_us <= self.allowed_until_us.max(turn.now_us),
+            expires_us <= self.allowed_until_us.max(turn.clock_us()),
             "{id} holds a lease for another {} µs, but the acknowledged heartbeats justify only {} µs",
             "{id} 的租约还剩 {} µs，但已获确认的心跳只能支持 {} µs",
-            expires_us - turn.now_us,
-            self.allowed_until_us.saturating_sub(turn.now_us)
+            expires_us - turn.clock_us(),
+            self.allowed_until_us.saturating_sub(turn.clock_us())
         );
         Ok(())
     }
@@ -53,11 +53,11 @@ impl Lease {
         let drift = u128::from(turn.options.clock_drift_ppm_max);
         let length_us =
             u128::from(turn.options.election_timeout_us_min) * (MILLION - drift) / (MILLION + drift);
-        let expires_us = turn.now_us + length_us as u64;
+        let expires_us = turn.clock_us() + length_us as u64;
         if peers.round > peers.previous_round {
             self.rounds.push_back(Round { number: peers.previous_round + 1, expires_us });
         }
-        while self.rounds.front().is_some_and(|round| round.expires_us <= turn.now_us) {
+        while self.rounds.front().is_some_and(|round| round.expires_us <= turn.clock_us()) {
             self.rounds.pop_front();
         }
         let latest = |confirmed| self.rounds.iter().rfind(|round| round.number <= confirmed);

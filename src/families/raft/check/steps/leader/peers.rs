@@ -171,10 +171,10 @@ impl Peers {
         while index > turn.before.commit {
             (index, configuration) = turn.history.configuration(index - 1);
             self.leaving = self.leaving.union(members(&configuration)).without(remaining);
-            self.leaving_until_us = turn.now_us + turn.options.election_timeout_us_max;
+            self.leaving_until_us = turn.clock_us() + turn.options.election_timeout_us_max;
         }
         let mut forgotten = NodeSet::EMPTY;
-        if turn.fired(Timer::Heartbeat) && turn.now_us >= self.leaving_until_us {
+        if turn.fired(Timer::Heartbeat) && turn.clock_us() >= self.leaving_until_us {
             forgotten = std::mem::take(&mut self.leaving).without(members(&turn.before.configuration));
         }
         let added =

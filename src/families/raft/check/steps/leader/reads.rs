@@ -149,12 +149,12 @@ impl Reads {
         }
         let least_index = turn.before.commit.max(office.first_index);
         let read = Read { reader, first_round: office.peers.previous_round + 1, least_index, round: None };
-        if office.is_ready && turn.now_us < lease.allowed_until_us {
+        if office.is_ready && turn.clock_us() < lease.allowed_until_us {
             if let Some(served) = read.served(turn, replies) {
                 return served;
             }
             require!(
-                turn.now_us >= lease.required_until_us,
+                turn.clock_us() >= lease.required_until_us,
                 "{} did not serve {} under its lease",
                 "{} 持有租约，却没有直接响应 {}",
                 turn.id,
