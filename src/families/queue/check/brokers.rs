@@ -2,15 +2,16 @@
 
 use std::sync::Arc;
 
+use lamplight_check::node_step::{NodeModel, Stop};
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::leaders::Term;
-use super::process::{Identity, ProcessChecker, ProcessStep, Verdict, replicas, require_exactly};
+use super::process::{Identity, ProcessStep, Verdict, learn, replicas, require_exactly};
 use super::replica::{Actions, Replica, epoch_text};
 use crate::protocol::broker::Broker;
 use crate::protocol::message::FollowerEpochs;
-use crate::protocol::{Error, Fetch, Fetched, LogEnd, Message, Metadata, Record, Timer};
+use crate::protocol::{Error, Fetch, Fetched, LogEnd, Message, Metadata, Queue, Record, Timer};
 
 pub(super) struct BrokerChecker {
     metadata: Arc<Metadata>,
@@ -36,10 +37,13 @@ struct Following {
     is_overdue: bool,
 }
 
-impl ProcessChecker for BrokerChecker {
+impl NodeModel<Queue> for BrokerChecker {
+    type Shared = ();
+    const CHECKS_DISKS: bool = false;
+
     /// The disk checker verifies the recovered logs.
-    fn start(step: &ProcessStep, previous: Option<Self>) -> Option<Self> {
-        let broker = step.process.broker()?;
+    fn start(step: &mut ProcessStep, previous: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
+        let Some(broker) = step.node.broker() else { return Ok(None) };
         let mut identity = previous.map(|it| it.identity.successor()).unwrap_or_default();
         let is_first = |body: &_| matches!(body, EffectBody::Append { record: Record::Started });
         if step.effects.iter().any(|effect| is_first(&effect.body)) {
@@ -47,18 +51,18 @@ impl ProcessChecker for BrokerChecker {
             identity.own = Some(0);
         }
         let recovered = |partition| (Replica::recovered(partition, broker.replica(partition)), Duty::Idle);
-        Some(BrokerChecker {
-            metadata: step.process.metadata().clone(),
+        Ok(Some(BrokerChecker {
+            metadata: step.node.metadata().clone(),
             identity,
             is_ready: false,
             last_sync: 0,
             partitions: (0..step.options.partitions).map(recovered).collect(),
-        })
+        }))
     }
 
-    fn check(&mut self, step: &ProcessStep) -> Verdict {
-        let Some(broker) = step.process.broker() else { return Ok(()) };
-        step.learn(&mut self.metadata);
+    fn step(&mut self, step: &mut ProcessStep, _: &mut ()) -> Result<(), Stop> {
+        let Some(broker) = step.node.broker() else { return Ok(()) };
+        learn(step, &mut self.metadata);
         self.is_ready |= matches!(step.input, Some(Input::Synced(_)));
         let has_flushed = matches!(step.input, Some(Input::Synced(sync)) if sync.0 == self.last_sync);
         for effect in step.effects {
@@ -97,7 +101,7 @@ impl ProcessChecker for BrokerChecker {
                 Duty::Follower(following) => following.derive(replica, must_fetch, step, &mut due),
                 Duty::Idle => {}
             }
-            match step.received().filter(|_| !leads) {
+            match step.message().filter(|_| !leads) {
                 Some((from, Message::Produce(produce))) if produce.partition == partition => {
                     due.receipts.push((from, produce.item, Err(Error::NotLeader)));
                 }
@@ -138,14 +142,14 @@ impl ProcessChecker for BrokerChecker {
             );
             done.require_messages(&due, partition)?;
         }
-        self.check_heartbeats(broker, epoch, step)
+        Ok(self.check_heartbeats(broker, epoch, step)?)
     }
 }
 
 impl BrokerChecker {
     /// A registered broker reports where its leaderless logs end, because a recovery election compares them.
     fn check_heartbeats(&mut self, broker: &Broker, epoch: Option<u32>, step: &ProcessStep) -> Verdict {
-        for (_, message) in step.sent() {
+        for (_, message) in step.sends() {
             match message {
                 Message::BrokerRegistration(id) => {
                     require!(
@@ -205,7 +209,7 @@ impl Following {
 
     /// A follower changes its log only as the response to its current request says.
     fn derive(&mut self, replica: &mut Replica, mut must_fetch: bool, step: &ProcessStep, due: &mut Actions) {
-        if let Some((_, Message::FetchResponse(fetch, fetched))) = step.received()
+        if let Some((_, Message::FetchResponse(fetch, fetched))) = step.message()
             && self.request(replica) == Some(*fetch)
         {
             match *fetched {
@@ -224,7 +228,7 @@ impl Following {
                 _ => self.is_overdue = true,
             }
         }
-        if step.fires(Timer::Tick) {
+        if step.fired(Timer::Tick) {
             must_fetch |= std::mem::replace(&mut self.is_overdue, true);
         }
         if let Some(fetch) = self.request(replica).filter(|_| must_fetch) {

@@ -5,16 +5,17 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use lamplight_check::node_step::{NodeModel, Stop};
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId};
 
 use super::groups::position_text;
-use super::process::{Identity, ProcessChecker, ProcessStep, Verdict, require_exactly};
+use super::process::{Identity, ProcessStep, Verdict, learn, require_exactly};
 use super::replica::fetch_text;
 use crate::protocol::message::ConsumerEpochs;
 use crate::protocol::{
     Delivery, Entry, Fetch, Fetched, Item, Message, Metadata, OffsetCommit, OffsetReset, Operation, Options,
-    Reason, Role, Timer,
+    Queue, Reason, Role, Timer,
 };
 
 pub(super) struct ConsumerChecker {
@@ -61,26 +62,29 @@ struct Due {
     commits: Vec<OffsetCommit>,
 }
 
-impl ProcessChecker for ConsumerChecker {
-    fn start(step: &ProcessStep, previous: Option<Self>) -> Option<Self> {
-        matches!(step.process.0, Role::Consumer(_)).then(|| ConsumerChecker {
-            metadata: step.process.metadata().clone(),
+impl NodeModel<Queue> for ConsumerChecker {
+    type Shared = ();
+    const CHECKS_DISKS: bool = false;
+
+    fn start(step: &mut ProcessStep, previous: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
+        Ok(matches!(step.node.0, Role::Consumer(_)).then(|| ConsumerChecker {
+            metadata: step.node.metadata().clone(),
             identity: previous.map(|it| it.identity.successor()).unwrap_or_default(),
             generation: None,
             cursors: VecDeque::new(),
             batch: None,
-        })
+        }))
     }
 
-    fn check(&mut self, step: &ProcessStep) -> Verdict {
-        let Role::Consumer(consumer) = &step.process.0 else { return Ok(()) };
-        for (_, message) in step.sent() {
+    fn step(&mut self, step: &mut ProcessStep, _: &mut ()) -> Result<(), Stop> {
+        let Role::Consumer(consumer) = &step.node.0 else { return Ok(()) };
+        for (_, message) in step.sends() {
             if let Message::GroupHeartbeat(id) | Message::JoinGroup(id, _) = *message {
                 self.identity.observe(id)?;
             }
         }
         let (id, had_generation) = (self.identity.own.unwrap_or(0), self.generation.is_some());
-        let old = step.learn(&mut self.metadata);
+        let old = learn(step, &mut self.metadata);
         if let Some(old) = &old {
             self.observe_metadata(id, old, step.options);
         }
@@ -100,11 +104,11 @@ impl ProcessChecker for ConsumerChecker {
             text(consumer.generation),
             text(self.generation)
         );
-        let must_join = step.input.is_none() || step.fires(Timer::Tick) || old.is_some() || had_generation;
+        let must_join = step.input.is_none() || step.fired(Timer::Tick) || old.is_some() || had_generation;
         self.check_joins(id, must_join, step)?;
         self.check_work(&due, step)?;
         let (mut sent_fetches, mut sent_commits) = (Vec::new(), Vec::new());
-        for (to, message) in step.sent() {
+        for (to, message) in step.sends() {
             match *message {
                 Message::Fetch(fetch) => sent_fetches.push((to, fetch)),
                 Message::OffsetCommit(commit) => sent_commits.push(commit),
@@ -112,14 +116,14 @@ impl ProcessChecker for ConsumerChecker {
             }
         }
         require_exactly(&sent_fetches, &fetches, fetch_text)?;
-        require_exactly(&sent_commits, &due.commits, |commit| {
+        Ok(require_exactly(&sent_commits, &due.commits, |commit| {
             let (position, partition) = (position_text(commit.position()), commit.partition);
             evidence!(
                 "a commit of {position} for p{partition} in generation {}",
                 "第 {} 代对 p{partition} 的提交（{position}）",
                 commit.generation
             )
-        })
+        })?)
     }
 }
 
@@ -149,7 +153,7 @@ impl ConsumerChecker {
         let served_in = batch.commit.epochs.map_or(0, |(leader_epoch, _)| leader_epoch);
         let is_committed = (stored.leader_epoch, stored.offset) >= (served_in, batch.commit.offset);
         if batch.is_working
-            && step.fires(Timer::Work)
+            && step.fired(Timer::Work)
             && let Some(entry) = cursor.records.pop_front()
         {
             due.processes = Some((cursor.partition, cursor.offset, entry.item));
@@ -166,7 +170,7 @@ impl ConsumerChecker {
             } else if !batch.is_working {
                 due.commits.push(batch.commit);
             }
-        } else if !batch.is_working && step.fires(Timer::Tick) {
+        } else if !batch.is_working && step.fired(Timer::Tick) {
             due.commits.push(batch.commit);
         }
         due
@@ -193,7 +197,7 @@ impl ConsumerChecker {
         let (group, mut joins) = (&self.metadata.group, false);
         let may_join =
             self.generation.is_none() && !group.members.iter().any(|it| it.id == id && it.has_joined);
-        for (_, message) in step.sent() {
+        for (_, message) in step.sends() {
             if let Message::JoinGroup(_, generation) = *message {
                 joins = true;
                 require!(
@@ -234,7 +238,7 @@ impl ConsumerChecker {
             text(processes),
             text(due.processes)
         );
-        let (starts, work_us) = (step.sets(Timer::Work), step.options.work_us);
+        let (starts, work_us) = (step.timer_set(Timer::Work), step.options.work_us);
         require!(
             starts.is_none() || due.starts_record,
             "starts to process a record that is not due",
@@ -246,7 +250,7 @@ impl ConsumerChecker {
             "没有为下一条记录开始 {work_us} µs 的处理"
         );
         require!(
-            step.leaves_running(Timer::Work) == self.batch.is_some_and(|batch| batch.is_working),
+            step.is_running(Timer::Work) == self.batch.is_some_and(|batch| batch.is_working),
             "must have a work timer exactly while it processes a record",
             "的处理定时器必须恰好在处理记录期间运行"
         );

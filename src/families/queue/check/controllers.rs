@@ -4,13 +4,14 @@
 
 use std::sync::Arc;
 
+use lamplight_check::node_step::{NodeModel, Stop};
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::elections::BrokerSessions;
 use super::groups::GroupSessions;
-use super::process::{ProcessChecker, ProcessStep, Verdict, require_exactly};
-use crate::protocol::{Message, Metadata, Role, Timer};
+use super::process::{ProcessStep, require_exactly};
+use crate::protocol::{Message, Metadata, Queue, Role, Timer};
 
 pub(super) struct ControllerChecker {
     committed: Arc<Metadata>,
@@ -28,14 +29,17 @@ struct Tenure {
     group: GroupSessions,
 }
 
-impl ProcessChecker for ControllerChecker {
-    fn start(step: &ProcessStep, _: Option<Self>) -> Option<Self> {
-        (step.id.0 >= step.options.first_controller())
-            .then(|| ControllerChecker { committed: step.process.metadata().clone(), tenure: None })
+impl NodeModel<Queue> for ControllerChecker {
+    type Shared = ();
+    const CHECKS_DISKS: bool = false;
+
+    fn start(step: &mut ProcessStep, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
+        Ok((step.id.0 >= step.options.first_controller())
+            .then(|| ControllerChecker { committed: step.node.metadata().clone(), tenure: None }))
     }
 
-    fn check(&mut self, step: &ProcessStep) -> Verdict {
-        let Role::Controller(controller) = &step.process.0 else { return Ok(()) };
+    fn step(&mut self, step: &mut ProcessStep, _: &mut ()) -> Result<(), Stop> {
+        let Role::Controller(controller) = &step.node.0 else { return Ok(()) };
         let (raft, options) = (&controller.raft, step.options);
         let old = self.committed.clone();
         if let Some(applied) = raft.state().0.as_ref().filter(|it| it.version >= old.version) {
@@ -78,17 +82,17 @@ impl ProcessChecker for ControllerChecker {
                 }
             }
             due = due.union(tenure.check(draft, committed, step)?);
-            starts_tick |= step.fires(Timer::Tick);
+            starts_tick |= step.fired(Timer::Tick);
             require!(
-                step.sets(Timer::Tick) == starts_tick.then_some(options.heartbeat_us)
-                    && step.leaves_running(Timer::Tick),
+                step.timer_set(Timer::Tick) == starts_tick.then_some(options.heartbeat_us)
+                    && step.is_running(Timer::Tick),
                 "does not check the sessions every {} µs",
                 "没有每 {} µs 检查一次会话",
                 options.heartbeat_us
             );
         }
         let mut sent = Vec::new();
-        for (to, message) in step.sent() {
+        for (to, message) in step.sends() {
             if let Message::Metadata(metadata) = message {
                 require!(
                     metadata == committed,
@@ -99,9 +103,9 @@ impl ProcessChecker for ControllerChecker {
             }
         }
         let due: Vec<NodeId> = due.iter().collect();
-        require_exactly(&sent, &due, |to| {
+        Ok(require_exactly(&sent, &due, |to| {
             evidence!("metadata version {version} to {to}", "给 {to} 的元数据（版本 {version}）")
-        })
+        })?)
     }
 }
 
@@ -115,7 +119,7 @@ impl Tenure {
     ) -> Result<NodeSet, String> {
         self.brokers.check(&self.draft, draft, step)?;
         self.group.check(&self.draft.group, &draft.group, step)?;
-        let responds_to = step.received().filter(|(_, message)| match message {
+        let responds_to = step.message().filter(|(_, message)| match message {
             Message::OffsetCommit(_) => self.draft.group == draft.group,
             Message::BrokerRegistration(_)
             | Message::BrokerHeartbeat(..)

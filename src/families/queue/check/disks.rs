@@ -83,7 +83,7 @@ impl DiskChecker {
 
     fn check_controller(&self, step: &ProcessStep) -> Verdict {
         let controllers = usize::from(step.nodes - step.options.first_controller());
-        for (to, message) in step.sent() {
+        for (to, message) in step.sends() {
             let Message::Metadata(metadata) = message else { continue };
             let version = metadata.version;
             let copies = self.versions.iter().filter(|durable| **durable >= version).count();
@@ -132,7 +132,7 @@ impl StepChecker<Queue> for DiskChecker {
 
     fn step(&mut self, cluster: &Cluster<Queue>, step: &Step<'_, Queue>) -> Option<String> {
         let step = ProcessStep::of(cluster, step).filter(|_| !self.has_failed)?;
-        let verdict = match self.brokers.get_mut(step.id.index()).zip(step.process.broker()) {
+        let verdict = match self.brokers.get_mut(step.id.index()).zip(step.node.broker()) {
             Some((disk, broker)) => disk.check(broker, &step),
             None => self.check_controller(&step),
         };
@@ -189,14 +189,14 @@ impl BrokerDisk {
             is_dirty |= written.syncing < end || checkpoint < high_watermark;
         }
         require!(
-            !is_dirty || self.last_sync.is_some() || step.leaves_running(Timer::Flush),
+            !is_dirty || self.last_sync.is_some() || step.is_running(Timer::Flush),
             "has unflushed changes, but no flush is scheduled",
             "有未刷盘的修改，却没有安排刷盘"
         );
         let flush_us = step.options.flush_us;
         require!(
             !step.restarts(Timer::Flush)
-                && step.sets(Timer::Flush).is_none_or(|after_us| after_us == flush_us),
+                && step.timer_set(Timer::Flush).is_none_or(|after_us| after_us == flush_us),
             "does not schedule its flush {flush_us} µs after the first unflushed change",
             "没有把刷盘安排在第一个未刷盘修改的 {flush_us} µs 之后"
         );
@@ -243,7 +243,7 @@ impl BrokerDisk {
     }
 
     fn check_effects(&mut self, step: &ProcessStep) -> Verdict {
-        let mut must_sync = step.input.is_none() || step.fires(Timer::Flush);
+        let mut must_sync = step.input.is_none() || step.fired(Timer::Flush);
         for effect in step.effects {
             match &effect.body {
                 EffectBody::Append { record } => {

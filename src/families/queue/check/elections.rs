@@ -19,7 +19,7 @@ struct Session {
 
 impl BrokerSessions {
     pub(super) fn new(step: &ProcessStep) -> BrokerSessions {
-        let session = Session { expires_us: step.now_us + step.options.session_us, reports: Vec::new() };
+        let session = Session { expires_us: step.clock_us() + step.options.session_us, reports: Vec::new() };
         BrokerSessions(vec![session; step.options.brokers.into()])
     }
 
@@ -58,7 +58,7 @@ impl BrokerSessions {
             let (old, new) = (before.partition(partition), after.partition(partition));
             let (mut leaving, mut joining, mut is_requested) =
                 (fenced.union(restarted), NodeSet::EMPTY, false);
-            if let Some((_, Message::AlterPartition(request))) = step.received()
+            if let Some((_, Message::AlterPartition(request))) = step.message()
                 && (request.partition, request.epoch) == (partition, old.epoch)
             {
                 let follower = after.broker(request.follower);
@@ -154,8 +154,8 @@ impl Session {
     /// The registration that a broker must have after this step.
     fn registration(&mut self, broker: NodeId, old: Registration, step: &ProcessStep) -> Registration {
         let (is_expired, expires_us) =
-            (step.now_us >= self.expires_us, step.now_us + step.options.session_us);
-        match step.received().filter(|(from, _)| *from == broker) {
+            (step.clock_us() >= self.expires_us, step.clock_us() + step.options.session_us);
+        match step.message().filter(|(from, _)| *from == broker) {
             Some((_, &Message::BrokerRegistration(incarnation)))
                 if incarnation != old.incarnation
                     && (is_expired || old.is_fenced || old.incarnation == 0) =>
@@ -167,7 +167,7 @@ impl Session {
                 *self = Session { expires_us, reports: reports.clone() };
                 Registration { is_fenced: false, ..old }
             }
-            _ => Registration { is_fenced: old.is_fenced || (is_expired && step.fires(Timer::Tick)), ..old },
+            _ => Registration { is_fenced: old.is_fenced || (is_expired && step.fired(Timer::Tick)), ..old },
         }
     }
 }

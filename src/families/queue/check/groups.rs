@@ -21,7 +21,7 @@ struct Session {
 
 impl GroupSessions {
     pub(super) fn new(group: &ConsumerGroup, step: &ProcessStep) -> GroupSessions {
-        let expires_us = step.now_us + step.options.session_us;
+        let expires_us = step.clock_us() + step.options.session_us;
         let members = group.members.iter();
         GroupSessions(
             members
@@ -39,7 +39,7 @@ impl GroupSessions {
         let is_rebalancing = self.observe(before.generation, step) || before.is_rebalancing;
         let completes = is_rebalancing
             && self.0.iter().all(|session| session.has_joined)
-            && (before.generation > 0 || step.fires(Timer::Tick));
+            && (before.generation > 0 || step.fired(Timer::Tick));
         if completes {
             self.0.iter_mut().for_each(|session| session.has_joined = false);
         }
@@ -100,8 +100,8 @@ impl GroupSessions {
 
     /// Returns whether a member has joined or expired, which calls for a rebalance.
     fn observe(&mut self, current: u32, step: &ProcessStep) -> bool {
-        let (expires_us, count) = (step.now_us + step.options.session_us, self.0.len());
-        match step.received() {
+        let (expires_us, count) = (step.clock_us() + step.options.session_us, self.0.len());
+        match step.message() {
             Some((_, &Message::GroupHeartbeat(id))) => {
                 self.0.iter_mut().filter(|it| it.id == id).for_each(|it| it.expires_us = expires_us);
             }
@@ -117,7 +117,7 @@ impl GroupSessions {
                     None => {}
                 }
             }
-            _ if step.fires(Timer::Tick) => self.0.retain(|session| step.now_us < session.expires_us),
+            _ if step.fired(Timer::Tick) => self.0.retain(|session| step.clock_us() < session.expires_us),
             _ => {}
         }
         self.0.len() != count
@@ -137,7 +137,7 @@ fn owner(partition: u8, members: usize, options: &Options) -> Option<usize> {
 /// The committed position changes exactly when the partition's owner in this generation commits a later one.
 fn check_offset(partition: u8, before: &ConsumerGroup, after: &ConsumerGroup, step: &ProcessStep) -> Verdict {
     let (mut due, held) = (before.position(partition), after.position(partition));
-    if let Some((_, Message::OffsetCommit(commit))) = step.received()
+    if let Some((_, Message::OffsetCommit(commit))) = step.message()
         && (commit.partition, commit.generation) == (partition, before.generation)
         && before.members.iter().any(|it| it.id == commit.member && it.partitions.contains(&partition))
     {

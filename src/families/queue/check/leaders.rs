@@ -46,8 +46,8 @@ impl Term {
         let evidence = |node| Evidence {
             node,
             furthest: None,
-            caught_up_us: step.now_us,
-            last_fetch_us: step.now_us,
+            caught_up_us: step.clock_us(),
+            last_fetch_us: step.clock_us(),
             leader_end_at_last_fetch: replica.end(),
         };
         let followers = replicas(step.options, replica.partition).filter(|node| *node != step.id);
@@ -68,36 +68,42 @@ impl Term {
         step: &ProcessStep,
         due: &mut Actions,
     ) {
-        let (partition, options, is_tick) = (replica.partition, step.options, step.fires(Timer::Tick));
+        let (partition, options, is_tick) = (replica.partition, step.options, step.fired(Timer::Tick));
         let state = metadata.partition(partition);
         self.proposal.take_if(|proposal| proposal.epoch != state.epoch);
         let had_proposal = self.proposal.is_some();
         let mut arrived = None;
-        match step.received() {
+        match step.message() {
             Some((from, Message::Produce(produce))) if produce.partition == partition => {
                 match place_of(produce, replica, state, options) {
                     Ok(offset) => self.store(from, produce.item, offset, replica, options, due),
                     Err(error) => due.receipts.push((from, produce.item, Err(error))),
                 }
             }
-            Some((from, Message::Fetch(fetch))) if fetch.partition == partition => match self
-                .objection(fetch, replica)
-            {
-                Some(fetched) => due.responses.push((from, *fetch, fetched)),
-                None => {
-                    if let Some(epochs) = fetch.follower {
-                        self.observe_follower((from, epochs), fetch.offset, replica, metadata, step.now_us);
+            Some((from, Message::Fetch(fetch))) if fetch.partition == partition => {
+                match self.objection(fetch, replica) {
+                    Some(fetched) => due.responses.push((from, *fetch, fetched)),
+                    None => {
+                        if let Some(epochs) = fetch.follower {
+                            self.observe_follower(
+                                (from, epochs),
+                                fetch.offset,
+                                replica,
+                                metadata,
+                                step.clock_us(),
+                            );
+                        }
+                        arrived = Some((from, *fetch));
                     }
-                    arrived = Some((from, *fetch));
                 }
-            },
+            }
             _ => {}
         }
         if is_tick && !had_proposal {
             let lagging = self.followers.iter().find(|it| {
                 state.isr.contains(it.node)
                     && it.furthest.is_none_or(|(_, end)| end != replica.end())
-                    && step.now_us > it.caught_up_us + options.replica_lag_us
+                    && step.clock_us() > it.caught_up_us + options.replica_lag_us
             });
             self.proposal = lagging.map(|it| AlterPartition {
                 partition,

@@ -18,13 +18,13 @@ mod uplinks;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
-use self::process::EachProcess;
 use self::producers::partition_of;
 use self::setups::{
     fence_joining_follower, lose_power_repeatedly, restart_joining_follower, seek_regularly,
@@ -75,11 +75,11 @@ impl Checkable for Queue {
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
         vec![
             Box::new(disks::DiskChecker::new(setup)),
-            EachProcess::<uplinks::UplinkChecker>::boxed(setup.nodes),
-            EachProcess::<brokers::BrokerChecker>::boxed(setup.nodes),
-            EachProcess::<controllers::ControllerChecker>::boxed(setup.nodes),
-            EachProcess::<producers::ProducerChecker>::boxed(setup.nodes),
-            EachProcess::<consumers::ConsumerChecker>::boxed(setup.nodes),
+            PerNode::<Self, uplinks::UplinkChecker>::boxed(setup),
+            PerNode::<Self, brokers::BrokerChecker>::boxed(setup),
+            PerNode::<Self, controllers::ControllerChecker>::boxed(setup),
+            PerNode::<Self, producers::ProducerChecker>::boxed(setup),
+            PerNode::<Self, consumers::ConsumerChecker>::boxed(setup),
             Box::new(coverage::Coverage::default()),
         ]
     }

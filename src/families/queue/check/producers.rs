@@ -4,11 +4,14 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use lamplight_check::node_step::{NodeModel, Stop};
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
 
-use super::process::{Identity, ProcessChecker, ProcessStep, Verdict, require_exactly};
-use crate::protocol::{Acks, Answer, Command, Error, Item, Message, Metadata, Produce, Receipt, Timer};
+use super::process::{Identity, ProcessStep, Verdict, learn, require_exactly};
+use crate::protocol::{
+    Acks, Answer, Command, Error, Item, Message, Metadata, Produce, Queue, Receipt, Timer,
+};
 
 /// The limits that the protocol's page states.
 const BUFFER_MAX: usize = 32;
@@ -61,18 +64,21 @@ pub(super) fn partition_of(key: u16, partitions: u8) -> u8 {
     (((hash ^ (hash >> 15)) & (u32::MAX >> 1)) % u32::from(partitions.max(1))) as u8
 }
 
-impl ProcessChecker for ProducerChecker {
-    fn start(step: &ProcessStep, previous: Option<Self>) -> Option<Self> {
-        step.options.producer_nodes().contains(&step.id.0).then(|| ProducerChecker {
-            metadata: step.process.metadata().clone(),
+impl NodeModel<Queue> for ProducerChecker {
+    type Shared = ();
+    const CHECKS_DISKS: bool = false;
+
+    fn start(step: &mut ProcessStep, previous: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
+        Ok(step.options.producer_nodes().contains(&step.id.0).then(|| ProducerChecker {
+            metadata: step.node.metadata().clone(),
             identity: previous.map(|it| it.identity.successor()).unwrap_or_default(),
             backlogs: (0..step.options.partitions).map(|_| Backlog::default()).collect(),
             requests: BTreeMap::new(),
-        })
+        }))
     }
 
-    fn check(&mut self, step: &ProcessStep) -> Verdict {
-        step.learn(&mut self.metadata);
+    fn step(&mut self, step: &mut ProcessStep, _: &mut ()) -> Result<(), Stop> {
+        learn(step, &mut self.metadata);
         let mut replies = Vec::new();
         match step.input {
             Some(&Input::Request { client, request, command }) => {
@@ -105,14 +111,14 @@ impl ProcessChecker for ProducerChecker {
             EffectBody::Reply { client, request, answer } => Some((client, request, answer)),
             _ => None,
         });
-        require_exactly(&sent.collect::<Vec<_>>(), &replies, |(client, request, answer)| {
+        Ok(require_exactly(&sent.collect::<Vec<_>>(), &replies, |(client, request, answer)| {
             let answer = answer_text(*answer);
             evidence!(
                 "the response “{answer}” to {client}'s request {}",
                 "对 {client} 的请求 {} 的响应“{answer}”",
                 request.0
             )
-        })
+        })?)
     }
 }
 
@@ -163,7 +169,7 @@ impl ProducerChecker {
     }
 
     fn check_sends(&mut self, step: &ProcessStep) -> Verdict {
-        let (is_timeout, never_retries) = (step.fires(Timer::Retry), step.options.acks == Acks::Zero);
+        let (is_timeout, never_retries) = (step.fired(Timer::Retry), step.options.acks == Acks::Zero);
         let window = if never_retries { usize::MAX } else { step.options.max_in_flight.into() };
         let (mut due, mut doubts_leader) = (Vec::<(NodeId, Produce)>::new(), never_retries);
         for (partition, backlog) in (0..).zip(&mut self.backlogs) {
@@ -173,12 +179,13 @@ impl ProducerChecker {
             let in_window = backlog.records.iter_mut().take(window).enumerate();
             for (place, record) in in_window.filter(|(_, record)| record.result.is_none()) {
                 let is_oldest = place == 0;
-                let is_overdue = is_timeout && record.attempt.is_some_and(|it| it.deadline_us <= step.now_us);
+                let is_overdue =
+                    is_timeout && record.attempt.is_some_and(|it| it.deadline_us <= step.clock_us());
                 let may_succeed =
                     |it: Attempt| it.leader_epoch == state.leader_epoch && !(it.was_early && is_oldest);
                 doubts_leader |= is_overdue;
                 if is_overdue || !record.attempt.is_some_and(may_succeed) {
-                    let deadline_us = step.now_us + step.options.retry_us;
+                    let deadline_us = step.clock_us() + step.options.retry_us;
                     record.attempt =
                         Some(Attempt { leader_epoch: state.leader_epoch, deadline_us, was_early: false });
                     record.result = never_retries.then_some(Answer::Sent);
@@ -187,7 +194,7 @@ impl ProducerChecker {
             }
         }
         let mut sent = Vec::new();
-        for (to, message) in step.sent() {
+        for (to, message) in step.sends() {
             if let Message::Produce(produce) = *message {
                 self.identity.observe(produce.item.producer)?;
                 sent.push((to, Produce { item: Item { producer: 0, ..produce.item }, ..produce }));
@@ -206,7 +213,7 @@ impl ProducerChecker {
                 item.sequence
             )
         })?;
-        let asks = step.sent().any(|(_, message)| *message == Message::MetadataRequest);
+        let asks = step.sends().any(|(_, message)| *message == Message::MetadataRequest);
         require!(
             asks == (is_timeout && doubts_leader),
             "must ask for metadata exactly when a timeout puts a leader in doubt",
@@ -218,7 +225,7 @@ impl ProducerChecker {
     fn check_timer(&self, step: &ProcessStep) -> Verdict {
         let records = || self.backlogs.iter().flat_map(|backlog| &backlog.records);
         require!(
-            records().next().is_none() || step.leaves_running(Timer::Retry),
+            records().next().is_none() || step.is_running(Timer::Retry),
             "has buffered records, but no retry timer",
             "有缓冲的记录，却没有重试定时器"
         );
@@ -227,14 +234,15 @@ impl ProducerChecker {
             "restarts its retry timer, which postpones a retry",
             "重启了重试定时器，使重试推迟"
         );
-        let cancels = step.host.timer(Timer::Retry).is_some() && !step.leaves_running(Timer::Retry);
+        let cancels = step.host.timer(Timer::Retry).is_some() && !step.is_running(Timer::Retry);
         require!(
             !cancels || step.options.acks != Acks::Zero,
             "cancels the timer that refreshes its metadata",
             "取消了用于刷新元数据的定时器"
         );
-        if let Some(after_us) = step.sets(Timer::Retry) {
-            let waits = records().filter_map(|record| record.attempt?.deadline_us.checked_sub(step.now_us));
+        if let Some(after_us) = step.timer_set(Timer::Retry) {
+            let waits =
+                records().filter_map(|record| record.attempt?.deadline_us.checked_sub(step.clock_us()));
             let due_us = waits.min().unwrap_or(step.options.retry_us).max(WAIT_US_MIN);
             require!(
                 after_us == due_us,

@@ -68,7 +68,7 @@ impl Actions {
                 _ => {}
             }
         }
-        for (to, message) in step.sent() {
+        for (to, message) in step.sends() {
             match message {
                 Message::Fetch(fetch) if fetch.partition == partition => done.fetches.push((to, *fetch)),
                 Message::FetchResponse(fetch, fetched) if fetch.partition == partition => {

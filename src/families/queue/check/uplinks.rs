@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use lamplight_check::node_step::{NodeModel, Stop};
 use lamplight_check::require;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
-use super::process::{ProcessChecker, ProcessStep, Verdict, replicas};
-use crate::protocol::{Answer, Message, Metadata, Role, Timer};
+use super::process::{ProcessStep, Verdict, learn, replicas};
+use crate::protocol::{Answer, Message, Metadata, Queue, Role, Timer};
 
 pub(super) struct UplinkChecker {
     metadata: Arc<Metadata>,
@@ -18,42 +19,45 @@ pub(super) struct UplinkChecker {
     has_heartbeats: bool,
 }
 
-impl ProcessChecker for UplinkChecker {
-    fn start(step: &ProcessStep, _: Option<Self>) -> Option<Self> {
-        (step.id.0 < step.options.first_controller()).then(|| UplinkChecker {
-            metadata: step.process.metadata().clone(),
+impl NodeModel<Queue> for UplinkChecker {
+    type Shared = ();
+    const CHECKS_DISKS: bool = false;
+
+    fn start(step: &mut ProcessStep, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
+        Ok((step.id.0 < step.options.first_controller()).then(|| UplinkChecker {
+            metadata: step.node.metadata().clone(),
             active: None,
             unanswered: 0,
             tried: NodeSet::EMPTY,
             has_heartbeats: false,
-        })
+        }))
     }
 
-    fn check(&mut self, step: &ProcessStep) -> Verdict {
+    fn step(&mut self, step: &mut ProcessStep, _: &mut ()) -> Result<(), Stop> {
         if step.input.is_none() {
             check_initial(&self.metadata, step)?;
         }
-        step.learn(&mut self.metadata);
-        let (version, held) = (self.metadata.version, step.process.metadata().version);
+        learn(step, &mut self.metadata);
+        let (version, held) = (self.metadata.version, step.node.metadata().version);
         require!(
             held == version,
             "holds metadata version {held}, but the newest it received is {version}",
             "持有版本 {held} 的元数据，但它收到的最新版本是 {version}"
         );
-        if let Some((from, Message::Metadata(metadata))) = step.received()
+        if let Some((from, Message::Metadata(metadata))) = step.message()
             && metadata.version == version
         {
             (self.active, self.unanswered, self.tried) = (Some(from), 0, NodeSet::EMPTY);
         }
         let polled = self.check_addressees(step)?;
 
-        let is_first = match &step.process.0 {
+        let is_first = match &step.node.0 {
             Role::Producer(_) => return Ok(()),
             Role::Broker(_) => !self.has_heartbeats && matches!(step.input, Some(Input::Synced(_))),
             _ => step.input.is_none(),
         };
         self.has_heartbeats |= is_first;
-        let (is_due, interval_us) = (is_first || step.fires(Timer::Tick), step.options.heartbeat_us);
+        let (is_due, interval_us) = (is_first || step.fired(Timer::Tick), step.options.heartbeat_us);
         require!(is_due || polled.is_empty(), "sends a heartbeat that is not due", "发送了不该发送的心跳");
         require!(
             !is_due || !polled.is_empty(),
@@ -61,8 +65,8 @@ impl ProcessChecker for UplinkChecker {
             "没有发送应有的心跳"
         );
         require!(
-            step.sets(Timer::Tick) == is_due.then_some(interval_us)
-                && step.leaves_running(Timer::Tick) == self.has_heartbeats,
+            step.timer_set(Timer::Tick) == is_due.then_some(interval_us)
+                && step.is_running(Timer::Tick) == self.has_heartbeats,
             "does not schedule its next heartbeat {interval_us} µs after its last one",
             "没有把下一次心跳安排在上一次的 {interval_us} µs 之后"
         );
@@ -83,7 +87,7 @@ impl UplinkChecker {
     fn check_addressees(&mut self, step: &ProcessStep) -> Result<NodeSet, String> {
         let first = step.options.first_controller();
         let mut polled = NodeSet::EMPTY;
-        for (to, message) in step.sent() {
+        for (to, message) in step.sends() {
             match message {
                 Message::BrokerRegistration(_)
                 | Message::BrokerHeartbeat(..)
