@@ -113,7 +113,7 @@ impl Checkable for Dynamo {
     const OPERATION_KINDS: &'static [&'static str] = &["join", "leave", "remove"];
 
     fn step_checkers(setup: &ClusterSetup<Dynamo>) -> Vec<Box<dyn StepChecker<Dynamo>>> {
-        vec![Box::new(rules::RuleChecker::new(setup))]
+        vec![rules::checker(setup)]
     }
 
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Dynamo> {

@@ -19,21 +19,16 @@ mod versions;
 
 use std::rc::Rc;
 
-use lamplight_check::audit::Audit;
+use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop, Verdict};
 use lamplight_check::step_checker::StepChecker;
-use lamplight_protocol::{Effect, Input, NodeId};
-use lamplight_sim::{Cluster, ClusterSetup, Happening, Intervention, Step};
+use lamplight_protocol::{Effect, Input};
+use lamplight_sim::ClusterSetup;
 
 use self::facts::{Facts, Shared};
 use crate::protocol::store::Dynamo;
 
-/// The name of the property in a report.
-const STORE_RULES: &str = "store rules";
 /// A node sheds load at 1,024 requests or 4,096 actions that wait for its disk. The rules do not describe that.
 const BACKLOG_MAX: usize = 1_000;
-
-/// `Err` describes the broken rule, as a predicate whose subject is the node.
-type Verdict = Result<(), String>;
 
 /// The rules of one mechanism, for one process.
 trait Rules {
@@ -67,7 +62,7 @@ impl Process {
         Process { facts, rules }
     }
 
-    fn step(&mut self, input: Option<&Input<Dynamo>>, effects: &[Effect<Dynamo>], node: &Dynamo) -> Verdict {
+    fn check(&mut self, input: Option<&Input<Dynamo>>, effects: &[Effect<Dynamo>], node: &Dynamo) -> Verdict {
         let Process { facts, rules } = self;
         if let Some(input) = input {
             facts.input(input);
@@ -89,63 +84,28 @@ impl Process {
     }
 }
 
-pub(super) struct RuleChecker {
-    shared: Rc<Shared>,
-    /// `None` while a node is down, and from a finding or an overload until it restarts.
-    processes: Vec<Option<Process>>,
-    was_overloaded: bool,
+pub(super) fn checker(setup: &ClusterSetup<Dynamo>) -> Box<dyn StepChecker<Dynamo>> {
+    PerNode::<Dynamo, Process>::sharing(setup, Rc::new(Shared::new(setup)))
 }
 
-impl RuleChecker {
-    pub(super) fn new(setup: &ClusterSetup<Dynamo>) -> RuleChecker {
-        let processes = (0..setup.nodes).map(|_| None).collect();
-        RuleChecker { shared: Rc::new(Shared::new(setup)), processes, was_overloaded: false }
+impl NodeModel<Dynamo> for Process {
+    type Shared = Rc<Shared>;
+    const PROPERTY: Option<&'static str> = Some("store rules");
+
+    fn start(
+        step: &mut NodeStep<'_, Dynamo>,
+        _: Option<Self>,
+        shared: &mut Rc<Shared>,
+    ) -> Result<Option<Self>, Stop> {
+        Ok(Some(Process::new(Facts::start(step.id, shared.clone(), &step.host.disk, step.effects)?)))
     }
 
-    fn check(&mut self, id: NodeId, cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) -> Verdict {
-        let (Some(slot), Some(host)) = (self.processes.get_mut(id.index()), cluster.host(id)) else {
-            return Ok(());
-        };
-        let Some(node) = cluster.node(id) else {
-            *slot = None;
-            return Ok(());
-        };
-        let input = match step.happening {
-            Happening::Input { input: Some(input), .. } => Some(input),
-            Happening::Boot | Happening::Intervention { act: Intervention::Restart { .. }, .. } => {
-                *slot = None;
-                *slot = Some(Process::new(Facts::start(id, self.shared.clone(), &host.disk, step.effects)?));
-                None
-            }
-            _ => return Ok(()),
-        };
-        let Some(process) = slot else { return Ok(()) };
-        process.facts.now_us = host.process_us(step.time_us);
-        let verdict = process.step(input, step.effects, node);
-        let is_overloaded = process.is_overloaded(node);
-        self.was_overloaded |= is_overloaded;
-        if verdict.is_err() || is_overloaded {
-            *slot = None;
+    fn step(&mut self, step: &mut NodeStep<'_, Dynamo>, _: &mut Rc<Shared>) -> Result<(), Stop> {
+        self.facts.now_us = step.clock_us();
+        self.check(step.input, step.effects, step.node)?;
+        if self.is_overloaded(step.node) {
+            return Err(Stop::Undecided("a node had a backlog of 1,000 requests or disk operations"));
         }
-        verdict
-    }
-}
-
-impl StepChecker<Dynamo> for RuleChecker {
-    fn checks_disks(&self) -> bool {
-        true
-    }
-
-    fn step(&mut self, cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) -> Option<String> {
-        let id = step.party?.node()?;
-        self.check(id, cluster, step).err().map(|finding| format!("{id} {finding}"))
-    }
-
-    fn audit(&self, audit: &mut Audit) {
-        if self.was_overloaded {
-            audit.paused(STORE_RULES, "a node had a backlog of 1,000 requests or disk operations");
-        } else {
-            audit.checked(STORE_RULES);
-        }
+        Ok(())
     }
 }
