@@ -3,36 +3,36 @@
 //! Each incarnation of a node gets a [`Contract`], which starts from the node's disk and then sees only its inputs and
 //! effects. A finding retires the contract until the node restarts, because its state no longer describes the node.
 
-use lamplight_check::audit::Audit;
-use lamplight_check::step_checker::StepChecker;
+use std::collections::BTreeMap;
+use std::ops::Deref;
+
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop, extra_and_missing};
+pub(super) use lamplight_check::node_step::{TimerChange, Verdict};
 use lamplight_check::{evidence, require};
-use lamplight_protocol::wal::{self, Recovered};
-use lamplight_protocol::{Effect, EffectBody, Input, NodeId, Participant};
-use lamplight_sim::{Cluster, Happening, Intervention, Step};
+use lamplight_protocol::wal::Recovered;
+use lamplight_protocol::{EffectBody, Input, NodeId, Participant};
 
 use super::log::Log;
 use super::words::{Worded, list};
 
-/// `Err` continues a sentence that starts with the node's name.
-pub(super) type Verdict<T = ()> = Result<T, String>;
-
 /// One step of one node.
 pub(super) struct Turn<'a, P: Participant> {
-    pub(super) id: NodeId,
-    pub(super) nodes: u16,
-    pub(super) options: &'a P::Options,
-    /// The node after the step. Contracts only compare it with what they have computed.
-    pub(super) node: &'a P,
-    /// The time on the process's clock, including injected skew and drift.
-    pub(super) now_us: u64,
-    pub(super) effects: &'a [Effect<P>],
+    step: &'a NodeStep<'a, P>,
     /// The messages that it decided on in this step, including those that wait for a sync.
     pub(super) sent: Vec<(NodeId, P::Message)>,
 }
 
+impl<'a, P: Participant> Deref for Turn<'a, P> {
+    type Target = NodeStep<'a, P>;
+
+    fn deref(&self) -> &Self::Target {
+        self.step
+    }
+}
+
 impl<P: Worded> Turn<'_, P> {
     pub(super) fn since_us(&self, then_us: u64) -> u64 {
-        self.now_us.saturating_sub(then_us)
+        self.clock_us().saturating_sub(then_us)
     }
 
     pub(super) fn appended(&self) -> impl Iterator<Item = &P::Record> {
@@ -47,16 +47,6 @@ impl<P: Worded> Turn<'_, P> {
             EffectBody::Rewrite { records } => Some(records.as_slice()),
             _ => None,
         })
-    }
-
-    /// What the step does to a timer.
-    pub(super) fn timer(&self, wanted: P::Timer) -> TimerChange {
-        let change = self.effects.iter().rev().find_map(|effect| match effect.body {
-            EffectBody::SetTimer { timer, after_us } if timer == wanted => Some(TimerChange::Set(after_us)),
-            EffectBody::CancelTimer { timer } if timer == wanted => Some(TimerChange::Canceled),
-            _ => None,
-        });
-        change.unwrap_or(TimerChange::None)
     }
 
     /// Requires that the step starts the timer with this duration, or for `None` that it does not start it.
@@ -78,9 +68,7 @@ impl<P: Worded> Turn<'_, P> {
 
     /// Requires exactly these messages, in any order. `rule` is a clause that says why.
     pub(super) fn sends(&self, due: &[(NodeId, P::Message)], rule: &str) -> Verdict {
-        let count = |all: &[(NodeId, P::Message)], one| all.iter().filter(|other| *other == one).count();
-        let missing = due.iter().find(|one| count(&self.sent, *one) < count(due, *one));
-        let extra = self.sent.iter().find(|one| count(&self.sent, *one) > count(due, *one));
+        let (extra, missing) = extra_and_missing(&self.sent, due);
         let words = |(to, message): &(NodeId, P::Message)| (*to, P::message_words(message));
         match (extra.map(words), missing.map(words)) {
             (None, None) => Ok(()),
@@ -125,13 +113,6 @@ impl<P: Worded> Turn<'_, P> {
     }
 }
 
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum TimerChange {
-    None,
-    Set(u64),
-    Canceled,
-}
-
 /// What one incarnation of a node must do, and must not do.
 pub(super) trait Contract<P: Participant> {
     fn step(&mut self, turn: &Turn<'_, P>, input: &Input<P>) -> Verdict;
@@ -162,102 +143,55 @@ pub(super) trait Contracted: Worded {
     fn needs_sync(message: &Self::Message) -> bool;
 }
 
-struct Incarnation<P: Participant> {
+pub(super) struct Incarnation<P: Participant> {
     contract: Box<dyn Contract<P>>,
     log: Log<P>,
 }
 
-pub(super) struct RoleChecker<P: Participant> {
-    running: Vec<Option<Incarnation<P>>>,
+impl<P: Contracted> NodeModel<P> for Incarnation<P> {
     /// The nonce of each node's previous incarnation.
-    nonces: Vec<Option<u32>>,
-    overflows: u64,
-}
+    type Shared = BTreeMap<NodeId, u32>;
+    const PROPERTY: Option<&'static str> = Some("rules of each role");
 
-impl<P: Contracted> RoleChecker<P> {
-    pub(super) fn new(nodes: u16) -> Self {
-        RoleChecker {
-            running: (0..nodes).map(|_| None).collect(),
-            nonces: vec![None; nodes.into()],
-            overflows: 0,
+    fn start(
+        step: &mut NodeStep<'_, P>,
+        earlier: Option<Self>,
+        nonces: &mut Self::Shared,
+    ) -> Result<Option<Self>, Stop> {
+        nonces.extend(earlier.and_then(|old| old.contract.nonce()).map(|nonce| (step.id, nonce)));
+        let sent = step.sends().map(|(to, message)| (to, message.clone())).collect();
+        let disk = step.disk();
+        let mut log = Log::new(disk.records.len(), step.host.disk.has_unsynced());
+        let Some(contract) = P::contract(&Turn { step, sent }, disk)? else { return Ok(None) };
+        log.step(step.effects, Vec::new(), false)?;
+        Ok(Some(Incarnation { contract, log }))
+    }
+
+    fn step(&mut self, step: &mut NodeStep<'_, P>, nonces: &mut Self::Shared) -> Result<(), Stop> {
+        let Some(input) = step.input else { return Ok(()) };
+        let (Incarnation { contract, log }, effects) = (self, step.effects);
+        let direct = step.sends().map(|(to, message)| (to, message.clone()));
+        let mut turn = Turn { step, sent: Vec::new() };
+        if let Input::Synced(sync) = input {
+            log.on_synced(*sync, direct)?;
+            contract.step(&turn, input)?;
+            return Ok(log.step(turn.rewritten().map_or(&[], |_| effects), Vec::new(), false)?);
         }
-    }
-
-    fn check(&mut self, id: NodeId, cluster: &Cluster<P>, step: &Step<'_, P>) -> Verdict {
-        let (Some(node), Some(host), Some(running), Some(nonce)) = (
-            cluster.node(id),
-            cluster.host(id),
-            self.running.get_mut(id.index()),
-            self.nonces.get_mut(id.index()),
-        ) else {
-            return Ok(());
-        };
-        let (setup, effects, now_us) = (cluster.setup(), step.effects, host.process_us(step.time_us));
-        let mut turn =
-            Turn { id, nodes: setup.nodes, options: &setup.options, node, now_us, effects, sent: Vec::new() };
-        let direct = effects.iter().filter_map(|effect| match &effect.body {
-            EffectBody::Send { to, message } => Some((*to, message.clone())),
-            _ => None,
-        });
-        match step.happening {
-            Happening::Boot | Happening::Intervention { act: Intervention::Restart { .. }, .. } => {
-                *nonce = running.take().and_then(|old| old.contract.nonce()).or(*nonce);
-                turn.sent.extend(direct);
-                let disk = wal::recover::<P::Record>(&host.disk.bytes());
-                let mut log = Log::new(disk.records.len(), host.disk.has_unsynced());
-                let Some(contract) = P::contract(&turn, disk)? else { return Ok(()) };
-                log.step(effects, Vec::new(), false)?;
-                *running = Some(Incarnation { contract, log });
-            }
-            Happening::Input { input: Some(input), .. } => {
-                let Some(Incarnation { contract, log }) = running else { return Ok(()) };
-                if let Input::Synced(sync) = input {
-                    log.on_synced(*sync, direct)?;
-                    contract.step(&turn, input)?;
-                    return log.step(turn.rewritten().map_or(&[], |_| effects), Vec::new(), false);
-                }
-                let held = node.waiting(log.held());
-                if log.overflows(held.len()) {
-                    self.overflows += 1;
-                    *running = None;
-                    return Ok(());
-                }
-                turn.sent.extend(direct.chain(held.iter().cloned()));
-                contract.step(&turn, input)?;
-                log.check_sends(effects, contract.skips_sync())?;
-                log.step(effects, held, contract.skips_sync())?;
-                require!(
-                    nonce.is_none() || contract.nonce() != *nonce,
-                    "numbers its messages as it did before its restart",
-                    "给消息编号的方式与重启前相同"
-                );
-            }
-            _ => {}
-        }
-        Ok(())
-    }
-}
-
-impl<P: Contracted> StepChecker<P> for RoleChecker<P> {
-    fn checks_disks(&self) -> bool {
-        true
-    }
-
-    fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<String> {
-        let id = step.party?.node()?;
-        let finding = self.check(id, cluster, step).err()?;
-        *self.running.get_mut(id.index())? = None;
-        Some(format!("{id} {finding}"))
-    }
-
-    fn audit(&self, audit: &mut Audit) {
-        const PROPERTY: &str = "rules of each role";
-        match self.overflows {
-            0 => audit.checked(PROPERTY),
-            _ => audit.paused(
-                PROPERTY,
+        let held = step.node.waiting(log.held());
+        if log.overflows(held.len()) {
+            return Err(Stop::Undecided(
                 "a slow disk made a node drop responses, and it went unchecked until its restart",
-            ),
+            ));
         }
+        turn.sent.extend(direct.chain(held.iter().cloned()));
+        contract.step(&turn, input)?;
+        log.check_sends(effects, contract.skips_sync())?;
+        log.step(effects, held, contract.skips_sync())?;
+        require!(
+            nonces.get(&step.id).is_none_or(|nonce| contract.nonce() != Some(*nonce)),
+            "numbers its messages as it did before its restart",
+            "给消息编号的方式与重启前相同"
+        );
+        Ok(())
     }
 }

@@ -86,7 +86,7 @@ impl BrickContract {
             "reuses the number of a grant for the lock on {file}",
             "为 {file} 的锁重复使用了授权编号"
         );
-        (self.last_grant, claim.header.grant, claim.heard_us) = (grant, grant, turn.now_us);
+        (self.last_grant, claim.header.grant, claim.heard_us) = (grant, grant, turn.clock_us());
         self.holders.insert(file, claim);
         Ok(claim.header)
     }
@@ -113,11 +113,11 @@ impl BrickContract {
         let Some(holder) = self.holders.get_mut(&file) else { return Ok(()) };
         if is_same(holder) {
             due.clear();
-            holder.heard_us = if fop == Fop::BlockingLock { turn.now_us } else { holder.heard_us };
+            holder.heard_us = if fop == Fop::BlockingLock { turn.clock_us() } else { holder.heard_us };
         } else if let Some(waiter) =
             self.waiters.iter_mut().find(|waiter| fop != Fop::Lock && is_same(waiter))
         {
-            waiter.heard_us = turn.now_us;
+            waiter.heard_us = turn.clock_us();
         } else if fop == Fop::BlockingLock {
             self.waiters.retain(|waiter| waiter.node != claim.node);
             self.waiters.push(claim);
@@ -197,7 +197,7 @@ impl BrickContract {
                 )?;
             }
             Fop::Lock | Fop::BlockingLock => {
-                self.lock(Claim { node: from, header, heard_us: turn.now_us, phase: 0 }, fop, turn)?;
+                self.lock(Claim { node: from, header, heard_us: turn.clock_us(), phase: 0 }, fop, turn)?;
             }
             _ => {
                 let Some(holder) = self.holders.get_mut(&file).filter(|holder| holder.header == header)
@@ -213,7 +213,7 @@ impl BrickContract {
                 };
                 let mut new = None;
                 if holder.phase < fop.kind() {
-                    (holder.phase, holder.heard_us) = (fop.kind(), turn.now_us);
+                    (holder.phase, holder.heard_us) = (fop.kind(), turn.clock_us());
                     new = self.outcome(file, fop, turn);
                     self.files.insert(file, new.unwrap_or(self.copy(file)));
                 }

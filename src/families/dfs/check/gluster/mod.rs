@@ -9,13 +9,14 @@ mod words;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
-use super::roles::RoleChecker;
+use super::roles::Incarnation;
 use super::{audit_convergence, draw_name, draw_text, draw_unreliable_network};
 use crate::protocol::Word;
 use crate::protocol::gluster::{Answer, Command, Gluster, Operation, Options, Role};
@@ -59,7 +60,7 @@ impl Checkable for Gluster {
     type Judge = ();
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![Box::new(RoleChecker::new(setup.nodes))]
+        vec![PerNode::<Self, Incarnation<Self>>::boxed(setup)]
     }
 
     const STEPS: u32 = 2_000;

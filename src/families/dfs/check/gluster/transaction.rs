@@ -230,7 +230,7 @@ impl Progress {
                     ),
                 };
                 require!(
-                    turn.timer(Timer::Retry) != TimerChange::None,
+                    turn.timer(Timer::Retry) != TimerChange::Unchanged,
                     "does not end its transaction on {}, although {}",
                     "没有结束对 {} 的事务，然而{}",
                     self.file,

@@ -22,7 +22,7 @@ impl Default for Due {
             "this input is late or repeated, or asks for nothing",
             "这个输入是迟到或重复的，或没有任何要求"
         );
-        Due { records: Vec::new(), messages: Vec::new(), timer: TimerChange::None, rule }
+        Due { records: Vec::new(), messages: Vec::new(), timer: TimerChange::Unchanged, rule }
     }
 }
 
@@ -38,9 +38,9 @@ impl Due {
         match self.timer {
             TimerChange::Set(us) => turn.starts_timer(timer, Some(us)),
             TimerChange::Canceled => turn.starts_timer(timer, None),
-            TimerChange::None => {
+            TimerChange::Unchanged => {
                 require!(
-                    turn.timer(timer) == TimerChange::None,
+                    turn.timer(timer) == TimerChange::Unchanged,
                     "changes its {} timer, although {}",
                     "改动了{}定时器，然而{}",
                     Hdfs::timer_words(timer),

@@ -10,6 +10,7 @@ mod writer;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NodeId};
@@ -17,7 +18,7 @@ use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
 use self::recovery::{RecoveryChecker, is_unrecoverable};
-use super::roles::RoleChecker;
+use super::roles::Incarnation;
 use super::{audit_convergence, draw_name, draw_text, draw_unreliable_network};
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::{
@@ -53,7 +54,7 @@ impl Checkable for Hdfs {
     type Judge = ();
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![Box::new(RoleChecker::new(setup.nodes)), Box::<RecoveryChecker>::default()]
+        vec![PerNode::<Self, Incarnation<Self>>::boxed(setup), Box::<RecoveryChecker>::default()]
     }
 
     const STEPS: u32 = 2_500;

@@ -115,30 +115,32 @@ impl DataNodeContract {
         let Some(&upstream) = route.iter().take_while(|node| **node != turn.id).last() else { return };
         let downstream = || route.iter().skip_while(|node| **node != turn.id).skip(1);
         let current = self.replicas.get(&block.id).filter(|tracked| tracked.replica.stamp == block.stamp);
-        let request =
-            match current.and_then(|tracked| tracked.request).filter(|last| last.sequence >= sequence) {
-                Some(last) if last.sequence > sequence => return,
-                Some(repeated) => repeated,
-                None => {
-                    if let Some(objection) = self.objection(block, stage, turn) {
-                        return self.due.send(
-                            upstream,
-                            Message::Ack(block.id, sequence, Some(turn.id)),
-                            objection,
-                        );
-                    }
-                    self.execute(block, stage, turn);
-                    let end = block.length
-                        + if let Stage::Packet { chunks, .. } = stage { chunks.len() as u8 } else { 0 };
-                    let request =
-                        Request { sequence, upstream, arrived_us: turn.now_us, is_acknowledged: false, end };
-                    self.replicas
-                        .get_mut(&block.id)
-                        .into_iter()
-                        .for_each(|tracked| tracked.request = Some(request));
-                    request
+        let request = match current
+            .and_then(|tracked| tracked.request)
+            .filter(|last| last.sequence >= sequence)
+        {
+            Some(last) if last.sequence > sequence => return,
+            Some(repeated) => repeated,
+            None => {
+                if let Some(objection) = self.objection(block, stage, turn) {
+                    return self.due.send(
+                        upstream,
+                        Message::Ack(block.id, sequence, Some(turn.id)),
+                        objection,
+                    );
                 }
-            };
+                self.execute(block, stage, turn);
+                let end = block.length
+                    + if let Stage::Packet { chunks, .. } = stage { chunks.len() as u8 } else { 0 };
+                let request =
+                    Request { sequence, upstream, arrived_us: turn.clock_us(), is_acknowledged: false, end };
+                self.replicas
+                    .get_mut(&block.id)
+                    .into_iter()
+                    .for_each(|tracked| tracked.request = Some(request));
+                request
+            }
+        };
         let patience_us = (2 * downstream().count() as u64 + 1) * turn.options.timeout_us / 2;
         match downstream().next().filter(|_| !request.is_acknowledged) {
             None => self.on_ack(block.id, sequence, None),

@@ -22,7 +22,7 @@ fn claimed<'a>(turn: &'a Turn<'_, Hdfs>) -> &'a [Order] {
 impl NameNodeContract {
     pub(super) fn on_heartbeat(&mut self, from: NodeId, beat: Version, turn: &Turn<'_, Hdfs>) -> Verdict {
         let reporter = self.map.reporters.entry(from).or_default();
-        reporter.heard_us = turn.now_us;
+        reporter.heard_us = turn.clock_us();
         let known = reporter.version.filter(|known| known.incarnation == beat.incarnation);
         let Some(known) = known.filter(|known| beat.changes <= known.changes) else {
             let orders = vec![self.report_order(from, false, turn)?];
@@ -158,7 +158,7 @@ impl NameNodeContract {
         }));
         needed.sort_by_key(|(holders, block, _)| (*holders, block.id));
         for (_, block, to) in needed.into_iter().take(COPIES_MAX) {
-            self.map.copies.insert(block.id, turn.now_us);
+            self.map.copies.insert(block.id, turn.clock_us());
             orders.push(Order::Transfer(block, to));
         }
     }

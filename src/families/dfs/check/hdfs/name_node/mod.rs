@@ -139,7 +139,7 @@ impl NameNodeContract {
 
     fn edit(&mut self, name: Word, inode: Option<Inode>, turn: &Turn<'_, Hdfs>) {
         self.due.records.push(Record::Edit(name, inode.clone(), self.namespace.counters));
-        self.active_us.insert(name, turn.now_us);
+        self.active_us.insert(name, turn.clock_us());
         self.namespace.set(name, inode);
         self.active_us.retain(|name, _| self.namespace.files.contains_key(name));
     }
@@ -155,7 +155,7 @@ impl NameNodeContract {
     }
 
     fn restart_leases(&mut self, turn: &Turn<'_, Hdfs>) {
-        self.active_us = self.namespace.files.keys().map(|name| (*name, turn.now_us)).collect();
+        self.active_us = self.namespace.files.keys().map(|name| (*name, turn.clock_us())).collect();
     }
 
     fn on_check(&mut self, turn: &Turn<'_, Hdfs>) {
@@ -195,7 +195,7 @@ impl NameNodeContract {
             }
             Message::RenewLease(stream) => {
                 if let Some((name, _)) = self.file_with(Lease::Held(from, stream)) {
-                    self.active_us.insert(name, turn.now_us);
+                    self.active_us.insert(name, turn.clock_us());
                 }
             }
             Message::Heartbeat(version) => self.on_heartbeat(from, version, turn)?,
