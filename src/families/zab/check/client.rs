@@ -56,7 +56,7 @@ pub(super) struct Client {
 impl Client {
     pub(super) fn step(&mut self, turn: &Turn<'_>, application: &Application) -> Checked {
         let traffic = self.traffic(turn)?;
-        let (node, is_timer) = (turn.node, turn.fires(Timer::Session));
+        let (node, is_timer) = (turn.id, turn.fired(Timer::Session));
         let was_idle = self.session.is_none() && self.queue.is_empty();
         let was_unlinked = self.link.is_none();
         match turn.input {
@@ -97,7 +97,7 @@ impl Client {
             let is_quiet = self.link.is_some_and(|link| link.is_connected && !link.is_waiting) && !is_timer;
             let limit_us = if is_quiet { turn.options.session_timeout_us / 3 } else { turn.options.tick_us };
             require!(
-                turn.is_running(Timer::Session) && turn.sets(Timer::Session) <= Some(limit_us),
+                turn.is_running(Timer::Session) && turn.timer_started(Timer::Session) <= Some(limit_us),
                 "{node} has no timer that makes it ping, retransmit or reconnect within {limit_us} µs",
                 "{node} 没有能在 {limit_us} µs 内触发 PING、重传或重连的定时器"
             );
@@ -119,8 +119,8 @@ impl Client {
     }
 
     fn on_command(&mut self, turn: &Turn<'_>, origin @ (client, id): Origin, request: &Request) {
-        let applications = turn.cluster.setup().nodes.saturating_sub(turn.options.servers).max(1);
-        if turn.node.0 != turn.options.servers + client.0 % applications {
+        let applications = turn.nodes.saturating_sub(turn.options.servers).max(1);
+        if turn.id.0 != turn.options.servers + client.0 % applications {
             return;
         }
         match self.commands.get(&client) {
@@ -134,7 +134,7 @@ impl Client {
     }
 
     fn submit(&mut self, turn: &Turn<'_>, origin: Option<Origin>, request: &Request) {
-        let queued = Queued { origin, request: request.clone(), since_us: turn.clock_us };
+        let queued = Queued { origin, request: request.clone(), since_us: turn.clock_us() };
         if self.queue.len() < QUEUE_MAX {
             self.queue.push_back(queued);
         } else {
@@ -153,7 +153,7 @@ impl Client {
 
     fn on_timer(&mut self, turn: &Turn<'_>, traffic: &Traffic<'_, ClientPacket>) -> Checked {
         let Some(Link { server, is_connected, heard_us, .. }) = self.link else { return Ok(()) };
-        let (node, silent_us) = (turn.node, turn.clock_us.saturating_sub(heard_us));
+        let (node, silent_us) = (turn.id, turn.clock_us().saturating_sub(heard_us));
         let patience_us = turn.options.session_timeout_us / 3 * (1 + u64::from(is_connected));
         if silent_us >= patience_us {
             require!(
@@ -179,7 +179,7 @@ impl Client {
         let fails_all =
             turn.options.fail_queued_requests || self.failed.is_some_and(|link| link.is_connected);
         let has_waited = |queued: &Queued| {
-            turn.clock_us.saturating_sub(queued.since_us) >= turn.options.session_timeout_us
+            turn.clock_us().saturating_sub(queued.since_us) >= turn.options.session_timeout_us
         };
         while let Some(queued) = self.queue.pop_front_if(|queued| fails_all || has_waited(queued)) {
             self.complete(queued, self.zxid, Err(Error::ConnectionLoss));
@@ -218,7 +218,7 @@ impl Client {
             }
         }
         if link.is_connected {
-            link.heard_us = turn.clock_us;
+            link.heard_us = turn.clock_us();
         }
         self.link = Some(link);
     }
@@ -229,7 +229,7 @@ impl Client {
         traffic: &Traffic<'_, ClientPacket>,
         must_connect: bool,
     ) -> Checked {
-        let node = turn.node;
+        let node = turn.id;
         for (server, packet) in traffic.packets() {
             match packet {
                 &ClientPacket::Connect { session, attempt, epoch, last_zxid, ref watches } => {
@@ -262,7 +262,7 @@ impl Client {
                         attempt,
                         is_connected: false,
                         is_waiting: false,
-                        heard_us: turn.clock_us,
+                        heard_us: turn.clock_us(),
                     });
                 }
                 ClientPacket::Request(request) => {

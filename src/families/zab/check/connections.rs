@@ -7,7 +7,7 @@ use lamplight_protocol::NodeId;
 
 use super::disks::Ledger;
 use super::sessions::Caller;
-use super::turn::{Checked, Stop, Turn};
+use super::turn::{Checked, Stop, Turn, TurnExt};
 use super::wire::{Sent, Traffic};
 use super::words;
 use super::znodes::{Znodes, fire, watch_of};
@@ -89,7 +89,7 @@ impl Connections {
             session: None,
             resumed: (*last_zxid, watches.iter().take(WATCHES_MAX).cloned().collect()),
             watches: BTreeSet::new(),
-            heard_us: turn.clock_us,
+            heard_us: turn.clock_us(),
             is_touched: false,
             due: VecDeque::new(),
         };
@@ -109,7 +109,7 @@ impl Connections {
             self.open.remove(&heard.from);
         }
         let Some(connection) = self.open.get_mut(&heard.from) else { return calls };
-        (connection.heard_us, connection.is_touched) = (turn.clock_us, true);
+        (connection.heard_us, connection.is_touched) = (turn.clock_us(), true);
         for packet in &heard.packets {
             match (packet, connection.session) {
                 (ClientPacket::Ping, _) => connection.due.push_back(Some(ClientPacket::PingReply)),
@@ -136,7 +136,7 @@ impl Connections {
     pub(super) fn report(&mut self, turn: &Turn<'_>) -> Vec<SessionId> {
         let mut touched = Vec::new();
         for connection in self.open.values_mut() {
-            let silent_us = turn.clock_us.saturating_sub(connection.heard_us);
+            let silent_us = turn.clock_us().saturating_sub(connection.heard_us);
             if std::mem::take(&mut connection.is_touched) {
                 touched.extend(connection.session);
             } else if silent_us > turn.options.session_timeout_us + turn.ticks_us(4) {
@@ -153,7 +153,7 @@ impl Connections {
                 traffic.closes(client),
                 "{} stops serving, but does not disconnect {client}",
                 "{} 停止服务，却没有断开 {client} 的连接",
-                turn.node
+                turn.id
             );
         }
         Ok(())
@@ -168,12 +168,12 @@ impl Connections {
         epoch: u32,
         ledger: &Ledger,
     ) -> Checked {
-        let (node, mut sent) = (turn.node, traffic.sent.iter().peekable());
+        let (node, mut sent) = (turn.id, traffic.sent.iter().peekable());
         for (position, effect) in turn.effects.iter().enumerate() {
             if let Reason::Delivers { zxid, .. } = effect.why {
                 let last = self.znodes.last;
                 let txn = ledger.after(last, zxid).ok_or_else(|| {
-                    Stop::Finding(evidence!(
+                    Stop::Violated(evidence!(
                         "{node} delivers {zxid} directly after {last}, but no leader proposed it there",
                         "{node} 在 {last} 之后直接交付 {zxid}，但没有领导者在该位置提议过它"
                     ))
@@ -186,7 +186,7 @@ impl Connections {
         }
         for (client, connection) in &self.open {
             if let Some(due) = connection.due.front() {
-                return Err(Stop::Finding(evidence!(
+                return Err(Stop::Violated(evidence!(
                     "{node} does not send {} to {client}",
                     "{node} 没有向 {client} 发送 {}",
                     describe(due.as_ref())
@@ -194,7 +194,7 @@ impl Connections {
             }
             if let Some((_, resolution)) = resolutions.iter().find(|(caller, _)| *caller == connection.caller)
             {
-                return Err(Stop::Finding(evidence!(
+                return Err(Stop::Violated(evidence!(
                     "{node} does not pass “{}” on to {client}",
                     "{node} 没有把“{}”转告 {client}",
                     words::resolution(*resolution)
@@ -227,7 +227,7 @@ impl Connections {
         resolutions: &mut Vec<(Caller, Resolution)>,
         epoch: u32,
     ) -> Checked {
-        let (node, client) = (turn.node, sent.to);
+        let (node, client) = (turn.id, sent.to);
         let Some(connection) = self.open.get_mut(&client) else { return Ok(()) };
         connection.id = Some(sent.connection);
         if sent.packet == Some(&ClientPacket::Ping) {

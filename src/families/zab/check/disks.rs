@@ -81,7 +81,7 @@ impl Disk {
     pub(super) fn recover(turn: &Turn<'_>, records: &[Record], server: &Server) -> Checked<Disk> {
         let mut written = Image::default();
         records.iter().for_each(|record| written.add(record));
-        let (node, snapshot) = (turn.node, written.snapshot);
+        let (node, snapshot) = (turn.id, written.snapshot);
         let applied = server.tree().map_or(Zxid::ZERO, |tree| tree.last_zxid());
         require!(
             applied == snapshot,
@@ -102,7 +102,7 @@ impl Disk {
         server: &Server,
         ledger: &mut Ledger,
     ) -> Checked {
-        let node = turn.node;
+        let node = turn.id;
         (self.before, self.adopted) = (self.written, None);
         self.proposals.clear();
         if let Some(Input::Synced(sync)) = turn.input {
@@ -146,7 +146,7 @@ impl Disk {
     }
 
     fn propose(&mut self, turn: &Turn<'_>, txn: &Arc<Txn>, ledger: &mut Ledger) -> Checked {
-        let (node, zxid, Image { last, current_epoch, .. }) = (turn.node, txn.zxid, self.written);
+        let (node, zxid, Image { last, current_epoch, .. }) = (turn.id, txn.zxid, self.written);
         let counter = if last.epoch == current_epoch { last.counter.saturating_add(1) } else { 1 };
         require!(
             zxid == Zxid { epoch: current_epoch, counter },
@@ -164,7 +164,7 @@ impl Disk {
     }
 
     fn check_memory(&self, turn: &Turn<'_>, server: &Server) -> Checked {
-        let (node, Image { accepted_epoch, current_epoch, last, .. }) = (turn.node, self.written);
+        let (node, Image { accepted_epoch, current_epoch, last, .. }) = (turn.id, self.written);
         let logged = server.log().map_or(Zxid::ZERO, |log| log.last_zxid());
         for (name, memory, written, before) in [
             ("acceptedEpoch", server.accepted_epoch(), accepted_epoch, self.before.accepted_epoch),
@@ -192,7 +192,7 @@ impl Disk {
 
 fn write(turn: &Turn<'_>, image: &mut Image, record: &Record, ledger: &Ledger) -> Checked {
     if let Record::Txn(txn) = record {
-        let (node, zxid, last) = (turn.node, txn.zxid, image.last);
+        let (node, zxid, last) = (turn.id, txn.zxid, image.last);
         require!(
             ledger.after(last, zxid) == Some(txn),
             "{node} logs {zxid} directly after {last}, but no leader proposed it there",

@@ -7,7 +7,7 @@ use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::disks::Image;
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::words;
 use crate::protocol::{Message, Notification, State, Timer, Vote, Zxid};
 
@@ -58,7 +58,7 @@ impl Election {
         written: Image,
         is_stalled: bool,
     ) -> Checked {
-        let (node, was_looking) = (turn.node, before == State::Looking);
+        let (node, was_looking) = (turn.id, before == State::Looking);
         let (mut audience, has_decided) = match turn.input {
             None => (Audience::All, false),
             Some(Input::Timer(Timer::Tick)) if was_looking => {
@@ -150,7 +150,7 @@ impl Election {
     }
 
     fn check_notifications(&self, turn: &Turn<'_>, state: State, audience: Audience) -> Checked {
-        let (node, round, (epoch, zxid, leader)) = (turn.node, self.round, self.best);
+        let (node, round, (epoch, zxid, leader)) = (turn.id, self.round, self.best);
         let notifications = turn.effects.iter().filter_map(|effect| match effect.body {
             EffectBody::Send { to, message: Message::Notification(sent) } => Some((to, sent)),
             _ => None,

@@ -5,7 +5,7 @@ use lamplight_check::{evidence_word, require};
 use lamplight_protocol::NodeId;
 
 use super::disks::Disk;
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::wire::Traffic;
 use super::words;
 use crate::protocol::{Packet, Phase, Server, State, SyncMode, Timer, Zxid};
@@ -40,7 +40,7 @@ impl Follower {
             traffic.packets().eq([(leader, &Packet::FollowerInfo { accepted_epoch })]),
             "{} does not send FOLLOWERINFO with acceptedEpoch {accepted_epoch} to {leader}, which it elected",
             "{} 选出了 {leader}，却没有向它发送 acceptedEpoch 为 {accepted_epoch} 的 FOLLOWERINFO",
-            turn.node
+            turn.id
         );
         turn.check_timer(Timer::Timeout, Some(turn.ticks_us(turn.options.init_limit)))?;
         turn.check_timer(Timer::Tick, Some(turn.options.tick_us))?;
@@ -65,10 +65,10 @@ impl Follower {
         disk: &mut Disk,
         server: &Server,
     ) -> Checked<bool> {
-        let (node, leader) = (turn.node, self.leader);
+        let (node, leader) = (turn.id, self.leader);
         let is_outdated = |packet: &Packet| matches!(packet, Packet::LeaderInfo { epoch } if *epoch < disk.before.accepted_epoch);
         let failure = [
-            (turn.fires(Timer::Timeout), evidence_word!("has timed out", "已超时")),
+            (turn.fired(Timer::Timeout), evidence_word!("has timed out", "已超时")),
             (traffic.is_reset(), evidence_word!("has closed the connection", "已关闭连接")),
             (
                 traffic.received().iter().any(is_outdated),
@@ -96,7 +96,7 @@ impl Follower {
         traffic.packets().try_for_each(|(_, packet)| self.check_acknowledgement(turn, packet, disk))?;
         self.check_state(turn, disk, server)?;
         if !self.is_up_to_date {
-            turn.check_timer(Timer::Tick, turn.fires(Timer::Tick).then_some(turn.options.tick_us))?;
+            turn.check_timer(Timer::Tick, turn.fired(Timer::Tick).then_some(turn.options.tick_us))?;
         }
         let is_renewed = self.is_up_to_date && traffic.heard.is_some();
         turn.check_timer(Timer::Timeout, is_renewed.then(|| turn.ticks_us(turn.options.sync_limit)))?;
@@ -104,7 +104,7 @@ impl Follower {
     }
 
     fn receive(&mut self, turn: &Turn<'_>, packet: &Packet, disk: &mut Disk) -> Checked<bool> {
-        let node = turn.node;
+        let node = turn.id;
         match packet {
             Packet::LeaderInfo { epoch } => {
                 require!(
@@ -147,7 +147,7 @@ impl Follower {
     }
 
     fn check_acknowledgement(&mut self, turn: &Turn<'_>, packet: &Packet, disk: &Disk) -> Checked {
-        let (node, epoch, Disk { written, durable, .. }) = (turn.node, self.epoch, disk);
+        let (node, epoch, Disk { written, durable, .. }) = (turn.id, self.epoch, disk);
         match *packet {
             Packet::AckEpoch { is_promise, current_epoch, last_zxid } => {
                 require!(
@@ -191,7 +191,7 @@ impl Follower {
     }
 
     fn check_state(&self, turn: &Turn<'_>, disk: &Disk, server: &Server) -> Checked {
-        let (node, leader, received, committed) = (turn.node, self.leader, self.received, self.committed);
+        let (node, leader, received, committed) = (turn.id, self.leader, self.received, self.committed);
         let (last, is_synchronized) = (disk.written.last, self.history.is_some());
         require!(
             !is_synchronized || last == received,

@@ -8,7 +8,7 @@ use lamplight_protocol::{Input, NodeId};
 
 use super::disks::{Disk, Ledger};
 use super::synchronization::check_history;
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::wire::Traffic;
 use super::words;
 use crate::protocol::{Message, Packet, Phase, Server, State, Timer, Zxid};
@@ -82,8 +82,8 @@ impl Leader {
         ledger: &Ledger,
         server: &Server,
     ) -> Checked {
-        let (node, leads) = (turn.node, server.state() == Some(State::Leading));
-        let failure = match turn.fires(Timer::Tick) {
+        let (node, leads) = (turn.id, server.state() == Some(State::Leading));
+        let failure = match turn.fired(Timer::Tick) {
             true => self.on_tick(turn, traffic, disk.before.last, leads)?,
             false => self.on_opening(turn, traffic, joined)?.or(self.receive(traffic, disk)),
         };
@@ -124,7 +124,7 @@ impl Leader {
             }
         }
         self.check_followers_are_informed(turn, disk)?;
-        let restarts = turn.fires(Timer::Tick) || turn.fires(Timer::Finalize);
+        let restarts = turn.fired(Timer::Tick) || turn.fired(Timer::Finalize);
         turn.check_timer(Timer::Tick, restarts.then_some(turn.options.tick_us))
     }
 
@@ -137,7 +137,7 @@ impl Leader {
         leads: bool,
     ) -> Checked<Option<&'static str>> {
         self.tick += 1;
-        let (node, tick, mut failed) = (turn.node, self.tick, Vec::new());
+        let (node, tick, mut failed) = (turn.id, self.tick, Vec::new());
         for (&id, learner) in &mut self.learners {
             if learner.has_failed(turn, tick, proposed) {
                 require!(
@@ -176,7 +176,7 @@ impl Leader {
         let Some(&Packet::FollowerInfo { accepted_epoch }) = segment.message() else { return Ok(None) };
         let is_working =
             |learner: &Learner| learner.acknowledged.is_some() && self.tick - learner.heard_tick < 2;
-        let node = turn.node;
+        let node = turn.id;
         if traffic.heard.is_some() || !segment.is_opening() || self.learners.get(from).is_some_and(is_working)
         {
             require!(
@@ -265,7 +265,7 @@ impl Leader {
     }
 
     fn check_state(&self, turn: &Turn<'_>, disk: &Disk, server: &Server) -> Checked {
-        let (node, phase, committed, written) = (turn.node, self.phase, self.committed, disk.written);
+        let (node, phase, committed, written) = (turn.id, self.phase, self.committed, disk.written);
         let (epoch, accepted) = (self.epoch.unwrap_or(disk.before.accepted_epoch), written.accepted_epoch);
         require!(
             accepted == epoch,
@@ -345,13 +345,13 @@ impl Leader {
             "{1} sends {0} to {to} out of order or without a quorum",
             "{1} 向 {to} 发送了 {0}，但顺序有误或未达到法定人数",
             words::packet(packet),
-            turn.node
+            turn.id
         );
         Ok(())
     }
 
     fn check_followers_are_informed(&self, turn: &Turn<'_>, disk: &Disk) -> Checked {
-        let (node, last, committed) = (turn.node, disk.written.last, self.committed);
+        let (node, last, committed) = (turn.id, disk.written.last, self.committed);
         for (id, learner) in &self.learners {
             require!(
                 self.epoch.is_none() || learner.has_leader_info,

@@ -20,6 +20,7 @@ mod znodes;
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NODES_MAX, NodeId};
@@ -119,8 +120,8 @@ impl Checkable for Zab {
     const STEPS: u32 = 3_000;
     const OPERATION_KINDS: &'static [&'static str] = &["application request"];
 
-    fn step_checkers(_: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![Box::new(rules::Rules::default())]
+    fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
+        vec![PerNode::<Self, rules::Process>::boxed(setup)]
     }
 
     /// `nodes` is the number of servers. The applications come on top.

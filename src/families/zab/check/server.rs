@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::channel::Segment;
-use lamplight_protocol::wal::{self, Tail};
+use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::connections::{Connections, is_last};
@@ -17,9 +17,7 @@ use super::turn::{Checked, Turn};
 use super::wire::{Header, Traffic, Wire};
 use super::words;
 use super::znodes::Znodes;
-use crate::protocol::{
-    Call, ClientPacket, Message, Packet, Reason, Record, Resolution, Server, State, Timer, Tree,
-};
+use crate::protocol::{Call, ClientPacket, Message, Packet, Reason, Resolution, Server, State, Timer, Tree};
 
 /// What is known of one process of a server.
 pub(super) struct Member {
@@ -63,9 +61,8 @@ fn to_clients<'a>(
 impl Member {
     /// `None` if the server is rightly quarantined.
     pub(super) fn start(turn: &Turn<'_>, server: &Server) -> Checked<Option<Member>> {
-        let node = turn.node;
-        let bytes = turn.cluster.host(node).map(|host| host.disk.bytes()).unwrap_or_default();
-        let found = wal::recover::<Record>(&bytes);
+        let node = turn.id;
+        let found = turn.disk();
         let is_intact = !found.records.is_empty() && !matches!(found.tail, Tail::Damaged { .. });
         let Some(tree) = server.tree() else {
             require!(
@@ -109,7 +106,7 @@ impl Member {
         self.disk.durable = durable;
         self.disk.step(turn, before == State::Leading, server, ledger)?;
         let is_unestablished = self.leader.as_ref().is_some_and(|leader| !leader.is_established());
-        let is_stalled = is_unestablished && turn.fires(Timer::Tick) && self.disk.is_syncing();
+        let is_stalled = is_unestablished && turn.fired(Timer::Tick) && self.disk.is_syncing();
         self.election.step(turn, (before, after), self.disk.written, is_stalled)?;
         let (peers, joined) = self.peer_traffic(turn)?;
         let (clients, calls) = self.client_traffic(turn, &peers)?;
@@ -155,7 +152,7 @@ impl Member {
             is_equal,
             "{}'s tree is not the result of the transactions up to {}",
             "{} 的 znode 树不是截至 {} 的事务的执行结果",
-            turn.node,
+            turn.id,
             znodes.last
         );
         Ok(())
@@ -182,7 +179,7 @@ impl Member {
                 opening.is_some(),
                 "{} counts {follower} without its FOLLOWERINFO",
                 "{} 没有收到 {follower} 的 FOLLOWERINFO 就把它计入跟随者",
-                turn.node
+                turn.id
             );
             if let Some((header, accepted_epoch)) = opening {
                 self.peers.accept(follower, header);
@@ -229,7 +226,7 @@ impl Member {
         let Some(connect @ &ClientPacket::Connect { epoch, last_zxid, .. }) = segment.message() else {
             return Ok(None);
         };
-        let node = turn.node;
+        let node = turn.id;
         if self.connections.is_open(client) {
             let probes = to_clients(turn).any(|(.., sent)| sent.message() == Some(&ClientPacket::Ping));
             require!(
@@ -280,7 +277,7 @@ impl Member {
         peers: &Traffic<'_, Packet>,
         calls: &Calls,
     ) -> Checked<Resolutions> {
-        let (node, leader) = (turn.node, self.election.leader());
+        let (node, leader) = (turn.id, self.election.leader());
         let forwarded = peers.packets().filter_map(|(_, packet)| match packet {
             Packet::Request { connection, call } => {
                 Some((Caller::Remote { server: node, connection: *connection }, call))
@@ -302,7 +299,7 @@ impl Member {
                 words::packet(&reply)
             );
         }
-        if is_pinged || turn.fires(Timer::Tick) {
+        if is_pinged || turn.fired(Timer::Tick) {
             self.peers.check_retransmission(turn, leader, 1)?;
         }
         let resolved = peers.received().iter().filter_map(|packet| match *packet {
@@ -321,7 +318,7 @@ impl Member {
         peers: &Traffic<'_, Packet>,
         mut calls: Calls,
     ) -> Checked<Resolutions> {
-        let (node, is_tick) = (turn.node, turn.fires(Timer::Tick));
+        let (node, is_tick) = (turn.id, turn.fired(Timer::Tick));
         let Some(leader) = &self.leader else { return Ok(Vec::new()) };
         if is_tick {
             leader.followers().try_for_each(|follower| self.peers.check_retransmission(turn, follower, 2))?;

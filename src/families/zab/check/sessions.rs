@@ -67,8 +67,8 @@ impl Sessions {
         if is_full || self.leases.len() + calls.len() > SESSIONS_MAX {
             return Err(Stop::Undecided("a leader had too many calls or sessions"));
         }
-        let (node, mut proposals) = (turn.node, proposals.iter());
-        self.tick += u64::from(turn.fires(Timer::Tick));
+        let (node, mut proposals) = (turn.id, proposals.iter());
+        self.tick += u64::from(turn.fired(Timer::Tick));
         for session in touched {
             self.leases.entry(*session).and_modify(|lease| lease.heard_tick = self.tick);
         }
@@ -87,7 +87,7 @@ impl Sessions {
                 Caller::Local { .. } => txn.connection.is_some(),
             };
             let Some(txn) = proposals.next().filter(|txn| txn.change == change && is_for_caller(txn)) else {
-                return Err(Stop::Finding(evidence!(
+                return Err(Stop::Violated(evidence!(
                     "{node} does not propose “{}” for a client's request",
                     "{node} 没有为客户端的请求提议“{}”",
                     Label::from(&change)
@@ -101,7 +101,7 @@ impl Sessions {
                 _ => None,
             };
             let Some(silent_us) = silent_us.map(|lease| self.silent_us(turn, lease)) else {
-                return Err(Stop::Finding(evidence!(
+                return Err(Stop::Violated(evidence!(
                     "{node} proposes “{}”, which no valid call requested",
                     "{node} 提议了“{}”，但没有有效的请求要求这样做",
                     Label::from(&txn.change)
@@ -115,7 +115,7 @@ impl Sessions {
             );
             self.record(txn, None);
         }
-        for (session, lease) in self.leases.iter().filter(|_| turn.fires(Timer::Tick)) {
+        for (session, lease) in self.leases.iter().filter(|_| turn.fired(Timer::Tick)) {
             let silent_us = self.silent_us(turn, lease);
             require!(
                 silent_us < turn.options.session_timeout_us,

@@ -19,7 +19,7 @@ pub(super) fn check_history(
     disk: &Disk,
     ledger: &Ledger,
 ) -> Checked {
-    let (node, last) = (turn.node, disk.written.last);
+    let (node, last) = (turn.id, disk.written.last);
     let forgotten = ledger.history(committed).nth(turn.options.committed_log as usize).unwrap_or_default();
     let common = ledger.history(last).find(|zxid| *zxid <= theirs).unwrap_or_default();
     let next = ledger.history(committed).take_while(|zxid| *zxid > theirs).last();

@@ -7,7 +7,7 @@ use lamplight_protocol::channel::{Segment, WINDOW};
 use lamplight_protocol::{NodeId, wal};
 use serde::{Deserialize, Serialize};
 
-use super::turn::{Checked, Stop, Turn};
+use super::turn::{Checked, Stop, Turn, TurnExt};
 
 /// The start of an encoded segment. The acceptor's nonce is 0 until it is known.
 #[derive(Clone, Copy, Default, Deserialize)]
@@ -152,7 +152,7 @@ impl<M: Clone + Serialize> Wire<M> {
         stray: Option<&Segment<M>>,
         segments: impl Iterator<Item = (usize, NodeId, &'a Segment<M>)>,
     ) -> Checked<Vec<Sent<'a, M>>> {
-        let (node, refused) = (turn.node, stray.map(|segment| Header::of(segment).nonces()));
+        let (node, refused) = (turn.id, stray.map(|segment| Header::of(segment).nonces()));
         let mut sent = Vec::new();
         for (effect, to, segment) in segments {
             let (header, packet) = (Header::of(segment), segment.message());
@@ -174,10 +174,10 @@ impl<M: Clone + Serialize> Wire<M> {
             if let Some(sequence) = segment.sequence() {
                 let Some(position) = sequence.checked_sub(end.acknowledged) else { continue };
                 if let Some(sent_us) = end.sent_us.get_mut(position as usize) {
-                    *sent_us = turn.clock_us;
+                    *sent_us = turn.clock_us();
                     continue;
                 }
-                end.sent_us.push_back(turn.clock_us);
+                end.sent_us.push_back(turn.clock_us());
                 if end.sent_us.len() as u64 >= WINDOW {
                     return Err(Stop::Undecided("a connection's window filled up"));
                 }
@@ -193,12 +193,12 @@ impl<M: Clone + Serialize> Wire<M> {
     /// After a chance to retransmit, no message to this peer may have waited for the longest backoff.
     pub(super) fn check_retransmission(&self, turn: &Turn<'_>, peer: NodeId, timeout_ticks: u32) -> Checked {
         let oldest_us = self.0.get(&peer).and_then(|end| end.sent_us.front());
-        let waited_us = oldest_us.map_or(0, |sent_us| turn.clock_us.saturating_sub(*sent_us));
+        let waited_us = oldest_us.map_or(0, |sent_us| turn.clock_us().saturating_sub(*sent_us));
         require!(
             waited_us < turn.ticks_us(4 * timeout_ticks),
             "{} does not retransmit a message that {peer} has left unacknowledged for {waited_us} µs",
             "一条消息已有 {waited_us} µs 未被 {peer} 确认，{} 却没有重传",
-            turn.node
+            turn.id
         );
         Ok(())
     }
