@@ -3,15 +3,13 @@
 //! What a process must do follows from its disk, its inputs and its clock. Its random choices, such as the target of a probe, are
 //! read from its messages and checked against what it was allowed to choose.
 
-use std::collections::VecDeque;
+use std::collections::BTreeMap;
 
-use lamplight_check::audit::Audit;
-use lamplight_check::judge::Replacement;
-use lamplight_check::step_checker::StepChecker;
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop};
 use lamplight_check::{evidence_word, require};
-use lamplight_protocol::wal::{self, Tail};
+use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
-use lamplight_sim::{Cluster, Happening, Intervention, Step};
+use lamplight_sim::{Cluster, Step};
 
 use super::accuracy::Accuracy;
 use super::heartbeats::Deadlines;
@@ -21,8 +19,6 @@ use super::turn::{Turn, Verdict};
 use super::words;
 use crate::protocol::{Answer, Belief, Message, Operation, Swim, Timer};
 
-/// The name of the property in a report.
-const DETECTOR_RULES: &str = "detector rules";
 /// How many messages each queue of a slow node holds.
 const QUEUE_MAX: usize = 256;
 
@@ -31,7 +27,7 @@ enum Rules {
     Member(Box<Duties>),
 }
 
-struct Process {
+pub(super) struct Process {
     rules: Rules,
     stall_ms: u16,
     /// `None` if the stalls do not end.
@@ -41,10 +37,9 @@ struct Process {
 }
 
 impl Process {
-    fn start(cluster: &Cluster<Swim>, turn: &mut Turn) -> Process {
+    fn new(turn: &mut Turn) -> Process {
         let rules = if turn.options.detector.probes() {
-            let bytes = cluster.host(turn.id).map(|host| host.disk.bytes()).unwrap_or_default();
-            let disk = wal::recover::<Belief>(&bytes);
+            let disk = turn.disk();
             let stored = disk.records.last().filter(|_| !matches!(disk.tail, Tail::Damaged { .. }));
             Rules::Member(Box::new(Duties::start(stored.copied(), turn)))
         } else {
@@ -157,7 +152,8 @@ impl Process {
         Ok(())
     }
 
-    fn finish(&mut self, node: &Swim, turn: &Turn) -> Verdict {
+    fn finish(&mut self, turn: &Turn, shared: &mut Shared) -> Verdict {
+        let node = turn.node;
         for (member, listed) in (0..).map(NodeId).zip(node.view()) {
             let due = self.belief(member);
             require!(
@@ -170,128 +166,81 @@ impl Process {
         }
         turn.finish()?;
         match &mut self.rules {
-            Rules::Heartbeats(deadlines) => deadlines.finish(node, turn),
-            Rules::Member(duties) => duties.finish(node, turn),
+            Rules::Heartbeats(deadlines) => deadlines.finish(node, turn)?,
+            Rules::Member(duties) => duties.finish(node, turn)?,
         }
+        require!(
+            shared.first_sequences.get(&turn.id).is_none_or(|first| self.first_sequence() != Some(*first)),
+            "reuses the sequence numbers of its previous process, so a late Ack can complete a new probe",
+            "重复使用上一个进程的序列号，迟到的 Ack 因此可能结束新的探测"
+        );
+        if self.is_active() && self.stall_ms == 0 {
+            shared.responsive.insert(turn.id);
+        }
+        Ok(())
+    }
+
+    fn first_sequence(&self) -> Option<u32> {
+        self.duties()?.probes.first_sequence
     }
 }
 
 #[derive(Default)]
-struct Host {
-    /// `None` while the node is down, and from a finding or an overflow until it restarts.
-    process: Option<Process>,
-    durable: Option<Belief>,
-    /// The first sequence number of the previous process that sent a ping.
-    first_sequence: Option<u32>,
-}
-
-pub(super) struct DetectorChecker {
-    hosts: Vec<Host>,
+pub(super) struct Shared {
+    durable: BTreeMap<NodeId, Belief>,
+    /// The first sequence number of each node's previous process that sent a ping.
+    first_sequences: BTreeMap<NodeId, u32>,
     /// The nodes that take part and are not slow.
     responsive: NodeSet,
     accuracy: Accuracy,
-    has_overflowed: bool,
 }
 
-impl DetectorChecker {
-    pub(super) fn new(nodes: u16) -> DetectorChecker {
-        DetectorChecker {
-            hosts: (0..nodes).map(|_| Host::default()).collect(),
-            responsive: NodeSet::EMPTY,
-            accuracy: Accuracy::default(),
-            has_overflowed: false,
+impl NodeModel<Swim> for Process {
+    type Shared = Shared;
+    const PROPERTY: Option<&'static str> = Some("detector rules");
+
+    fn start(
+        step: &mut NodeStep<'_, Swim>,
+        earlier: Option<Self>,
+        shared: &mut Shared,
+    ) -> Result<Option<Self>, Stop> {
+        shared.responsive.remove(step.id);
+        shared.first_sequences.extend(earlier.and_then(|old| Some((step.id, old.first_sequence()?))));
+        let turn = &mut Turn::of(step);
+        let mut process = Process::new(turn);
+        process.finish(turn, shared)?;
+        Ok(Some(process))
+    }
+
+    fn step(&mut self, step: &mut NodeStep<'_, Swim>, shared: &mut Shared) -> Result<(), Stop> {
+        let Some(input) = step.input else { return Ok(()) };
+        shared.responsive.remove(step.id);
+        if self.stall_ms > 0 && step.node.queued_sends().len() >= QUEUE_MAX {
+            // A dropped message hides the random choice that it carried.
+            return Err(Stop::Undecided("a slow node's send queue overflowed"));
+        }
+        let turn = &mut Turn::of(step);
+        self.handle(input, step.node, shared.durable.get(&step.id).copied(), turn)?;
+        self.finish(turn, shared)?;
+        if let Some(accused) = turn.accused {
+            step.report(shared.accuracy.check(accused, step.cluster));
+        }
+        Ok(())
+    }
+
+    fn observe(shared: &mut Shared, cluster: &Cluster<Swim>, step: &Step<'_, Swim>) {
+        shared.accuracy.observe(cluster, step, shared.responsive);
+        if let Some(down) = step.party.and_then(|party| party.node()).filter(|id| cluster.node(*id).is_none())
+        {
+            shared.responsive.remove(down);
         }
     }
 
-    fn check(&mut self, id: NodeId, cluster: &Cluster<Swim>, step: &Step<'_, Swim>) -> Verdict {
-        let (Some(host), Some(machine)) = (self.hosts.get_mut(id.index()), cluster.host(id)) else {
-            return Ok(());
-        };
-        let is_start = matches!(
-            step.happening,
-            Happening::Boot | Happening::Intervention { act: Intervention::Restart { .. }, .. }
-        );
-        let input = match step.happening {
-            Happening::Input { input, .. } => input.as_ref(),
-            _ if is_start || cluster.node(id).is_none() => None,
-            _ => return Ok(()),
-        };
-        self.responsive.remove(id);
-        let first_sequence = |process: &Process| process.duties()?.probes.first_sequence;
-        let previous = host.process.take();
-        let Some(node) = cluster.node(id) else {
-            host.first_sequence = previous.as_ref().and_then(first_sequence).or(host.first_sequence);
-            return Ok(());
-        };
-        let sends = step.effects.iter().filter_map(|effect| match &effect.body {
-            EffectBody::Send { to, message } => Some((*to, message)),
-            _ => None,
-        });
-        let turn = &mut Turn {
-            id,
-            nodes: cluster.setup().nodes,
-            options: &cluster.setup().options,
-            now_us: machine.process_us(step.time_us),
-            effects: step.effects,
-            sends: sends.collect::<VecDeque<_>>(),
-            timers: Vec::new(),
-            accused: None,
-        };
-        let mut process = match (previous, input) {
-            _ if is_start => Process::start(cluster, turn),
-            (Some(process), _) if process.stall_ms > 0 && node.queued_sends().len() >= QUEUE_MAX => {
-                // A dropped message hides the random choice that it carried.
-                self.has_overflowed = true;
-                return Ok(());
-            }
-            (Some(mut process), Some(input)) => {
-                process.handle(input, node, host.durable, turn)?;
-                process
-            }
-            _ => return Ok(()),
-        };
-        process.finish(node, turn)?;
-        require!(
-            host.first_sequence.is_none() || first_sequence(&process) != host.first_sequence,
-            "reuses the sequence numbers of its previous process, so a late Ack can complete a new probe",
-            "重复使用上一个进程的序列号，迟到的 Ack 因此可能结束新的探测"
-        );
-        if process.is_active() && process.stall_ms == 0 {
-            self.responsive.insert(id);
-        }
-        host.process = Some(process);
-        turn.accused.map_or(Ok(()), |accused| self.accuracy.check(accused, cluster))
-    }
-}
-
-impl StepChecker<Swim> for DetectorChecker {
-    fn checks_disks(&self) -> bool {
-        true
+    fn durable(shared: &mut Shared, node: NodeId, record: &Belief) {
+        shared.durable.insert(node, *record);
     }
 
-    fn durable(&mut self, node: NodeId, record: &Belief) {
-        if let Some(host) = self.hosts.get_mut(node.index()) {
-            host.durable = Some(*record);
-        }
-    }
-
-    fn replaced(&mut self, node: NodeId, _: Replacement) {
-        if let Some(host) = self.hosts.get_mut(node.index()) {
-            host.durable = None;
-        }
-    }
-
-    fn step(&mut self, cluster: &Cluster<Swim>, step: &Step<'_, Swim>) -> Option<String> {
-        self.accuracy.observe(cluster, step, self.responsive);
-        let id = step.party?.node()?;
-        self.check(id, cluster, step).err().map(|finding| format!("{id} {finding}"))
-    }
-
-    fn audit(&self, audit: &mut Audit) {
-        if self.has_overflowed {
-            audit.paused(DETECTOR_RULES, "a slow node's send queue overflowed");
-        } else {
-            audit.checked(DETECTOR_RULES);
-        }
+    fn replaced(shared: &mut Shared, node: NodeId) {
+        shared.durable.remove(&node);
     }
 }

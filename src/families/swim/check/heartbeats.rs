@@ -65,7 +65,7 @@ impl Deadlines {
         } else {
             (turn.options.timeout_us, 0)
         };
-        peer.deadline_us = turn.now_us + after_us;
+        peer.deadline_us = turn.clock_us() + after_us;
         turn.expect(
             Timer::Silence(id),
             Some(after_us.saturating_sub(tolerance_us)..=after_us + tolerance_us),
@@ -74,9 +74,9 @@ impl Deadlines {
 
     pub(super) fn on_heartbeat(&mut self, from: NodeId, turn: &mut Turn) {
         let Some(peer) = self.peers.get_mut(from.index()) else { return };
-        if let Some(heard_us) = peer.heard_us.replace(turn.now_us) {
-            let gap_us = turn.now_us.saturating_sub(heard_us);
-            let is_outage = turn.now_us >= peer.deadline_us && gap_us >= 2 * turn.options.period_us;
+        if let Some(heard_us) = peer.heard_us.replace(turn.clock_us()) {
+            let gap_us = turn.clock_us().saturating_sub(heard_us);
+            let is_outage = turn.clock_us() >= peer.deadline_us && gap_us >= 2 * turn.options.period_us;
             if !is_outage {
                 peer.gaps_us.push_back(gap_us.min(u32::MAX.into()) as f64);
             }
@@ -97,7 +97,7 @@ impl Deadlines {
             }
         }
         if timer == Timer::Period {
-            self.period_began_us = turn.now_us;
+            self.period_began_us = turn.clock_us();
             turn.must_set(Timer::Period, turn.options.period_us);
             for peer in turn.peers().iter() {
                 let (to, message) =
@@ -125,7 +125,7 @@ impl Deadlines {
                 && renewed.insert(id)
                 && let Some(peer) = self.peers.get_mut(id.index())
             {
-                peer.deadline_us = turn.now_us + after_us;
+                peer.deadline_us = turn.clock_us() + after_us;
                 let Some(shown) = node.phi(id, peer.deadline_us, turn.options) else { continue };
                 let (mean, deviation) = peer.distribution(turn.options);
                 let due = phi((after_us as f64 - mean) / deviation);

@@ -56,7 +56,7 @@ impl Suspicion {
     }
 
     fn must_run(&self, suspect: NodeId, turn: &mut Turn) {
-        turn.must_set(Timer::Suspicion(suspect), self.deadline_us().saturating_sub(turn.now_us));
+        turn.must_set(Timer::Suspicion(suspect), self.deadline_us().saturating_sub(turn.clock_us()));
     }
 }
 
@@ -105,7 +105,7 @@ impl List {
         let scale = (1000.0 * libm::log10(size.into()).max(1.0)) as u64;
         let is_confirmable = options.detector == Detector::Lifeguard && size >= options.confirmations + 2;
         let suspicion = Suspicion {
-            since_us: turn.now_us,
+            since_us: turn.clock_us(),
             min_us: options.period_us * u64::from(options.suspicion_periods) * scale / 1000,
             wanted: if is_confirmable { options.confirmations } else { 0 },
             accusers: news.accuser.into_iter().collect(),
@@ -127,7 +127,7 @@ impl List {
 
     pub(super) fn restart_suspicions(&mut self, turn: &mut Turn) {
         for (suspect, suspicion) in &mut self.suspicions {
-            suspicion.since_us = turn.now_us;
+            suspicion.since_us = turn.clock_us();
             suspicion.must_run(*suspect, turn);
         }
     }

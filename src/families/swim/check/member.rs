@@ -145,7 +145,7 @@ impl Duties {
 
     fn on_period(&mut self, turn: &mut Turn) -> Verdict {
         self.probes.end_period(&mut self.list, turn);
-        self.list.expire_until(std::mem::replace(&mut self.period_began_us, turn.now_us), turn);
+        self.list.expire_until(std::mem::replace(&mut self.period_began_us, turn.clock_us()), turn);
         self.probes.begin_period(&mut self.list, turn)?;
         let mut untold = self.list.members(turn);
         for _ in 0..turn.options.gossip_fanout.min(untold.len()) {

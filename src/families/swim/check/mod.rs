@@ -12,6 +12,7 @@ mod words;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{NodeId, Standing, Watched};
@@ -27,7 +28,7 @@ impl Checkable for Swim {
     const OPERATION_KINDS: &'static [&'static str] = &["leave", "join", "slow"];
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![Box::new(detector::DetectorChecker::new(setup.nodes))]
+        vec![PerNode::<Self, detector::Process>::boxed(setup)]
     }
 
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Self> {

@@ -1,23 +1,17 @@
 //! The outputs of one step of one node. Each rule claims those that it requires, and none may be left over.
 
 use std::collections::VecDeque;
-use std::ops::RangeInclusive;
+use std::ops::{Deref, RangeInclusive};
 
+use lamplight_check::node_step::NodeStep;
+pub(super) use lamplight_check::node_step::Verdict;
 use lamplight_check::{evidence, require};
-use lamplight_protocol::{Effect, EffectBody, NodeId, NodeSet};
+use lamplight_protocol::{EffectBody, NodeId, NodeSet};
 
-use crate::protocol::{Message, Options, Swim, Timer};
-
-/// `Err` describes the broken rule, as a predicate whose subject is the node.
-pub(super) type Verdict = Result<(), String>;
+use crate::protocol::{Message, Swim, Timer};
 
 pub(super) struct Turn<'a> {
-    pub id: NodeId,
-    pub nodes: u16,
-    pub options: &'a Options,
-    /// The node's own clock.
-    pub now_us: u64,
-    pub effects: &'a [Effect<Swim>],
+    step: &'a NodeStep<'a, Swim>,
     /// The messages that no rule has claimed yet.
     pub sends: VecDeque<(NodeId, &'a Message)>,
     /// The timers that must be set, with their durations in µs, and those that may be canceled.
@@ -26,7 +20,19 @@ pub(super) struct Turn<'a> {
     pub accused: Option<NodeId>,
 }
 
+impl<'a> Deref for Turn<'a> {
+    type Target = NodeStep<'a, Swim>;
+
+    fn deref(&self) -> &Self::Target {
+        self.step
+    }
+}
+
 impl<'a> Turn<'a> {
+    pub(super) fn of(step: &'a NodeStep<'a, Swim>) -> Self {
+        Turn { step, sends: step.sends().collect(), timers: Vec::new(), accused: None }
+    }
+
     pub(super) fn peers(&self) -> NodeSet {
         NodeSet::all(self.nodes).without(NodeSet::of(self.id))
     }
