@@ -4,7 +4,7 @@
 use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::words;
 use super::worker::{Transition, Verdict};
 use crate::protocol::etcd::{Call, Reply, Status, Watch};
@@ -47,7 +47,7 @@ impl EtcdClient {
     }
 
     fn call(&mut self, call: Call, turn: &Turn<'_>) {
-        self.wait = Wait::Response { call, since_us: turn.clock_us, may_redirect: true };
+        self.wait = Wait::Response { call, since_us: turn.clock_us(), may_redirect: true };
         self.due = self.lease.map(|lease| (call, lease, true));
     }
 
@@ -61,9 +61,9 @@ impl EtcdClient {
     pub(super) fn observe(&mut self, turn: &Turn<'_>) -> Option<Verdict> {
         let is_woken =
             matches!(turn.message(), Some((_, Message::Deleted(lease))) if self.lease == Some(*lease));
-        if is_woken || turn.fires(Timer::KeepAlive) {
+        if is_woken || turn.fired(Timer::KeepAlive) {
             self.call(Call::KeepAlive, turn);
-        } else if turn.fires(Timer::LockRequest) {
+        } else if turn.fired(Timer::LockRequest) {
             self.resend(turn.successor(self.server), false);
         }
         let (server, &Message::EtcdReply(request, reply)) = turn.message()? else { return None };
@@ -115,8 +115,8 @@ impl EtcdClient {
             }
             Transition::Continues => {}
         }
-        let (node, server, has_call) = (turn.node, self.server, self.due.is_some());
-        for (to, sent) in turn.sent() {
+        let (node, server, has_call) = (turn.id, self.server, self.due.is_some());
+        for (to, sent) in turn.sends() {
             let &Message::Etcd(request, call, lease) = sent else { continue };
             let is_new = self.request.replace(request) != Some(request);
             let Some((due, due_lease, must_be_new)) = self.due.take() else {
@@ -149,7 +149,7 @@ impl EtcdClient {
         }
         if let Some(watch) = self.watch.take() {
             require!(
-                turn.sends(server, &Message::Watch(watch)),
+                turn.sends_to(server, &Message::Watch(watch)),
                 "{node} must wait, but does not ask {server} to watch {}",
                 "{node} 必须等待，却没有请求 {server} 监听{}",
                 words::watch(watch)
@@ -158,7 +158,7 @@ impl EtcdClient {
         let awaits_response = matches!(self.wait, Wait::Response { .. });
         turn.check_timer(Timer::LockRequest, awaits_response, has_call.then_some(turn.options.retry_us))?;
         let left_us = if let Wait::Renewal { at_us } = self.wait {
-            Some(at_us.saturating_sub(turn.clock_us))
+            Some(at_us.saturating_sub(turn.clock_us()))
         } else {
             None
         };

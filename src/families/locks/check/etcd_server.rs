@@ -8,7 +8,7 @@ use lamplight_protocol::NodeId;
 use lamplight_raft::group::{self, Group, Payload};
 
 use super::etcd_history::{History, Received, State};
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::words;
 use crate::protocol::etcd::{Call, Change, Reply, Status, Store, Watch};
 use crate::protocol::{Message, Owner, Reason, Timer};
@@ -44,12 +44,12 @@ fn change_of(payload: &Payload<Store>) -> Option<Change> {
 
 impl EtcdServer {
     pub(super) fn step(&mut self, turn: &Turn<'_>, group: &Group<Store>, history: &mut History) -> Checked {
-        let (node, applied, was_serving) = (turn.node, group.applied_index(), self.term.is_some());
+        let (node, applied, was_serving) = (turn.id, group.applied_index(), self.term.is_some());
         if let Some((worker, &Message::Etcd(id, call, lease))) = turn.message() {
             let floor = history.last_index();
             history.calls.entry((worker, id)).or_insert(Received { call, lease, floor });
             let is_refused =
-                turn.sent().any(|sent| matches!(sent.1, Message::EtcdReply(_, Reply::NotLeader(_))));
+                turn.sends().any(|sent| matches!(sent.1, Message::EtcdReply(_, Reply::NotLeader(_))));
             require!(
                 was_serving || is_refused,
                 "{node} does not tell {worker} that it cannot serve {}",
@@ -95,7 +95,7 @@ impl EtcdServer {
             self.unapplied.extend(entries.map(|(index, entry)| (index, change_of(&entry.payload))));
         }
         self.track_leases(turn, group.is_ready().then_some(group.term()), state);
-        for (worker, sent) in turn.sent() {
+        for (worker, sent) in turn.sends() {
             let &Message::EtcdReply(id, reply) = sent else { continue };
             self.pending.retain(|other, pending| (*other, *pending) != (worker, id));
             if let Reply::Status(status) = reply {
@@ -103,7 +103,7 @@ impl EtcdServer {
             }
         }
         if let Some(deadline_us) = self.leases.values().map(|lease| lease.deadline_us).min() {
-            turn.check_expiry_timer(deadline_us.saturating_sub(turn.clock_us))?;
+            turn.check_expiry_timer(deadline_us.saturating_sub(turn.clock_us()))?;
         }
         self.check_watches(turn, state)
     }
@@ -114,14 +114,14 @@ impl EtcdServer {
         self.pending.retain(|_, _| !is_inherited);
         self.leases.retain(|lease, _| !is_inherited && state.leases.contains(lease));
         let extension_us = if is_inherited { group::Options::default().election_timeout_us_min } else { 0 };
-        let deadline_us = turn.clock_us + turn.options.ttl_us + extension_us;
+        let deadline_us = turn.clock_us() + turn.options.ttl_us + extension_us;
         for lease in state.leases.iter().filter(|_| term.is_some()) {
             self.leases.entry(*lease).or_insert(Lease { deadline_us, has_expired: false });
         }
     }
 
     fn check_revocations(&mut self, turn: &Turn<'_>, group: &Group<Store>, previous: u64) -> Checked {
-        let (node, now_us) = (turn.node, turn.clock_us);
+        let (node, now_us) = (turn.id, turn.clock_us());
         let last_known = self.unapplied.keys().next_back().copied().unwrap_or(previous);
         let appended = group.log().iter_from(last_known.max(group.log().base_index()) + 1);
         let revoked = appended.filter_map(|(_, entry)| match entry.payload {
@@ -137,7 +137,7 @@ impl EtcdServer {
                 "{node} revokes lease {id} {left_us} µs before it expires",
                 "{node} 在租约 {id} 过期前 {left_us} µs 就撤销了它"
             );
-            if left_us == 0 && turn.fires(Timer::Expiry) {
+            if left_us == 0 && turn.fired(Timer::Expiry) {
                 require!(
                     revoked.contains(id) || may_refuse,
                     "{node} does not revoke lease {id}, which has expired",
@@ -158,7 +158,7 @@ impl EtcdServer {
         previous: u64,
         history: &History,
     ) -> Checked {
-        let node = turn.node;
+        let node = turn.id;
         let Some(&Received { call, lease, floor }) = history.calls.get(&(worker, id)) else {
             return Err(evidence!(
                 "{node} responds to request {id}, which {worker} never sent",
@@ -173,7 +173,7 @@ impl EtcdServer {
         );
         let renewed = self.leases.get_mut(&lease).filter(|lease| !lease.has_expired);
         let is_renewed =
-            renewed.map(|lease| lease.deadline_us = turn.clock_us + turn.options.ttl_us).is_some();
+            renewed.map(|lease| lease.deadline_us = turn.clock_us() + turn.options.ttl_us).is_some();
         let change = match call {
             Call::Grant => Some(Change::Grant(lease)),
             Call::Enqueue => Some(Change::Enqueue(lease)),
@@ -195,7 +195,7 @@ impl EtcdServer {
     }
 
     fn check_watches(&mut self, turn: &Turn<'_>, state: &State) -> Checked {
-        let node = turn.node;
+        let node = turn.id;
         if let Some((worker, &Message::Watch(watch))) = turn.message() {
             self.watches.insert(worker, watch);
         }
@@ -203,7 +203,7 @@ impl EtcdServer {
         let is_due = |watch: &Watch| {
             state.deleted > watch.after && watch.key.is_none_or(|key| !state.keys.contains_key(&key))
         };
-        for (worker, sent) in turn.sent() {
+        for (worker, sent) in turn.sends() {
             if let &Message::Deleted(lease) = sent {
                 require!(
                     self.watches.remove(&worker).is_some_and(|watch| watch.lease == lease && is_due(&watch)),

@@ -27,7 +27,7 @@ pub(super) struct Journal {
 impl Journal {
     /// What the previous process left in the page cache counts as a write.
     pub(super) fn open(turn: &Turn<'_>) -> Journal {
-        let has_unsynced = turn.cluster.host(turn.node).is_some_and(|host| host.disk.has_unsynced());
+        let has_unsynced = turn.host.disk.has_unsynced();
         Journal { written: has_unsynced.into(), ..Journal::default() }
     }
 
@@ -62,9 +62,9 @@ impl Journal {
     }
 
     pub(super) fn check_responses(&mut self, turn: &Turn<'_>) -> Checked {
-        let node = turn.node;
+        let node = turn.id;
         for (to, sent) in
-            turn.sent().filter(|(_, sent)| matches!(sent, Message::Outcome(..) | Message::RedisReply(..)))
+            turn.sends().filter(|(_, sent)| matches!(sent, Message::Outcome(..) | Message::RedisReply(..)))
         {
             let Some(position) =
                 self.owed.iter().position(|(_, owed_to, owed)| (*owed_to, owed) == (to, sent))

@@ -21,6 +21,7 @@ mod zookeeper_server;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence, evidence_word};
 use lamplight_protocol::NodeId;
@@ -60,8 +61,8 @@ impl Checkable for Locks {
     const STEPS: u32 = 2_500;
     const OPERATION_KINDS: &'static [&'static str] = &["failover"];
 
-    fn step_checkers(_: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![Box::new(rules::Rules::default())]
+    fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
+        vec![PerNode::<Self, rules::Process>::boxed(setup)]
     }
 
     /// `servers` counts the lock servers. The workers and the storage node are added.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::words;
 use super::worker::{Transition, Verdict};
 use crate::protocol::redis::{Command, Reply, Set};
@@ -35,7 +35,7 @@ impl RedisClient {
 
     pub(super) fn observe(&mut self, turn: &Turn<'_>) -> Option<Verdict> {
         let attempt = self.attempt.as_mut().filter(|attempt| !attempt.is_granted)?;
-        if turn.fires(Timer::LockRequest) {
+        if turn.fired(Timer::LockRequest) {
             self.primary = turn.successor(self.primary);
             return Some(Verdict::Refused);
         }
@@ -63,7 +63,7 @@ impl RedisClient {
     }
 
     pub(super) fn check(&mut self, turn: &Turn<'_>, transition: Transition) -> Checked {
-        let (node, options) = (turn.node, turn.options);
+        let (node, options) = (turn.id, turn.options);
         let due = match transition {
             Transition::Begins { owner, highest_token } => {
                 let is_redlock = options.service == Service::Redlock;
@@ -72,7 +72,7 @@ impl RedisClient {
                 let (tokens, refusals) = (BTreeMap::new(), NodeSet::EMPTY);
                 self.attempt = Some(Attempt {
                     owner,
-                    since_us: turn.clock_us,
+                    since_us: turn.clock_us(),
                     asked,
                     tokens,
                     refusals,
@@ -88,7 +88,7 @@ impl RedisClient {
             Transition::Continues => None,
         };
         let (mut missing, previous) = (due.map_or(NodeSet::EMPTY, |(servers, _)| servers), self.request);
-        for (server, sent) in turn.sent() {
+        for (server, sent) in turn.sends() {
             let &Message::Redis(request, command) = sent else { continue };
             let Some((_, due)) = due.filter(|_| missing.contains(server)) else {
                 return Err(evidence!(

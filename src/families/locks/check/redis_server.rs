@@ -6,7 +6,7 @@ use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId};
 
 use super::journal::Journal;
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::words;
 use crate::protocol::redis::{Command, Key, Keyspace, Primary, Reply, Server, Update};
 use crate::protocol::{Message, Persistence, Record, Service, Timer};
@@ -51,7 +51,7 @@ impl RedisServer {
         records.iter().for_each(|record| file.add(Some(record)));
         let is_redlock = turn.options.service == Service::Redlock;
         let first =
-            Primary { epoch: 0, node: if is_redlock { turn.node } else { NodeId(turn.servers().start) } };
+            Primary { epoch: 0, node: if is_redlock { turn.id } else { NodeId(turn.servers().start) } };
         let has_served = records != [Record::Unused];
         let may_have_forgotten =
             !is_intact || (has_served && turn.options.persistence != Persistence::Always);
@@ -68,7 +68,7 @@ impl RedisServer {
     }
 
     pub(super) fn step(&mut self, turn: &Turn<'_>, server: &Server) -> Checked {
-        let (node, keys_before, role_before) = (turn.node, self.keys, (self.primary, self.is_delayed));
+        let (node, keys_before, role_before) = (turn.id, self.keys, (self.primary, self.is_delayed));
         self.journal.observe(turn, |record| self.file.add(record));
         let leads = self.primary.node == node;
         let mut response = None;
@@ -76,7 +76,7 @@ impl RedisServer {
             Some(&Input::Message { from, message: Message::Redis(id, command) }) => {
                 let reply = match leads {
                     _ if self.is_delayed => Reply::Unavailable,
-                    true => self.execute(command, turn.wall_us),
+                    true => self.execute(command, turn.wall_us()),
                     false => Reply::ReadOnly(self.primary.node),
                 };
                 response = Some((from, Message::RedisReply(id, reply)));
@@ -88,7 +88,7 @@ impl RedisServer {
             Some(Input::Operation(_)) if !leads => {
                 self.primary = Primary { epoch: self.primary.epoch + 1, node }
             }
-            Some(Input::Timer(Timer::Expiry)) if leads => self.expire(turn.wall_us),
+            Some(Input::Timer(Timer::Expiry)) if leads => self.expire(turn.wall_us()),
             Some(Input::Timer(Timer::RestartDelay)) => self.is_delayed = false,
             _ => {}
         }
@@ -112,7 +112,7 @@ impl RedisServer {
             "{node} 在其时钟为 {2} µs 时的数据是{0}，而不是{1}",
             words::keys(server.keys),
             words::keys(keys),
-            turn.wall_us
+            turn.wall_us()
         );
         require!(
             (server.primary, server.is_primary) == (primary, primary.node == node),
@@ -139,7 +139,7 @@ impl RedisServer {
             return Ok(());
         }
         if let Some(at_us) = keys.lock.and_then(|key| key.expires_us).filter(|_| primary.node == node) {
-            turn.check_expiry_timer(u64::try_from(at_us.saturating_sub(turn.wall_us)).unwrap_or(0))?;
+            turn.check_expiry_timer(u64::try_from(at_us.saturating_sub(turn.wall_us())).unwrap_or(0))?;
         }
         self.check_persistence(turn)?;
         self.check_replication(turn, has_new_role, keys != keys_before)
@@ -185,7 +185,7 @@ impl RedisServer {
 
     fn check_persistence(&mut self, turn: &Turn<'_>) -> Checked {
         let (node, persistence, Journal { written, requested, .. }) =
-            (turn.node, turn.options.persistence, &self.journal);
+            (turn.id, turn.options.persistence, &self.journal);
         let keys = (persistence != Persistence::Off).then_some(self.keys);
         let text = |keys: Option<Keyspace>| keys.map_or_else(|| evidence!("no keys", "空"), words::keys);
         require!(
@@ -214,14 +214,14 @@ impl RedisServer {
     }
 
     fn check_replication(&mut self, turn: &Turn<'_>, has_new_role: bool, has_new_keys: bool) -> Checked {
-        let (node, primary, is_ping) = (turn.node, self.primary, turn.fires(Timer::Ping));
+        let (node, primary, is_ping) = (turn.id, self.primary, turn.fired(Timer::Ping));
         if turn.options.service == Service::Redlock || turn.servers().len() == 1 {
             return Ok(());
         }
         turn.check_timer(Timer::Ping, true, (is_ping || has_new_role).then_some(PING_US))?;
         if primary.node != node {
             require!(
-                !is_ping || turn.sends(primary.node, &Message::Follows(primary)),
+                !is_ping || turn.sends_to(primary.node, &Message::Follows(primary)),
                 "{node} does not remind {} that it follows it",
                 "{node} 没有提醒 {} 自己是它的副本",
                 primary.node
@@ -229,7 +229,7 @@ impl RedisServer {
             return Ok(());
         }
         let updates = turn
-            .sent()
+            .sends()
             .filter_map(|(_, sent)| if let Message::Replicate(update) = sent { Some(*update) } else { None });
         let Some(update) = updates.last() else {
             let is_due = is_ping || has_new_keys || (has_new_role && turn.input.is_some());
@@ -254,7 +254,7 @@ impl RedisServer {
         );
         for replica in turn.servers().map(NodeId).filter(|server| *server != node) {
             require!(
-                turn.sends(replica, &Message::Replicate(update)),
+                turn.sends_to(replica, &Message::Replicate(update)),
                 "{node} does not send its keys to {replica}",
                 "{node} 没有把键发给 {replica}"
             );

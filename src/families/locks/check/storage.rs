@@ -7,7 +7,7 @@ use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 
 use super::journal::Journal;
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::words;
 use crate::protocol::{Access, Message, Outcome, Owner, Record, Register};
 
@@ -83,14 +83,14 @@ impl Storage {
         register: Option<&Register>,
         durable_token: u64,
     ) -> Checked {
-        let node = turn.node;
+        let node = turn.id;
         self.journal.observe(turn, |record| self.written = state_of(record));
         if let Some(((worker, &Message::Access(access)), state)) = turn.message().zip(self.state.as_mut()) {
             let outcome = state.access(access, turn.options.fencing);
             self.journal.owe(self.journal.written, worker, Message::Outcome(access.owner, outcome));
         }
         self.journal.check_responses(turn)?;
-        for (_, sent) in turn.sent() {
+        for (_, sent) in turn.sends() {
             if let Message::Outcome(_, Outcome::Rejected(token)) = *sent {
                 require!(
                     token <= durable_token,

@@ -8,7 +8,7 @@ use lamplight_protocol::{ClientId, EffectBody, Input, RequestId};
 
 use super::etcd_client::EtcdClient;
 use super::redis_client::RedisClient;
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::words;
 use super::zookeeper_client::ZookeeperClient;
 use super::zookeeper_server::Ensemble;
@@ -76,7 +76,7 @@ impl Worker {
     }
 
     pub(super) fn step(&mut self, turn: &Turn<'_>, actual: &worker::Worker, ensemble: &Ensemble) -> Checked {
-        let (node, before) = (turn.node, self.phase);
+        let (node, before) = (turn.id, self.phase);
         let verdict = match &mut self.library {
             Library::Redis(client) => client.observe(turn),
             Library::Etcd(client) => client.observe(turn),
@@ -86,7 +86,7 @@ impl Worker {
             }
         };
         let response =
-            self.advance(turn, if turn.fires(Timer::Validity) { Some(Verdict::Lapsed) } else { verdict });
+            self.advance(turn, if turn.fired(Timer::Validity) { Some(Verdict::Lapsed) } else { verdict });
         let phase = self.phase;
         require!(
             actual.phase == phase,
@@ -204,21 +204,21 @@ impl Worker {
 
     fn check_access(&self, turn: &Turn<'_>, is_new_phase: bool) -> Checked {
         let write = match self.phase {
-            _ if !is_new_phase && !turn.fires(Timer::StorageRequest) => None,
+            _ if !is_new_phase && !turn.fired(Timer::StorageRequest) => None,
             Phase::Reading => Some(None),
             Phase::Writing(value) => Some(Some(value)),
             _ => None,
         };
         let due = self.owner.zip(write).map(|(owner, write)| Access { owner, token: self.token, write });
         let sent = || {
-            turn.sent()
+            turn.sends()
                 .filter_map(|(_, sent)| if let Message::Access(access) = sent { Some(*access) } else { None })
         };
         require!(
             sent().eq(due),
             "{} is {}, and does not send exactly the access that is due (due: {}; sent: {})",
             "{} {}，发出的访问与应发的不符（应发：{}；实发：{}）",
-            turn.node,
+            turn.id,
             words::phase(self.phase),
             words::list(due.into_iter().map(words::access)),
             words::list(sent().map(words::access))
@@ -227,11 +227,11 @@ impl Worker {
     }
 
     fn check_timers(&self, turn: &Turn<'_>, is_new_phase: bool, verdict: Option<Verdict>) -> Checked {
-        let (node, phase, options) = (turn.node, self.phase, turn.options);
+        let (node, phase, options) = (turn.id, self.phase, turn.options);
         let retry_us = options.retry_us;
         // The outcome of a write in flight is awaited until the whole TTL has passed.
         let wait_us = if phase == Phase::Unconfirmed { retry_us + options.ttl_us / 10 } else { retry_us };
-        let restart_us = (is_new_phase || turn.fires(Timer::StorageRequest)).then_some(wait_us);
+        let restart_us = (is_new_phase || turn.fired(Timer::StorageRequest)).then_some(wait_us);
         let awaits_storage = matches!(phase, Phase::Reading | Phase::Writing(_) | Phase::Unconfirmed);
         turn.check_timer(Timer::StorageRequest, awaits_storage, restart_us)?;
         turn.check_timer(
@@ -239,7 +239,7 @@ impl Worker {
             matches!(phase, Phase::Working(_)),
             is_new_phase.then_some(options.work_us),
         )?;
-        let backoff_us = turn.sets(Timer::Backoff).filter(|_| is_new_phase);
+        let backoff_us = turn.timer_started(Timer::Backoff).filter(|_| is_new_phase);
         turn.check_timer(Timer::Backoff, phase == Phase::BackingOff, backoff_us)?;
         require!(
             backoff_us.is_none_or(|us| us.abs_diff(retry_us) <= retry_us.div_ceil(2)),

@@ -7,7 +7,7 @@ use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::EffectBody;
 use lamplight_zab::protocol::{self as zab, ClientPacket, Error, Request};
 
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use super::worker::{Transition, Verdict};
 use super::zookeeper_server::Ensemble;
 use crate::protocol::{Message, Reason, Timer};
@@ -35,7 +35,7 @@ impl ZookeeperClient {
         entered: Option<u64>,
         ensemble: &Ensemble,
     ) -> Checked<Option<Verdict>> {
-        let (node, was_connected) = (turn.node, self.is_connected);
+        let (node, was_connected) = (turn.id, self.is_connected);
         let (mut is_stray, mut has_ended) = (false, false);
         for effect in turn.effects {
             let Reason::Zab(why) = effect.why else { continue };
@@ -53,7 +53,7 @@ impl ZookeeperClient {
         }
         self.has_disconnected = was_connected && !self.is_connected;
         if self.is_connected && !is_stray && matches!(turn.message(), Some((_, Message::Zab(_)))) {
-            self.heard_us = turn.clock_us;
+            self.heard_us = turn.clock_us();
         }
         if has_ended {
             return Ok(Some(Verdict::Lapsed));
@@ -101,7 +101,7 @@ impl ZookeeperClient {
             return Ok(());
         };
         let Some(ClientPacket::Request(request)) = segment.message() else { return Ok(()) };
-        let (node, watch_all) = (turn.node, turn.options.watch_all);
+        let (node, watch_all) = (turn.id, turn.options.watch_all);
         let with = |watch: bool| match watch {
             true => evidence_word!("with a watch", "并设置监听"),
             false => evidence_word!("without a watch", "且不设置监听"),
@@ -141,7 +141,7 @@ impl ZookeeperClient {
     }
 
     pub(super) fn check(&mut self, turn: &Turn<'_>, transition: Transition, believes: bool) -> Checked {
-        let node = turn.node;
+        let node = turn.id;
         match transition {
             Transition::Begins { owner, .. } => self.prefix = Some(format!("{node}-{:08x}-", owner.nonce)),
             Transition::Ends => self.prefix = None,

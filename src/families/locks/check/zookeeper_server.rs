@@ -9,7 +9,7 @@ use lamplight_check::require;
 use lamplight_protocol::EffectBody;
 use lamplight_zab::protocol::{self as zab, Change, Packet, SessionId, Tree};
 
-use super::turn::{Checked, Turn};
+use super::turn::{Checked, Turn, TurnExt};
 use crate::protocol::{Message, Reason, Record, Timer};
 
 /// Twelve of the longest ticks: a report of a session can wait for a ping and for retransmissions.
@@ -53,12 +53,12 @@ impl ZookeeperServer {
             self.0 = None;
             return Ok(());
         }
-        let (node, now_us, clock_us) = (turn.node, turn.cluster.now_us(), turn.clock_us);
+        let (node, now_us, clock_us) = (turn.id, turn.cluster.now_us(), turn.clock_us());
         let reign = self.0.get_or_insert_with(|| {
             let (heard_us, closed) = Default::default();
             Reign { since_us: now_us, began_us: clock_us, hurried_us: None, heard_us, closed }
         });
-        let is_tick = turn.fires(Timer::Zab(zab::Timer::Tick));
+        let is_tick = turn.fired(Timer::Zab(zab::Timer::Tick));
         if is_tick && turn.is_chosen {
             reign.hurried_us = Some(clock_us);
         }
@@ -96,10 +96,10 @@ impl ZookeeperServer {
 
 impl Reign {
     fn check_proposal(&mut self, turn: &Turn<'_>, txn: &zab::Txn, ensemble: &mut Ensemble) -> Checked {
-        let (node, ttl_us) = (turn.node, turn.options.ttl_us);
+        let (node, ttl_us) = (turn.id, turn.options.ttl_us);
         match &txn.change {
             Change::CreateSession => {
-                self.heard_us.insert(SessionId(txn.zxid), turn.clock_us);
+                self.heard_us.insert(SessionId(txn.zxid), turn.clock_us());
                 ensemble.active_us.insert(SessionId(txn.zxid), turn.cluster.now_us());
             }
             Change::Create { path, owner, .. } => {
@@ -113,7 +113,7 @@ impl Reign {
             Change::CloseSession(session) => {
                 self.closed.insert(*session);
                 let heard_us = self.heard_us.remove(session).unwrap_or(self.began_us);
-                let silent_us = turn.clock_us.saturating_sub(heard_us);
+                let silent_us = turn.clock_us().saturating_sub(heard_us);
                 // Timers on a drifting clock are rounded.
                 require!(
                     silent_us >= ttl_us - ttl_us / 200 || self.hurried_us >= Some(heard_us),
