@@ -21,6 +21,7 @@ mod words;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence, evidence_word};
 use lamplight_protocol::{ClientId, NodeId};
@@ -73,7 +74,7 @@ impl Checkable for Monitoring {
     const OPERATION_KINDS: &'static [&'static str] = &["load change", "slow server"];
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![Box::new(nodes::Nodes::new(setup.nodes))]
+        vec![PerNode::<Self, nodes::Process>::boxed(setup), Box::new(nodes::Replies)]
     }
 
     /// `servers` counts the servers. The four other roles are added.

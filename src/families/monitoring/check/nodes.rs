@@ -1,33 +1,31 @@
 //! Gives each incarnation of a node the checkers of its role, and shows them its steps and its disk.
 
-use lamplight_check::Replacement;
+use std::collections::BTreeMap;
+
 use lamplight_check::audit::Audit;
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop};
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{evidence_word, require};
-use lamplight_protocol::wal::{self, Recovered};
+use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{EffectBody, Input, NodeId};
-use lamplight_sim::{Cluster, Happening, Intervention, Step};
+use lamplight_sim::{Cluster, Step};
 
 use super::cases::Cases;
 use super::turn::{Checked, Durable, Incarnation, Turn, same};
 use super::{index, log, pager, prometheus, server, shipper, source};
 use crate::protocol::{Answer, Command, INDEX, Monitoring, PAGER, PROMETHEUS, Record, SOURCE};
 
-#[derive(Default)]
-struct Node {
-    /// Empty after a finding until the node restarts, because later findings would only follow from the first.
-    checkers: Vec<Box<dyn Incarnation>>,
-    durable: Durable,
-}
+pub(super) struct Process(Vec<Box<dyn Incarnation>>);
 
-pub(super) struct Nodes {
-    nodes: Vec<Node>,
+#[derive(Default)]
+pub(super) struct Shared {
+    durable: BTreeMap<NodeId, Durable>,
     cases: Cases,
 }
 
-impl Nodes {
-    pub(super) fn new(count: u16) -> Nodes {
-        Nodes { nodes: (0..count).map(|_| Node::default()).collect(), cases: Cases::default() }
+impl Shared {
+    fn turn<'a>(&self, step: &'a NodeStep<'a, Monitoring>) -> Turn<'a> {
+        Turn { step, durable: self.durable.get(&step.id).copied().unwrap_or_default() }
     }
 }
 
@@ -79,13 +77,38 @@ fn check_reply(turn: &Turn<'_>, input: &Input<Monitoring>) -> Checked {
     )
 }
 
-impl StepChecker<Monitoring> for Nodes {
-    fn checks_disks(&self) -> bool {
-        true
+/// The rule for replies needs no model, so it still applies after a finding has dropped a node's [`Process`].
+pub(super) struct Replies;
+
+impl StepChecker<Monitoring> for Replies {
+    fn step(&mut self, cluster: &Cluster<Monitoring>, step: &Step<'_, Monitoring>) -> Option<String> {
+        let step = &NodeStep::of(cluster, step)?;
+        let finding = check_reply(&Turn { step, durable: Durable::default() }, step.input?).err()?;
+        Some(format!("{} {finding}", step.id))
+    }
+}
+
+impl NodeModel<Monitoring> for Process {
+    type Shared = Shared;
+
+    fn start(
+        step: &mut NodeStep<'_, Monitoring>,
+        _: Option<Self>,
+        shared: &mut Shared,
+    ) -> Result<Option<Self>, Stop> {
+        // The step's own writes have not reached the disk yet. After a kill, it includes unsynced records.
+        Ok(Some(Process(start(&shared.turn(step), &step.disk(), &mut shared.cases)?)))
     }
 
-    fn durable(&mut self, node: NodeId, record: &Record) {
-        let Some(Node { durable, .. }) = self.nodes.get_mut(node.index()) else { return };
+    fn step(&mut self, step: &mut NodeStep<'_, Monitoring>, shared: &mut Shared) -> Result<(), Stop> {
+        let Some(input) = step.input else { return Ok(()) };
+        let turn = shared.turn(step);
+        check_reply(&turn, input)?;
+        Ok(self.0.iter_mut().try_for_each(|checker| checker.input(&turn, input, &mut shared.cases))?)
+    }
+
+    fn durable(shared: &mut Shared, node: NodeId, record: &Record) {
+        let durable = shared.durable.entry(node).or_default();
         match record {
             Record::Round(round) => durable.newest_round_ms = Some(round.at_ms),
             Record::Segment(first, lines) => durable.documents = first + lines.len() as u64,
@@ -93,42 +116,11 @@ impl StepChecker<Monitoring> for Nodes {
         }
     }
 
-    fn replaced(&mut self, node: NodeId, _: Replacement) {
-        if let Some(node) = self.nodes.get_mut(node.index()) {
-            node.durable = Durable::default();
-        }
+    fn replaced(shared: &mut Shared, node: NodeId) {
+        shared.durable.remove(&node);
     }
 
-    fn step(&mut self, cluster: &Cluster<Monitoring>, step: &Step<'_, Monitoring>) -> Option<String> {
-        let id = step.party?.node()?;
-        let (host, watched, cases) = (cluster.host(id)?, self.nodes.get_mut(id.index())?, &mut self.cases);
-        let turn = Turn {
-            id,
-            nodes: cluster.setup().nodes,
-            options: &cluster.setup().options,
-            node: cluster.node(id)?,
-            effects: step.effects,
-            wall_us: host.clock.reading_us(step.time_us),
-            process_us: host.process_us(step.time_us),
-            durable: watched.durable,
-        };
-        let checked = match step.happening {
-            Happening::Boot | Happening::Intervention { act: Intervention::Restart { .. }, .. } => {
-                // The step's own writes have not reached the disk yet. After a kill, this includes unsynced records.
-                let disk = wal::recover(&host.disk.bytes());
-                start(&turn, &disk, cases).map(|checkers| watched.checkers = checkers)
-            }
-            Happening::Input { input: Some(input), .. } => check_reply(&turn, input).and_then(|()| {
-                watched.checkers.iter_mut().try_for_each(|checker| checker.input(&turn, input, cases))
-            }),
-            _ => Ok(()),
-        };
-        let finding = checked.err()?;
-        watched.checkers.clear();
-        Some(format!("{id} {finding}"))
-    }
-
-    fn audit(&self, audit: &mut Audit) {
-        self.cases.audit(audit);
+    fn audit(shared: &Shared, audit: &mut Audit) {
+        shared.cases.audit(audit);
     }
 }

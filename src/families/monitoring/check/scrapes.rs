@@ -40,7 +40,7 @@ fn metrics_of(round: &Round, target: NodeId) -> Option<&Metrics> {
 
 impl Scrapes {
     pub(super) fn start(turn: &Turn<'_>, records: &[Record]) -> Checked<Scrapes> {
-        if !matches!(turn.timer(Timer::Scrape), TimerChange::SetToUs(0..=1_000)) {
+        if !matches!(turn.timer(Timer::Scrape), TimerChange::Set(0..=1_000)) {
             return Err(evidence!("does not start to scrape at once", "没有立即开始抓取"));
         }
         let mut scrapes =
@@ -89,10 +89,10 @@ impl Scrapes {
     /// time until the multiple after that.
     fn open(&mut self, turn: &Turn<'_>, cases: &mut Cases) -> u64 {
         let interval_us = turn.options.scrape_interval_us.max(1) as i64;
-        let phase_us = turn.wall_us.rem_euclid(interval_us);
+        let phase_us = turn.wall_us().rem_euclid(interval_us);
         let late_us =
             if phase_us >= interval_us - interval_us / 10 { phase_us - interval_us } else { phase_us };
-        let at_ms = u64::try_from(turn.wall_us - late_us).ok().map(|at_us| at_us / 1_000);
+        let at_ms = u64::try_from(turn.wall_us() - late_us).ok().map(|at_us| at_us / 1_000);
         if late_us <= interval_us / 10 && at_ms > self.written.back().map(|round| round.at_ms) {
             self.open_ms = at_ms.filter(|_| self.unsynced < UNSYNCED_MAX);
             cases.skipped_scrapes += u64::from(self.open_ms.is_none());

@@ -146,7 +146,7 @@ impl Incarnation for Server {
             Input::Message { message: Message::Request(request), .. } => {
                 let capacity = usize::from(turn.options.slots) + turn.options.queue as usize;
                 if self.in_service.len() + self.queue.len() < capacity {
-                    self.queue.push_back(Job { request, arrived_us: turn.process_us });
+                    self.queue.push_back(Job { request, arrived_us: turn.clock_us() });
                     None
                 } else {
                     self.rejected += 1;
@@ -154,7 +154,7 @@ impl Incarnation for Server {
                 }
             }
             Input::Timer(Timer::Service(slot)) => self.in_service.remove(&slot).map(|job| {
-                let latency_us = turn.process_us.saturating_sub(job.arrived_us);
+                let latency_us = turn.clock_us().saturating_sub(job.arrived_us);
                 self.latency_sum_us += latency_us;
                 for (count, bound) in self.at_most.iter_mut().zip(BOUNDS_SECONDS) {
                     *count += u64::from(latency_us as f64 / 1e6 <= bound);

@@ -42,9 +42,8 @@ impl Source {
             same(evidence_word!("its rate", "速率"), source.rate, rate)?;
         }
         match (turn.timer(Timer::Arrival), rate) {
-            (TimerChange::Cancelled, 0) => Ok(()),
-            (TimerChange::SetToUs(gap_us), 1..) => match self.gaps.add(gap_us as f64 * f64::from(rate) / 1e6)
-            {
+            (TimerChange::Canceled, 0) => Ok(()),
+            (TimerChange::Set(gap_us), 1..) => match self.gaps.add(gap_us as f64 * f64::from(rate) / 1e6) {
                 Some(mean) => Err(evidence!(
                     "waits {mean:.2} times as long between requests as its rate implies",
                     "的请求间隔是其速率所对应间隔的 {mean:.2} 倍"

@@ -1,13 +1,16 @@
 //! One step of one node, and the comparisons that every checker makes with its effects.
 
 use std::collections::VecDeque;
+use std::ops::Deref;
 
+use lamplight_check::node_step::NodeStep;
+pub(super) use lamplight_check::node_step::TimerChange;
 use lamplight_check::{evidence, evidence_word};
-use lamplight_protocol::{Effect, EffectBody, Input, NodeId, SyncId};
+use lamplight_protocol::{EffectBody, Input, NodeId, SyncId};
 
 use super::cases::Cases;
 use super::words::Words;
-use crate::protocol::{Answer, Message, Monitoring, Options, Reason, Record, Timer};
+use crate::protocol::{Answer, Message, Monitoring, Reason, Record, Timer};
 
 /// A finding is a sentence without its subject, which is the node.
 pub(super) type Checked<T = ()> = Result<T, String>;
@@ -25,31 +28,24 @@ pub(super) struct Durable {
 }
 
 pub(super) struct Turn<'a> {
-    pub(super) id: NodeId,
-    pub(super) nodes: u16,
-    pub(super) options: &'a Options,
-    /// The state after the step. Checkers only compare it with what they have computed.
-    pub(super) node: &'a Monitoring,
-    pub(super) effects: &'a [Effect<Monitoring>],
-    pub(super) wall_us: i64,
-    pub(super) process_us: u64,
+    pub(super) step: &'a NodeStep<'a, Monitoring>,
     pub(super) durable: Durable,
 }
 
-/// What a step did last to one timer.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum TimerChange {
-    Untouched,
-    Cancelled,
-    SetToUs(u64),
+impl<'a> Deref for Turn<'a> {
+    type Target = NodeStep<'a, Monitoring>;
+
+    fn deref(&self) -> &Self::Target {
+        self.step
+    }
 }
 
 impl Words for TimerChange {
     fn words(&self) -> String {
         match self {
-            TimerChange::Untouched => evidence!("unchanged", "保持不变"),
-            TimerChange::Cancelled => evidence!("canceled", "被取消"),
-            TimerChange::SetToUs(after_us) => evidence!("set to {after_us} µs", "被设为 {after_us} µs"),
+            TimerChange::Unchanged => evidence!("unchanged", "保持不变"),
+            TimerChange::Canceled => evidence!("canceled", "被取消"),
+            TimerChange::Set(after_us) => evidence!("set to {after_us} µs", "被设为 {after_us} µs"),
         }
     }
 }
@@ -80,13 +76,6 @@ pub(super) fn same<T: PartialEq + Words>(what: &str, actual: T, expected: T) -> 
 }
 
 impl<'a> Turn<'a> {
-    pub(super) fn sends(&self) -> impl Iterator<Item = (NodeId, &'a Message)> + use<'a> {
-        self.effects.iter().filter_map(|effect| match &effect.body {
-            EffectBody::Send { to, message } => Some((*to, message)),
-            _ => None,
-        })
-    }
-
     /// The step sends exactly these messages, among those of the kinds that `is_own` selects.
     pub(super) fn must_send(&self, is_own: fn(&Message) -> bool, expected: &[(NodeId, Message)]) -> Checked {
         let sent = || self.sends().filter(|(_, message)| is_own(message));
@@ -119,21 +108,10 @@ impl<'a> Turn<'a> {
         })
     }
 
-    pub(super) fn timer(&self, which: Timer) -> TimerChange {
-        let change = self.effects.iter().rev().find_map(|effect| match effect.body {
-            EffectBody::SetTimer { timer, after_us } if timer == which => {
-                Some(TimerChange::SetToUs(after_us))
-            }
-            EffectBody::CancelTimer { timer } if timer == which => Some(TimerChange::Cancelled),
-            _ => None,
-        });
-        change.unwrap_or(TimerChange::Untouched)
-    }
-
     /// The step sets the timer to this duration, or leaves it alone if there is none.
     pub(super) fn must_set(&self, timer: Timer, after_us: Option<u64>) -> Checked {
         let (actual, expected) =
-            (self.timer(timer), after_us.map_or(TimerChange::Untouched, TimerChange::SetToUs));
+            (self.timer(timer), after_us.map_or(TimerChange::Unchanged, TimerChange::Set));
         if actual == expected {
             return Ok(());
         }
