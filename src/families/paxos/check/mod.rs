@@ -16,7 +16,7 @@ use lamplight_check::checkable::Tolerance;
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::explore::Model;
 use lamplight_check::history::OperationOf;
-use lamplight_check::node_step::EachNode;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, evidence, key_value};
 use lamplight_protocol::key_value::{Outcome, TEXT_BYTES_MAX};
@@ -91,7 +91,7 @@ impl Checkable for Synod {
     type Judge = SynodJudge;
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![EachNode::<Self, synod_rules::Rules>::boxed(setup)]
+        vec![PerNode::<Self, synod_rules::Rules>::boxed(setup)]
     }
 
     /// There is one decision in a run, and it is interesting until it has been learned everywhere; so faults
@@ -276,7 +276,7 @@ impl Checkable for MultiPaxos {
     type Judge = MultiJudge;
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![EachNode::<Self, multi_rules::Rules>::boxed(setup)]
+        vec![PerNode::<Self, multi_rules::Rules>::boxed(setup)]
     }
 
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<MultiPaxos> {

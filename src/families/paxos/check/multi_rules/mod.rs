@@ -7,8 +7,7 @@ mod reads;
 mod replica;
 mod tenure;
 
-use lamplight_check::audit::Audit;
-use lamplight_check::node_step::{NodeRules, NodeStep, Obligations, Verdict};
+use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop};
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, NodeId, NodeSet};
@@ -57,27 +56,28 @@ pub(super) struct Rules {
     election: Election,
 }
 
-impl NodeRules<MultiPaxos> for Rules {
+impl NodeModel<MultiPaxos> for Rules {
     type Shared = Chosen;
+    const PROPERTY: Option<&'static str> = Some("replicas apply the chosen log");
 
-    fn start(step: &Step<'_>) -> Self {
+    fn start(step: &mut Step<'_>, _: Option<Self>, _: &mut Chosen) -> Result<Option<Self>, Stop> {
         let disk = step.disk();
         let is_intact = !matches!(disk.tail, Tail::Damaged { .. })
             && disk.records.first() == Some(&Record::Formatted { node: step.id });
         let has_role = step.acceptors().union(step.options.proposers(step.nodes)).contains(step.id);
         let is_quarantined = has_role && !is_intact;
         let log = if is_quarantined { Log::default() } else { Log::of(&disk.records) };
-        Rules {
+        Ok(Some(Rules {
             is_quarantined,
             promise: log.promise,
             responses: Obligations::default(),
             replica: Replica::new(&log),
             election: Election::new(log.promise),
             log,
-        }
+        }))
     }
 
-    fn step(&mut self, step: &Step<'_>, chosen: &mut Chosen) -> Verdict {
+    fn step(&mut self, step: &mut Step<'_>, chosen: &mut Chosen) -> Result<(), Stop> {
         require!(
             step.node.is_out() == self.is_quarantined,
             "{}",
@@ -97,7 +97,9 @@ impl NodeRules<MultiPaxos> for Rules {
         for effect in step.effects {
             match &effect.body {
                 EffectBody::Append { .. } | EffectBody::Rewrite { .. } if self.is_quarantined => {
-                    return Err(evidence!("wrote to its disk while quarantined", "在隔离停用期间写入了磁盘"));
+                    return Err(
+                        evidence!("wrote to its disk while quarantined", "在隔离停用期间写入了磁盘").into()
+                    );
                 }
                 EffectBody::Append { record } => {
                     self.log.append(record)?;
@@ -116,14 +118,9 @@ impl NodeRules<MultiPaxos> for Rules {
         let applied_before = self.replica.applied;
         self.replica.step(step, &self.log, self.responses.is_rewriting(), chosen)?;
         let heard = self.election.step(step, handled, &self.log, applied_before, chosen)?;
-        self.replica.notice_gap(step, heard)
-    }
-
-    fn audit(chosen: &Chosen, audit: &mut Audit) {
-        const PROPERTY: &str = "replicas apply the chosen log";
-        match chosen.has_forgotten {
-            true => audit.paused(PROPERTY, "a replica lagged further than the checker remembers"),
-            false => audit.checked(PROPERTY),
+        if chosen.has_forgotten {
+            step.report(Err(Stop::Undecided("a replica lagged further than the checker remembers")));
         }
+        Ok(self.replica.notice_gap(step, heard)?)
     }
 }

@@ -4,7 +4,7 @@ mod acceptor;
 mod learner;
 mod proposer;
 
-use lamplight_check::node_step::{NodeRules, NodeStep, Verdict};
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop};
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, NodeSet};
@@ -50,19 +50,24 @@ pub(super) struct Rules {
     proposer: Proposer,
 }
 
-impl NodeRules<Synod> for Rules {
+impl NodeModel<Synod> for Rules {
     type Shared = ();
 
-    fn start(step: &Step<'_>) -> Self {
+    fn start(step: &mut Step<'_>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
         let disk = step.disk();
         let is_intact = !matches!(disk.tail, Tail::Damaged { .. })
             && disk.records.first() == Some(&Record::Formatted { node: step.id });
         let is_quarantined = !is_intact && step.acceptors().union(step.proposers()).contains(step.id);
         let acceptor = Acceptor::new(if is_quarantined { &[] } else { &disk.records });
-        Rules { is_quarantined, acceptor, learner: Learner::default(), proposer: Proposer::default() }
+        Ok(Some(Rules {
+            is_quarantined,
+            acceptor,
+            learner: Learner::default(),
+            proposer: Proposer::default(),
+        }))
     }
 
-    fn step(&mut self, step: &Step<'_>, (): &mut ()) -> Verdict {
+    fn step(&mut self, step: &mut Step<'_>, (): &mut ()) -> Result<(), Stop> {
         require!(
             step.node.is_out() == self.is_quarantined,
             "{}",
@@ -80,6 +85,6 @@ impl NodeRules<Synod> for Rules {
         let promised = self.acceptor.step(step, knew)?;
         let is_asked = self.learner.step(step, self.proposer.proposing())?;
         self.proposer.highest = self.proposer.highest.max(logged).max(promised);
-        self.proposer.step(step, promised, is_asked, &self.acceptor, &self.learner)
+        Ok(self.proposer.step(step, promised, is_asked, &self.acceptor, &self.learner)?)
     }
 }
