@@ -31,7 +31,7 @@ use lamplight_check::expectations::round_trip_us;
 use lamplight_check::faults::{AIMED_PPM, LateMessages};
 use lamplight_check::history::{Operation as Asked, OperationOf};
 use lamplight_check::linearizability::{self, Model, Verdict};
-use lamplight_check::node_step::EachNode;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, evidence};
 use lamplight_protocol::{ClientId, NodeId};
@@ -330,7 +330,7 @@ impl Checkable for TwoPhaseCommit {
     type Judge = Records<TwoPhase>;
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![EachNode::<Self, rules::Rules>::boxed(setup)]
+        vec![PerNode::<Self, rules::Rules>::boxed(setup)]
     }
 
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Self> {
@@ -443,7 +443,7 @@ impl Checkable for ThreePhaseCommit {
     type Judge = Records<ThreePhase>;
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![EachNode::<Self, rules::Rules>::boxed(setup)]
+        vec![PerNode::<Self, rules::Rules>::boxed(setup)]
     }
 
     const NON_BLOCKING: bool = true;

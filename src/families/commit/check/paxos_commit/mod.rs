@@ -8,7 +8,7 @@ use lamplight_check::audit::Audit;
 use lamplight_check::expectations::round_trip_us;
 use lamplight_check::faults::LateMessages;
 use lamplight_check::history::OperationOf;
-use lamplight_check::node_step::EachNode;
+use lamplight_check::node_step::PerNode;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
@@ -33,7 +33,7 @@ impl Checkable for PaxosCommit {
     type Judge = disks::Disks;
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![EachNode::<Self, rules::Rules>::boxed(setup)]
+        vec![PerNode::<Self, rules::Rules>::boxed(setup)]
     }
 
     const STEPS: u32 = 2_000;

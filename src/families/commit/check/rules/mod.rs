@@ -6,7 +6,7 @@ mod participant;
 mod site_log;
 mod termination;
 
-use lamplight_check::node_step::{NodeRules, NodeStep, Obligations, Verdict};
+use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop, Verdict};
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
@@ -144,10 +144,10 @@ pub(super) struct Rules {
     records: usize,
 }
 
-impl<V: Configured> NodeRules<Node<V>> for Rules {
+impl<V: Configured> NodeModel<Node<V>> for Rules {
     type Shared = ();
 
-    fn start(step: &Step<'_, V>) -> Self {
+    fn start(step: &mut Step<'_, V>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
         let (disk, config) = (step.disk(), V::config(step.options));
         let incarnation = last_incarnation(&disk.records).saturating_add(1);
         let role = match step.id {
@@ -157,10 +157,16 @@ impl<V: Configured> NodeRules<Node<V>> for Rules {
         };
         let start = appended(step)
             .find_map(|(record, sync)| sync.filter(|_| *record == Record::Started { incarnation }));
-        Rules { role, incarnation, start, syncs: Obligations::default(), records: disk.records.len() }
+        Ok(Some(Rules {
+            role,
+            incarnation,
+            start,
+            syncs: Obligations::default(),
+            records: disk.records.len(),
+        }))
     }
 
-    fn step(&mut self, step: &Step<'_, V>, (): &mut ()) -> Verdict {
+    fn step(&mut self, step: &mut Step<'_, V>, (): &mut ()) -> Result<(), Stop> {
         let (config, duty) = (V::config(step.options), step.node.duty());
         if matches!(self.role, Role::Quarantined) {
             require!(
@@ -217,10 +223,11 @@ impl<V: Configured> NodeRules<Node<V>> for Rules {
             );
         }
         match &mut self.role {
-            Role::Quarantined => Ok(()),
-            Role::Coordinator(coordinator) => coordinator.step(step, config, resumes),
-            Role::Participant(participant) => participant.step(step, config, resumes),
+            Role::Quarantined => {}
+            Role::Coordinator(coordinator) => coordinator.step(step, config, resumes)?,
+            Role::Participant(participant) => participant.step(step, config, resumes)?,
         }
+        Ok(())
     }
 }
 

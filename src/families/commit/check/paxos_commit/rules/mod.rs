@@ -5,7 +5,7 @@ mod leader;
 mod log;
 mod participant;
 
-use lamplight_check::node_step::{NodeRules, NodeStep, Obligations, Verdict};
+use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop};
 use lamplight_check::require;
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
@@ -69,22 +69,22 @@ pub(super) struct Rules {
     leader: Leader,
 }
 
-impl NodeRules<PaxosCommit> for Rules {
+impl NodeModel<PaxosCommit> for Rules {
     type Shared = ();
 
-    fn start(step: &Step<'_>) -> Self {
+    fn start(step: &mut Step<'_>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
         let disk = step.disk();
-        Rules {
+        Ok(Some(Rules {
             is_quarantined: disk.records.is_empty() || matches!(disk.tail, Tail::Damaged { .. }),
             is_ready: false,
             log: Log::of(&disk.records),
             responses: Responses::default(),
             participant: Participant::default(),
             leader: Leader::default(),
-        }
+        }))
     }
 
-    fn step(&mut self, step: &Step<'_>, (): &mut ()) -> Verdict {
+    fn step(&mut self, step: &mut Step<'_>, (): &mut ()) -> Result<(), Stop> {
         let (duty, is_silent) = (step.node.duty, step.sends().next().is_none());
         if self.is_quarantined {
             require!(
@@ -103,13 +103,11 @@ impl NodeRules<PaxosCommit> for Rules {
                 "does not wait until its recovered log is durable",
                 "没有等待恢复出的日志持久化"
             );
-            return match step.input {
-                Some(_) => Ok(()),
-                None => self
-                    .participant
-                    .recover(step, &self.log)
-                    .and_then(|()| acceptor::check_stored(step, &self.log)),
-            };
+            if step.input.is_none() {
+                self.participant.recover(step, &self.log)?;
+                acceptor::check_stored(step, &self.log)?;
+            }
+            return Ok(());
         }
         require!(
             duty == Duty::TakesPart,
@@ -128,6 +126,6 @@ impl NodeRules<PaxosCommit> for Rules {
             self.responses.release(|(receiver, owed)| *receiver == to && owed == sent);
         }
         self.responses.release(|(_, owed)| owed.txn().is_some_and(|txn| self.log.is_finished(txn)));
-        self.responses.check()
+        Ok(self.responses.check()?)
     }
 }
