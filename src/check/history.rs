@@ -62,9 +62,11 @@ impl<P: Participant> OperationLog<P> {
         history
     }
 
-    /// How many of them have their final answer.
+    /// How many of them have a final response. A timeout, or a response that leaves the outcome unknown, is not one.
     pub fn answered(&self) -> usize {
-        self.operations.len() - self.under_way.len()
+        let unknown = P::timeout_answer();
+        let responses = self.operations.iter().filter_map(|operation| operation.answered.as_ref());
+        responses.filter(|(_, response)| Some(response) != unknown.as_ref()).count()
     }
 
     fn asked(&mut self, step: u32, client: ClientId, request: RequestId, command: &P::Command) {

@@ -308,6 +308,17 @@ pub const OF_EVERY_CLIENT: &[FactName] = &[
             )
         }),
     },
+    FactName {
+        key: "ended",
+        kind: FactKind::Number,
+        says: Caption::new(|lang| {
+            word!(
+                lang,
+                "the number of requests that were answered or timed out",
+                "已收到响应或已超时的请求数"
+            )
+        }),
+    },
 ];
 
 /// What is said of clients.
@@ -339,7 +350,8 @@ pub fn client_fact<P: Participant>(
 pub fn of_client<P: Participant>(client: &Client<P>, key: &str) -> FactValue {
     match key {
         "asked" => FactValue::number(client.issued),
-        "answered" => FactValue::number(client.done),
+        "answered" => FactValue::number(client.answered()),
+        "ended" => FactValue::number(client.done),
         "waiting" => FactValue::Flag(client.outstanding.is_some()),
         _ => FactValue::None,
     }

@@ -206,6 +206,10 @@ impl Tally {
             self.metrics.totals.violations += 1;
         }
         match info.kind {
+            // A client's own timeout is neither a message nor an acknowledgment.
+            kind_code::ANSWER if info.cause.is_none() => {
+                self.asked_us_of(info.party).and_then(Option::take);
+            }
             ..=kind_code::ANSWER => {
                 self.bucket(info.time_us, |bucket| bucket.messages += 1);
                 if told {

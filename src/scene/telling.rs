@@ -40,6 +40,15 @@ pub(crate) fn named_sentence<P: Portray>(detail: &Detail<P>, names: &dyn Names) 
         let reason = leading.zip(node).map(|(effect, node)| P::named_reason(&effect.why, node, names));
         let text = P::step_text(detail, names).unwrap_or_else(|| match (&detail.happening, reason) {
             (Happening::Input { .. } | Happening::Boot, Some(reason)) => reason,
+            (Happening::Answered { command, .. }, _) if detail.cause.is_none() => {
+                let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
+                let command = P::command_text(command);
+                say!(
+                    names.lang(),
+                    "{client} gets no response to “{command}”, and gives up.",
+                    "{client} 没有收到“{command}”的响应，于是放弃。"
+                )
+            }
             (Happening::NotPossible { act, problem }, _) if detail.chosen => {
                 skipped_text::<P>(act, problem, names)
             }

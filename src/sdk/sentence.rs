@@ -16,14 +16,6 @@ const RECEIVERS_MAX: usize = 5;
 
 pub(crate) fn step<P: Protocol>(detail: &Detail<Node<P>>, lang: Lang) -> Option<String> {
     let party = detail.party?;
-    if let Happening::Answered { command, answer: Answer::Timeout, .. } = &detail.happening {
-        return Some(say!(
-            lang,
-            "{party} gets no response to “{}”, and gives up.",
-            "{party} 没有收到“{}”的响应，于是放弃。",
-            command.text()
-        ));
-    }
     let node = detail.after.as_ref().filter(|_| !detail.effects.is_empty())?;
     let notes = node.runtime.notes.join(" ");
     let mut text = match &detail.happening {

@@ -75,6 +75,8 @@ pub struct Client<P: Participant> {
     pub issued: u64,
     /// How many of its requests are done.
     pub done: u64,
+    /// How many of those ended with its own timeout.
+    pub(super) timed_out: u64,
     /// How many commands of the workload it has issued.
     pub(super) worked: u32,
     /// Its last request that has reached a node, if requests arrive at most once.
@@ -95,12 +97,18 @@ impl<P: Participant> Client<P> {
             target: NodeId(id.0 % nodes.max(1)),
             issued: 0,
             done: 0,
+            timed_out: 0,
             worked: 0,
             delivered: None,
             wake: None,
             follows_redirect: false,
             stream: Stream::new(seed, u64::from(id.0) * 4 + 3),
         }
+    }
+
+    /// How many of its requests have a final response. Its own timeout is not one.
+    pub fn answered(&self) -> u64 {
+        self.done - self.timed_out
     }
 
     /// Whether this event is the one that will wake it.

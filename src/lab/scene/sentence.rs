@@ -27,14 +27,6 @@ pub(super) fn ran(detail: &Detail<Foreign>) -> Option<&Foreign> {
 pub(super) fn step(detail: &Detail<Foreign>, names: &dyn Names) -> Option<String> {
     let (address, lang) = (detail.party?, names.lang());
     let party = address.node().map_or_else(|| address.to_string(), |node| names.of(node));
-    if let Happening::Answered { command, answer: Answer::Timeout, .. } = &detail.happening {
-        return Some(say!(
-            lang,
-            "{party} gets no response to “{}”, and gives up.",
-            "{party} 没有收到“{}”的响应，于是放弃。",
-            command.text()
-        ));
-    }
     let node = ran(detail)?;
     if let Some(error) = node.error.as_ref().filter(|_| node.is_off_tape()) {
         return Some(error.sentence(&party, lang));

@@ -276,7 +276,7 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
             Tree::Time(operator, us) => figure(operator, cluster.now_us().max(self.clock_us), us),
             Tree::Step(operator, step) => figure(operator, u64::from(cluster.steps()), step),
             Tree::Answers(operator, count) => {
-                let answers = cluster.clients().iter().map(|client| client.done);
+                let answers = cluster.clients().iter().map(|client| client.answered());
                 figure(operator, answers.fold(0, u64::saturating_add), count)
             }
             Tree::Violated => self.is_violated,

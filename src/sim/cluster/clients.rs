@@ -147,6 +147,7 @@ impl<P: Participant> Cluster<P> {
                     actor.target = from;
                 }
                 actor.done += 1;
+                actor.timed_out += u64::from(occasion.cause.is_none());
                 actor.wake = None;
                 if let Some(result) = self.results.get_mut(client.index()) {
                     *result = Some(answer.clone());

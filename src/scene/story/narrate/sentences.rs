@@ -61,15 +61,17 @@ impl<P: Portray> Narrator<'_, P> {
                 );
                 join([sends.as_str(), &note], lang)
             }),
-            Happening::Answered { command, answer, .. } => names::sentence(&self.names, &|names| {
-                let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
-                let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
-                say!(
-                    lang,
-                    "Client {client} gets the response to “{command}”: {answer}.",
-                    "客户端 {client} 收到“{command}”的响应：{answer}。"
-                )
-            }),
+            Happening::Answered { command, answer, .. } if detail.cause.is_some() => {
+                names::sentence(&self.names, &|names| {
+                    let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
+                    let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
+                    say!(
+                        lang,
+                        "Client {client} gets the response to “{command}”: {answer}.",
+                        "客户端 {client} 收到“{command}”的响应：{answer}。"
+                    )
+                })
+            }
             happening if record.trigger == Trigger::Operation && !detail.effects.is_empty() => {
                 let request = telling::named_happening(happening, detail.party, &self.names);
                 request + word!(lang, " ", "") + &telling::named_sentence(detail, &self.names).text
