@@ -19,7 +19,7 @@ pub const STEPS_MAX: u32 = 1_000_000;
 pub const OPERATIONS_MAX: usize = 10_000;
 
 /// Checks the first steps of a recording; see [`findings`].
-pub type RunChecker<P> = fn(&Recording<P>, u32) -> Findings;
+pub type RunChecker<P> = fn(&Recording<P>, u32, &mut dyn FnMut(&Cluster<P>)) -> Findings;
 
 /// A checker other than the protocol's monitor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -62,53 +62,34 @@ pub struct Findings {
     pub gaps: Vec<Gap>,
 }
 
-/// The disk and step checkers with the liveness deadlines, which both depend on the faults so far.
-pub struct StepWatch<P: Checkable> {
-    pub disks: DiskReader<Checkers<P>, P::Record>,
-    pub liveness: LivenessWatch,
-}
-
-impl<P: Checkable> StepWatch<P> {
-    /// For a cluster that has not yet started.
-    pub fn new(cluster: &Cluster<P>) -> Self {
-        StepWatch { disks: DiskReader::new(cluster), liveness: LivenessWatch::new(cluster.setup()) }
-    }
-
-    /// Describes the rule that this step breaks, unless a fault outside the fault model excuses it.
-    pub fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<String> {
-        self.liveness.step(cluster, step);
-        self.disks.step(cluster, step).filter(|_| !self.liveness.faults().is_excused())
-    }
-
-    /// Whether a step checker has left steps unchecked.
-    pub fn has_paused(&self) -> bool {
-        let mut audit = Audit::default();
-        self.disks.judge().audit(&mut audit);
-        audit.has_paused()
-    }
-}
-
-struct Replay<P: Checkable> {
-    watch: StepWatch<P>,
-    clients: OperationLog<P>,
-    /// The steps that `clients` has seen.
-    logged_steps: u32,
-    found: Vec<Finding>,
-}
-
-impl<P: Checkable> Replay<P> {
-    fn has_found(&self, checker: Checker) -> bool {
-        self.found.iter().any(|known| known.checker == checker)
+impl Findings {
+    pub fn of(&self, checker: Checker) -> Option<&Finding> {
+        self.found.iter().find(|finding| finding.checker == checker)
     }
 
     fn add(&mut self, checker: Checker, step: u32, evidence: String) {
-        if !self.has_found(checker) {
+        if self.of(checker).is_none() {
             self.found.push(Finding { checker, step, evidence, related_steps: Vec::new() });
         }
     }
 }
 
-impl<P: Checkable> Watcher<P> for Replay<P> {
+/// Feeds a recorded run to every checker, one step at a time.
+pub struct Examiner<P: Checkable> {
+    cluster: Cluster<P>,
+    watch: Watch<P>,
+}
+
+struct Watch<P: Checkable> {
+    disks: DiskReader<Checkers<P>, P::Record>,
+    liveness: LivenessWatch,
+    clients: OperationLog<P>,
+    /// The steps that `clients` has seen.
+    logged_steps: u32,
+    findings: Findings,
+}
+
+impl<P: Checkable> Watcher<P> for Watch<P> {
     fn wants_details(&self) -> bool {
         true
     }
@@ -118,9 +99,77 @@ impl<P: Checkable> Watcher<P> for Replay<P> {
             self.clients.step(cluster, step);
             self.logged_steps = step.index + 1;
         }
-        if let Some(evidence) = self.watch.step(cluster, step) {
-            self.add(Checker::Steps, step.index + 1, evidence);
+        self.liveness.step(cluster, step);
+        if let Some(evidence) =
+            self.disks.step(cluster, step).filter(|_| !self.liveness.faults().is_excused())
+        {
+            self.findings.add(Checker::Steps, step.index + 1, evidence);
         }
+    }
+}
+
+impl<P: Checkable> Examiner<P> {
+    pub fn new(recording: &Recording<P>) -> Self {
+        let cluster = Cluster::new(recording.head().setup().clone(), recording.head().seed());
+        let watch = Watch {
+            disks: DiskReader::new(&cluster),
+            liveness: LivenessWatch::new(cluster.setup()),
+            clients: OperationLog::default(),
+            logged_steps: 0,
+            findings: Findings::default(),
+        };
+        Examiner { cluster, watch }
+    }
+
+    pub fn cluster(&self) -> &Cluster<P> {
+        &self.cluster
+    }
+
+    pub fn clients(&self) -> &OperationLog<P> {
+        &self.watch.clients
+    }
+
+    pub fn checkers(&self) -> &Checkers<P> {
+        self.watch.disks.judge()
+    }
+
+    /// Checks the recording's next step.
+    pub fn step(&mut self, recording: &Recording<P>) {
+        let step = self.cluster.steps() + 1;
+        recording.run_on(&mut self.cluster, step, &mut self.watch);
+        if let Some((property, evidence)) = self.watch.liveness.missed_deadline(&self.cluster) {
+            self.watch.findings.add(Checker::Liveness(property), step, evidence);
+        }
+    }
+
+    /// The first finding of each checker so far, and every gap.
+    pub fn findings(&self) -> Findings {
+        let Examiner { cluster, watch } = self;
+        let setup = cluster.setup();
+        let mut all = watch.findings.clone();
+        if let Some((property, evidence)) = watch.liveness.stuck(cluster) {
+            all.add(Checker::Liveness(property), cluster.steps(), evidence);
+        }
+        match first_judgement(watch.logged_steps, &|step| P::judge(setup, &watch.clients.until(step))) {
+            (step, Judgement::Broken(evidence)) => {
+                let history = watch.clients.until(step);
+                let related_steps =
+                    related::steps::<P>(setup, self.checkers().judge(), history, step, &evidence);
+                all.found.push(Finding { checker: Checker::History, step, evidence, related_steps });
+            }
+            (_, Judgement::Undecided(_)) => all.gaps.push(Gap::HistoryWork),
+            (step, Judgement::Kept) => {
+                all.gaps.extend((step < cluster.steps()).then_some(Gap::Operations { step }))
+            }
+        }
+        let mut audit = Audit::default();
+        self.checkers().audit(&mut audit);
+        if watch.liveness.faults().is_excused() {
+            all.gaps.push(Gap::ForeignFault);
+        } else if all.of(Checker::Steps).is_none() && audit.has_paused() {
+            all.gaps.push(Gap::PausedChecker);
+        }
+        all
     }
 }
 
@@ -141,37 +190,21 @@ pub fn first_judgement(steps: u32, judge: &dyn Fn(u32) -> Judgement) -> (u32, Ju
 }
 
 /// The first finding of each checker in the first `steps` steps. The evidence is in the current
-/// [language](mod@crate::evidence).
-pub fn findings<P: Checkable>(recording: &Recording<P>, steps: u32) -> Findings {
-    let (setup, steps) = (recording.head().setup(), steps.min(recording.steps()));
-    let mut cluster = Cluster::new(setup.clone(), recording.head().seed());
-    let watch = StepWatch::new(&cluster);
-    let mut replay = Replay { watch, clients: OperationLog::default(), logged_steps: 0, found: Vec::new() };
-    for step in 1..=steps.min(STEPS_MAX) {
-        recording.run_on(&mut cluster, step, &mut replay);
-        if let Some((property, evidence)) = replay.watch.liveness.missed_deadline(&cluster) {
-            replay.add(Checker::Liveness(property), step, evidence);
-        }
+/// [language](mod@crate::evidence). `after_step` shares the replay.
+pub fn findings<P: Checkable>(
+    recording: &Recording<P>,
+    steps: u32,
+    after_step: &mut dyn FnMut(&Cluster<P>),
+) -> Findings {
+    let steps = steps.min(recording.steps());
+    let mut examiner = Examiner::new(recording);
+    for _ in 0..steps.min(STEPS_MAX) {
+        examiner.step(recording);
+        after_step(examiner.cluster());
     }
-    let mut gaps = Vec::new();
+    let mut findings = examiner.findings();
     if steps > STEPS_MAX {
-        gaps.push(Gap::Steps);
-    } else if let Some((property, evidence)) = replay.watch.liveness.stuck(&cluster) {
-        replay.add(Checker::Liveness(property), steps, evidence);
+        findings.gaps.insert(0, Gap::Steps);
     }
-    match first_judgement(replay.logged_steps, &|step| P::judge(setup, &replay.clients.until(step))) {
-        (step, Judgement::Broken(evidence)) => {
-            let (history, judge) = (replay.clients.until(step), replay.watch.disks.judge().judge());
-            let related_steps = related::steps::<P>(setup, judge, history, step, &evidence);
-            replay.found.push(Finding { checker: Checker::History, step, evidence, related_steps });
-        }
-        (_, Judgement::Undecided(_)) => gaps.push(Gap::HistoryWork),
-        (step, Judgement::Kept) => gaps.extend((step < cluster.steps()).then_some(Gap::Operations { step })),
-    }
-    if replay.watch.liveness.faults().is_excused() {
-        gaps.push(Gap::ForeignFault);
-    } else if !replay.has_found(Checker::Steps) && replay.watch.has_paused() {
-        gaps.push(Gap::PausedChecker);
-    }
-    Findings { found: replay.found, gaps }
+    findings
 }

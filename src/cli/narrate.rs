@@ -41,7 +41,7 @@ pub(super) fn write_steps(
     Ok(())
 }
 
-/// Writes each verdict with its evidence, and what could not be decided.
+/// Writes each verdict with its evidence, the hazards, and what could not be decided.
 pub(super) fn write_review(review: &Review, output: &mut dyn Write) -> io::Result<()> {
     if !review.verdicts.is_empty() {
         writeln!(output, "properties_violated: {}", review.verdicts.len())?;
@@ -51,6 +51,9 @@ pub(super) fn write_review(review: &Review, output: &mut dyn Write) -> io::Resul
         for line in verdict.evidence.iter().flat_map(|evidence| evidence.lines()) {
             writeln!(output, "evidence: {}", line)?;
         }
+    }
+    for hazard in &review.hazards {
+        writeln!(output, "hazard: step {}: {}", hazard.step, one_line(&hazard.text))?;
     }
     review.undecided.iter().try_for_each(|sentence| writeln!(output, "undecided: {sentence}"))
 }

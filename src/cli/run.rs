@@ -201,9 +201,7 @@ fn write_results(
     } else {
         bench.review(cursor, Lang::En)
     };
-    // Releases printed the monitor's count here. It stays, unless it would hide what another checker found.
-    let count = Some(violations.count()).filter(|count| *count > 0).unwrap_or(review.verdicts.len());
-    writeln!(output, "violations: {count}")?;
+    writeln!(output, "violations: {}", review.violation_count(violations.count() as u64))?;
     narrate::write_review(&review, output)?;
     output.flush()?;
     if interrupted() {

@@ -97,12 +97,14 @@ export interface Verdict {
   related_steps: number[];
 }
 
-/** What all checkers say about a run. It passes only if both lists are empty. */
+/** What all checkers say about a run. It passes only if `verdicts` and `undecided` are empty. */
 export interface Review {
   /** The first failure of each property, in the order of their steps. */
   verdicts: Verdict[];
   /** What could not be decided, as sentences. */
   undecided: string[];
+  /** The first dangerous state that the protocol allows, and the one at the cursor if that differs. Since 0.3.0. */
+  hazards?: { step: number; text: string }[];
 }
 
 export interface StoryOptions {

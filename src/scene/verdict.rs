@@ -4,11 +4,11 @@ pub mod wording;
 
 use lamplight_check::evidence::in_language;
 use lamplight_check::liveness::Liveness;
-use lamplight_check::replay::{Checker, Finding};
+use lamplight_check::replay::{Checker, Finding, Findings};
 
 use super::names::Roles;
 use super::{Lang, Portray, telling};
-use crate::sim::Recording;
+use crate::sim::{Cluster, Recording};
 
 /// The checker that found a failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,6 +52,52 @@ pub struct Review {
     pub verdicts: Vec<Verdict>,
     /// What could not be decided, as sentences. A run passes only if there are none of these either.
     pub undecided: Vec<String>,
+    /// The first hazard, and the one at the end if that differs. The protocol allows them, so they do not fail a run.
+    pub hazards: Vec<Hazard>,
+}
+
+impl Review {
+    /// The `violations` of reports and metrics, given how many steps violate an invariant. Releases reported that number, so
+    /// it stays unless it would hide what another checker found.
+    #[doc(hidden)]
+    pub fn violation_count(&self, violating_steps: u64) -> u64 {
+        if violating_steps > 0 { violating_steps } else { self.verdicts.len() as u64 }
+    }
+}
+
+/// A dangerous state that the protocol allows; see [`Portray::hazard`].
+#[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
+#[non_exhaustive]
+pub struct Hazard {
+    /// The step at which it arises, counted from 1.
+    pub step: u32,
+    /// What it is, such as `1 record lost`.
+    pub text: String,
+}
+
+/// Collects [`Review::hazards`].
+#[doc(hidden)]
+#[derive(Default)]
+pub struct HazardWatch {
+    first: Option<Hazard>,
+    current: Option<Hazard>,
+}
+
+impl HazardWatch {
+    /// Call this after every step.
+    pub fn step<P: Portray>(&mut self, cluster: &Cluster<P>, lang: Lang) {
+        let text = P::hazard(cluster, lang);
+        if text.as_ref() != self.current.as_ref().map(|hazard| &hazard.text) {
+            self.current = text.map(|text| Hazard { step: cluster.steps(), text });
+            self.first = self.first.take().or_else(|| self.current.clone());
+        }
+    }
+
+    pub fn hazards(&self) -> Vec<Hazard> {
+        let mut hazards: Vec<Hazard> = self.first.iter().chain(&self.current).cloned().collect();
+        hazards.dedup();
+        hazards
+    }
 }
 
 /// The first failure of each property in the first `steps` steps, in the order of their steps. This replays the run.
@@ -78,7 +124,9 @@ pub fn review<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> R
             });
         }
     }
-    let findings = P::CHECKER.map(|check| in_language(lang, || check(recording, steps))).unwrap_or_default();
+    let mut watch = HazardWatch::default();
+    let check = P::CHECKER.unwrap_or(replay_unchecked);
+    let findings = in_language(lang, || check(recording, steps, &mut |cluster| watch.step(cluster, lang)));
     let history = wording::history_name(&properties);
     for finding in findings.found {
         // At the same step, an invariant comes first.
@@ -88,7 +136,22 @@ pub fn review<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> R
     Review {
         verdicts,
         undecided: findings.gaps.into_iter().map(|gap| wording::gap_text(gap, lang)).collect(),
+        hazards: watch.hazards(),
     }
+}
+
+/// For a protocol that has only a monitor.
+fn replay_unchecked<P: Portray>(
+    recording: &Recording<P>,
+    steps: u32,
+    after_step: &mut dyn FnMut(&Cluster<P>),
+) -> Findings {
+    let mut cluster = recording.at(0);
+    for step in 1..=steps.min(recording.steps()) {
+        recording.run_on(&mut cluster, step, &mut ());
+        after_step(&cluster);
+    }
+    Findings::default()
 }
 
 impl Verdict {

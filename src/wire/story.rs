@@ -7,7 +7,7 @@ use super::plain::{Why, json};
 use crate::scene::draw::svg::Theme;
 use crate::scene::export::story_mermaid;
 use crate::scene::story::{self, Layout, Story, StoryRequest};
-use crate::scene::verdict::{Verdict, VerdictKind};
+use crate::scene::verdict::{Hazard, Verdict, VerdictKind};
 use crate::scene::{Lang, Workbench};
 
 #[derive(Serialize)]
@@ -25,6 +25,7 @@ struct VerdictJson<'a> {
 struct ReviewJson<'a> {
     verdicts: Vec<VerdictJson<'a>>,
     undecided: &'a [String],
+    hazards: &'a [Hazard],
 }
 
 #[derive(Serialize)]
@@ -102,6 +103,6 @@ impl Host {
         let bench = self.player().map_err(|wrong| wrong.to_string())?.bench();
         let review = bench.review(bench.cursor(), lang);
         let verdicts = review.verdicts.iter().map(verdict_json).collect();
-        json(&ReviewJson { verdicts, undecided: &review.undecided })
+        json(&ReviewJson { verdicts, undecided: &review.undecided, hazards: &review.hazards })
     }
 }

@@ -90,7 +90,7 @@ impl Portray for Foreign {
         &[FactVerb { one: "leads", many: "lead", fact: "is_leader", test: VerbTest::Flag(true) }];
     const RUNS_PROGRAM: bool = true;
     const CHECKER: Option<RunChecker<Self>> =
-        Some(|recording, steps| match &recording.head().setup().options.tape {
+        Some(|recording, steps, _| match &recording.head().setup().options.tape {
             Some(tape) => crate::maelstrom::check::findings(tape, recording, steps),
             None => crate::history::findings(recording, steps),
         });

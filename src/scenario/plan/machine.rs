@@ -16,6 +16,14 @@ pub struct Position {
     pub next_event: u32,
 }
 
+/// What the checkers say about a run.
+pub struct Review {
+    /// The names of the violated properties.
+    pub violated: Vec<String>,
+    /// What could not be decided, as sentences.
+    pub undecided: Vec<String>,
+}
+
 /// A run that only moves forward. Errors are sentences.
 pub trait Machine {
     fn names(&self) -> Names<'_>;
@@ -55,8 +63,8 @@ pub trait Machine {
     /// Whether a condition holds after the last step, or at a later time before which no step is due.
     fn holds(&mut self, condition: &Condition, at_us: u64) -> bool;
 
-    /// The names of the properties that any checker finds violated. This replays the run.
-    fn violated(&self, lang: Lang) -> Vec<String>;
+    /// Replays the run past all checkers.
+    fn review(&self, lang: Lang) -> Review;
 
     /// The current values of the facts that a condition mentions.
     fn values(&self, condition: &Condition, lang: Lang) -> Vec<String>;

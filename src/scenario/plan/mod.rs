@@ -14,7 +14,7 @@ mod saved;
 
 pub(crate) use events::{CLIENT_KINDS, OTHER_KINDS};
 pub use events::{Pattern, Pending, Treatment, pending};
-pub use machine::{Machine, Position};
+pub use machine::{Machine, Position, Review};
 pub use run::{Halt, HaltCause, Observation, Outcome, Refusal};
 
 use crate::condition::Condition;
@@ -51,6 +51,8 @@ pub enum Statement {
     Expect { condition: Condition, is_wanted: bool, within_us: Option<u64> },
     /// By the end of the plan, some checker is expected to find this property violated, or any property.
     ExpectViolation { property: Option<String> },
+    /// By the end of the plan, every check is expected to be decided, and none to have found a violation.
+    ExpectNoViolation,
     /// Apply an action. `variables` replaces parties at these positions of [`Intervention::parties`], in ascending order.
     Act { action: Action, variables: Vec<(usize, Party)> },
     /// Apply an action on one node to every node whose state allows it.

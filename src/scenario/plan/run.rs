@@ -153,22 +153,29 @@ impl Runner<'_> {
         Ok(())
     }
 
-    /// Decides every [`Statement::ExpectViolation`], from the whole run.
+    /// Decides the expectations about violations, from the whole run.
     fn expect_violations(&mut self, plan: &Plan) {
         let (machine, lang, time_us) = (&*self.machine, self.lang, self.now_us());
         // Each language takes a replay, so the second is consulted only if the first has no match.
-        let violated = LazyCell::new(|| machine.violated(lang));
-        let translated = LazyCell::new(|| machine.violated(lang.other()));
+        let review = LazyCell::new(|| machine.review(lang));
+        let translated = LazyCell::new(|| machine.review(lang.other()));
         for (statement, expectation) in plan.sequence.iter().enumerate() {
-            let Statement::ExpectViolation { property } = expectation else { continue };
-            let is_meant =
-                |name: &String| property.as_ref().is_none_or(|meant| meant.eq_ignore_ascii_case(name));
-            let is_met =
-                !violated.is_empty() && (violated.iter().any(is_meant) || translated.iter().any(is_meant));
-            let found = match violated.as_slice() {
+            let is_met = match expectation {
+                Statement::ExpectNoViolation => review.violated.is_empty() && review.undecided.is_empty(),
+                Statement::ExpectViolation { property } => {
+                    let is_meant = |name: &String| {
+                        property.as_ref().is_none_or(|meant| meant.eq_ignore_ascii_case(name))
+                    };
+                    !review.violated.is_empty()
+                        && (review.violated.iter().any(is_meant) || translated.violated.iter().any(is_meant))
+                }
+                _ => continue,
+            };
+            let found = match (review.violated.as_slice(), review.undecided.first()) {
                 _ if is_met => Vec::new(),
-                [] => vec!["not violated".to_owned()],
-                names => names.iter().map(|name| format!("violated ({name})")).collect(),
+                ([], None) => vec!["not violated".to_owned()],
+                ([], Some(gap)) => vec![format!("undecided ({})", gap.trim_end_matches(['.', '。']))],
+                (names, _) => names.iter().map(|name| format!("violated ({name})")).collect(),
             };
             self.observations.push(Observation {
                 statement,
@@ -215,7 +222,7 @@ impl Runner<'_> {
                     found: if is_met { Vec::new() } else { self.machine.values(&condition, self.lang) },
                 });
             }
-            Statement::ExpectViolation { .. } => {}
+            Statement::ExpectViolation { .. } | Statement::ExpectNoViolation => {}
             Statement::Act { action, .. } => {
                 self.enforce()?;
                 let is_operation = matches!(action, Action::Operation { .. });

@@ -49,6 +49,7 @@ fn line(statement: &Statement) -> String {
         Statement::Expect { condition, is_wanted, within_us: Some(us) } => {
             format!("expect {}{condition} within {}", if *is_wanted { "" } else { "never " }, duration(*us))
         }
+        Statement::ExpectNoViolation => "expect no violation".to_owned(),
         Statement::ExpectViolation { property: None } => "expect violation".to_owned(),
         Statement::ExpectViolation { property: Some(name) } => format!("expect violation \"{name}\""),
         Statement::Act { action, variables } => {

@@ -172,6 +172,11 @@ impl<'t> Parser<'_, 't> {
                 self.remember(node, words)?
             }
             "expect" => {
+                let mut ahead = *words;
+                if ahead.takes("no") && (ahead.takes("violation") || ahead.takes("violations")) {
+                    *words = ahead;
+                    return words.end().map(|()| Statement::ExpectNoViolation);
+                }
                 let is_now = words.takes("now");
                 let is_wanted = is_now || !words.takes("never");
                 let condition = self.condition(words)?;

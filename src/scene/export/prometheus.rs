@@ -2,7 +2,9 @@
 
 use std::fmt::Write;
 
+use crate::scene::Lang;
 use crate::scene::metrics::Metrics;
+use crate::scene::verdict::Review;
 use crate::scene::workbench::Workbench;
 
 /// The media type of the text.
@@ -21,15 +23,25 @@ pub fn write(bench: &dyn Workbench) -> String {
         ("clients", bench.clients().to_string()),
     ];
     text.sample("run_info", &labels, "1");
-    write_totals(&mut text, &metrics);
+    write_totals(&mut text, &metrics, &bench.review(bench.cursor(), Lang::En));
     text.0
 }
 
-fn write_totals(text: &mut Text, metrics: &Metrics) {
+fn write_totals(text: &mut Text, metrics: &Metrics, review: &Review) {
     let totals = &metrics.totals;
     text.one("virtual_time_seconds", "gauge", "Virtual time since the start.", &seconds(totals.time_us));
     text.count("steps_total", "Steps taken.", u64::from(totals.steps));
-    text.count("violations_total", "Steps that violated an invariant.", totals.violations);
+    text.count(
+        "violations_total",
+        "Steps that violated an invariant or, if none did, properties that other checkers found violated.",
+        review.violation_count(totals.violations),
+    );
+    text.one(
+        "checks_undecided",
+        "gauge",
+        "Checks that could not be decided.",
+        &review.undecided.len().to_string(),
+    );
     for (name, help, count) in [
         ("messages_arrived_total", "Messages delivered, by kind.", true),
         ("messages_lost_total", "Messages lost, by kind.", false),

@@ -242,9 +242,10 @@ impl<P: Portray> Machine for MachineOf<P> {
         holds_at_head(&self.recording, &mut self.trail, condition, condition::tables(), at_us)
     }
 
-    fn violated(&self, lang: Lang) -> Vec<String> {
-        let verdicts = verdict::verdicts(&self.recording, self.recording.steps(), lang);
-        verdicts.into_iter().map(|verdict| verdict.property).collect()
+    fn review(&self, lang: Lang) -> plan::Review {
+        let review = verdict::review(&self.recording, self.recording.steps(), lang);
+        let violated = review.verdicts.into_iter().map(|verdict| verdict.property).collect();
+        plan::Review { violated, undecided: review.undecided }
     }
 
     fn values(&self, condition: &Condition, lang: Lang) -> Vec<String> {

@@ -4,8 +4,8 @@ use serde::Serialize;
 
 use super::Moment;
 use super::observer::{Findings, Interval};
-use crate::check::Judgement;
 use crate::check::annotations::StaleRead;
+use crate::check::replay::{Checker, Gap};
 use crate::lang::Lang;
 use crate::protocol::ClientId;
 use crate::scene::property::PropertyKind;
@@ -102,7 +102,7 @@ fn anomaly(findings: &Findings, operation: &Interval, lang: Lang) -> Option<Anom
     if let Some(stale) = findings.annotations.stale_reads.iter().find(|stale| stale.read == operation.start) {
         return Some(Anomaly { allowed: stale.is_allowed, text: stale_read_text(findings, stale, lang) });
     }
-    let (step, Judgement::Broken(_)) = &findings.judgement else { return None };
+    let step = &findings.checked.of(Checker::History)?.step;
     let is_last = operation.response.as_ref().is_some_and(|(end, _)| end == step);
     if !is_last && !findings.annotations.contradiction.contains(&operation.start) {
         return None;
@@ -115,10 +115,12 @@ fn anomaly(findings: &Findings, operation: &Interval, lang: Lang) -> Option<Anom
 }
 
 pub(super) fn excerpt(findings: &Findings, moment: &dyn Fn(u32) -> Moment, lang: Lang) -> ClientHistory {
-    let is_kept = findings.judgement.1 == Judgement::Kept;
+    let wrong_step = findings.checked.of(Checker::History).map(|finding| finding.step);
+    let is_undecided = findings.checked.gaps.contains(&Gap::HistoryWork);
+    let is_kept = wrong_step.is_none() && !is_undecided;
     let points = points(findings).filter(|_| is_kept).unwrap_or_default();
     let forbidden = findings.annotations.stale_reads.iter().find(|stale| !stale.is_allowed);
-    let last_step = forbidden.map_or(findings.steps, |stale| stale.read).min(findings.judgement.0);
+    let last_step = forbidden.map_or(findings.steps, |stale| stale.read).min(wrong_step.unwrap_or(u32::MAX));
     let total = findings.operations.len();
     let end = findings
         .operations
@@ -138,9 +140,9 @@ pub(super) fn excerpt(findings: &Findings, moment: &dyn Fn(u32) -> Moment, lang:
             .map(|(order, &(step, _))| Point { step, time_us: moment(step).time_us, order }),
         anomaly: anomaly(findings, operation, lang),
     });
-    let mut note = match &findings.judgement.1 {
+    let mut note = match wrong_step {
         _ if total == 0 => word!(lang, "No client has sent a request yet.", "还没有客户端发出请求。"),
-        Judgement::Broken(_) => word!(
+        Some(_) => word!(
             lang,
             "The history is not consistent, so no linearization points are shown.",
             "该历史不满足一致性，因此不显示线性化点。"

@@ -58,7 +58,7 @@ impl<P: Checkable + Portray> CheckedRun<P> {
         }
         in_language(lang, || self.observer.advance(&self.recording, end));
         let is_cut_short = wanted > self.observer.steps() && self.observer.is_at_limit();
-        let findings = in_language(lang, || self.observer.findings(is_cut_short, lang));
+        let findings = in_language(lang, || self.observer.findings(&self.recording, is_cut_short));
         let moment = |step| Moment { step, time_us: self.recording.time_at(step) };
         Properties {
             checked: moment(findings.steps),

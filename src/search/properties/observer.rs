@@ -3,18 +3,18 @@
 use serde_json::Value;
 
 use super::{OPERATIONS_MAX, STEPS_MAX};
+use crate::check::Checkable;
 use crate::check::annotations::Annotations;
-use crate::check::history::{OperationLog, OperationOf};
-use crate::check::liveness::Liveness;
-use crate::check::replay::{StepWatch, first_judgement};
-use crate::check::{Checkable, Judgement};
+use crate::check::history::OperationOf;
+use crate::check::replay::{self, Examiner};
 use crate::lang::Lang;
 use crate::protocol::ClientId;
 use crate::scene::Portray;
 use crate::scene::names::{Roles, phrase, sentence};
 use crate::scene::property::Property;
 use crate::scene::scenario::json::value_of;
-use crate::sim::{Cluster, ClusterSetup, Recording, Step, Watcher};
+use crate::scene::verdict::{Hazard, HazardWatch};
+use crate::sim::{ClusterSetup, Recording};
 
 /// A client operation. Its steps count from 1, and `start` identifies it.
 pub(super) struct Interval {
@@ -32,19 +32,12 @@ pub(super) struct Findings {
     pub(super) broken_rules: Vec<String>,
     /// The step, the invariant's name and the explanation, in order of steps.
     pub(super) violations: Vec<(u32, String, String)>,
-    pub(super) hazard: Option<(u32, String)>,
+    pub(super) hazard: Option<Hazard>,
     pub(super) checks_disks: bool,
-    pub(super) disk_violation: Option<(u32, String)>,
-    pub(super) has_paused_checker: bool,
-    /// Whether a fault outside the fault model has voided what the step checkers and the deadlines assume.
-    pub(super) is_excused: bool,
-    /// The first violation of each liveness property, with the evidence.
-    pub(super) missed: Vec<(Liveness, u32, String)>,
+    pub(super) checked: replay::Findings,
     pub(super) clients: u16,
     pub(super) operations: Vec<Interval>,
     pub(super) annotations: Annotations,
-    /// The verdict on the history, and the first step at which it applies.
-    pub(super) judgement: (u32, Judgement),
     pub(super) promises_progress: bool,
     pub(super) promises_agreement: bool,
     pub(super) is_crippled: bool,
@@ -60,64 +53,15 @@ impl Findings {
 }
 
 pub(super) struct Observer<P: Checkable> {
-    cluster: Cluster<P>,
-    log: Log<P>,
-    missed: Vec<(Liveness, u32, String)>,
+    examiner: Examiner<P>,
+    hazards: HazardWatch,
     /// The language of the evidence so far.
     lang: Lang,
 }
 
-struct Log<P: Checkable> {
-    clients: OperationLog<P>,
-    watch: StepWatch<P>,
-    disk_violation: Option<(u32, String)>,
-    /// The step and both texts of the first violation of each invariant, for each of [`Lang::ALL`].
-    violations: Vec<(u32, [(String, String); 2])>,
-    hazard: Option<(u32, [Option<String>; 2])>,
-}
-
-impl<P: Checkable + Portray> Watcher<P> for Log<P> {
-    fn wants_details(&self) -> bool {
-        true
-    }
-
-    fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
-        let number = step.index + 1;
-        self.clients.step(cluster, step);
-        if let Some(why) = self.watch.step(cluster, step) {
-            self.disk_violation.get_or_insert((number, why));
-        }
-        if let Some(violation) = step.violation {
-            let [english, chinese] = Lang::ALL.map(|lang| {
-                let facts = sentence(&Roles::in_cluster(cluster.setup(), lang), &|names| {
-                    P::named_violation(violation, names).1
-                });
-                (P::violation_text(violation, lang).0, facts)
-            });
-            if !self.violations.iter().any(|(_, [(name, _), _])| *name == english.0) {
-                self.violations.push((number, [english, chinese]));
-            }
-        }
-        if self.hazard.is_none() && P::hazard(cluster, Lang::En).is_some() {
-            self.hazard = Some((number, Lang::ALL.map(|lang| P::hazard(cluster, lang))));
-        }
-    }
-}
-
-fn in_language<T: Clone>([english, chinese]: &[T; 2], lang: Lang) -> T {
-    if lang == Lang::Zh { chinese } else { english }.clone()
-}
-
 impl<P: Checkable + Portray> Observer<P> {
     pub(super) fn new(recording: &Recording<P>, lang: Lang) -> Self {
-        let cluster = Cluster::new(recording.head().setup().clone(), recording.head().seed());
-        let (clients, watch) = (OperationLog::default(), StepWatch::new(&cluster));
-        Observer {
-            cluster,
-            log: Log { clients, watch, disk_violation: None, violations: Vec::new(), hazard: None },
-            missed: Vec::new(),
-            lang,
-        }
+        Observer { examiner: Examiner::new(recording), hazards: HazardWatch::default(), lang }
     }
 
     pub(super) fn lang(&self) -> Lang {
@@ -125,32 +69,30 @@ impl<P: Checkable + Portray> Observer<P> {
     }
 
     pub(super) fn steps(&self) -> u32 {
-        self.cluster.steps()
+        self.examiner.cluster().steps()
     }
 
     pub(super) fn is_at_limit(&self) -> bool {
-        self.steps() >= STEPS_MAX || self.log.clients.operations().len() >= OPERATIONS_MAX
+        self.steps() >= STEPS_MAX || self.examiner.clients().operations().len() >= OPERATIONS_MAX
     }
 
     pub(super) fn advance(&mut self, recording: &Recording<P>, end: u32) {
-        for next in self.steps() + 1..=end.min(recording.steps()) {
+        for _ in self.steps()..end.min(recording.steps()) {
             if self.is_at_limit() {
                 return;
             }
-            recording.run_on(&mut self.cluster, next, &mut self.log);
-            if let Some((property, why)) = self.log.watch.liveness.missed_deadline(&self.cluster)
-                && self.missed.iter().all(|(known, ..)| *known != property)
-            {
-                self.missed.push((property, next, why));
-            }
+            self.examiner.step(recording);
+            self.hazards.step(self.examiner.cluster(), self.lang);
         }
     }
 
-    pub(super) fn findings(&self, is_cut_short: bool, lang: Lang) -> Findings {
-        let (cluster, log, steps) = (&self.cluster, &self.log, self.steps());
+    pub(super) fn findings(&self, recording: &Recording<P>, is_cut_short: bool) -> Findings {
+        let lang = self.lang;
+        let steps = self.steps();
+        let cluster = self.examiner.cluster();
         let setup: &ClusterSetup<P> = cluster.setup();
-        let (history, checkers) = (log.clients.until(steps), log.watch.disks.judge());
-        let stuck = log.watch.liveness.stuck(cluster).map(|(property, why)| (property, steps, why));
+        let history = self.examiner.clients().until(steps);
+        let checkers = self.examiner.checkers();
         let names = Roles::in_cluster(setup, lang);
         let answer_text = |answer: &P::Answer| phrase(&names, &|names| P::named_answer(answer, names));
         let interval = |operation: &OperationOf<P>| Interval {
@@ -160,25 +102,28 @@ impl<P: Checkable + Portray> Observer<P> {
             response: operation.answered.as_ref().map(|(step, answer)| (*step, answer_text(answer))),
         };
         let operations: Vec<Interval> = history.iter().map(interval).collect();
-        let violations = log.violations.iter().map(|(step, texts)| {
-            let (name, facts) = in_language(texts, lang);
-            (*step, name, facts)
-        });
+        let mut violations = Vec::new();
+        for (index, violation) in recording.violations().take_while(|(index, _)| *index < steps) {
+            let name = P::violation_text(violation, lang).0;
+            if violations.iter().all(|(_, known, _)| *known != name) {
+                violations.push((
+                    index + 1,
+                    name,
+                    sentence(&names, &|names| P::named_violation(violation, names).1),
+                ));
+            }
+        }
         Findings {
             steps,
             is_cut_short,
             listed: P::properties(setup, lang),
             broken_rules: broken_rules(&value_of(&setup.options)),
-            violations: violations.collect(),
-            hazard: log.hazard.as_ref().and_then(|(step, texts)| Some((*step, in_language(texts, lang)?))),
+            violations,
+            hazard: self.hazards.hazards().into_iter().next(),
             checks_disks: checkers.checks_disks() || checkers.has_step_checkers(),
-            disk_violation: log.disk_violation.clone(),
-            has_paused_checker: log.watch.has_paused(),
-            is_excused: log.watch.liveness.faults().is_excused(),
-            missed: self.missed.iter().cloned().chain(stuck).collect(),
+            checked: self.examiner.findings(),
             clients: setup.clients,
             annotations: P::annotate(setup, checkers.judge(), &history),
-            judgement: first_judgement(steps, &|step| P::judge(setup, &log.clients.until(step))),
             operations,
             promises_progress: P::promises_progress(setup),
             promises_agreement: P::promises_agreement(setup),

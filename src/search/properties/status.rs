@@ -5,11 +5,11 @@ use serde::Serialize;
 use super::history::{describe, stale_read_text};
 use super::observer::Findings;
 use super::{OPERATIONS_MAX, STEPS_MAX};
-use crate::check::Judgement;
 use crate::check::liveness::Liveness;
-use crate::check::replay::{Checker, Gap};
+use crate::check::replay::{Checker, Finding, Gap};
 use crate::lang::Lang;
 use crate::scene::property::{Property, PropertyKind};
+use crate::scene::verdict::Hazard;
 use crate::scene::verdict::wording::{gap_text, property_name};
 use crate::{say, word};
 
@@ -111,7 +111,7 @@ pub(super) fn note(findings: &Findings, lang: Lang) -> Option<String> {
             "这次运行故意违反了规则（{rules}），因此协议的保证可能不再成立。"
         )
     });
-    let hazard = findings.hazard.as_ref().map(|(step, hazard)| {
+    let hazard = findings.hazard.as_ref().map(|Hazard { step, text: hazard, .. }| {
         if !rules.is_empty() {
             return say!(
                 lang,
@@ -202,8 +202,12 @@ impl Reporter<'_> {
     }
 
     fn missed(&self, property: Liveness) -> Option<Observed> {
-        let (_, step, why) = self.findings.missed.iter().find(|(missed, ..)| *missed == property)?;
-        Some(Observed::Violation(*step, self.evidence(why)))
+        self.violation(Checker::Liveness(property))
+    }
+
+    fn violation(&self, checker: Checker) -> Option<Observed> {
+        let Finding { step, evidence, .. } = self.findings.checked.of(checker)?;
+        Some(Observed::Violation(*step, self.evidence(evidence)))
     }
 
     fn pending(&self, property: Liveness, what: Option<&str>) -> Observed {
@@ -255,10 +259,10 @@ impl Reporter<'_> {
 
     fn client_history(&self) -> Observed {
         let (findings, lang) = (self.findings, self.lang);
-        let (step, why) = match &findings.judgement {
-            (_, Judgement::Kept) => return Observed::Nothing,
-            (_, Judgement::Undecided(_)) => return Observed::WorkLimit,
-            (step, Judgement::Broken(why)) => (*step, why),
+        let (step, why) = match findings.checked.of(Checker::History) {
+            Some(finding) => (finding.step, &finding.evidence),
+            None if findings.checked.gaps.contains(&Gap::HistoryWork) => return Observed::WorkLimit,
+            None => return Observed::Nothing,
         };
         if findings.annotations.contradiction.is_empty() {
             return Observed::Violation(step, self.evidence(why));
@@ -282,14 +286,14 @@ impl Reporter<'_> {
             "Durable records back what the nodes say, and their actions follow the protocol's rules, according to a checker that reads the disks.",
             "根据直接读取磁盘的检查器，节点的声明都有已持久化的记录支持，其行为也符合协议的规则。"
         );
-        let observed = match &self.findings.disk_violation {
-            Some((step, why)) => Observed::Violation(*step, self.evidence(why)),
-            None if self.findings.is_excused => Observed::Unchecked(gap_text(Gap::ForeignFault, lang)),
-            None if self.findings.has_paused_checker => {
-                Observed::Unchecked(gap_text(Gap::PausedChecker, lang))
-            }
-            None => Observed::Nothing,
-        };
+        let gap = self
+            .findings
+            .checked
+            .gaps
+            .iter()
+            .find(|gap| matches!(gap, Gap::ForeignFault | Gap::PausedChecker));
+        let unchecked = gap.map(|gap| Observed::Unchecked(gap_text(*gap, lang)));
+        let observed = self.violation(Checker::Steps).or(unchecked).unwrap_or(Observed::Nothing);
         // This checker makes the same assumptions as the guarantee to clients.
         let guarantee =
             self.findings.listed.iter().find(|property| property.kind == PropertyKind::ClientHistory);
