@@ -44,6 +44,9 @@ fn no_field_input_passes_and_each_link_replays() {
         ("experiment-no-traffic-b", Outcome::NoTraffic),
         ("experiment-rejected-command-a", Outcome::NoFault),
         ("experiment-script-half-applied-a", Outcome::NoSteadyState),
+        ("experiment-skipped-fault-a", Outcome::NoFault),
+        ("experiment-dead-app-a", Outcome::Outage),
+        ("experiment-no-transactions-a", Outcome::NoTraffic),
         ("half-script-experiment", Outcome::NoSteadyState),
     ] {
         let run = field(name, Lang::En);

@@ -26,7 +26,7 @@ pub(crate) enum ExperimentCall {
     },
     IsAboutRequests(String),
     LinkChanges,
-    SafetyViolation(Lang),
+    Safety(Lang),
     Exposure(Vec<Injection>, Lang),
     OpenRequests {
         sent_before_us: u64,
@@ -41,6 +41,14 @@ pub(crate) struct ScriptEnd {
     pub time_us: u64,
     /// Why it stopped before its last line.
     pub halt: Option<String>,
+}
+
+/// What the checkers say about the safety of a run.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum Safety {
+    Holds,
+    Violated { step: u32, sentence: String },
+    Undecided { sentence: String },
 }
 
 impl Host {
@@ -58,12 +66,15 @@ impl Host {
                 self.reply(&self.bench()?.condition(&text).is_ok_and(|read| log.is_about_requests(&read)))
             }
             ExperimentCall::LinkChanges => self.reply(&log()?.link_changes()),
-            ExperimentCall::SafetyViolation(lang) => {
+            ExperimentCall::Safety(lang) => {
                 let bench = self.bench()?;
-                let mut verdicts = bench.review(bench.cursor(), lang).verdicts.into_iter();
-                self.reply(
-                    &verdicts.find(|it| it.kind != VerdictKind::Liveness).map(|it| (it.step, it.explanation)),
-                )
+                let review = bench.review(bench.cursor(), lang);
+                let violation = review.verdicts.into_iter().find(|it| it.kind != VerdictKind::Liveness);
+                self.reply(&match (violation, review.undecided.into_iter().next()) {
+                    (Some(it), _) => Safety::Violated { step: it.step, sentence: it.explanation },
+                    (None, Some(sentence)) => Safety::Undecided { sentence },
+                    (None, None) => Safety::Holds,
+                })
             }
             ExperimentCall::Exposure(faults, lang) => self.reply(&log()?.exposure(&faults, lang)),
             ExperimentCall::OpenRequests { sent_before_us, at_us } => {
@@ -121,9 +132,9 @@ impl Remote {
         self.call(Call::Experiment(ExperimentCall::LinkChanges)).await.unwrap_or_default()
     }
 
-    /// The step and the sentence of the first safety violation up to the cursor, whichever checker finds it.
-    pub(crate) async fn safety_violation(&self, lang: Lang) -> Option<(u32, String)> {
-        self.call(Call::Experiment(ExperimentCall::SafetyViolation(lang))).await.unwrap_or_default()
+    pub(crate) async fn safety(&self, lang: Lang) -> Safety {
+        let reply = self.call(Call::Experiment(ExperimentCall::Safety(lang))).await;
+        reply.unwrap_or_else(|| Safety::Undecided { sentence: say_stopped(lang) })
     }
 
     pub(crate) async fn exposure(&self, faults: Vec<Injection>, lang: Lang) -> Exposure {

@@ -31,7 +31,7 @@ pub enum Outcome {
     Violation,
     /// The steady state did not hold at the end of the warm-up.
     NoSteadyState,
-    /// No node matched the blast radius, the schedule drew no fault, or a fault had no effect.
+    /// No node matched the blast radius, the schedule drew no fault, or a fault was skipped or had no effect.
     NoFault,
     /// The same seed also fails without the faults.
     ControlFailed,
@@ -43,6 +43,8 @@ pub enum Outcome {
     Unfinished,
     /// The scenario's script stopped before its last line.
     ScriptStopped,
+    /// A checker could not decide whether a property holds.
+    Undecided,
 }
 
 impl Outcome {
@@ -70,6 +72,7 @@ impl Outcome {
             Outcome::NoTraffic => "no_traffic",
             Outcome::Unfinished => "unfinished",
             Outcome::ScriptStopped => "script_stopped",
+            Outcome::Undecided => "undecided",
         }
     }
 
@@ -111,6 +114,7 @@ impl Outcome {
             Outcome::ControlFailed => {
                 word!(lang, "The hypothesis also fails without the faults.", "即使不注入故障，假设也不成立。")
             }
+            Outcome::Undecided => word!(lang, "A check could not be decided.", "有一项检查无法判定。"),
             Outcome::Limit => word!(lang, "The run reached a size limit.", "运行达到了规模上限。"),
             Outcome::NoTraffic => word!(
                 lang,
@@ -149,7 +153,7 @@ pub struct Run {
     pub longest_outage_us: u64,
     /// The violated property, as a sentence.
     pub violation: Option<String>,
-    /// Which fault had no effect, or where the script stopped, in sentences.
+    /// Which fault had no effect, what is undecided, or where the script stopped, in sentences.
     pub reason: Option<String>,
     /// Unless it passed, the fragment of a link that replays it and opens at `step`.
     pub link: Option<String>,

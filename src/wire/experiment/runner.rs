@@ -9,7 +9,7 @@ use super::probe::{Halt, Pace, Probe, Stop};
 use super::report::{Outcome, Report, Run};
 use super::{Experiment, ExperimentError};
 use crate::Remote;
-use crate::experiment_calls::ScriptEnd;
+use crate::experiment_calls::{Safety, ScriptEnd};
 use crate::lang::Lang;
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::{Command, say, word};
@@ -228,12 +228,8 @@ impl Experiment {
             if run.outcome == Outcome::Passed {
                 run.outcome = observation.steady_at(script.time_us).await?;
             }
-            // The steps were watched only for invariants. The other checkers need a replay.
-            if run.outcome == Outcome::Passed
-                && let Some((step, sentence)) = engine.safety_violation(probe.lang).await
-            {
-                probe.apply("", Command::SeekTo(step)).await?;
-                (run.outcome, run.violation) = (Outcome::Violation, Some(sentence));
+            if run.outcome == Outcome::Passed {
+                self.confirm_pass(probe, &strikes, &mut run).await?;
             }
             (end, run.longest_outage_us) = (engine.state(), observation.longest_outage_us);
             if matches!(run.outcome, Outcome::Outage | Outcome::NoRecovery | Outcome::Aborted) {
@@ -272,6 +268,33 @@ impl Experiment {
             run.violation = engine.frame(probe.lang).await.map(|frame| frame.stage.headline.clone());
         }
         Ok(run)
+    }
+
+    /// A pass needs every listed fault, and a clean review: so far, the steps were watched only for invariants.
+    async fn confirm_pass(&self, probe: &Probe<'_>, strikes: &[Strike], run: &mut Run) -> Result<(), Halt> {
+        let untried =
+            (0..self.definition.faults.len()).find(|fault| strikes.iter().all(|it| it.fault != *fault));
+        match (probe.engine.safety(probe.lang).await, untried) {
+            (Safety::Violated { step, sentence }, _) => {
+                probe.apply("", Command::SeekTo(step)).await?;
+                run.outcome = Outcome::Violation;
+                run.violation = Some(sentence);
+            }
+            (_, Some(index)) => {
+                run.outcome = Outcome::NoFault;
+                run.reason = Some(say!(
+                    probe.lang,
+                    "faults[{index}] was never injected: the blast radius had no room for it, or its schedule drew nothing.",
+                    "faults[{index}] 从未注入：爆炸半径内没有可用的节点，或者计划没有抽中它。"
+                ));
+            }
+            (Safety::Undecided { sentence }, None) => {
+                run.outcome = Outcome::Undecided;
+                run.reason = Some(sentence);
+            }
+            (Safety::Holds, None) => {}
+        }
+        Ok(())
     }
 
     /// How the open run, which has no faults, sets its links until the last rollback. Only network faults need to know.

@@ -10,6 +10,7 @@ pub(crate) mod database;
 pub(crate) mod history;
 mod keyspace;
 pub(crate) mod message;
+mod missed;
 mod monitor;
 pub(crate) mod options;
 mod reason;

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::database::{Database, State};
 use super::history::{History, Outcome};
+use super::missed::Missed;
 use super::options;
 use super::statistics::Statistics;
 use super::{Cache, Call, Command, Guarantee, Key, Message, Options, Reason, Row};
@@ -61,6 +62,7 @@ pub struct CacheMonitor {
     pub(crate) stale_entries: u64,
     pub(crate) lost_writes: u64,
     pub(crate) statistics: Statistics,
+    pub(crate) missed: Missed,
     pub(crate) history: History,
     database: NodeId,
 }
@@ -77,12 +79,14 @@ impl Monitor<Cache> for CacheMonitor {
             stale_entries: 0,
             lost_writes: 0,
             statistics: Statistics::new(),
+            missed: Missed::new(),
             history: History::new(),
             database: options::database(nodes),
         }
     }
 
-    fn observe_host(&mut self, _: NodeId, now_us: u64, _: bool) {
+    fn observe_host(&mut self, node: NodeId, now_us: u64, is_paused: bool) {
+        self.missed.observe_host(node, now_us, is_paused);
         self.statistics.advance(now_us);
     }
 
@@ -121,6 +125,12 @@ impl Monitor<Cache> for CacheMonitor {
             let stale =
                 entries.filter(|entry| entry.row.is_some_and(|row| row.version < self.committed(entry.key)));
             self.stale_entries = stale.count() as u64;
+        } else {
+            let rate = step.subject().and_then(|node| match &node.role {
+                super::Role::App(app) => Some(app.settings.rate.into()),
+                _ => None,
+            });
+            self.missed.observe_app(step.node, rate);
         }
         self.history.observe(step, self.committed(self.history.key), self.statistics.now_us);
         violation

@@ -233,7 +233,9 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Cache>] = &[
         },
         |monitor, _| {
             let successes = recent(&monitor.statistics.successes, monitor);
-            percent(successes, successes + recent(&monitor.statistics.failures, monitor))
+            let failures =
+                recent(&monitor.statistics.failures, monitor) + recent(&monitor.missed.requests, monitor);
+            percent(successes, successes + failures)
         },
     ),
 ];
