@@ -15,7 +15,7 @@ declare const EXAMPLE_SCRIPTS: { name: string; text: string }[];
 /** How many refused operations are listed. */
 const WARNINGS_MAX = 10;
 
-const starter = (protocol: string) => `protocol ${protocol}\nwait 500ms\ncrash n1\nwait 1s\nexpect n1 is down\n`;
+const starter = (protocol: string) => `protocol ${protocol}\nformat 2\nwait 500ms\ncrash n1\nwait 1s\nexpect n1 is down\n`;
 
 const cheatSheet = (): [string, string][] => [
   ["protocol raft", say("Names the protocol. “scenario raft/calm” starts from a built-in scenario instead.", "指定协议。也可以用“scenario raft/calm”从内置场景开始。")],
@@ -168,7 +168,7 @@ export class ScriptEditor implements Tool {
     this.#text.scrollTop = (line - 4) * parseFloat(getComputedStyle(this.#text).lineHeight);
   }
 
-  #showReport({ link, steps, expectations, warnings, error }: ScriptReport) {
+  #showReport({ link, steps, expectations, warnings, hints = [], error }: ScriptReport) {
     const failed = expectations.filter(({ holds }) => !holds).length;
     const verdict = html("div", { className: `verdict ${error || failed ? "is-failed" : "is-passed"}` });
     this.#result.replaceChildren(verdict);
@@ -182,7 +182,7 @@ export class ScriptEditor implements Tool {
       const checked = total ? say(` Expectations that hold: ${held} of ${total}.`, `${total} 个期望中有 ${held} 个成立。`) : "";
       verdict.append(html("p", {}, say(`The script ran to step ${count(steps)}.`, `脚本运行到第 ${count(steps)} 步。`) + checked));
     }
-    verdict.append(...warnings.slice(0, WARNINGS_MAX).map((warning) => html("p", {}, warning)));
+    verdict.append(...[...hints, ...warnings].slice(0, WARNINGS_MAX).map((warning) => html("p", {}, warning)));
     const items = expectations.map(({ line, holds, message }) =>
       html(
         "li",

@@ -33,6 +33,7 @@ pub(super) fn run(
     seed: Option<u64>,
 ) -> Result<(Box<dyn Workbench>, Vec<Expectation>), CliError> {
     let report = run_script(PROTOCOLS, text, seed, Lang::En);
+    warn_all(&report.hints);
     match (report.run, report.error) {
         (Some(bench), None) => Ok((bench, report.expectations)),
         (_, error) => {

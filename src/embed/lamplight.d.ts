@@ -76,6 +76,8 @@ export interface ScriptReport {
   expectations: { line: number; text: string; holds: boolean; step: number; message: string }[];
   /** One sentence for each operation that a node refused. */
   warnings: string[];
+  /** Advice for the script's author. Since 0.3.0. */
+  hints?: string[];
   /** `text` has the position, the message and the suggestion together. */
   error: { line: number; column: number; message: string; suggestion: string | null; text: string } | null;
 }

@@ -21,6 +21,8 @@ pub const JSON_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 /// The version of the form that is written.
 pub const FORMAT: u32 = 1;
+/// The newest version that is read. It differs only in its defaults, so format 1 can hold any setup.
+const FORMAT_MAX: u32 = 2;
 
 /// How many acts that cannot be are named, of many.
 const WRONG_MAX: usize = 10;
@@ -44,7 +46,7 @@ pub enum JsonError {
     #[error("{}", FormError::from_released(.0))]
     Form(String),
     /// It was written by a later version.
-    #[error("the file uses format {0}; this version supports up to {FORMAT}")]
+    #[error("the file uses format {0}; this version supports up to {FORMAT_MAX}")]
     Newer(u32),
     /// It is about a protocol that is not built in. With those that are.
     #[error("unknown protocol `{0}`, expected one of: {1}")]
@@ -124,7 +126,7 @@ fn protocol_of_plain(text: &str) -> Result<String, FileError> {
             None => FormError::in_text(text, &error),
         })?;
     match head.format {
-        1..=FORMAT => Ok(head.protocol),
+        1..=FORMAT_MAX => Ok(head.protocol),
         0 => Err(FormError::new("", FormCause::FormatZero).into()),
         newer => Err(JsonError::Newer(newer).into()),
     }
@@ -159,8 +161,9 @@ pub(super) struct File<P: Participant> {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     description: Option<String>,
-    /// The version of the file format.
-    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = FORMAT)))]
+    /// The version of the file format. In format 2, options that are left out have the real system's defaults, which can
+    /// differ from those in this schema.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = FORMAT_MAX)))]
     format: u32,
     protocol: String,
     /// The built-in scenario to start from. Omit `setup` if you set this.
@@ -244,7 +247,7 @@ fn read_plain<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileErr
     }
     let form = |error: serde_json::Error| FormError::in_text(text, &error);
     let file: File<P> = serde_json::from_str(text).map_err(form)?;
-    let given = serde_json::from_str(text).map_err(form)?;
+    let given: Value = serde_json::from_str(text).map_err(form)?;
     if let Some(misread) = misread(&given, &value_of(&file), "") {
         return Err(misread.into());
     }
@@ -253,6 +256,10 @@ fn read_plain<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileErr
         (Some(name), None) => {
             let preset = preset_of::<P>(&name).ok_or(JsonError::Preset(name))?;
             (Some(preset.name), (preset.setup)(), file.seed.unwrap_or(preset.seed))
+        }
+        (None, _) if file.format > 1 => {
+            let setup = super::overrides::apply_in_format(file.format.into(), given.get("setup"), &[])?;
+            (None, setup, file.seed.unwrap_or(1))
         }
         (None, setup) => (None, setup.unwrap_or_default(), file.seed.unwrap_or(1)),
         (Some(_), Some(_)) => {

@@ -50,13 +50,41 @@ impl Given {
 /// # Errors
 /// A path names no field, a value does not fit its field, or the resulting setup is invalid.
 pub fn apply<P: Presets>(base: Option<&Value>, changes: &[Override]) -> Result<ClusterSetup<P>, FileError> {
+    apply_in_format(1, base, changes)
+}
+
+/// [`apply`] with the defaults of a script or file format.
+pub(crate) fn apply_in_format<P: Presets>(
+    format: u64,
+    base: Option<&Value>,
+    changes: &[Override],
+) -> Result<ClusterSetup<P>, FileError> {
     let read = |resolve: Resolve| {
-        Ok(json::read_setup_value::<P>(&changed(base, changes, P::FIELD_KINDS, resolve)?)?)
+        let mut setup = changed(base, changes, P::FIELD_KINDS, resolve)?;
+        if format >= 2 {
+            fill(&mut setup, P::FORMAT_2_DEFAULTS, P::FIELD_KINDS)?;
+        }
+        Ok(json::read_setup_value::<P>(&setup)?)
     };
     // As for a file, other spellings are tried only if the values cannot be read as they are.
     let setup = read(Given::as_given).or_else(|_: FileError| read(Given::canonical))?;
     setup.check().map_err(FileError::Invalid)?;
     Ok(setup)
+}
+
+/// Sets those of these fields that the setup leaves out.
+fn fill(setup: &mut Value, defaults: &[(&str, &str)], kinds: FieldKinds) -> Result<(), FormError> {
+    for (path, text) in defaults {
+        if path.split('.').try_fold(&*setup, |place, name| place.get(name)).is_none() {
+            // This fails only inside a value that the reader refuses next.
+            json::set(
+                setup,
+                path,
+                Given::Text((*text).to_owned()).as_given(&format!("setup.{path}"), kinds)?,
+            );
+        }
+    }
+    Ok(())
 }
 
 type Resolve = fn(&Given, &str, FieldKinds) -> Result<Value, FormError>;

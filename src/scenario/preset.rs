@@ -44,6 +44,11 @@ pub trait Presets: Watched + Commands {
     /// The fields of its options, commands and operations that hold choices or nodes, by name.
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[];
 
+    /// The defaults of format 2 that differ from those of format 1: a path in the setup, and its value as a script writes it.
+    /// They are the real system's behavior. Saved scripts depend on them, so they never change once released.
+    #[doc(hidden)]
+    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[];
+
     /// The scenarios, the calmest first. There is at least one.
     fn presets() -> Vec<Preset<Self>>;
 

@@ -57,6 +57,7 @@ struct ScriptReport {
     protocol: String,
     expectations: Vec<Expectation>,
     warnings: Vec<String>,
+    hints: Vec<String>,
     error: Option<ScriptError>,
 }
 
@@ -84,7 +85,8 @@ impl Host {
         let (link, steps) = report.run.map_or((None, 0), |run| (Some(run.link()), run.cursor()));
         let (protocol, expectations) = (report.protocol, report.expectations);
         let (warnings, error) = (report.warnings, report.error);
-        json(&ScriptReport { link, steps, protocol, expectations, warnings, error }).unwrap_or_default()
+        json(&ScriptReport { link, steps, protocol, expectations, warnings, hints: report.hints, error })
+            .unwrap_or_default()
     }
 
     fn command(&mut self, command: Command, lang: Lang) -> Result<u32, Why> {

@@ -1,6 +1,7 @@
 //! What a fault plan needs of a condition: its labels replaced by nodes, and the times at which it can change.
 
-use super::{Condition, Operand, Tree, Who};
+use super::{Condition, Operand, Operator, Tree, Who};
+use crate::facts::FactValue;
 use crate::protocol::NodeId;
 
 /// How a label is printed. Plans number their labels, and do not keep the names that a script gave them.
@@ -27,6 +28,19 @@ impl Condition {
         for letter in &mut self.letters {
             letter.from.iter_mut().chain(&mut letter.to).for_each(resolve);
         }
+    }
+
+    /// The same condition with the texts that it looks for in lowercase, if that changes any.
+    pub(crate) fn in_lowercase(&self) -> Option<Condition> {
+        let mut lowercase = self.clone();
+        for test in
+            lowercase.tests.iter_mut().filter(|test| matches!(test.operator, Operator::Is | Operator::Has))
+        {
+            if let Operand::Value(FactValue::Text(text)) = &mut test.value {
+                text.make_ascii_lowercase();
+            }
+        }
+        (lowercase != *self).then_some(lowercase)
     }
 
     /// The first time after `now_us` at which a claim about the time can change, in µs.

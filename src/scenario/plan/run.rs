@@ -24,6 +24,8 @@ pub struct Outcome {
     pub observations: Vec<Observation>,
     /// The operations that a node refused. The plan continues after each.
     pub refusals: Vec<Refusal>,
+    /// The statements with an `expect never` that is met, although this lowercase form of its condition held.
+    pub near_misses: Vec<(usize, Condition)>,
     /// Why the plan did not run to its end.
     pub halt: Option<Halt>,
 }
@@ -101,6 +103,7 @@ impl Plan {
             labels: Vec::new(),
             observations: Vec::new(),
             refusals: Vec::new(),
+            near_misses: Vec::new(),
         };
         let halt = runner.run(self).err().map(|cause| Halt {
             statement: runner.statement,
@@ -108,7 +111,12 @@ impl Plan {
             time_us: runner.now_us(),
             cause,
         });
-        Outcome { observations: runner.observations, refusals: runner.refusals, halt }
+        Outcome {
+            observations: runner.observations,
+            refusals: runner.refusals,
+            near_misses: runner.near_misses,
+            halt,
+        }
     }
 }
 
@@ -128,6 +136,7 @@ struct Runner<'m> {
     labels: Vec<NodeId>,
     observations: Vec<Observation>,
     refusals: Vec<Refusal>,
+    near_misses: Vec<(usize, Condition)>,
 }
 
 impl Runner<'_> {
@@ -208,12 +217,19 @@ impl Runner<'_> {
             Statement::UntilTime(us) => drop(self.advance(after(us - now_us), &mut |_| false)?),
             Statement::Wait(us) => drop(self.advance(after(us), &mut |_| false)?),
             Statement::Until { condition, within_us } => {
-                if !self.reach(&condition, Some(after(within_us)))? {
+                if !self.reach(&condition, Some(after(within_us)), &mut |_| ())? {
                     return Err(HaltCause::NeverHeld(self.machine.values(&condition, self.lang)));
                 }
             }
             Statement::Expect { condition, is_wanted, within_us } => {
-                let is_met = self.reach(&condition, within_us.map(after))? == is_wanted;
+                let lowercase = condition.in_lowercase().filter(|_| !is_wanted);
+                let mut is_near = false;
+                let mut look = |machine: &mut dyn Machine| {
+                    is_near = is_near || lowercase.as_ref().is_some_and(|it| machine.holds(it, now_us));
+                };
+                let is_met = self.reach(&condition, within_us.map(after), &mut look)? == is_wanted;
+                self.near_misses
+                    .extend(lowercase.filter(|_| is_met && is_near).map(|it| (self.statement, it)));
                 self.observations.push(Observation {
                     statement: self.statement,
                     is_met,
@@ -285,16 +301,23 @@ impl Runner<'_> {
         Ok(true)
     }
 
-    /// Whether a condition holds now, or comes to hold by the deadline.
-    fn reach(&mut self, condition: &Condition, deadline_us: Option<u64>) -> Executed<bool> {
+    /// Whether a condition holds now, or comes to hold by the deadline. `look` sees each step on the way.
+    fn reach(
+        &mut self,
+        condition: &Condition,
+        deadline_us: Option<u64>,
+        look: &mut dyn FnMut(&mut dyn Machine),
+    ) -> Executed<bool> {
         self.replayed += REWIND_STEPS;
         let Some(deadline_us) = deadline_us else { return Ok(self.machine.holds(condition, self.clock_us)) };
         // A claim about the time can come true between two steps, so the clock stops at each time that it names.
         loop {
             let stop_us = condition.next_time_us(self.now_us()).filter(|us| *us <= deadline_us);
             let clock_us = self.clock_us;
-            let holds = self
-                .advance(stop_us.unwrap_or(deadline_us), &mut |machine| machine.holds(condition, clock_us))?;
+            let holds = self.advance(stop_us.unwrap_or(deadline_us), &mut |machine| {
+                look(machine);
+                machine.holds(condition, clock_us)
+            })?;
             if holds || stop_us.is_none() {
                 return Ok(holds);
             }

@@ -20,7 +20,7 @@ const PATH_BYTES_MAX: usize = 256;
 pub(super) const KEYWORDS: [(&str, &str); 8] = [
     ("protocol", "protocol raft"),
     ("scenario", "scenario raft/calm"),
-    ("format", "format 1"),
+    ("format", "format 2"),
     ("seed", "seed 7"),
     ("nodes", "nodes 3"),
     ("clients", "clients 2"),
@@ -48,6 +48,7 @@ pub struct Source<'a> {
     /// The built-in scenario to start from, such as `raft/calm`.
     pub preset: Option<&'a str>,
     pub seed: Option<u64>,
+    pub format: u64,
     pub changes: &'a [Override],
 }
 
@@ -58,7 +59,8 @@ impl Source<'_> {
     /// The built-in scenario is unknown, or a change is refused.
     pub fn scenario<P: Presets>(&self) -> Result<Scenario<P>, FileError> {
         let Some(name) = self.preset else {
-            return Ok(Scenario::of_setup(overrides::apply(None, self.changes)?, self.seed.unwrap_or(1)));
+            let setup = overrides::apply_in_format(self.format, None, self.changes)?;
+            return Ok(Scenario::of_setup(setup, self.seed.unwrap_or(1)));
         };
         let preset = preset_of::<P>(name).ok_or_else(|| JsonError::Preset(name.to_owned()))?;
         let (setup, seed) = ((preset.setup)(), self.seed.unwrap_or(preset.seed));
@@ -77,6 +79,7 @@ pub(super) struct Header<'t, M> {
     /// The built-in scenario's name.
     preset: Option<Words<'t>>,
     pub seed: Option<u64>,
+    format: Option<u64>,
     changes: Vec<Override>,
     /// Where the script makes each change.
     places: Vec<Words<'t>>,
@@ -95,6 +98,7 @@ impl<'t, M> Header<'t, M> {
             start: None,
             preset: None,
             seed: None,
+            format: None,
             changes: Vec::new(),
             places: Vec::new(),
             length: 0,
@@ -121,7 +125,7 @@ impl<'t, M> Header<'t, M> {
                 "protocol" | "scenario" => header.read_source(&mut words, *keyword == "scenario", among)?,
                 "format" => {
                     let at = words;
-                    if words.number()? != FORMAT {
+                    if !(1..=FORMAT).contains(header.format.insert(words.number()?)) {
                         return Err(at.expected(word!(
                             at.lang,
                             "a format that this version supports",
@@ -198,6 +202,21 @@ impl<'t, M> Header<'t, M> {
         self.changes.iter().any(|setting| join_words(&setting.path, '_') == "clients")
     }
 
+    /// Says which of these defaults of format 2 a script misses because it names no format.
+    pub(super) fn format_hint(&self, defaults: &[(&str, &str)], lang: Lang) -> Option<String> {
+        let is_set =
+            |path: &str| self.changes.iter().any(|it| join_words(&it.path, '_') == join_words(path, '_'));
+        let missed = defaults.iter().filter(|(path, _)| !is_set(path));
+        let list = Vec::from_iter(missed.map(|(path, value)| format!("{path} = {value}"))).join(", ");
+        (self.format.is_none() && self.preset.is_none() && !list.is_empty()).then(|| {
+            say!(
+                lang,
+                "Add `format 2` for the real system's defaults ({list}), or `format 1` to keep the old ones.",
+                "添加 `format 2` 可使用真实系统的默认值（{list}）；添加 `format 1` 则保留旧的默认值。"
+            )
+        })
+    }
+
     /// A cluster in which nothing has happened yet. `first` is the start of the script.
     pub(super) fn start(&self, first: Words<'t>) -> Parsed<M>
     where
@@ -209,10 +228,11 @@ impl<'t, M> Header<'t, M> {
             return Err(first.expected(word!(lang, "`protocol` or `scenario`", "`protocol` 或 `scenario`")));
         };
         let preset = self.preset.map(|at| unquote(at.peek()));
-        let with = |changes| start(&Source { preset, seed: self.seed, changes });
+        let format = self.format.unwrap_or(1);
+        let with = |changes| start(&Source { preset, seed: self.seed, format, changes });
         with(&self.changes).map_err(|error| {
             if let (FileError::Other(JsonError::Preset(id)), Some(at)) = (&error, self.preset) {
-                let default = start(&Source { preset: None, seed: None, changes: &[] });
+                let default = start(&Source { preset: None, seed: None, format, changes: &[] });
                 let names = default.map(|mut machine| machine.as_mut().presets()).unwrap_or_default();
                 let protocol = echo(id.split('/').next().unwrap_or(id));
                 let ids: Vec<String> = names.iter().map(|name| format!("{protocol}/{name}")).collect();

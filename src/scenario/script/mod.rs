@@ -18,7 +18,7 @@ pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};
 pub use variation::Variation;
 
-/// The version of the language.
-pub const FORMAT: u64 = 1;
+/// The newest version of the language. A script without a `format` line has version 1.
+pub const FORMAT: u64 = 2;
 /// The longest script, in bytes.
 pub const BYTES_MAX: usize = 1024 * 1024;

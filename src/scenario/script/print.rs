@@ -16,7 +16,9 @@ pub fn print<P: Presets>(scenario: &Scenario<P>, written: fn(InterventionOf<P>) 
     let preset = scenario.preset.and_then(P::preset);
     let preset = preset.map(|preset| (preset.name, preset.seed, value_of(&(preset.setup)())));
     let (setup, default) = (value_of(&*scenario.setup), value_of(&ClusterSetup::<P>::default()));
-    header(P::NAME, scenario.seed, &setup, &default, preset) + &lines(&Plan::of(scenario, written).sequence)
+    let names_format = !P::FORMAT_2_DEFAULTS.is_empty();
+    header(P::NAME, names_format, scenario.seed, &setup, &default, preset)
+        + &lines(&Plan::of(scenario, written).sequence)
 }
 
 /// The lines of a sequence. A wait for a step shares its line with the statement that follows.
@@ -80,6 +82,7 @@ fn line(statement: &Statement) -> String {
 /// The shorter of the headers that start from the scenario's preset and from the protocol's defaults.
 fn header(
     protocol: &str,
+    names_format: bool,
     seed: u64,
     setup: &Value,
     default: &Value,
@@ -89,7 +92,8 @@ fn header(
         let seed = if seed == base_seed { String::new() } else { format!("seed {seed}\n") };
         first + &seed + &settings(setup, base)
     };
-    let plain = from(format!("protocol {protocol}\n"), 1, default);
+    let format = if names_format { "format 1\n" } else { "" };
+    let plain = from(format!("protocol {protocol}\n{format}"), 1, default);
     match preset.map(|(name, seed, base)| {
         (base == *setup, from(format!("scenario {protocol}/{name}\n"), seed, &base))
     }) {

@@ -29,6 +29,8 @@ pub struct Execution<M> {
     pub expectations: Vec<Expectation>,
     /// One sentence for each operation that a node refused.
     pub warnings: Vec<String>,
+    /// Advice for the script's author.
+    pub hints: Vec<String>,
     pub error: Option<ScriptError>,
 }
 
@@ -47,6 +49,7 @@ pub fn run<M: AsMut<dyn Machine>>(
         plan: Plan::default(),
         expectations: Vec::new(),
         warnings: Vec::new(),
+        hints: Vec::new(),
         error: None,
     };
     execution.error = run_into(&mut execution, among, text, variation, lang).err().map(|error| *error);
@@ -86,6 +89,7 @@ fn run_into<M: AsMut<dyn Machine>>(
     let machine = started.as_mut();
     let (mut plan, origins) = parse(body, machine, machine.names(), lang)?;
     plan.timed.extend_from_slice(variation.timed);
+    execution.hints.extend(header.format_hint(machine.format_2_defaults(), lang));
     let outcome = plan.run(machine, lang);
     let roles = machine.names().roles.clone();
     let origin =
@@ -95,6 +99,14 @@ fn run_into<M: AsMut<dyn Machine>>(
         outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();
     execution.warnings =
         outcome.refusals.iter().map(|refusal| warning(refusal, origin(refusal.statement))).collect();
+    execution.hints.extend(outcome.near_misses.iter().map(|(statement, condition)| {
+        let line = origin(*statement).start.line();
+        say!(
+            lang,
+            "Line {line}: the condition never holds, but `{condition}` does. Text is case-sensitive.",
+            "第 {line} 行：该条件从未成立，但 `{condition}` 成立过。文本比较区分大小写。"
+        )
+    }));
     outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))
 }
 

@@ -167,6 +167,10 @@ impl<P: Portray> Machine for MachineOf<P> {
         P::presets().iter().map(|preset| preset.name).collect()
     }
 
+    fn format_2_defaults(&self) -> &'static [(&'static str, &'static str)] {
+        P::FORMAT_2_DEFAULTS
+    }
+
     fn schedule(&mut self, timed: &[Scripted<Action>], lang: Lang) -> Result<(), String> {
         let mut scenario = Scenario::of_setup((*self.scenario.setup).clone(), self.scenario.seed);
         schedule(&mut scenario, timed, lang)?;

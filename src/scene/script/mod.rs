@@ -38,6 +38,8 @@ pub struct Report {
     pub expectations: Vec<Expectation>,
     /// One sentence for each operation that a node refused, with its line and the node's reason.
     pub warnings: Vec<String>,
+    /// Advice for the script's author. Unlike warnings, it is not shown to the readers of a figure.
+    pub hints: Vec<String>,
     /// Why the script did not run to its end.
     pub error: Option<ScriptError>,
     /// Its statements, which `run_plan` can run under another seed.
@@ -52,14 +54,14 @@ pub(crate) fn run(
     variation: Variation<'_>,
     lang: Lang,
 ) -> Report {
-    let Execution { protocol, machine, plan, expectations, warnings, error } =
+    let Execution { protocol, machine, plan, expectations, warnings, hints, error } =
         language::run(among, text, variation, lang);
     let failed = expectations.iter().filter(|expectation| !expectation.holds);
     let notices = warnings.iter().chain(failed.map(|failed| &failed.message)).cloned().collect();
     let run = machine.map(|machine| machine.finish(notices));
     let protocol =
         run.as_ref().map_or(lamplight_scenario::aliases::resolve(&protocol), |run| run.protocol()).to_owned();
-    Report { protocol, run, expectations, warnings, error, plan }
+    Report { protocol, run, expectations, warnings, hints, error, plan }
 }
 
 /// Runs a fault plan on a valid setup, and returns the run with its cursor at the last step.
