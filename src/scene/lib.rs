@@ -55,6 +55,7 @@ pub mod registry;
 mod routine;
 #[doc(hidden)]
 pub mod run_log;
+mod run_story;
 pub mod script;
 #[doc(hidden)]
 #[allow(missing_docs, reason = "only for Lamplight's other crates")]

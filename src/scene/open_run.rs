@@ -56,6 +56,8 @@ pub struct OpenRun<P: Portray> {
     pub(super) differences: Differences,
     /// The refused operations and failed expectations of the script that it was opened from.
     pub(super) script_notices: Vec<String>,
+    /// The first of those expectations.
+    pub(super) unmet: Option<lamplight_scenario::script::Expectation>,
     pub(super) history: History<P>,
     /// The step at the cursor in full, for the branch and cursor that it was made for.
     pub(super) detail: Option<(usize, u32, Detail<P>)>,
@@ -101,6 +103,7 @@ impl<P: Portray> OpenRun<P> {
             about: scenario.about.clone(),
             differences: Differences::default(),
             script_notices: Vec::new(),
+            unmet: None,
             history,
             detail: None,
             trial: None,
@@ -514,7 +517,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn story(&mut self, request: super::story::StoryRequest, lang: Lang) -> Option<super::story::Story> {
-        super::story::tell(&self.to_scenario(), self.history.recording()?, request, lang)
+        self.tell_story(request, lang)
     }
 
     fn shows_load(&self) -> bool {

@@ -9,7 +9,7 @@ use lamplight_scenario::json::FileError;
 use lamplight_scenario::plan::{self, Machine, Pending, Position, STEPS_MAX};
 use lamplight_scenario::problems::errors_text;
 use lamplight_scenario::problems::refusal::{bounds_text, named_problem};
-use lamplight_scenario::script::Source;
+use lamplight_scenario::script::{Expectation, Source};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -31,7 +31,7 @@ use crate::workbench::{Action, Workbench};
 /// A [`Machine`] whose run can be opened.
 trait Finish: Machine {
     /// The run, with its cursor at the last step and with these notices.
-    fn finish(self: Box<Self>, notices: Vec<String>) -> Box<dyn Workbench>;
+    fn finish(self: Box<Self>, notices: Vec<String>, unmet: Option<Expectation>) -> Box<dyn Workbench>;
 }
 
 /// A machine of any protocol.
@@ -42,8 +42,8 @@ impl Started {
         Started(Box::new(MachineOf::new(scenario)))
     }
 
-    pub(super) fn finish(self, notices: Vec<String>) -> Box<dyn Workbench> {
-        self.0.finish(notices)
+    pub(super) fn finish(self, notices: Vec<String>, unmet: Option<Expectation>) -> Box<dyn Workbench> {
+        self.0.finish(notices, unmet)
     }
 }
 
@@ -261,10 +261,11 @@ impl<P: Portray> Machine for MachineOf<P> {
 }
 
 impl<P: Portray> Finish for MachineOf<P> {
-    fn finish(mut self: Box<Self>, notices: Vec<String>) -> Box<dyn Workbench> {
+    fn finish(mut self: Box<Self>, notices: Vec<String>, unmet: Option<Expectation>) -> Box<dyn Workbench> {
         self.scenario.cursor = self.recording.steps();
         let mut run = OpenRun::new(&self.scenario, self.recording);
         run.script_notices = notices;
+        run.unmet = unmet;
         Box::new(run)
     }
 }

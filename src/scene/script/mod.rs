@@ -57,8 +57,9 @@ pub(crate) fn run(
     let Execution { protocol, machine, plan, expectations, warnings, hints, error } =
         language::run(among, text, variation, lang);
     let failed = expectations.iter().filter(|expectation| !expectation.holds);
+    let unmet = failed.clone().next().cloned();
     let notices = warnings.iter().chain(failed.map(|failed| &failed.message)).cloned().collect();
-    let run = machine.map(|machine| machine.finish(notices));
+    let run = machine.map(|machine| machine.finish(notices, unmet));
     let protocol =
         run.as_ref().map_or(lamplight_scenario::aliases::resolve(&protocol), |run| run.protocol()).to_owned();
     Report { protocol, run, expectations, warnings, hints, error, plan }
@@ -74,7 +75,7 @@ pub fn run_plan<P: Portray>(
 ) -> (Box<dyn Workbench>, Outcome) {
     let mut machine = machine::Started::new(Scenario::of_setup(setup, seed));
     let outcome = plan.run(machine.as_mut(), lang);
-    (machine.finish(Vec::new()), outcome)
+    (machine.finish(Vec::new(), None), outcome)
 }
 
 /// The script of a scenario: a header with what differs from the defaults, one `at step N:` line for each intervention,

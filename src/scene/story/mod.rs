@@ -12,6 +12,7 @@ mod plot;
 mod relations;
 mod restored;
 mod select;
+mod setback;
 pub(crate) mod setup;
 mod topic;
 mod transit;
@@ -26,13 +27,14 @@ use self::passages::Turn;
 use self::plot::Failures;
 use self::restored::Intact;
 use self::select::Selection;
+pub(crate) use self::setback::Setback;
 use self::setup::Setup;
 use crate::names::{Names, Roles};
 use crate::protocol::{NodeId, RuleName};
 use crate::scenario::Scenario;
 use crate::sim::{Address, Recording};
 use crate::telling::listed;
-use crate::verdict::verdicts;
+use crate::verdict::{review, verdicts};
 use crate::{Lang, Portray, say, word};
 
 /// How far beyond the recorded steps a failure is looked for, if they have none.
@@ -47,47 +49,66 @@ pub struct StoryRequest {
     pub shows_all: bool,
 }
 
-/// `None` if the run has no such step, or no failure.
+/// What a story leads to.
+enum Ending {
+    Violation(Box<Failures>),
+    Setback(Setback),
+    Step(u32),
+}
+
+/// `None` if the run has no such step, or nothing goes wrong in it. `unmet` is its script's first failed expectation, and
+/// `at_point` finds the bad outcome that its scenario is meant to show.
 pub(crate) fn tell<P: Portray>(
     scenario: &Scenario<P>,
     recording: &Recording<P>,
     request: StoryRequest,
+    unmet: Option<Setback>,
+    at_point: &dyn Fn(&Recording<P>) -> Option<Setback>,
     lang: Lang,
 ) -> Option<Story> {
     let mut recording = recording.fork(recording.steps());
     // At a limit the run ends, and the steps up to there are still told.
     let extend = |recording: &mut Recording<P>, steps| drop(recording.record_until(u64::MAX, steps));
-    let failures_in = |recording: &Recording<P>, steps| Failures::of(&verdicts(recording, steps, lang));
-    let failures = match request.step {
+    let violation = |failures| Ending::Violation(Box::new(failures));
+    let ending = match request.step {
         Some(step) => {
             let missing = step.saturating_sub(recording.steps());
             extend(&mut recording, missing);
             recording.info(step.checked_sub(1)?)?;
-            failures_in(&recording, step).filter(|failures| failures.last.step == step)
+            let failures = Failures::of(&verdicts(&recording, step, lang));
+            failures.filter(|failures| failures.last.step == step).map_or(Ending::Step(step), violation)
         }
-        None => Some(failures_in(&recording, recording.steps()).or_else(|| {
-            extend(&mut recording, STEPS_AHEAD);
-            failures_in(&recording, recording.steps())
-        })?),
+        None => {
+            let mut so_far = review(&recording, recording.steps(), lang);
+            Failures::of(&so_far.verdicts).map(violation).or(unmet.map(Ending::Setback)).or_else(|| {
+                extend(&mut recording, STEPS_AHEAD);
+                let ahead = review(&recording, recording.steps(), lang);
+                let hazard = so_far.hazards.pop().or(ahead.hazards.into_iter().next());
+                let setback =
+                    || at_point(&recording).or(hazard.map(|hazard| Setback::of_hazard(hazard, lang)));
+                Failures::of(&ahead.verdicts).map(violation).or_else(|| setback().map(Ending::Setback))
+            })?
+        }
     };
-    let goals = match &failures {
-        Some(failures) => failures.goals(),
-        None => Goals { end: request.step?.checked_sub(1)?, ..Goals::default() },
-    };
-    Some(compose(scenario, &recording, failures.as_ref(), &goals, request.shows_all, lang))
+    Some(compose(scenario, &recording, &ending, request.shows_all, lang))
 }
 
 fn compose<P: Portray>(
     scenario: &Scenario<P>,
     recording: &Recording<P>,
-    failures: Option<&Failures>,
-    goals: &Goals,
+    ending: &Ending,
     shows_all: bool,
     lang: Lang,
 ) -> Story {
+    let up_to = |step: u32| Goals { end: step.saturating_sub(1), ..Goals::default() };
+    let (failures, goals, subject) = match ending {
+        Ending::Violation(failures) => (Some(&**failures), &failures.goals(), Some(failures.text())),
+        Ending::Setback(setback) => (None, &up_to(setback.step), Some(setback.text(lang))),
+        Ending::Step(step) => (None, &up_to(*step), None),
+    };
     let (setup, step) = (Setup::of(&scenario.setup, lang), goals.end + 1);
     let log = Log::of(recording, step, setup.broken_set());
-    let topic = failures.map(|it| topic::steps(recording, &log, &it.text(), lang)).unwrap_or_default();
+    let topic = subject.as_ref().map(|text| topic::steps(recording, &log, text, lang)).unwrap_or_default();
     let meanings = Vec::from_iter(setup.broken.iter().map(|rule| main_clause(rule.meaning))).join(" ");
     let background = |index| {
         [topic::background(recording, &log, index, &meanings), topic::aftermath(recording, &log, index)]
@@ -103,7 +124,7 @@ fn compose<P: Portray>(
     let in_flight: Vec<_> =
         selection.rule_steps.iter().flat_map(|index| narrator.in_flight(*index)).collect();
     let names = Roles::in_cluster(&scenario.setup, lang);
-    let named = failures.map(|it| named_nodes(&it.text(), scenario.setup.nodes, &names)).unwrap_or_default();
+    let named = subject.map(|text| named_nodes(&text, scenario.setup.nodes, &names)).unwrap_or_default();
     let parties = parties(&log, &selection, &in_flight, named);
     let opening = narrator.opening(&start, &parties.iter().filter_map(|it| it.node()).collect::<Vec<_>>());
     let mut beats = narrator.beats(&selection, start);
@@ -112,10 +133,13 @@ fn compose<P: Portray>(
     let rule_text = |rule: &RuleName| P::rule_text(rule.name, lang).unwrap_or(rule.meaning).trim();
     let mut turns = rule_turns(&log, &selection, &setup, &rule_text, lang);
     let intact = failures.and_then(|_| Intact::of(scenario, recording, &setup, step, lang));
-    match failures {
-        Some(failures) => failures.add_turns(&mut turns, &P::properties(&scenario.setup, lang), lang),
-        None if turns.iter().any(|turn| turn.index == goals.end) => {}
-        None => turns.push(Turn {
+    match ending {
+        Ending::Setback(setback) => turns.push(setback.turn(lang)),
+        Ending::Violation(failures) => {
+            failures.add_turns(&mut turns, &P::properties(&scenario.setup, lang), lang)
+        }
+        Ending::Step(_) if turns.iter().any(|turn| turn.index == goals.end) => {}
+        Ending::Step(_) => turns.push(Turn {
             index: goals.end,
             kind: PassageKind::Subject,
             label: word!(lang, "This step.", "这一步。"),
@@ -139,7 +163,7 @@ fn compose<P: Portray>(
     // A program's messages use its own names for the nodes, which are not our addresses.
     let prose = if P::RUNS_PROGRAM { &[] } else { passages.as_slice() };
     Story {
-        headline: headline(failures, bug, step, lang),
+        headline: headline(ending, bug, lang),
         summary: say!(lang, "{}: {}", "{}：{}", P::title(lang), setup.summary(&log, lang)),
         lanes: parties.iter().map(|&address| lane(address, prose, &names)).collect(),
         passages,
@@ -235,13 +259,17 @@ fn elsewhere(log: &Log, index: u32, names: &dyn Names) -> Option<String> {
 }
 
 /// `bug` describes the broken rule that is to blame, if one is.
-fn headline(failures: Option<&Failures>, bug: Option<&str>, step: u32, lang: Lang) -> String {
-    match (failures.map(|it| &it.last.property), bug.map(main_clause)) {
-        (None, _) => say!(lang, "How the run came to step {step}", "运行如何到达第 {step} 步"),
-        (Some(property), None) => say!(lang, "How “{property}” is violated", "“{property}”是如何被违反的"),
-        (Some(property), Some(bug)) => {
-            say!(lang, "{bug}. This violates “{property}”.", "{bug}，结果违反了“{property}”。")
+fn headline(ending: &Ending, bug: Option<&str>, lang: Lang) -> String {
+    let property = match ending {
+        Ending::Step(step) => {
+            return say!(lang, "How the run came to step {step}", "运行如何到达第 {step} 步");
         }
+        Ending::Setback(setback) => return setback.headline.clone(),
+        Ending::Violation(failures) => &failures.last.property,
+    };
+    match bug.map(main_clause) {
+        None => say!(lang, "How “{property}” is violated", "“{property}”是如何被违反的"),
+        Some(bug) => say!(lang, "{bug}. This violates “{property}”.", "{bug}，结果违反了“{property}”。"),
     }
 }
 
