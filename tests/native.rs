@@ -30,6 +30,7 @@ mod cli_script;
 mod cli_sentences;
 mod cli_shrink;
 mod cli_story;
+mod cli_verdicts;
 mod compat;
 mod conditions;
 mod dependencies;

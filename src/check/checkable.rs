@@ -76,6 +76,10 @@ pub trait Checkable: Watched + Commands {
     /// as they are.
     fn harden(_setup: &mut ClusterSetup<Self>, _faults: &mut FaultModel, _stream: &mut Stream) {}
 
+    /// Raises timeouts that are too short for the network and disks that were drawn, if clients do not retry.
+    #[doc(hidden)]
+    fn fit_timeouts(_setup: &mut ClusterSetup<Self>) {}
+
     /// Draws an idle client's next command from every variant and shape that the protocol accepts, including those that
     /// [`Commands::random_command`] never draws. `history` has the run's operations so far, oldest first. Under faults,
     /// such commands replace part of the workload in three runs of four. `None` leaves the client to the workload.

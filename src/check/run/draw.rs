@@ -34,6 +34,7 @@ pub(super) fn setup_and_faults<P: Checkable>(
         P::harden(&mut setup, &mut faults, &mut Stream::new(seed, HARDER));
     }
     faults.draw_surroundings(&mut setup, stream);
+    P::fit_timeouts(&mut setup);
     adjust(&mut setup);
     if let Some(rule) = broken {
         P::break_rule(&mut setup.options, *rule);

@@ -79,6 +79,7 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
         P::harden(&mut setup, &mut faults, stream);
         if !plain {
             faults.draw_surroundings(&mut setup, stream);
+            P::fit_timeouts(&mut setup);
         }
         rules.iter().for_each(|rule| P::break_rule(&mut setup.options, rule));
         (erase_setup(&setup), faults)

@@ -176,6 +176,17 @@ fn overload_gateway(setup: &mut ClusterSetup<Transactions>) {
     setup.options.rpc_timeout_us = Options::default().rpc_timeout_us;
 }
 
+/// A client waits long enough for retries and an election.
+pub(super) fn fit_timeouts(setup: &mut ClusterSetup<Transactions>) {
+    let trip_us = lamplight_check::expectations::round_trip_us(setup);
+    setup.options.gc_lifetime_us = setup.options.gc_lifetime_us.max(5 * trip_us);
+    // Only a client that gives up quickly can overload its gateway.
+    let commands = setup.script.iter().filter(|it| matches!(it.act, Intervention::Command { .. }));
+    if commands.count() < OVERLOAD_WRITES as usize {
+        setup.client.timeout_us = setup.client.timeout_us.max(100 * trip_us).max(2_000_000);
+    }
+}
+
 /// Some are invalid.
 pub(super) fn operation(options: &Options, stream: &mut Stream) -> Option<Operation> {
     let shards = u64::from(options.shards) + u64::from(stream.chance(100_000));

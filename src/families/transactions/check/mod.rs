@@ -96,6 +96,10 @@ impl Checkable for Transactions {
         draws::harden(setup, faults, stream);
     }
 
+    fn fit_timeouts(setup: &mut ClusterSetup<Self>) {
+        draws::fit_timeouts(setup);
+    }
+
     fn draw_command(
         cluster: &Cluster<Self>,
         client: ClientId,

@@ -12,6 +12,13 @@ use crate::protocol::{Isolation, Transactions};
 const SEED: u64 = 3;
 
 impl Presets for Transactions {
+    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[
+        ("nodes", "11"),
+        ("client.timeout_us", "10s"),
+        ("options.hold_safe_point", "true"),
+        ("options.probe_destination", "true"),
+    ];
+
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[
         ("isolation", FieldKind::Choice),
         ("from", FieldKind::Text),
