@@ -8,7 +8,7 @@ use lamplight_sim::Happening;
 
 use crate::Protocol;
 use crate::debug_text::{NAME_CHARS_MAX, clipped, shown};
-use crate::node::{Answer, Node, Verb};
+use crate::node::{Node, Verb};
 
 const ACTIONS_MAX: usize = 3;
 const CHANGES_MAX: usize = 3;

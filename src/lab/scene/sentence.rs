@@ -9,7 +9,7 @@ use lamplight_sim::Happening;
 use super::NAME_CHARS_MAX;
 use crate::body::Body;
 use crate::guest::output::{Action, Rpc, Timer};
-use crate::node::{Answer, Foreign, Reason, Verb};
+use crate::node::{Foreign, Reason, Verb};
 use crate::tape::WAKE;
 use crate::text::clipped;
 

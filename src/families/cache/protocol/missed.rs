@@ -32,7 +32,7 @@ impl Missed {
 
     /// `rate` is `None` while the server is down.
     pub(super) fn observe_app(&mut self, node: NodeId, rate: Option<u64>) {
-        let source = self.sources.entry(node).or_insert(Source::default());
+        let source = self.sources.entry(node).or_default();
         source.rate = rate.unwrap_or(source.rate);
         source.is_down = rate.is_none();
     }

@@ -4,11 +4,10 @@ use std::sync::Arc;
 
 use lamplight_cache::Cache;
 use lamplight_cache::protocol::{Message, Reason, Record, Timer};
-use lamplight_check::replay::StepWatch;
-use lamplight_protocol::{Effect, EffectBody, NodeId};
+use lamplight_protocol::{Effect, EffectBody};
 use lamplight_scene::scenario::Presets;
-use lamplight_sim::{Cluster, Doer, Intervention, Scratch, Step, Watcher};
-use lamplight_testkit::step_checkers::{Doctor, Doctored, preset};
+use lamplight_sim::{Cluster, Scratch};
+use lamplight_testkit::step_checkers::{Doctor, Doctored};
 
 fn findings(scenario: &str, doctor: Doctor<Cache>) -> Vec<String> {
     let preset = Cache::presets().into_iter().find(|preset| preset.name == scenario).unwrap();
@@ -106,19 +105,7 @@ fn the_monitor_finds_the_consequences_of_broken_rules() {
 
 #[test]
 fn a_restart_before_the_first_boot_pauses_the_checker() {
-    struct Watch(StepWatch<Cache>);
-
-    impl Watcher<Cache> for Watch {
-        fn step(&mut self, cluster: &Cluster<Cache>, step: &Step<'_, Cache>) {
-            assert_eq!(self.0.step(cluster, step), None);
-        }
-    }
-
-    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(preset("calm")), 1), Scratch::default());
-    let mut watch = Watch(StepWatch::new(&cluster));
-    let restart = Intervention::Restart { node: NodeId(0) };
-    cluster.intervene(&restart, Doer::Person, &mut scratch, &mut watch).unwrap();
-    assert!(!watch.0.has_paused());
-    cluster.step(&mut scratch, &mut watch).unwrap();
-    assert!(watch.0.has_paused());
+    lamplight_testkit::step_checkers::expect_undecided::<Cache>(
+        "protocol cache\nat step 0: restart n1\nwait until step 2",
+    );
 }
