@@ -1,12 +1,10 @@
 //! Checks each node against a model that is built from its disk, its inputs and its effects.
 
-mod adapter;
 mod claims;
 mod driver;
 
 use std::collections::BTreeSet;
 
-pub use self::adapter::{Adapted, EachNode, NodeRules};
 pub use self::claims::{Claimable, Claims};
 pub use self::driver::{NodeModel, PROTOCOL_RULES, PerNode, Stop};
 use crate::protocol::wal::{self, Recovered};

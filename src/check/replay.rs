@@ -164,6 +164,7 @@ impl<P: Checkable> Examiner<P> {
         }
         let mut audit = Audit::default();
         self.checkers().audit(&mut audit);
+        P::audit(cluster, self.checkers().judge(), watch.clients.operations(), &mut audit);
         if watch.liveness.faults().is_excused() {
             all.gaps.push(Gap::ForeignFault);
         } else if all.of(Checker::Steps).is_none() && audit.has_paused() {

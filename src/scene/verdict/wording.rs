@@ -90,8 +90,8 @@ pub fn gap_text(gap: Gap, lang: Lang) -> String {
         ),
         Gap::PausedChecker => say!(
             lang,
-            "A checker of the protocol's rules lost track of a node, so some steps were not checked.",
-            "协议规则的某个检查器无法继续跟踪某个节点，因此部分步骤未经检查。"
+            "A checker of the protocol's rules lost track of a node or its data, so some steps were not checked.",
+            "协议规则的某个检查器无法继续跟踪某个节点或其数据，因此部分步骤未经检查。"
         ),
     }
 }

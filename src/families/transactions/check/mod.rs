@@ -188,7 +188,7 @@ impl Checkable for Transactions {
         if cluster.monitor().undecided() == 0 {
             audit.checked(MONITOR_COVERAGE);
         } else {
-            audit.skipped(MONITOR_COVERAGE, "the monitor had forgotten an old transaction or version");
+            audit.paused(MONITOR_COVERAGE, "the monitor had forgotten an old transaction or version");
         }
         audit_writes(cluster.setup().clients, history, audit);
         audit.hazard("write skew under snapshot isolation", cluster.monitor().write_skews());

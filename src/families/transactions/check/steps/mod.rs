@@ -15,7 +15,7 @@ mod words;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lamplight_check::audit::Audit;
-use lamplight_check::node_step::{EachNode, NodeRules, NodeStep, Verdict};
+use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop};
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::NodeId;
 use lamplight_sim::ClusterSetup;
@@ -25,7 +25,7 @@ use crate::protocol::{CallId, GroupId, Transactions};
 type Step<'a> = NodeStep<'a, Transactions>;
 
 pub(super) fn checkers(setup: &ClusterSetup<Transactions>) -> Vec<Box<dyn StepChecker<Transactions>>> {
-    vec![EachNode::<Transactions, Role>::boxed(setup), Box::new(durability::Durability::new(setup))]
+    vec![PerNode::<Transactions, Role>::boxed(setup), Box::new(durability::Durability::new(setup))]
 }
 
 enum Role {
@@ -39,8 +39,6 @@ struct Shared {
     /// The first RPC of each node's latest incarnation or term as leader.
     first_calls: BTreeMap<NodeId, CallId>,
     cases: BTreeSet<Case>,
-    /// After a finding, the models no longer describe the cluster.
-    has_diverged: bool,
 }
 
 /// A rare path that the runs must reach.
@@ -65,26 +63,23 @@ const CASES: [(Case, &str); 7] = [
     (Case::Collects, "runs in which garbage collection deletes a record"),
 ];
 
-impl NodeRules<Transactions> for Role {
+impl NodeModel<Transactions> for Role {
     type Shared = Shared;
 
-    fn start(step: &Step<'_>) -> Role {
-        match placement::group_of(step.id, step) {
+    const STOPS_ALL: bool = true;
+
+    fn start(step: &mut Step<'_>, _: Option<Role>, _: &mut Shared) -> Result<Option<Role>, Stop> {
+        Ok(Some(match placement::group_of(step.id, step) {
             None => Role::Gateway(Box::new(gateway::Gateway::new(step))),
             Some(group) => Role::Replica(Box::new(replica::Replica::new(group))),
-        }
+        }))
     }
 
-    fn step(&mut self, step: &Step<'_>, shared: &mut Shared) -> Verdict {
-        if shared.has_diverged {
-            return Ok(());
+    fn step(&mut self, step: &mut Step<'_>, shared: &mut Shared) -> Result<(), Stop> {
+        match self {
+            Role::Gateway(gateway) => Ok(gateway.step(step, shared)?),
+            Role::Replica(replica) => Ok(replica.step(step, shared)?),
         }
-        let verdict = match self {
-            Role::Gateway(gateway) => gateway.step(step, shared),
-            Role::Replica(replica) => replica.step(step, shared),
-        };
-        shared.has_diverged = verdict.is_err();
-        verdict
     }
 
     fn audit(shared: &Shared, audit: &mut Audit) {
