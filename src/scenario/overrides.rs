@@ -54,7 +54,7 @@ pub fn apply<P: Presets>(base: Option<&Value>, changes: &[Override]) -> Result<C
 }
 
 /// [`apply`] with the defaults of a script or file format.
-pub(crate) fn apply_in_format<P: Presets>(
+pub fn apply_in_format<P: Presets>(
     format: u64,
     base: Option<&Value>,
     changes: &[Override],

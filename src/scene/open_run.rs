@@ -331,6 +331,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         &self.name
     }
 
+    fn real_defaults(&self) -> Vec<(String, super::setting_value::SettingValue)> {
+        super::settings::real_defaults::<P>()
+    }
+
     fn omitted_options(&self) -> Vec<(&'static str, super::setting_value::SettingValue)> {
         P::omitted_options()
     }

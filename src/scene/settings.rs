@@ -47,6 +47,15 @@ pub fn form(bench: &dyn Workbench) -> Vec<Setting> {
     form
 }
 
+/// The options whose defaults format 2 changes, with their values there.
+pub(crate) fn real_defaults<P: Presets>() -> Vec<(String, SettingValue)> {
+    let setup = json::value_of(&lamplight_scenario::overrides::apply_in_format::<P>(2, None, &[]).ok());
+    let option = |(path, _): &(&str, &str)| {
+        setting((*path).to_owned(), setup.get("options")?.get(path.strip_prefix("options.")?)?)
+    };
+    P::FORMAT_2_DEFAULTS.iter().filter_map(option).map(|it| (it.path, it.value)).collect()
+}
+
 /// The field name and label of each setting that has a label.
 pub fn labels(bench: &dyn Workbench, settings: &[Setting], lang: Lang) -> Vec<(String, &'static str)> {
     let label = |field| match field {

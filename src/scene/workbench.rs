@@ -98,6 +98,12 @@ pub trait Workbench {
     /// What to look for in it, if it is a built-in one.
     fn look_for(&self, lang: Lang) -> Option<&'static str>;
 
+    /// The paths and values of the options that make it behave like the real system.
+    #[doc(hidden)]
+    fn real_defaults(&self) -> Vec<(String, super::setting_value::SettingValue)> {
+        Vec::new()
+    }
+
     /// See `Portray::omitted_options`.
     #[doc(hidden)]
     fn omitted_options(&self) -> Vec<(&'static str, super::setting_value::SettingValue)> {

@@ -41,6 +41,8 @@ pub(crate) enum Call {
         forward: bool,
         glides: bool,
     },
+    /// The reply is the list of the options that format 2 changes.
+    RealDefaults,
     /// The reply is the list of the setup dialog's headings.
     OptionGroups {
         lang: Lang,

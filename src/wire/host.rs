@@ -126,6 +126,7 @@ impl Host {
             Call::CheckerFailure(lang) => Ok(self.reply(&super::story::checker_failure(self.bench()?, lang))),
             Call::RoleNames => Ok(self.reply(&self.bench()?.role_names())),
             Call::Experiment(call) => self.serve_experiment(call),
+            Call::RealDefaults => Ok(self.reply(&self.bench()?.real_defaults())),
             Call::OptionGroups { lang } => Ok(self.reply(&self.bench()?.option_groups(lang))),
             Call::OpenTimed { file, timed, seed, cursor, lang } => {
                 self.forget_opening();

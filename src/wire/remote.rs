@@ -324,6 +324,12 @@ impl Remote {
         self.screen_us.get()
     }
 
+    /// The paths and values of the options that format 2 changes.
+    #[doc(hidden)]
+    pub async fn real_defaults(&self) -> Vec<(String, crate::scene::settings::SettingValue)> {
+        self.call(Call::RealDefaults).await.unwrap_or_default()
+    }
+
     /// The headings of the setup dialog.
     #[doc(hidden)]
     pub async fn option_groups(&self, lang: Lang) -> Vec<crate::scene::option_group::OptionGroup> {

@@ -367,6 +367,7 @@ impl Page {
             (None, Some(Dialog::Setup)) => {
                 (known.settings, known.labels) = run.labelled_settings(lang).await;
                 known.groups = run.option_groups(lang).await;
+                known.real_defaults = run.real_defaults().await;
             }
             _ => {}
         }

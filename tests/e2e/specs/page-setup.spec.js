@@ -73,3 +73,14 @@ for (const words of [
     });
   });
 }
+
+test("one button sets the real system's defaults @dfs", async ({ page }) => {
+  await openPage(page, "./#gluster/quorum");
+  await chooseMore(page, "Cluster setup …");
+  const option = page.locator("#setting-blocking_locks");
+  await expect(option).not.toBeChecked();
+  await page.getByRole("button", { name: "Use the real system's defaults" }).click();
+  await expect(option).toBeChecked();
+  await page.getByRole("button", { name: "Start the run" }).click();
+  await expect(page).toHaveURL(/#run=/);
+});
