@@ -29,6 +29,9 @@ use crate::protocol::{NodeId, Participant};
 use crate::scenario::Presets;
 use crate::sim::{Address, Cluster};
 
+/// See [`Portray::replica_group`].
+pub(crate) const STATE_CHANGE_WEIGHT: u8 = 9;
+
 /// How a kind of message looks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Face {

@@ -4,6 +4,7 @@
 
 use super::log::{Event, EventKind, Log};
 use super::traffic::Obstacle;
+use crate::portray::STATE_CHANGE_WEIGHT;
 use crate::sorted::SortedMap;
 
 /// How many waves that lead to a milestone are told with it.
@@ -142,8 +143,12 @@ impl Waves {
             } else if event.is_stop {
                 let kind = kind(at, event);
                 let is_unique = event.reason_kind.is_some() && counts.get(&kind) == Some(&1);
+                // What a group has stored decides later requests, although no chain of causes leads from it to them.
+                let changes_group = event.weight >= STATE_CHANGE_WEIGHT
+                    && log.flight_of(event).is_some_and(|it| it.is_internal);
                 let rank = match seen.contains(&kind) {
                     true => Rank::Minor,
+                    false if is_unique && changes_group => Rank::LeadsToGoal,
                     false if is_unique => Rank::Unique,
                     false => Rank::Milestone,
                 };

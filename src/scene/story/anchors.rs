@@ -6,6 +6,7 @@ use super::relations::{
     steps_before, unanswered_requests,
 };
 use super::select::{Need, Selection};
+use crate::portray::STATE_CHANGE_WEIGHT;
 use crate::protocol::Standing;
 use crate::sorted::SortedMap;
 
@@ -19,8 +20,6 @@ const STATE_CHANGES_MAX: usize = 12;
 const PREMISES_MAX: usize = 3;
 /// How many of the last messages show what a stuck cluster does.
 const STUCK_MESSAGES: usize = 4;
-/// See [`crate::Portray::replica_group`].
-const STATE_CHANGE_WEIGHT: u8 = 9;
 
 /// The steps that a story must tell, by index.
 #[derive(Default)]

@@ -143,6 +143,9 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
                 (Action::Rollback | Action::ResolveLock { .. }, K::Status(TxnStatus::RolledBack)) => {
                     say!(lang, "T{ts} is rolled back at {key}.", "T{ts} 在 {key} 处已回滚。")
                 }
+                (Action::CheckTxnStatus { .. }, K::Status(TxnStatus::RolledBack)) if has_changed => {
+                    say!(lang, "T{ts} is rolled back at {key}, its primary.", "T{ts} 在主键 {key} 处被回滚。")
+                }
                 (_, K::WrongShard) => {
                     say!(lang, "This shard is not serving {key}.", "该分片现在不负责 {key}。")
                 }
