@@ -18,6 +18,7 @@ use lamplight_protocol::{self as protocol, sorted};
 use lamplight_sim as sim;
 
 pub mod account;
+mod broken_rules;
 pub mod compare;
 mod compat;
 pub mod condition;

@@ -3,11 +3,11 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use super::broken_rules::broken_rules;
 use super::circle::Circle;
 use super::model::Tone;
 use super::picture::{Block, Card, CardStyle, Label, Picture};
 use super::recovered::RecoveryCache;
-use super::story::setup::broken_rules;
 use super::{Lang, Portray};
 use crate::protocol::{NodeId, RuleName};
 use crate::scenario::json::value_of;

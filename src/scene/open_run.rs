@@ -332,7 +332,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn real_defaults(&self) -> Vec<(String, super::setting_value::SettingValue)> {
-        super::settings::real_defaults::<P>()
+        super::setting_value::real_defaults::<P>()
     }
 
     fn omitted_options(&self) -> Vec<(&'static str, super::setting_value::SettingValue)> {

@@ -47,15 +47,6 @@ pub fn form(bench: &dyn Workbench) -> Vec<Setting> {
     form
 }
 
-/// The options whose defaults format 2 changes, with their values there.
-pub(crate) fn real_defaults<P: Presets>() -> Vec<(String, SettingValue)> {
-    let setup = json::value_of(&lamplight_scenario::overrides::apply_in_format::<P>(2, None, &[]).ok());
-    let option = |(path, _): &(&str, &str)| {
-        setting((*path).to_owned(), setup.get("options")?.get(path.strip_prefix("options.")?)?)
-    };
-    P::FORMAT_2_DEFAULTS.iter().filter_map(option).map(|it| (it.path, it.value)).collect()
-}
-
 /// The field name and label of each setting that has a label.
 pub fn labels(bench: &dyn Workbench, settings: &[Setting], lang: Lang) -> Vec<(String, &'static str)> {
     let label = |field| match field {
@@ -69,13 +60,7 @@ pub fn labels(bench: &dyn Workbench, settings: &[Setting], lang: Lang) -> Vec<(S
 
 /// The setting with this JSON value, if a form can hold it.
 pub fn setting(path: String, value: &Value) -> Option<Setting> {
-    let value = match value {
-        Value::Number(number) => SettingValue::Figure(number.as_u64()?),
-        Value::Bool(on) => SettingValue::Switch(*on),
-        Value::String(word) => SettingValue::Word(word.clone()),
-        _ => return None,
-    };
-    Some(Setting { path, value })
+    Some(Setting { path, value: SettingValue::of(value)? })
 }
 
 /// Opens the run of a scenario file with other settings, from its start and without its interventions.

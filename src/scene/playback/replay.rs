@@ -6,6 +6,7 @@ use lamplight_draw::kit::traffic::{Obstacle, Progress, TokenLabel};
 
 use super::log::{Event, EventKind, Flight, Log, Narrator};
 use super::{Parties, captions, still};
+use crate::broken_rules::broken_rules;
 use crate::detail::Detail;
 use crate::flow::heartbeats::Heartbeats;
 use crate::names::{self, Names, Roles};
@@ -18,7 +19,6 @@ use crate::sim::{
     Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Unsynced, Watcher,
 };
 use crate::sorted::SortedMap;
-use crate::story::setup::broken_rules;
 use crate::{Lang, Portray, stage, telling};
 
 /// A log ends early once it has this many messages.

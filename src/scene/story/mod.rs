@@ -13,7 +13,7 @@ mod relations;
 mod restored;
 mod select;
 mod setback;
-pub(crate) mod setup;
+mod setup;
 mod topic;
 mod transit;
 

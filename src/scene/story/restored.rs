@@ -5,7 +5,8 @@ use lamplight_scenario::saved::Evidence;
 
 use super::Restored;
 use super::contrast::Account;
-use super::setup::{BREAK_RULES, Setup};
+use super::setup::Setup;
+use crate::broken_rules::BREAK_RULES;
 use crate::detail::Detail;
 use crate::lang::{plural, time};
 use crate::names::{self, Roles};

@@ -3,25 +3,15 @@
 use serde_json::Value;
 
 use super::log::{Fault, Log, Trigger};
+use crate::broken_rules::{BREAK_RULES, broken_rules};
 use crate::lang::plural;
 use crate::protocol::{RuleName, RuleSet};
 use crate::scenario::json::value_of;
 use crate::sim::ClusterSetup;
 use crate::{Lang, Portray, say, word};
 
-/// The field of every protocol's options that lists its broken rules.
-pub(super) const BREAK_RULES: &str = "break_rules";
 /// The summary only counts more changed options than this.
 const OPTIONS_MAX: usize = 3;
-
-/// The rules that some serialized options break.
-pub(crate) fn broken_rules(
-    rules: &'static [RuleName],
-    options: &serde_json::Value,
-) -> Vec<&'static RuleName> {
-    let switch = |rule: &RuleName| options.get(BREAK_RULES)?.get(rule.name)?.as_bool();
-    rules.iter().filter(|rule| switch(rule) == Some(true)).collect()
-}
 
 pub(super) struct Setup {
     nodes: u16,
