@@ -51,7 +51,7 @@ fn liveness_that_was_not_tested_is_not_reported_as_kept() {
 #[test]
 fn a_timeout_is_not_a_response() {
     let script = field("timeout-is-answer-a") + "expect now c1.ended = 1 and answers = 0\n";
-    prints("run - --narrate all", &script, 0, "c1 gets no response");
+    prints("run - --narrate=all", &script, 0, "c1 gets no response");
     prints("run - --metrics -", &script, 0, "commands_acknowledged_total 0");
     prints("check timeouts-a.lamp --seeds 0..1", "", 0, "commands acknowledged: 0\n");
 }

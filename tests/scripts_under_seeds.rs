@@ -98,7 +98,7 @@ fn a_refused_operation_is_reported_with_its_line() {
 
 #[test]
 fn vary_takes_lists() {
-    let path = script("weights", "protocol balancing\nnodes 5\nwait 1ms");
+    let path = script("weights", "protocol balancing\nformat 2\nnodes 5\nwait 1ms");
     for scenario in ["balancing/round-robin", &path] {
         let vary = |values| {
             lamplight(&["distribution", scenario, "--until", "time > 1ms", "--seeds", "1", "--vary", values])

@@ -824,8 +824,10 @@ export interface Settings {
   "options.break_rules.skip_conflict_check"?: boolean;
   "options.gateways"?: number;
   "options.gc_lifetime_us"?: number;
+  "options.hold_safe_point"?: boolean;
   "options.isolation"?: "snapshot" | "serializable";
   "options.lock_ttl_us"?: number;
+  "options.probe_destination"?: boolean;
   "options.rpc_timeout_us"?: number;
   "options.shards"?: number;
   "options.spare_shards"?: number;
@@ -5263,8 +5265,10 @@ export interface TransactionsOptions {
   };
   gateways?: number;
   gc_lifetime_us?: number;
+  hold_safe_point?: boolean;
   isolation?: Isolation;
   lock_ttl_us?: number;
+  probe_destination?: boolean;
   rpc_timeout_us?: number;
   shards?: number;
   snapshot_every_entries?: number;
