@@ -30,7 +30,7 @@ const NEVER_NULL = {
     keys last_applied last_log_index last_log_term last_slot leading learners live lock_waits locked log_durable log_length log_start
     members no_votes old_voters open panic paused pending pipeline promised_by refilling refusals ring_version safe_mode slow_ms
     snapshot_index starts stored suspects term trimmed unhealthy unreachable up voters votes watches working yes_votes`,
-  Client: `answered asked waiting`,
+  Client: `answered asked ended waiting`,
   Cluster: `attempt_rate backlog block_recoveries checksum_errors committed converged copies counter_resets deduplications duplicated failed
     failures false_positives false_suspicions fenced_commits forced_writes gap goodput hazard hazards heals hedges indirect_acks
     logs_duplicated logs_lost logs_written lost lost_writes messages offered offset overlap pages peak_queue pipeline_recoveries

@@ -167,7 +167,7 @@ export interface KnownClientFacts {
   answered: number;
   waiting: boolean;
   result: string | null;
-  ended: number | null;
+  ended: number;
 }
 
 /** The facts of a cluster in any protocol. */
