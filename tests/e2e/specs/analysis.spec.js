@@ -133,7 +133,7 @@ test("a search is canceled, a script is corrected and kept, and a distribution i
   await page.reload();
   await chooseMore(page, "Analyze …", "key");
   await dialog.getByRole("tab", { name: "Script" }).click();
-  await expect(editor).toHaveValue(/^protocol raft\nwait 500ms\n/);
+  await expect(editor).toHaveValue(/^protocol raft\nformat 2\nwait 500ms\n/);
   await press(dialog.getByRole("button", { name: "Restore the previous text" }), "key");
   await expect(editor).toHaveValue(/^wait 1s\ncrash n1\n/);
 });
