@@ -116,3 +116,23 @@ fn ctrl_c_prints_a_partial_report() {
     let table = interrupted(&["check", "raft", "--seeds", "0..1000000", "--each-rule"]);
     assert!(table.lines().last().unwrap().starts_with("interrupted: the last row covers "), "{table}");
 }
+
+#[test]
+fn a_report_names_the_violated_rule_and_its_kind() {
+    let args =
+        ["check", "raft", "--seeds", "0..2", "--break", "answer_before_sync", "--guarantees-only", "--json"];
+    let (report, status) = lamplight(&args);
+    let report: serde_json::Value = serde_json::from_str(&report).unwrap();
+    assert_eq!((status, &report["job"]["guarantees_only"]), (Some(1), &true.into()));
+    let rule = &report["totals"]["violations"][0]["rule"];
+    assert!(rule["kind"] == "guarantee" && rule["name"].as_str().unwrap().starts_with("raft/"), "{rule}");
+}
+
+#[test]
+fn guarantees_only_has_the_same_runs_without_the_models() {
+    let args = ["check", "raft", "--seeds", "0..3", "--steps", "500", "--guarantees-only"];
+    let [with_models, without] = [&args[..6], &args].map(|args| lamplight(args).0);
+    assert!(with_models.contains("responses to RPCs") && !without.contains("responses to RPCs"));
+    let steps = with_models.lines().find(|line| line.starts_with("steps: ")).unwrap();
+    assert_lines(&without, &["scope: guarantees only", steps, "violations: 0"]);
+}

@@ -4,6 +4,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::rule::CheckedRule;
+
 /// The protocol's monitor accepted every step.
 pub const INVARIANTS: &str = "invariants";
 /// The durable records back what the nodes said; see [`crate::Judge`].
@@ -51,7 +53,9 @@ pub struct Audit {
     properties: BTreeMap<&'static str, Tally>,
     counters: BTreeMap<&'static str, u64>,
     hazards: BTreeMap<&'static str, u64>,
-    has_paused: bool,
+    undecided_runs: u64,
+    /// By seed.
+    pub(crate) violated_rules: BTreeMap<u64, CheckedRule>,
     pub(crate) runs_without_acknowledgement: u64,
 }
 
@@ -70,11 +74,17 @@ impl Audit {
     #[doc(hidden)]
     pub fn paused(&mut self, property: &'static str, reason: &'static str) {
         self.skipped(property, reason);
-        self.has_paused = true;
+        self.undecided_runs = self.undecided_runs.max(1);
     }
 
-    pub(crate) fn has_paused(&self) -> bool {
-        self.has_paused
+    /// The number of runs that a step checker could not follow to the end.
+    pub fn undecided_runs(&self) -> u64 {
+        self.undecided_runs
+    }
+
+    /// The rule that the run with this seed violated, if a step checker ended it.
+    pub fn violated_rule(&self, seed: u64) -> Option<CheckedRule> {
+        self.violated_rules.get(&seed).copied()
     }
 
     /// Adds to a named counter, such as the commands of one shape. A counter is reported even if it stays at 0.
@@ -107,7 +117,8 @@ impl Audit {
         for (hazard, amount) in other.hazards() {
             self.hazard(hazard, amount);
         }
-        self.has_paused |= other.has_paused;
+        self.undecided_runs += other.undecided_runs;
+        self.violated_rules.extend(&other.violated_rules);
         self.runs_without_acknowledgement += other.runs_without_acknowledgement;
     }
 

@@ -10,6 +10,9 @@ use crate::sim::{Chaos, ClusterSetup, Intervention, InterventionOf, LinkOptions,
 /// How many of a million eventful steps are followed by a crash where many are.
 pub const AIMED_PPM: u32 = 12_000;
 
+/// The delay of an event that a later intervention delivers, in µs.
+pub(crate) const PARKED_US: u64 = 50_000_000;
+
 /// More disks than any run has the time to lose.
 const DISKS_LOST_MAX: u16 = 100;
 
@@ -246,6 +249,12 @@ impl FaultModel {
 pub(crate) fn pick<T: Copy>(choices: &[T], stream: &mut Stream) -> Option<T> {
     let last = choices.len().checked_sub(1)?;
     choices.get(stream.between(0, last as u64) as usize).copied()
+}
+
+/// A number of steps below `2^bits`. Each order of magnitude is equally likely.
+pub(crate) fn draw_steps(bits: u64, stream: &mut Stream) -> u32 {
+    let most = (1 << stream.between(0, bits)) - 1;
+    stream.between(most / 2, most) as u32
 }
 
 fn one_of(choices: &[u64], stream: &mut Stream) -> u64 {

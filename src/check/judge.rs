@@ -9,6 +9,7 @@ use std::ops::Range;
 use serde::de::DeserializeOwned;
 
 use crate::protocol::{NodeId, Participant, wal};
+use crate::rule::{CheckedRule, RuleViolation};
 use crate::sim::{Cluster, ClusterSetup, Step};
 
 /// Who judges the runs of a protocol.
@@ -28,6 +29,11 @@ pub trait Judge<P: Participant>: Sized {
 
     /// A step was taken; what became durable with it has been told. Returns what it breaks.
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<String>;
+
+    /// [`Judge::step`] with the name of the rule. By default, every finding violates the guarantee `durability`.
+    fn violation(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<RuleViolation> {
+        self.step(cluster, step).map(|evidence| CheckedRule::DURABILITY.violated(evidence))
+    }
 }
 
 /// Why what a disk holds is told anew.
@@ -129,8 +135,14 @@ impl<J, R: Clone + DeserializeOwned> DiskReader<J, R> {
     where
         J: Judge<P>,
     {
+        Self::feeding(J::new(cluster.setup()), cluster)
+    }
+
+    pub(crate) fn feeding<P: Participant<Record = R>>(judge: J, cluster: &Cluster<P>) -> Self
+    where
+        J: Judge<P>,
+    {
         let nodes = cluster.setup().nodes;
-        let judge = J::new(cluster.setup());
         let (marks, images) = (vec![Mark::default(); nodes.into()], vec![Image::EMPTY; nodes.into()]);
         let mut reader = DiskReader { judge, marks, images };
         for node in 0..nodes {
@@ -148,10 +160,23 @@ impl<J, R: Clone + DeserializeOwned> DiskReader<J, R> {
     where
         J: Judge<P>,
     {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    /// [`DiskReader::step`] with the name of the rule.
+    #[doc(hidden)]
+    pub fn violation<P: Participant<Record = R>>(
+        &mut self,
+        cluster: &Cluster<P>,
+        step: &Step<'_, P>,
+    ) -> Option<RuleViolation>
+    where
+        J: Judge<P>,
+    {
         if let Some(node) = step.party.and_then(|party| party.node()) {
             self.read(cluster, node);
         }
-        self.judge.step(cluster, step)
+        self.judge.violation(cluster, step)
     }
 
     fn read<P: Participant<Record = R>>(&mut self, cluster: &Cluster<P>, node: NodeId)

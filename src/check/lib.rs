@@ -6,6 +6,7 @@
 //! * [`audit`]: which properties those runs checked, and which they skipped.
 //! * [`explore`]: every reachable state of a small cluster.
 //! * [`judge`]: who looks at what the disks hold, and not at what a node says of it.
+//! * [`rule`]: the named rules that are checked at every step, each a guarantee or a model rule.
 //! * [`history`], [`linearizability`], [`key_value`]: what clients saw, and whether one copy explains it.
 //! * [`annotations`]: linearization orders and anomalies in a history, for readers.
 
@@ -16,6 +17,9 @@ use crate as check;
 use lamplight_protocol::{self as protocol, sorted};
 use lamplight_sim as sim;
 
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod adversary;
 pub mod annotations;
 pub mod audit;
 #[doc(hidden)]
@@ -23,6 +27,9 @@ pub mod calm;
 pub mod checkable;
 #[doc(hidden)]
 pub mod evidence;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod examiner;
 pub mod expectations;
 pub mod explore;
 #[doc(hidden)]
@@ -45,6 +52,7 @@ pub mod range;
 #[doc(hidden)]
 #[allow(missing_docs, reason = "only for Lamplight's other crates")]
 pub mod replay;
+pub mod rule;
 pub mod run;
 #[doc(hidden)]
 pub mod step_checker;

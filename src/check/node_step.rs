@@ -6,7 +6,7 @@ mod driver;
 use std::collections::BTreeSet;
 
 pub use self::claims::{Claimable, Claims};
-pub use self::driver::{NodeModel, PROTOCOL_RULES, PerNode, Stop};
+pub use self::driver::{NodeModel, PROTOCOL_RULES, PerNode, Stop, Under};
 use crate::protocol::wal::{self, Recovered};
 use crate::protocol::{ClientId, Effect, EffectBody, Input, NodeId, NodeSet, Participant, RequestId};
 use crate::sim::host::Host;

@@ -5,11 +5,10 @@
 mod related;
 
 use super::audit::Audit;
-use super::history::OperationLog;
-use super::judge::DiskReader;
+use super::examiner::{Examiner, Limits};
 use super::linearizability::within_allowance;
-use super::liveness::{Liveness, LivenessWatch};
-use super::step_checker::Checkers;
+use super::liveness::Liveness;
+use super::rule::{CheckedRule, RuleKind, RuleViolation};
 use super::{Checkable, Judgement};
 use crate::sim::{Cluster, Recording, Step, Watcher};
 
@@ -34,6 +33,8 @@ pub enum Checker {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Finding {
     pub checker: Checker,
+    /// For [`Checker::Steps`].
+    pub rule: Option<CheckedRule>,
     pub step: u32,
     pub evidence: String,
     /// The requests and responses of the operations that contradict each other, before `step`.
@@ -49,6 +50,8 @@ pub enum Gap {
     Operations { step: u32 },
     /// The history checker reached its work limit.
     HistoryWork,
+    /// The protocol has only a monitor.
+    NoChecker,
     /// A step checker lost track of a node.
     PausedChecker,
     /// A fault outside the fault model has voided what the step checkers and the deadlines assume.
@@ -69,23 +72,35 @@ impl Findings {
 
     fn add(&mut self, checker: Checker, step: u32, evidence: String) {
         if self.of(checker).is_none() {
-            self.found.push(Finding { checker, step, evidence, related_steps: Vec::new() });
+            self.found.push(Finding { checker, rule: None, step, evidence, related_steps: Vec::new() });
+        }
+    }
+
+    /// A violated guarantee replaces a violated model rule, which must not hide it.
+    fn add_violation(&mut self, step: u32, RuleViolation { rule, evidence }: RuleViolation) {
+        if rule.kind == RuleKind::Guarantee {
+            self.found.retain(|known| known.rule.is_none_or(|known| known.kind == RuleKind::Guarantee));
+        }
+        if self.of(Checker::Steps).is_none() {
+            self.found.push(Finding {
+                checker: Checker::Steps,
+                rule: Some(rule),
+                step,
+                evidence,
+                related_steps: Vec::new(),
+            });
         }
     }
 }
 
-/// Feeds a recorded run to every checker, one step at a time.
-pub struct Examiner<P: Checkable> {
+/// Shows a recorded run to the examiner, one step at a time.
+pub struct Replay<P: Checkable> {
     cluster: Cluster<P>,
     watch: Watch<P>,
 }
 
 struct Watch<P: Checkable> {
-    disks: DiskReader<Checkers<P>, P::Record>,
-    liveness: LivenessWatch,
-    clients: OperationLog<P>,
-    /// The steps that `clients` has seen.
-    logged_steps: u32,
+    examiner: Examiner<P>,
     findings: Findings,
 }
 
@@ -95,67 +110,56 @@ impl<P: Checkable> Watcher<P> for Watch<P> {
     }
 
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
-        if self.clients.operations().len() < OPERATIONS_MAX {
-            self.clients.step(cluster, step);
-            self.logged_steps = step.index + 1;
-        }
-        self.liveness.step(cluster, step);
-        if let Some(evidence) =
-            self.disks.step(cluster, step).filter(|_| !self.liveness.faults().is_excused())
-        {
-            self.findings.add(Checker::Steps, step.index + 1, evidence);
+        if let Some(found) = self.examiner.step(cluster, step) {
+            self.findings.add_violation(step.index + 1, found);
         }
     }
 }
 
-impl<P: Checkable> Examiner<P> {
+impl<P: Checkable> Replay<P> {
     pub fn new(recording: &Recording<P>) -> Self {
         let cluster = Cluster::new(recording.head().setup().clone(), recording.head().seed());
-        let watch = Watch {
-            disks: DiskReader::new(&cluster),
-            liveness: LivenessWatch::new(cluster.setup()),
-            clients: OperationLog::default(),
-            logged_steps: 0,
-            findings: Findings::default(),
-        };
-        Examiner { cluster, watch }
+        let examiner = Examiner::new(&cluster, Limits { operations_max: OPERATIONS_MAX, ..Limits::NONE });
+        Replay { cluster, watch: Watch { examiner, findings: Findings::default() } }
     }
 
     pub fn cluster(&self) -> &Cluster<P> {
         &self.cluster
     }
 
-    pub fn clients(&self) -> &OperationLog<P> {
-        &self.watch.clients
-    }
-
-    pub fn checkers(&self) -> &Checkers<P> {
-        self.watch.disks.judge()
+    pub fn examiner(&self) -> &Examiner<P> {
+        &self.watch.examiner
     }
 
     /// Checks the recording's next step.
     pub fn step(&mut self, recording: &Recording<P>) {
         let step = self.cluster.steps() + 1;
         recording.run_on(&mut self.cluster, step, &mut self.watch);
-        if let Some((property, evidence)) = self.watch.liveness.missed_deadline(&self.cluster) {
+        if let Some((property, evidence)) = self.watch.examiner.liveness.missed_deadline(&self.cluster) {
             self.watch.findings.add(Checker::Liveness(property), step, evidence);
         }
     }
 
     /// The first finding of each checker so far, and every gap.
     pub fn findings(&self) -> Findings {
-        let Examiner { cluster, watch } = self;
+        let Replay { cluster, watch: Watch { examiner, findings } } = self;
         let setup = cluster.setup();
-        let mut all = watch.findings.clone();
-        if let Some((property, evidence)) = watch.liveness.stuck(cluster) {
+        let mut all = findings.clone();
+        if let Some((property, evidence)) = examiner.liveness.stuck(cluster) {
             all.add(Checker::Liveness(property), cluster.steps(), evidence);
         }
-        match first_judgement(watch.logged_steps, &|step| P::judge(setup, &watch.clients.until(step))) {
+        match first_judgement(examiner.logged_steps(), &|step| examiner.judge_history(cluster, step)) {
             (step, Judgement::Broken(evidence)) => {
-                let history = watch.clients.until(step);
+                let history = examiner.clients().until(step);
                 let related_steps =
-                    related::steps::<P>(setup, self.checkers().judge(), history, step, &evidence);
-                all.found.push(Finding { checker: Checker::History, step, evidence, related_steps });
+                    related::steps::<P>(setup, examiner.checkers().judge(), history, step, &evidence);
+                all.found.push(Finding {
+                    checker: Checker::History,
+                    rule: None,
+                    step,
+                    evidence,
+                    related_steps,
+                });
             }
             (_, Judgement::Undecided(_)) => all.gaps.push(Gap::HistoryWork),
             (step, Judgement::Kept) => {
@@ -163,11 +167,10 @@ impl<P: Checkable> Examiner<P> {
             }
         }
         let mut audit = Audit::default();
-        self.checkers().audit(&mut audit);
-        P::audit(cluster, self.checkers().judge(), watch.clients.operations(), &mut audit);
-        if watch.liveness.faults().is_excused() {
+        examiner.audit(cluster, &mut audit);
+        if examiner.liveness.faults().is_excused() {
             all.gaps.push(Gap::ForeignFault);
-        } else if all.of(Checker::Steps).is_none() && audit.has_paused() {
+        } else if all.of(Checker::Steps).is_none() && audit.undecided_runs() > 0 {
             all.gaps.push(Gap::PausedChecker);
         }
         all
@@ -198,12 +201,12 @@ pub fn findings<P: Checkable>(
     after_step: &mut dyn FnMut(&Cluster<P>),
 ) -> Findings {
     let steps = steps.min(recording.steps());
-    let mut examiner = Examiner::new(recording);
+    let mut replay = Replay::new(recording);
     for _ in 0..steps.min(STEPS_MAX) {
-        examiner.step(recording);
-        after_step(examiner.cluster());
+        replay.step(recording);
+        after_step(replay.cluster());
     }
-    let mut findings = examiner.findings();
+    let mut findings = replay.findings();
     if steps > STEPS_MAX {
         findings.gaps.insert(0, Gap::Steps);
     }

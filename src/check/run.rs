@@ -16,6 +16,7 @@ mod one_sided;
 mod operators;
 mod prologue;
 mod rarity;
+mod staged;
 mod stall;
 mod straggler;
 mod swarm;
@@ -32,13 +33,14 @@ use self::rarity::Rarity;
 use self::stall::Stall;
 use self::straggler::Straggler;
 use self::swarm::Swarm;
+use super::adversary::Adversary;
 use super::audit::{self, Audit};
 use super::checkable::{Checkable, Tolerance};
+use super::examiner::{Examiner, Limits};
 use super::expectations::{Expectations, endless};
 use super::faults::{FaultModel, Faults};
-use super::history::OperationLog;
-use super::judge::DiskReader;
-use super::step_checker::Checkers;
+use super::rule::CheckedRule;
+use super::step_checker::Rules;
 use crate::protocol::{ClientId, Disposition, EffectBody, Monitor, NodeId, RuleSet, Standing};
 use crate::sim::act::repairs;
 use crate::sim::random::Stream;
@@ -72,6 +74,7 @@ impl Plan {
 pub struct Scope {
     workload_only: bool,
     require_non_blocking: bool,
+    rules: Rules,
 }
 
 impl Scope {
@@ -80,6 +83,13 @@ impl Scope {
     #[must_use]
     pub fn workload_only(self) -> Scope {
         Scope { workload_only: true, ..self }
+    }
+
+    /// Leaves out the [model rules](crate::rule::RuleKind::Model), so that any correct implementation passes. The runs are
+    /// the same.
+    #[must_use]
+    pub fn guarantees_only(self) -> Scope {
+        Scope { rules: Rules::Guarantees, ..self }
     }
 
     /// Runs the non-blocking phase even if the protocol does not claim [`Checkable::NON_BLOCKING`].
@@ -243,8 +253,12 @@ fn run_after<P: Checkable>(
     let mut chaos = faults.draw_chaos(setup.nodes, &mut stream);
     let mut aimed_ppm = faults.draw_aimed_ppm(&mut stream);
     faults.late = faults.late.draw(&mut stream);
+    // A scenario's own faults could keep the adversary from releasing what it holds back.
+    let may_stage = !scope.workload_only && setup.script.is_empty();
+    let adversary = staged::draw(&faults, setup.nodes, plan.steps, seed).filter(|_| may_stage);
     let mut swarm = match scope.workload_only {
         true => Swarm::disabled(Stream::new(seed, SWARM)),
+        false if adversary.is_some() => Swarm::staged(Stream::new(seed, SWARM)),
         false => Swarm::draw(&faults, plan.steps, Stream::new(seed, SWARM)),
     };
     swarm.shape(&mut chaos, &mut aimed_ppm, &mut faults);
@@ -252,7 +266,8 @@ fn run_after<P: Checkable>(
     let patience_us = plan.patience_us.max(P::patience_us(&setup)).max(expected.patience_us);
     let setup = prologue.map_or_else(|| Arc::new(setup), |prologue| prologue.setup.clone());
     let cluster = Cluster::new(setup, seed);
-    let log = Log::of(&cluster, !swarm.tactics.is_empty() || swarm.has_filters);
+    let log =
+        Log { adversary, ..Log::of(&cluster, scope.rules, !swarm.tactics.is_empty() || swarm.has_filters) };
     let (post, scratch) = (Post::default(), Scratch::default());
     let mut bench = Bench {
         cluster,
@@ -276,8 +291,9 @@ fn run_after<P: Checkable>(
 
 /// What is written down during a run.
 struct Log<P: Checkable> {
-    clients: OperationLog<P>,
-    disks: DiskReader<Checkers<P>, P::Record>,
+    examiner: Examiner<P>,
+    /// The rule behind a [`Finding::Disk`], which is a released type.
+    violated_rule: Option<CheckedRule>,
     rules: RuleCounts,
     /// How often each client was served.
     served: Vec<u64>,
@@ -299,13 +315,14 @@ struct Log<P: Checkable> {
     rare: Option<(NodeId, u32)>,
     outbox: Outbox,
     stall: Stall,
+    adversary: Option<Adversary<P>>,
 }
 
 impl<P: Checkable> Log<P> {
-    fn of(cluster: &Cluster<P>, counts_paths: bool) -> Self {
+    fn of(cluster: &Cluster<P>, rules: Rules, counts_paths: bool) -> Self {
         Log {
-            clients: OperationLog::default(),
-            disks: DiskReader::new(cluster),
+            examiner: Examiner::new(cluster, Limits { rules, watches_faults: false, ..Limits::NONE }),
+            violated_rule: None,
             rules: RuleCounts::default(),
             served: Vec::new(),
             found: None,
@@ -320,6 +337,7 @@ impl<P: Checkable> Log<P> {
             rare: None,
             outbox: Outbox::default(),
             stall: Stall::default(),
+            adversary: None,
         }
     }
 }
@@ -349,11 +367,13 @@ impl<P: Checkable> Watcher<P> for Log<P> {
     }
 
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
-        self.clients.step(cluster, step);
         self.rules.count(step.rules);
         self.eventful = eventful(step);
         self.occasion = Occasion::of(step);
         self.outbox.begin(step);
+        if let Some(adversary) = &mut self.adversary {
+            adversary.observe(cluster, step);
+        }
         let counted = self.rarity.as_mut().zip(step.party.and_then(Address::node));
         self.rare = counted.and_then(|(rarity, node)| Some((node, rarity.count(node, cluster, step)?)));
         if let Some(problem) = self.stall.step(cluster.setup().nodes, step) {
@@ -371,8 +391,9 @@ impl<P: Checkable> Watcher<P> for Log<P> {
         if let Some(violation) = step.violation {
             self.found.get_or_insert_with(|| Finding::Invariant(violation.clone()));
         }
-        if let Some(broken) = self.disks.step(cluster, step) {
-            self.found.get_or_insert(Finding::Disk(broken));
+        if let Some(found) = self.examiner.step(cluster, step).filter(|_| self.found.is_none()) {
+            self.violated_rule = Some(found.rule);
+            self.found = Some(Finding::Disk(found.evidence));
         }
         match (step.happening, step.party) {
             (Happening::Intervention { act, by: Doer::Chaos | Doer::Person }, _) if self.counts_faults => {
@@ -502,6 +523,7 @@ impl<P: Checkable> Bench<P> {
             self.step()?;
             self.aim_at_last_step()?;
             self.issue_next_command()?;
+            self.follow_adversary()?;
             self.late_messages()?;
             self.operators_at_work()?;
             self.straggle()?;
@@ -510,6 +532,7 @@ impl<P: Checkable> Bench<P> {
             self.follow_plan(self.cluster.steps())?;
         }
         self.log.rarity = None;
+        self.dismiss_adversary()?;
         self.follow_plan(u32::MAX)?;
         self.deliver_all_late()
     }

@@ -5,6 +5,7 @@
 use super::Checkable;
 use super::audit::Audit;
 use super::judge::{Judge, Replacement};
+use super::rule::{CheckedRule, RuleKind, RuleViolation};
 use crate::protocol::{NodeId, Participant};
 use crate::sim::{Cluster, ClusterSetup, Step};
 
@@ -22,6 +23,9 @@ macro_rules! require {
 
 /// Checks one rule at every step. Like a [`Judge`], it learns of each record when that becomes durable.
 pub trait StepChecker<P: Participant> {
+    /// The rule that it checks. `check --guarantees-only` does not run the checker of a model rule.
+    fn rule(&self) -> CheckedRule;
+
     /// Whether it compares what nodes say with their durable records, so that a run counts as checked for durability.
     fn checks_disks(&self) -> bool {
         false
@@ -36,17 +40,44 @@ pub trait StepChecker<P: Participant> {
     /// Describes the rule that this step breaks. `cluster` is the state after the step.
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<String>;
 
+    /// [`StepChecker::step`] with the name of the rule. A checker of several rules of one kind overrides it.
+    fn violation(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<RuleViolation> {
+        self.step(cluster, step).map(|evidence| self.rule().violated(evidence))
+    }
+
     /// See [`Checkable::audit`].
     fn audit(&self, _audit: &mut Audit) {}
+}
+
+/// The rules to check.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Rules {
+    None,
+    Guarantees,
+    #[default]
+    All,
+}
+
+impl Rules {
+    fn include(self, rule: CheckedRule) -> bool {
+        self == Rules::All || (self == Rules::Guarantees && rule.kind == RuleKind::Guarantee)
+    }
 }
 
 /// A protocol's [`Judge`] and all of its step checkers, which share one reader of the disks.
 pub struct Checkers<P: Checkable> {
     judge: P::Judge,
     further: Vec<Box<dyn StepChecker<P>>>,
+    rules: Rules,
 }
 
 impl<P: Checkable> Checkers<P> {
+    pub(crate) fn of(setup: &ClusterSetup<P>, rules: Rules) -> Self {
+        let mut further = P::step_checkers(setup);
+        further.retain(|checker| rules.include(checker.rule()));
+        Checkers { judge: P::Judge::new(setup), further, rules }
+    }
+
     /// The protocol's [`Checkable::Judge`].
     pub fn judge(&self) -> &P::Judge {
         &self.judge
@@ -71,7 +102,7 @@ impl<P: Checkable> Checkers<P> {
 
 impl<P: Checkable> Judge<P> for Checkers<P> {
     fn new(setup: &ClusterSetup<P>) -> Self {
-        Checkers { judge: P::Judge::new(setup), further: P::step_checkers(setup) }
+        Checkers::of(setup, Rules::All)
     }
 
     fn durable(&mut self, node: NodeId, record: P::Record) {
@@ -89,11 +120,16 @@ impl<P: Checkable> Judge<P> for Checkers<P> {
     }
 
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<RuleViolation> {
         // Each checker sees every step, because a run may continue after a finding.
-        let mut first = self.judge.step(cluster, step);
+        let mut first = self.judge.violation(cluster, step).filter(|found| self.rules.include(found.rule));
         for checker in &mut self.further {
-            let found = checker.step(cluster, step);
-            first = first.or(found);
+            if let Some(found) = checker.violation(cluster, step) {
+                first = RuleViolation::graver(first, Some(found).filter(|it| self.rules.include(it.rule)));
+            }
         }
         first
     }

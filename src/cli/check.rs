@@ -13,7 +13,7 @@ use clap::Args;
 
 use self::scripted::Script;
 use self::shard::Shard;
-use self::summary::{Job, Summary, Totals, Violation, counts};
+use self::summary::{Job, Summary, Totals, ViolatedRule, Violation, counts};
 use super::notices::warn_all;
 use super::progress::{Progress, interrupted};
 use super::script::open_for_seeds;
@@ -21,6 +21,7 @@ use super::{CliError, Ending};
 use crate::check::Checkable;
 use crate::check::audit::Audit;
 use crate::check::range::{Report, check_each};
+use crate::check::rule::CheckedRule;
 use crate::check::run::{Failure, Finding, Plan, Scope, Subject, run_audited};
 use crate::lang::Lang;
 use crate::protocol::NODES_MAX;
@@ -28,6 +29,7 @@ use crate::scenario::{About, Scenario, json, link};
 use crate::scene::model::MarkKind;
 use crate::scene::open_run::OpenRun;
 use crate::scene::problems::errors_text;
+use crate::scene::verdict::wording::rule_name;
 use crate::scene::{Portray, Workbench};
 use crate::sim::ClusterSetup;
 use crate::sim::digest::Digest;
@@ -72,6 +74,15 @@ pub(super) struct ReportArgs {
     /// Print the report as one line of JSON
     #[arg(long, conflicts_with = "each_rule")]
     json: bool,
+    /// Check only what any correct implementation must do, and leave out the rules that describe this one
+    #[arg(long)]
+    guarantees_only: bool,
+}
+
+impl ReportArgs {
+    fn scope(&self) -> Scope {
+        if self.guarantees_only { Scope::default().guarantees_only() } else { Scope::default() }
+    }
 }
 
 /// A range of seeds as it is written on the command line: `0..2000`.
@@ -173,7 +184,7 @@ where
     Report<P>: Send,
 {
     if args.each_rule {
-        return check_each_rule::<P>(args, scenario.is_some(), output);
+        return check_each_rule::<P>(args, wanted.scope(), scenario.is_some(), output);
     }
     let broken = args.broken.as_deref().map(rule_named::<P>).transpose()?;
     let subject = match scenario {
@@ -205,6 +216,7 @@ where
         nodes: example.nodes,
         steps: plan.steps,
         broken_rule: args.broken.clone(),
+        guarantees_only: wanted.guarantees_only,
         seeds: args.seeds.0.clone(),
         fault_kinds: model.kinds().iter().chain(P::OPERATION_KINDS).map(|kind| (*kind).to_owned()).collect(),
         rules: P::RULES.iter().map(|rule| rule.name.to_owned()).collect(),
@@ -212,7 +224,7 @@ where
     let seeds = wanted.shard.map_or(job.seeds.clone(), |shard| shard.of(&job.seeds));
     let progress = Progress::start(seeds.end.saturating_sub(seeds.start), "seeds");
     let (report, audit) =
-        check_with_progress(&subject, script.as_ref(), &seeds, plan, FAILURES_MAX, &progress);
+        check_with_progress(&subject, script.as_ref(), &seeds, plan, wanted.scope(), FAILURES_MAX, &progress);
     drop(progress);
     warn_all(&script.map(Script::warnings).unwrap_or_default());
     let covered = std::iter::once(seeds.start..seeds.start + report.runs).collect();
@@ -230,6 +242,7 @@ fn check_with_progress<P: Portray + Checkable>(
     script: Option<&Script<'_>>,
     seeds: &Range<u64>,
     plan: Plan,
+    scope: Scope,
     failures_max: u64,
     progress: &Progress,
 ) -> (Report<P>, Audit)
@@ -242,8 +255,8 @@ where
         !interrupted()
     };
     check_each(seeds.clone(), failures_max, &proceed, &|seed| match (script, subject) {
-        (Some(script), Subject::Setup(setup)) => script.check(setup, seed, plan),
-        _ => run_audited(subject, seed, plan, Scope::default()),
+        (Some(script), Subject::Setup(setup)) => script.check(setup, seed, plan, scope),
+        _ => run_audited(subject, seed, plan, scope),
     })
 }
 
@@ -259,6 +272,7 @@ fn rule_named<P: Checkable>(name: &str) -> Result<u8, CliError> {
 #[expect(clippy::disallowed_types, reason = "how long a check takes is the machine's time")]
 fn check_each_rule<P: Portray + Checkable>(
     args: &CheckArgs,
+    scope: Scope,
     of_scenario: bool,
     output: &mut dyn Write,
 ) -> Result<Ending, CliError>
@@ -281,7 +295,7 @@ where
     for rule in P::RULES {
         let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: Some(rule.index) };
         let started = std::time::Instant::now();
-        let (report, _) = check_with_progress(&subject, None, seeds, plan, u64::MAX, &progress);
+        let (report, _) = check_with_progress(&subject, None, seeds, plan, scope, u64::MAX, &progress);
         let ms = started.elapsed().as_millis();
         let first = report.failures.first().map_or("-".to_owned(), |(seed, _)| seed.to_string());
         let found = report.failures.len();
@@ -324,7 +338,10 @@ fn totals<P: Portray + Checkable>(report: &Report<P>, audit: &Audit) -> Totals {
     let violation = |(seed, failure): &(u64, Failure<P>)| Violation {
         seed: *seed,
         step: failure.steps,
-        text: text(&failure.finding),
+        text: text(&failure.finding, audit.violated_rule(*seed)),
+        rule: audit
+            .violated_rule(*seed)
+            .map(|rule| ViolatedRule { name: rule.name.to_owned(), kind: rule.kind }),
         link: format!("#{}", link_of(*seed, failure)),
     };
     Totals {
@@ -356,7 +373,7 @@ fn print(summary: &Summary, as_json: bool, output: &mut dyn Write) -> Result<End
             writeln!(output, "stopped after {} violations", violations.len())?;
         }
     }
-    Ok(if violations.is_empty() { Ending::Well } else { Ending::Violation })
+    Ok(if summary.totals.passes() { Ending::Well } else { Ending::Violation })
 }
 
 fn digest_of(scenario: &str) -> String {
@@ -365,7 +382,7 @@ fn digest_of(scenario: &str) -> String {
     format!("{:016x}", digest.finish())
 }
 
-fn text<P: Portray + Checkable>(finding: &Finding<P>) -> String {
+fn text<P: Portray + Checkable>(finding: &Finding<P>, rule: Option<CheckedRule>) -> String {
     match finding {
         Finding::Invariant(violation) => {
             let (name, facts) = P::violation_text(violation, Lang::En);
@@ -375,7 +392,9 @@ fn text<P: Portray + Checkable>(finding: &Finding<P>) -> String {
         Finding::NoProgress { client, answered } => {
             format!("no progress: {client} received only {answered} responses after the faults were repaired")
         }
-        Finding::Disk(what) => format!("protocol rule or durability violation: {what}"),
+        Finding::Disk(what) => {
+            rule.map_or_else(|| what.clone(), |rule| format!("{}: {what}", rule_name(rule, Lang::En)))
+        }
         Finding::Undecided(part) => {
             format!("undecided: the history checker reached its work limit on {part}")
         }

@@ -9,6 +9,7 @@ use super::notices::notice;
 use super::progress::{Progress, interrupted};
 use super::{CliError, Ending, language_of, open_scenario, values};
 use crate::check::Checkable;
+use crate::check::rule::RuleKind;
 use crate::lang::Lang;
 use crate::scenario::json::text_of;
 use crate::scene::Portray;
@@ -100,6 +101,7 @@ pub(super) fn print_for_check(
     protocol: &str,
     seed: u64,
     link: &str,
+    guarantees_only: bool,
     output: &mut dyn Write,
 ) -> Result<(), CliError> {
     // The report so far is worth reading while this runs.
@@ -108,6 +110,10 @@ pub(super) fn print_for_check(
     let Some(result) = shrink(protocol, link, CHECK_STEPS, Lang::En).ok().and_then(|done| done.result) else {
         return Ok(());
     };
+    // Shrinking keeps the run's first violation, which may be one that this check leaves out.
+    if guarantees_only && result.rule.is_some_and(|rule| rule.kind == RuleKind::Model) {
+        return Ok(());
+    }
     let (before, after) = (result.before.text(Lang::En), result.after.text(Lang::En));
     writeln!(output, "shrunk: the run of seed {seed}, from {before} to {after}")?;
     print_run(&result, "  ", output)?;

@@ -86,6 +86,8 @@ export interface ScriptReport {
 export interface Verdict {
   /** The checker that found it. */
   kind: "invariant" | "durability" | "history" | "liveness";
+  /** For the kind `durability`. A model rule describes Lamplight's implementation; every other property is a guarantee. */
+  rule?: { name: string; kind: "guarantee" | "model" } | null;
   /** The step that shows it, counted from 1. */
   step: number;
   property: string;

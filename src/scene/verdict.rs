@@ -4,7 +4,8 @@ pub mod wording;
 
 use lamplight_check::evidence::in_language;
 use lamplight_check::liveness::Liveness;
-use lamplight_check::replay::{Checker, Finding, Findings};
+use lamplight_check::replay::{Checker, Finding, Findings, Gap};
+pub use lamplight_check::rule::CheckedRule;
 
 use super::names::Roles;
 use super::{Lang, Portray, telling};
@@ -30,6 +31,8 @@ pub enum VerdictKind {
 pub struct Verdict {
     /// What found it.
     pub kind: VerdictKind,
+    /// The rule that a step checker found violated. Every other property is a guarantee.
+    pub rule: Option<CheckedRule>,
     /// The step that shows it, counted from 1.
     pub step: u32,
     /// The property's name.
@@ -115,6 +118,7 @@ pub fn review<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> R
         if verdicts.iter().all(|known| known.property != property) {
             verdicts.push(Verdict {
                 kind: VerdictKind::Invariant,
+                rule: None,
                 step: index + 1,
                 explanation: telling::named_violation::<P>(violation, &names),
                 evidence: None,
@@ -151,12 +155,12 @@ fn replay_unchecked<P: Portray>(
         recording.run_on(&mut cluster, step, &mut ());
         after_step(&cluster);
     }
-    Findings::default()
+    Findings { found: Vec::new(), gaps: vec![Gap::NoChecker] }
 }
 
 impl Verdict {
     fn of(finding: Finding, history: Option<&'static str>, lang: Lang) -> Verdict {
-        let Finding { checker, step, evidence, related_steps } = finding;
+        let Finding { checker, rule, step, evidence, related_steps } = finding;
         let name = wording::property_name(checker, history, lang);
         let kind = match checker {
             Checker::Steps => VerdictKind::Durability,
@@ -165,9 +169,10 @@ impl Verdict {
         };
         Verdict {
             kind,
+            rule,
             step,
             property: name.to_owned(),
-            explanation: wording::explanation(checker, name, lang),
+            explanation: wording::explanation(checker, rule, name, lang),
             evidence: Some(evidence),
             is_harm: !matches!(checker, Checker::Steps | Checker::Liveness(Liveness::Convergence)),
             related_steps,

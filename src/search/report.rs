@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::check::replay::Checker;
+use crate::check::rule::CheckedRule;
 use crate::finder::Goal;
 use crate::lang::{Lang, Language, plural, time};
 use crate::say;
@@ -95,6 +96,9 @@ pub struct Line {
 pub struct Counterexample {
     /// `invariant`, `durability`, `history`, `liveness` or `condition`.
     pub kind: &'static str,
+    /// For the kind `durability`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rule: Option<CheckedRule>,
     /// The name of the violated property, or the condition.
     pub property: String,
     /// What happens at the last step.
@@ -148,6 +152,7 @@ impl Verified {
         let translated = finding.evidence.as_ref().filter(|_| lang.language != Language::En);
         let translated = translated.and_then(|_| subject.evidence(&self.link, &property, lang));
         Counterexample {
+            rule: finding.rule,
             kind,
             property,
             explanation,
@@ -187,7 +192,7 @@ fn describe(
         Kind::Liveness(property) => ("liveness", Checker::Liveness(property)),
     };
     let name = wording::property_name(checker, subject.history_name(&found.trace.setup, lang), lang);
-    (kind, name.into(), wording::explanation(checker, name, lang))
+    (kind, name.into(), wording::explanation(checker, found.finding.rule, name, lang))
 }
 
 /// Everything besides the listed interventions that shapes the run.

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use crate::check::FaultModel;
 pub(crate) use crate::check::liveness::Liveness;
+use crate::check::rule::CheckedRule;
 use crate::lang::{Lang, Language};
 use crate::meter::Meter;
 use crate::protocol::{ClientId, NodeId, RuleName, RuleSet};
@@ -98,6 +99,8 @@ pub(crate) enum Kind {
 #[derive(Clone)]
 pub(crate) struct Finding {
     pub kind: Kind,
+    /// For [`Kind::Durability`].
+    pub rule: Option<CheckedRule>,
     /// The name and sentence of an invariant violation.
     pub invariant: Option<(Text, Text)>,
     /// What a checker other than the monitor found, in English.
@@ -110,13 +113,22 @@ pub(crate) struct Finding {
 
 impl Finding {
     pub(crate) fn of(kind: Kind, evidence: Option<String>) -> Finding {
-        Finding { kind, invariant: None, evidence, is_harm: kind == Kind::History, is_conditional: false }
+        Finding {
+            kind,
+            rule: None,
+            invariant: None,
+            evidence,
+            is_harm: kind == Kind::History,
+            is_conditional: false,
+        }
     }
 
     /// Whether both are about the same property.
     pub(crate) fn is_like(&self, other: &Finding) -> bool {
         let names = self.invariant.as_ref().zip(other.invariant.as_ref());
-        self.kind == other.kind && names.is_none_or(|((one, _), (other, _))| one == other)
+        self.kind == other.kind
+            && self.rule == other.rule
+            && names.is_none_or(|((one, _), (other, _))| one == other)
     }
 }
 

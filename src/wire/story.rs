@@ -7,12 +7,13 @@ use super::plain::{Why, json};
 use crate::scene::draw::svg::Theme;
 use crate::scene::export::story_mermaid;
 use crate::scene::story::{self, Layout, Story, StoryRequest};
-use crate::scene::verdict::{Hazard, Verdict, VerdictKind};
+use crate::scene::verdict::{CheckedRule, Hazard, Verdict, VerdictKind};
 use crate::scene::{Lang, Workbench};
 
 #[derive(Serialize)]
 struct VerdictJson<'a> {
     kind: &'static str,
+    rule: Option<CheckedRule>,
     step: u32,
     property: &'a str,
     explanation: &'a str,
@@ -42,6 +43,7 @@ fn verdict_json(verdict: &Verdict) -> VerdictJson<'_> {
             VerdictKind::Liveness => "liveness",
             _ => "invariant",
         },
+        rule: verdict.rule,
         step: verdict.step,
         property: &verdict.property,
         explanation: &verdict.explanation,

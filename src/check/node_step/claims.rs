@@ -44,7 +44,7 @@ impl<'a, P: Claimable, S> Claims<'a, P, S> {
     pub fn check<T>(
         step: &'a NodeStep<'a, P>,
         settings: S,
-        rules: impl FnOnce(&mut Self) -> Verdict<T>,
+        rules: impl FnOnce(&mut Self) -> Result<T, Stop>,
     ) -> Result<T, Stop> {
         if matches!(step.happening, Happening::Boot) && step.host.life > 1 {
             // That leaves timers that the booted process did not set.

@@ -4,6 +4,7 @@ use super::NodeStep;
 use crate::audit::Audit;
 use crate::judge::Replacement;
 use crate::protocol::{NodeId, Participant};
+use crate::rule::{CheckedRule, RuleViolation};
 use crate::sim::{Cluster, ClusterSetup, Happening, Step};
 use crate::step_checker::StepChecker;
 
@@ -12,15 +13,36 @@ pub const PROTOCOL_RULES: &str = "protocol rules";
 
 /// Why a model cannot accept a step.
 pub enum Stop {
-    /// The step breaks a rule.
-    Violated(String),
+    /// The step breaks a rule. If no caller names it with [`Under::under`], it is [`NodeModel::RULE`].
+    Violated { rule: Option<CheckedRule>, evidence: String },
     /// The rules do not describe the step. The reason is a lowercase clause, as for [`Audit::skipped`].
     Undecided(&'static str),
 }
 
 impl From<String> for Stop {
-    fn from(finding: String) -> Self {
-        Stop::Violated(finding)
+    fn from(evidence: String) -> Self {
+        Stop::Violated { rule: None, evidence }
+    }
+}
+
+/// Names the rule that a part of a model checks: `self.check_vote(step).under(ELECTIONS)?`.
+pub trait Under<T> {
+    /// A finding that already names its rule keeps it.
+    fn under(self, rule: CheckedRule) -> Result<T, Stop>;
+}
+
+impl<T, E: Into<Stop>> Under<T> for Result<T, E> {
+    fn under(self, rule: CheckedRule) -> Result<T, Stop> {
+        self.map_err(|stop| stop.into().or_under(rule))
+    }
+}
+
+impl Stop {
+    fn or_under(self, outer: CheckedRule) -> Stop {
+        match self {
+            Stop::Violated { rule, evidence } => Stop::Violated { rule: rule.or(Some(outer)), evidence },
+            undecided @ Stop::Undecided(_) => undecided,
+        }
     }
 }
 
@@ -32,6 +54,9 @@ pub trait NodeModel<P: Participant>: Sized {
     /// What the models know of the whole cluster, and of each node across its restarts.
     type Shared;
 
+    /// The rule of a finding that names none. All rules of one model are of this kind, because a model that no longer
+    /// describes its node can vouch for nothing.
+    const RULE: CheckedRule = CheckedRule::model("protocol-rules");
     /// The property that a run counts as checked unless it has a gap.
     const PROPERTY: Option<&'static str> = None;
     /// See [`StepChecker::checks_disks`].
@@ -95,6 +120,10 @@ impl<P: Participant, M: NodeModel<P> + 'static> PerNode<P, M> {
 }
 
 impl<P: Participant, M: NodeModel<P> + 'static> StepChecker<P> for PerNode<P, M> {
+    fn rule(&self) -> CheckedRule {
+        M::RULE
+    }
+
     fn checks_disks(&self) -> bool {
         M::CHECKS_DISKS
     }
@@ -108,6 +137,10 @@ impl<P: Participant, M: NodeModel<P> + 'static> StepChecker<P> for PerNode<P, M>
     }
 
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<RuleViolation> {
         M::observe(&mut self.shared, cluster, step);
         let id = step.party?.node()?;
         let model = self.models.get_mut(id.index())?;
@@ -127,11 +160,16 @@ impl<P: Participant, M: NodeModel<P> + 'static> StepChecker<P> for PerNode<P, M>
         let mut first = None;
         for stop in reported {
             match stop {
-                Stop::Violated(finding) => first = first.or(Some(finding)),
+                Stop::Violated { rule, evidence } => first = first.or(Some((rule, evidence))),
                 Stop::Undecided(reason) => self.gap = self.gap.or(Some(reason)),
             }
         }
-        first.map(|finding| if M::NAMES_NODE { finding } else { format!("{id} {finding}") })
+        let (rule, evidence) = first?;
+        Some(rule.unwrap_or(M::RULE).violated(if M::NAMES_NODE {
+            evidence
+        } else {
+            format!("{id} {evidence}")
+        }))
     }
 
     fn audit(&self, audit: &mut Audit) {

@@ -3,17 +3,16 @@
 //! The rarer a step's path (see `rarity`), the likelier a fault follows it. Two tactics span a restart, because state that
 //! outlives an incarnation is a common source of bugs: a message in the network, and the memory of a paused node.
 
-use super::swarm::draw_steps;
 use super::{Bench, Finding};
 use crate::check::Checkable;
-use crate::check::faults::{AIMED, FaultModel, PAUSE_ACROSS_RESTART, SPLIT_BROADCAST, STALE_MESSAGE, pick};
+use crate::check::faults::{
+    AIMED, FaultModel, PARKED_US, PAUSE_ACROSS_RESTART, SPLIT_BROADCAST, STALE_MESSAGE, draw_steps, pick,
+};
 use crate::protocol::{EffectBody, NodeId};
 use crate::sim::cluster::kind_code;
 use crate::sim::step::Event;
 use crate::sim::{Address, EventId, Intervention, InterventionOf, Step, Unsynced};
 
-/// The delay of a message that a later intervention delivers, in µs.
-const PARKED_US: u64 = 50_000_000;
 /// No tactic begins while this many interventions are planned.
 const PLANNED_MAX: usize = 12;
 

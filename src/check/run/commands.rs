@@ -49,7 +49,7 @@ impl<P: Checkable> Bench<P> {
         if wide.left == 0 || !wide.stream.chance(wide.share_ppm) {
             return Ok(());
         }
-        let history = self.log.clients.operations();
+        let history = self.log.examiner.clients().operations();
         if let Some(command) = P::draw_command(&self.cluster, client, history, &mut wide.stream) {
             wide.left -= 1;
             self.act(Intervention::Command { client, command })?;

@@ -3,10 +3,9 @@
 //! Random loss almost never starves one exchange while heartbeats keep the peers from noticing.
 
 use super::aimed::{Moment, Sent};
-use super::swarm::draw_steps;
 use super::{Bench, Finding};
 use crate::check::Checkable;
-use crate::check::faults::{FaultModel, ONE_SIDED, pick};
+use crate::check::faults::{FaultModel, ONE_SIDED, draw_steps, pick};
 use crate::protocol::NodeId;
 use crate::sim::{Address, Intervention};
 

@@ -28,15 +28,14 @@ pub struct Prologue<P: Checkable> {
 
 impl<P: Checkable> Prologue<P> {
     /// Repeats it under the same seed with the checkers watching, and then runs the usual phases.
-    pub fn check(&self, seed: u64, plan: Plan) -> (Run<P>, Audit) {
+    pub fn check(&self, seed: u64, plan: Plan, scope: Scope) -> (Run<P>, Audit) {
         // What can be expected of the run also depends on the interventions, such as the disks that they lose.
         let mut setup = (*self.setup).clone();
         let timed = |act: &InterventionOf<P>| Scripted { at_us: 0, from_leader: false, act: act.clone() };
         setup.script.extend(self.interventions.values().map(timed));
         setup.workload.get_or_insert_default();
         let plan = Plan { steps: plan.steps.saturating_add(self.steps), ..plan };
-        let (run, mut audit) =
-            run_after(Some(self), &Subject::Setup(Box::new(setup)), seed, plan, Scope::default());
+        let (run, mut audit) = run_after(Some(self), &Subject::Setup(Box::new(setup)), seed, plan, scope);
         match (self.is_whole, run.steps >= self.steps) {
             (true, true) => audit.checked(WHOLE_SCRIPT),
             (true, false) => audit.skipped(WHOLE_SCRIPT, "the run ended at a violation"),

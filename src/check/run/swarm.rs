@@ -11,7 +11,7 @@ use crate::sim::random::Stream;
 
 /// The share of a run's steps that aimed and one-sided faults may take. It leaves the protocol time to work, and keeps a
 /// failure's link short.
-const BUDGET_DIVISOR: u32 = 8;
+pub(super) const BUDGET_DIVISOR: u32 = 8;
 
 /// The overall character of a run's random faults.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,6 +26,8 @@ enum Mixture {
     Dense,
     /// Repairs are rare, so that faults outlast timeouts.
     Lasting,
+    /// Only the sequences of the [`Adversary`](crate::adversary::Adversary), which makes its own repairs.
+    Staged,
 }
 
 const MIXTURES: [Mixture; 12] = {
@@ -88,21 +90,30 @@ impl Swarm {
         }
     }
 
+    /// Leaves the faults to an adversary.
+    pub(super) fn staged(stream: Stream) -> Swarm {
+        Swarm { mixture: Mixture::Staged, ..Swarm::disabled(stream) }
+    }
+
     /// Whether faults also strike at random times.
     pub(super) fn has_random_faults(&self) -> bool {
-        !matches!(self.mixture, Mixture::Calm | Mixture::AimedOnly)
+        !matches!(self.mixture, Mixture::Calm | Mixture::AimedOnly | Mixture::Staged)
     }
 
     /// Adapts the random faults that were drawn for the run to its mixture.
     pub(super) fn shape(&mut self, chaos: &mut Chaos, aimed_ppm: &mut u32, model: &mut FaultModel) {
         match self.mixture {
             Mixture::Broad => {}
-            Mixture::Calm | Mixture::AimedOnly => {
+            Mixture::Calm | Mixture::AimedOnly | Mixture::Staged => {
                 faults_of(chaos).into_iter().for_each(|weight| *weight = 0);
                 (chaos.loss_ppm, chaos.duplication_ppm, *aimed_ppm) = (0, 0, 0);
                 model.late = LateMessages::default();
                 model.stragglers = false;
-                if self.mixture == Mixture::Calm {
+                if self.mixture == Mixture::Staged {
+                    chaos.restart = 0;
+                    chaos.heal = 0;
+                }
+                if self.mixture != Mixture::AimedOnly {
                     // Concurrent operators come with a partition.
                     model.operators_ppm = 0;
                 }
@@ -144,12 +155,6 @@ fn faults_of(chaos: &mut Chaos) -> [&mut u32; 12] {
         &mut chaos.corrupt_tail,
         &mut chaos.lose_disk,
     ]
-}
-
-/// A number of steps below `2^bits`. Each order of magnitude is equally likely.
-pub(super) fn draw_steps(bits: u64, stream: &mut Stream) -> u32 {
-    let most = (1 << stream.between(0, bits)) - 1;
-    stream.between(most / 2, most) as u32
 }
 
 #[cfg(test)]

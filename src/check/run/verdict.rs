@@ -18,10 +18,10 @@ impl<P: Checkable> Bench<P> {
     }
 
     pub(super) fn conclude(mut self, seed: u64, finding: Option<Finding<P>>) -> (Run<P>, Audit) {
-        let acknowledged = self.log.clients.answered() as u64;
+        let acknowledged = self.log.examiner.clients().answered() as u64;
         self.audit.runs_without_acknowledgement = u64::from(acknowledged == 0);
         self.audit.checked(audit::INVARIANTS);
-        if self.log.disks.judge().checks_disks() {
+        if self.log.examiner.checkers().checks_disks() {
             self.audit.checked(audit::DURABILITY);
         } else {
             self.audit.skipped(audit::DURABILITY, "the protocol has no disk checker");
@@ -31,9 +31,8 @@ impl<P: Checkable> Bench<P> {
             self.audit.skipped(audit::CLIENT_HISTORY, ENDED_EARLY);
         }
         let finding = finding.or_else(|| self.check_history());
-        let checkers = self.log.disks.judge();
-        checkers.audit(&mut self.audit);
-        P::audit(&self.cluster, checkers.judge(), self.log.clients.operations(), &mut self.audit);
+        self.log.examiner.audit(&self.cluster, &mut self.audit);
+        self.audit.violated_rules.extend(self.log.violated_rule.map(|rule| (seed, rule)));
 
         let (setup, steps) = (self.cluster.setup().clone(), self.cluster.steps());
         let interventions = self.log.interventions;
@@ -42,8 +41,8 @@ impl<P: Checkable> Bench<P> {
     }
 
     fn check_history(&mut self) -> Option<Finding<P>> {
-        let (finding, skipped) = match P::judge(self.cluster.setup(), self.log.clients.operations()) {
-            Judgement::Kept if self.log.clients.answered() == 0 => {
+        let (finding, skipped) = match self.log.examiner.judge_history(&self.cluster, u32::MAX) {
+            Judgement::Kept if self.log.examiner.clients().answered() == 0 => {
                 (None, Some("no command was acknowledged"))
             }
             Judgement::Kept => (None, None),

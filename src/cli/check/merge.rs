@@ -44,7 +44,7 @@ pub(in crate::cli) fn run(args: &MergeArgs, output: &mut dyn Write) -> Result<En
         merged.print(output)?
     }
     output.flush()?;
-    if !merged.totals.violations.is_empty() {
+    if !merged.totals.passes() {
         missing.into_iter().for_each(notice);
         return Ok(Ending::Violation);
     }

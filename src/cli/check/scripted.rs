@@ -7,7 +7,7 @@ use lamplight_scene::seeded::{self, Warnings};
 
 use crate::check::Checkable;
 use crate::check::audit::Audit;
-use crate::check::run::{Plan, Prologue, Run};
+use crate::check::run::{Plan, Prologue, Run, Scope};
 use crate::lang::Lang;
 use crate::scenario::json::value_of;
 use crate::scene::Portray;
@@ -44,6 +44,7 @@ impl<'a> Script<'a> {
         setup: &ClusterSetup<P>,
         seed: u64,
         plan: Plan,
+        scope: Scope,
     ) -> (Run<P>, Audit) {
         let run = seeded::run::<P>(self.text, seed, &self.changes, Lang::En);
         self.warnings.lock().unwrap_or_else(PoisonError::into_inner).add(seed, &run);
@@ -61,7 +62,7 @@ impl<'a> Script<'a> {
                 interventions: SortedMap::new(),
             },
         };
-        prologue.check(seed, plan)
+        prologue.check(seed, plan, scope)
     }
 
     pub(super) fn warnings(self) -> Vec<String> {

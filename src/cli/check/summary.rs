@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::shard::Shard;
 use crate::check::audit::{Audit, report_order};
+use crate::check::rule::RuleKind;
 use crate::cli::progress::interrupted;
 use crate::cli::{CliError, shrink};
 
@@ -28,6 +29,8 @@ pub(super) struct Job {
     pub nodes: u16,
     pub steps: u32,
     pub broken_rule: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub guarantees_only: bool,
     /// The seeds of all shards together.
     pub seeds: Range<u64>,
     /// The faults that can be injected and the rules that can be broken, in the order of the report.
@@ -47,6 +50,15 @@ pub(super) struct Violation {
     pub step: u32,
     pub text: String,
     pub link: String,
+    /// Present if a step checker found it. Every other property is a guarantee.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rule: Option<ViolatedRule>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(super) struct ViolatedRule {
+    pub name: String,
+    pub kind: RuleKind,
 }
 
 /// What the runs did and found.
@@ -63,6 +75,9 @@ pub(super) struct Totals {
     pub properties: BTreeMap<String, Tally>,
     pub runs_without_acknowledgement: u64,
     pub histories_undecided: u64,
+    /// Runs that a step checker could not follow to the end.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub runs_undecided: u64,
     pub violations: Vec<Violation>,
 }
 
@@ -78,6 +93,10 @@ pub(super) struct Summary {
 
 pub(super) fn counts<'a>(counts: impl Iterator<Item = (&'a str, u64)>) -> Counts {
     counts.map(|(name, count)| (name.to_owned(), count)).collect()
+}
+
+fn is_zero(count: &u64) -> bool {
+    *count == 0
 }
 
 fn add(total: &mut u64, more: u64) {
@@ -104,8 +123,14 @@ impl Totals {
             hazards: counts(audit.hazards()),
             properties: properties.collect(),
             runs_without_acknowledgement: audit.runs_without_acknowledgement(),
+            runs_undecided: audit.undecided_runs(),
             ..Totals::default()
         }
+    }
+
+    /// A run that a checker lost track of is no evidence, and a pass needs some.
+    pub(super) fn passes(&self) -> bool {
+        self.violations.is_empty() && (self.runs_undecided == 0 || self.runs_undecided < self.runs)
     }
 
     /// Adds the totals of later seeds.
@@ -115,6 +140,7 @@ impl Totals {
         add(&mut self.commands_acknowledged, more.commands_acknowledged);
         add(&mut self.runs_without_acknowledgement, more.runs_without_acknowledgement);
         add(&mut self.histories_undecided, more.histories_undecided);
+        add(&mut self.runs_undecided, more.runs_undecided);
         add_all(&mut self.faults, more.faults);
         add_all(&mut self.rules, more.rules);
         add_all(&mut self.cases, more.cases);
@@ -156,6 +182,13 @@ impl Totals {
         if silent > 0 {
             writeln!(output, "warning: no command was acknowledged in {silent} of {runs} runs")?;
         }
+        if self.runs_undecided > 0 {
+            writeln!(
+                output,
+                "undecided: a step checker lost track in {} of {runs} runs",
+                self.runs_undecided
+            )?;
+        }
         Ok(())
     }
 }
@@ -179,6 +212,9 @@ impl Summary {
         if let Some(shard) = self.shard {
             writeln!(output, "shard: {shard} of seeds {:?}", job.seeds)?;
         }
+        if job.guarantees_only {
+            writeln!(output, "scope: guarantees only")?;
+        }
         writeln!(output, "runs: {}", totals.runs)?;
         writeln!(output, "steps: {}", totals.steps)?;
         writeln!(output, "faults: {}", sum(&totals.faults))?;
@@ -196,12 +232,21 @@ impl Summary {
         totals.print_audit(output)?;
         writeln!(output, "histories undecided: {}", totals.histories_undecided)?;
         writeln!(output, "violations: {}", totals.violations.len())?;
-        for Violation { seed, step, text, link } in &totals.violations {
+        for Violation { seed, step, text, link, .. } in &totals.violations {
             writeln!(output, "  seed {seed}, step {step}: {text}")?;
             writeln!(output, "    {link}")?;
         }
+        if totals.violations.iter().filter_map(|it| it.rule.as_ref()).any(|rule| rule.kind == RuleKind::Model)
+        {
+            writeln!(
+                output,
+                "note: a model rule describes this implementation, so a correct change can violate it; --guarantees-only leaves those out"
+            )?;
+        }
         match totals.violations.first().filter(|_| !interrupted()) {
-            Some(first) => shrink::print_for_check(&job.protocol, first.seed, &first.link, output),
+            Some(first) => {
+                shrink::print_for_check(&job.protocol, first.seed, &first.link, job.guarantees_only, output)
+            }
             None => Ok(()),
         }
     }

@@ -2,6 +2,7 @@
 
 use lamplight_check::liveness::Liveness;
 use lamplight_check::replay::{Checker, Gap, OPERATIONS_MAX, STEPS_MAX};
+use lamplight_check::rule::{CheckedRule, RuleKind};
 
 use crate::lang::Lang;
 use crate::property::{Property, PropertyKind};
@@ -28,14 +29,21 @@ pub fn property_name(checker: Checker, history: Option<&'static str>, lang: Lang
     }
 }
 
+/// A rule with its kind: `model rule raft/elections`.
+pub fn rule_name(CheckedRule { name, kind, .. }: CheckedRule, lang: Lang) -> String {
+    match kind {
+        RuleKind::Model => say!(lang, "model rule {name}", "模型规则 {name}"),
+        _ => say!(lang, "guarantee {name}", "保证 {name}"),
+    }
+}
+
 /// The sentence that says that the property with this name is violated.
-pub fn explanation(checker: Checker, name: &str, lang: Lang) -> String {
+pub fn explanation(checker: Checker, rule: Option<CheckedRule>, name: &str, lang: Lang) -> String {
     let why = match checker {
-        Checker::Steps => word!(
-            lang,
-            "the disk checker found a step that contradicts the nodes' records and messages.",
-            "磁盘检查器发现某一步与节点的记录和消息相矛盾。"
-        ),
+        Checker::Steps => {
+            let rule = rule.map(|rule| rule_name(rule, lang)).unwrap_or_default();
+            &say!(lang, "a step breaks the {rule}.", "某一步不符合{rule}。")
+        }
         Checker::History => word!(
             lang,
             "the responses that clients received break the protocol's guarantee.",
@@ -87,6 +95,11 @@ pub fn gap_text(gap: Gap, lang: Lang) -> String {
             lang,
             "The run has a fault outside the protocol's fault model. From there on, only the invariants and the client history were checked.",
             "本次运行中有超出协议故障模型的故障，此后只检查了不变式和客户端历史。"
+        ),
+        Gap::NoChecker => say!(
+            lang,
+            "The protocol has no checker, so only its invariants were checked.",
+            "该协议没有检查器，因此只检查了不变式。"
         ),
         Gap::PausedChecker => say!(
             lang,

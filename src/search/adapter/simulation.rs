@@ -3,10 +3,9 @@
 use std::rc::Rc;
 
 use super::convert::{erase_act, typed_act};
-use crate::check::history::OperationLog;
-use crate::check::judge::DiskReader;
-use crate::check::liveness::{self, Liveness, LivenessWatch};
-use crate::check::step_checker::Checkers;
+use crate::check::examiner::{Examiner, Limits};
+use crate::check::liveness::{self, Liveness};
+use crate::check::step_checker::Rules;
 use crate::check::{Checkable, Judgement};
 use crate::lang::Lang;
 use crate::protocol::{ClientId, Disposition, EffectBody, Input, NodeId};
@@ -32,10 +31,8 @@ pub(super) struct Running<'a, P: Checkable + Portray> {
 }
 
 struct Observer<'a, P: Checkable + Portray> {
-    clients: OperationLog<P>,
-    disks: Option<DiskReader<Checkers<P>, P::Record>>,
+    examiner: Examiner<P>,
     condition: Option<Watch<'a, P>>,
-    liveness: LivenessWatch,
     watching: Watching<'a>,
     last: LastStep,
     last_loss: Option<Loss>,
@@ -43,15 +40,14 @@ struct Observer<'a, P: Checkable + Portray> {
 
 impl<'a, P: Checkable + Portray> Running<'a, P> {
     pub(super) fn new(cluster: Cluster<P>, watching: Watching<'a>) -> Self {
+        let rules = if matches!(watching, Watching::Safety) { Rules::All } else { Rules::None };
         let observer = Observer {
-            clients: OperationLog::default(),
-            disks: matches!(watching, Watching::Safety).then(|| DiskReader::new(&cluster)),
+            examiner: Examiner::new(&cluster, Limits { rules, ..Limits::NONE }),
             condition: match watching {
                 Watching::Condition(condition) => Some(Watch::new(condition)),
                 Watching::Invariants | Watching::Safety | Watching::Harm | Watching::Deadlines => None,
             },
             watching,
-            liveness: LivenessWatch::new(cluster.setup()),
             last: LastStep::default(),
             last_loss: None,
         };
@@ -65,7 +61,8 @@ impl<'a, P: Checkable + Portray> Running<'a, P> {
         }
         if last.finding.is_none() && matches!(self.observer.watching, Watching::Safety | Watching::Deadlines)
         {
-            last.finding = self.observer.liveness.missed_deadline(&self.cluster).map(liveness_finding);
+            last.finding =
+                self.observer.examiner.liveness.missed_deadline(&self.cluster).map(liveness_finding);
         }
         last
     }
@@ -115,6 +112,7 @@ fn sort_by_due_time(pending: &mut [Pending]) {
 
 impl<P: Checkable + Portray> Observer<'_, P> {
     fn finding(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) -> Option<Finding> {
+        let found = self.examiner.step(cluster, step);
         if let Some(watch) = &mut self.condition {
             watch.step(cluster, step);
             return None;
@@ -132,15 +130,14 @@ impl<P: Checkable + Portray> Observer<'_, P> {
             });
             return Some(Finding {
                 kind: Kind::Invariant,
+                rule: None,
                 invariant: Some((name, sentence)),
                 evidence: None,
                 is_harm,
                 is_conditional: property.is_some_and(|it| it.not_guaranteed.is_some()),
             });
         }
-        let broken =
-            self.disks.as_mut()?.step(cluster, step).filter(|_| !self.liveness.faults().is_excused())?;
-        Some(Finding::of(Kind::Durability, Some(broken)))
+        found.map(|it| Finding { rule: Some(it.rule), ..Finding::of(Kind::Durability, Some(it.evidence)) })
     }
 }
 
@@ -150,9 +147,7 @@ impl<P: Checkable + Portray> Watcher<P> for Observer<'_, P> {
     }
 
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
-        let commands = self.clients.operations().len();
-        self.clients.step(cluster, step);
-        self.liveness.step(cluster, step);
+        let commands = self.examiner.clients().operations().len();
         let (party, kind, rules) = (step.party, happening_code(step.happening), step.rules);
         let mut last =
             LastStep { party, kind, rules, finding: self.finding(cluster, step), ..LastStep::default() };
@@ -170,7 +165,7 @@ impl<P: Checkable + Portray> Watcher<P> for Observer<'_, P> {
         }
         match (step.happening, party) {
             (Happening::Ask { command, .. }, Some(Address::Client(client)))
-                if commands < COMMANDS_MAX && commands < self.clients.operations().len() =>
+                if commands < COMMANDS_MAX && commands < self.examiner.clients().operations().len() =>
             {
                 last.command = Some(Act::Command { client, command: Rc::new(command.clone()) });
             }
@@ -233,7 +228,7 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     }
 
     fn contract(&self) -> Contract {
-        Contract { faults: self.observer.liveness.remaining_faults().clone() }
+        Contract { faults: self.observer.examiner.liveness.remaining_faults().clone() }
     }
 
     fn node(&self, node: NodeId) -> NodeState {
@@ -242,7 +237,7 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
             up: self.cluster.node(node).is_some(),
             paused: host.paused,
             harmed: host.harmed,
-            awaits_remedy: self.observer.liveness.awaits_remedy(&self.cluster, node),
+            awaits_remedy: self.observer.examiner.liveness.awaits_remedy(&self.cluster, node),
             disk: host.disk.options(),
         }
     }
@@ -288,7 +283,8 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     }
 
     fn draw_command(&self, client: ClientId, stream: &mut Stream) -> Option<Act> {
-        let command = P::draw_command(&self.cluster, client, self.observer.clients.operations(), stream)?;
+        let command =
+            P::draw_command(&self.cluster, client, self.observer.examiner.clients().operations(), stream)?;
         Some(Act::Command { client, command: Rc::new(command) })
     }
 
@@ -306,23 +302,23 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     }
 
     fn owed(&self) -> Option<Liveness> {
-        self.observer.liveness.owed(&self.cluster)
+        self.observer.examiner.liveness.owed(&self.cluster)
     }
 
     fn missing(&self, property: Liveness) -> Option<String> {
-        self.observer.liveness.missing(&self.cluster, property)
+        self.observer.examiner.liveness.missing(&self.cluster, property)
     }
 
     fn is_overdue(&self, property: Liveness, divisor: u32) -> bool {
-        self.observer.liveness.is_overdue(&self.cluster, property, divisor)
+        self.observer.examiner.liveness.is_overdue(&self.cluster, property, divisor)
     }
 
     fn stuck(&self) -> Option<Finding> {
-        self.observer.liveness.stuck(&self.cluster).map(liveness_finding)
+        self.observer.examiner.liveness.stuck(&self.cluster).map(liveness_finding)
     }
 
     fn wrong_history(&self, steps: u32) -> Option<String> {
-        match P::judge(self.cluster.setup(), &self.observer.clients.until(steps)) {
+        match self.observer.examiner.judge_history(&self.cluster, steps) {
             Judgement::Broken(why) => Some(why),
             Judgement::Kept | Judgement::Undecided(_) => None,
         }

@@ -79,6 +79,8 @@ export interface Size {
 }
 
 export interface Counterexample {
+  /** The rule that a step checker found violated. */
+  rule?: { name: string; kind: "guarantee" | "model" };
     kind: "invariant" | "durability" | "history" | "liveness" | "condition";
     /** The name of the violated property, or the condition. */
     property: string;

@@ -6,7 +6,7 @@ use super::{OPERATIONS_MAX, STEPS_MAX};
 use crate::check::Checkable;
 use crate::check::annotations::Annotations;
 use crate::check::history::OperationOf;
-use crate::check::replay::{self, Examiner};
+use crate::check::replay::{self, Replay};
 use crate::lang::Lang;
 use crate::protocol::ClientId;
 use crate::scene::Portray;
@@ -53,7 +53,7 @@ impl Findings {
 }
 
 pub(super) struct Observer<P: Checkable> {
-    examiner: Examiner<P>,
+    replay: Replay<P>,
     hazards: HazardWatch,
     /// The language of the evidence so far.
     lang: Lang,
@@ -61,7 +61,7 @@ pub(super) struct Observer<P: Checkable> {
 
 impl<P: Checkable + Portray> Observer<P> {
     pub(super) fn new(recording: &Recording<P>, lang: Lang) -> Self {
-        Observer { examiner: Examiner::new(recording), hazards: HazardWatch::default(), lang }
+        Observer { replay: Replay::new(recording), hazards: HazardWatch::default(), lang }
     }
 
     pub(super) fn lang(&self) -> Lang {
@@ -69,11 +69,11 @@ impl<P: Checkable + Portray> Observer<P> {
     }
 
     pub(super) fn steps(&self) -> u32 {
-        self.examiner.cluster().steps()
+        self.replay.cluster().steps()
     }
 
     pub(super) fn is_at_limit(&self) -> bool {
-        self.steps() >= STEPS_MAX || self.examiner.clients().operations().len() >= OPERATIONS_MAX
+        self.steps() >= STEPS_MAX || self.replay.examiner().clients().operations().len() >= OPERATIONS_MAX
     }
 
     pub(super) fn advance(&mut self, recording: &Recording<P>, end: u32) {
@@ -81,18 +81,18 @@ impl<P: Checkable + Portray> Observer<P> {
             if self.is_at_limit() {
                 return;
             }
-            self.examiner.step(recording);
-            self.hazards.step(self.examiner.cluster(), self.lang);
+            self.replay.step(recording);
+            self.hazards.step(self.replay.cluster(), self.lang);
         }
     }
 
     pub(super) fn findings(&self, recording: &Recording<P>, is_cut_short: bool) -> Findings {
         let lang = self.lang;
         let steps = self.steps();
-        let cluster = self.examiner.cluster();
+        let cluster = self.replay.cluster();
         let setup: &ClusterSetup<P> = cluster.setup();
-        let history = self.examiner.clients().until(steps);
-        let checkers = self.examiner.checkers();
+        let history = self.replay.examiner().clients().until(steps);
+        let checkers = self.replay.examiner().checkers();
         let names = Roles::in_cluster(setup, lang);
         let answer_text = |answer: &P::Answer| phrase(&names, &|names| P::named_answer(answer, names));
         let interval = |operation: &OperationOf<P>| Interval {
@@ -121,7 +121,7 @@ impl<P: Checkable + Portray> Observer<P> {
             violations,
             hazard: self.hazards.hazards().into_iter().next(),
             checks_disks: checkers.checks_disks() || checkers.has_step_checkers(),
-            checked: self.examiner.findings(),
+            checked: self.replay.findings(),
             clients: setup.clients,
             annotations: P::annotate(setup, checkers.judge(), &history),
             operations,

@@ -10,7 +10,7 @@ use crate::check::replay::{Checker, Finding, Gap};
 use crate::lang::Lang;
 use crate::scene::property::{Property, PropertyKind};
 use crate::scene::verdict::Hazard;
-use crate::scene::verdict::wording::{gap_text, property_name};
+use crate::scene::verdict::wording::{gap_text, property_name, rule_name};
 use crate::{say, word};
 
 #[derive(Clone, Copy, PartialEq, Serialize)]
@@ -206,8 +206,9 @@ impl Reporter<'_> {
     }
 
     fn violation(&self, checker: Checker) -> Option<Observed> {
-        let Finding { step, evidence, .. } = self.findings.checked.of(checker)?;
-        Some(Observed::Violation(*step, self.evidence(evidence)))
+        let Finding { step, evidence, rule, .. } = self.findings.checked.of(checker)?;
+        let rule = rule.map(|rule| say!(self.lang, " ({})", "（{}）", rule_name(rule, self.lang)));
+        Some(Observed::Violation(*step, self.evidence(evidence) + &rule.unwrap_or_default()))
     }
 
     fn pending(&self, property: Liveness, what: Option<&str>) -> Observed {

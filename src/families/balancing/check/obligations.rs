@@ -109,7 +109,7 @@ impl NodeModel<Balancing> for Model {
                 (Role::Source(rules), _) => rules.input(input, turn)?,
                 (Role::Server(rules), _) => rules.input(input, turn)?,
             }
-            settings::must_be_saved(std::mem::replace(&mut self.settings, turn.settings), turn)
+            Ok(settings::must_be_saved(std::mem::replace(&mut self.settings, turn.settings), turn)?)
         })
     }
 }

@@ -38,6 +38,10 @@ pub(super) struct StatisticsChecker {
 }
 
 impl StepChecker<Balancing> for StatisticsChecker {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("balancing/statistics")
+    }
+
     fn step(&mut self, cluster: &Cluster<Balancing>, step: &Step<'_, Balancing>) -> Option<String> {
         step.party?.node().filter(|_| !self.has_found)?;
         let predicate = self.follow(cluster, step).err()?;

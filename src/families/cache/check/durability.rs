@@ -18,6 +18,10 @@ pub(super) struct DurabilityChecker {
 }
 
 impl StepChecker<Cache> for DurabilityChecker {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("cache/durability")
+    }
+
     fn checks_disks(&self) -> bool {
         true
     }

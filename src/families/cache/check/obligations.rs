@@ -164,10 +164,10 @@ impl NodeModel<Cache> for Model {
 
     fn step(&mut self, step: &mut NodeStep<'_, Cache>, _: &mut ()) -> Result<(), Stop> {
         let Some(input) = step.input else { return Ok(()) };
-        Turn::check(step, (), |turn| match self {
+        Turn::check(step, (), |turn| Ok(match self {
             Model::App(rules) => rules.input(input, turn),
             Model::Server(rules) => rules.input(input, turn),
             Model::Database(rules) => rules.input(input, turn),
-        })
+        }?))
     }
 }

@@ -83,6 +83,10 @@ pub(super) struct StatisticsChecker {
 }
 
 impl StepChecker<Cache> for StatisticsChecker {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("cache/statistics")
+    }
+
     fn step(&mut self, cluster: &Cluster<Cache>, step: &Step<'_, Cache>) -> Option<String> {
         let node = step.party?.node().filter(|_| !self.has_found)?;
         let predicate = self.follow(node, cluster, step).err()?;

@@ -81,6 +81,10 @@ fn check_reply(turn: &Turn<'_>, input: &Input<Monitoring>) -> Checked {
 pub(super) struct Replies;
 
 impl StepChecker<Monitoring> for Replies {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("monitoring/nodes")
+    }
+
     fn step(&mut self, cluster: &Cluster<Monitoring>, step: &Step<'_, Monitoring>) -> Option<String> {
         let step = &NodeStep::of(cluster, step)?;
         let finding = check_reply(&Turn { step, durable: Durable::default() }, step.input?).err()?;

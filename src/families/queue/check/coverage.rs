@@ -33,6 +33,10 @@ const CASES: [Case; 9] = [
 pub(super) struct Coverage([u64; CASES.len()]);
 
 impl StepChecker<Queue> for Coverage {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("queue/coverage")
+    }
+
     fn step(&mut self, _: &Cluster<Queue>, step: &Step<'_, Queue>) -> Option<String> {
         for ((_, is_case), count) in CASES.iter().zip(&mut self.0) {
             *count += u64::from(step.effects.iter().any(is_case));

@@ -98,6 +98,10 @@ impl DiskChecker {
 }
 
 impl StepChecker<Queue> for DiskChecker {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("queue/disks")
+    }
+
     fn checks_disks(&self) -> bool {
         true
     }

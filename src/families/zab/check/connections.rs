@@ -173,7 +173,7 @@ impl Connections {
             if let Reason::Delivers { zxid, .. } = effect.why {
                 let last = self.znodes.last;
                 let txn = ledger.after(last, zxid).ok_or_else(|| {
-                    Stop::Violated(evidence!(
+                    Stop::from(evidence!(
                         "{node} delivers {zxid} directly after {last}, but no leader proposed it there",
                         "{node} 在 {last} 之后直接交付 {zxid}，但没有领导者在该位置提议过它"
                     ))
@@ -186,7 +186,7 @@ impl Connections {
         }
         for (client, connection) in &self.open {
             if let Some(due) = connection.due.front() {
-                return Err(Stop::Violated(evidence!(
+                return Err(Stop::from(evidence!(
                     "{node} does not send {} to {client}",
                     "{node} 没有向 {client} 发送 {}",
                     describe(due.as_ref())
@@ -194,7 +194,7 @@ impl Connections {
             }
             if let Some((_, resolution)) = resolutions.iter().find(|(caller, _)| *caller == connection.caller)
             {
-                return Err(Stop::Violated(evidence!(
+                return Err(Stop::from(evidence!(
                     "{node} does not pass “{}” on to {client}",
                     "{node} 没有把“{}”转告 {client}",
                     words::resolution(*resolution)

@@ -87,7 +87,7 @@ impl Sessions {
                 Caller::Local { .. } => txn.connection.is_some(),
             };
             let Some(txn) = proposals.next().filter(|txn| txn.change == change && is_for_caller(txn)) else {
-                return Err(Stop::Violated(evidence!(
+                return Err(Stop::from(evidence!(
                     "{node} does not propose “{}” for a client's request",
                     "{node} 没有为客户端的请求提议“{}”",
                     Label::from(&change)
@@ -101,7 +101,7 @@ impl Sessions {
                 _ => None,
             };
             let Some(silent_us) = silent_us.map(|lease| self.silent_us(turn, lease)) else {
-                return Err(Stop::Violated(evidence!(
+                return Err(Stop::from(evidence!(
                     "{node} proposes “{}”, which no valid call requested",
                     "{node} 提议了“{}”，但没有有效的请求要求这样做",
                     Label::from(&txn.change)

@@ -32,6 +32,10 @@ pub(super) fn is_unrecoverable(cluster: &Cluster<Hdfs>, block: Block) -> bool {
 }
 
 impl StepChecker<Hdfs> for RecoveryChecker {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("dfs/recovery")
+    }
+
     fn step(&mut self, cluster: &Cluster<Hdfs>, step: &Step<'_, Hdfs>) -> Option<String> {
         self.calm.step(cluster, step);
         let Some(name_node) =

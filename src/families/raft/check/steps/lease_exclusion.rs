@@ -19,6 +19,10 @@ pub(super) struct LeaseExclusion {
 }
 
 impl StepChecker<Server> for LeaseExclusion {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("raft/lease-exclusion")
+    }
+
     fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
         let options = &cluster.setup().options;
         self.uses_leases = options.reads == ReadPolicy::Lease;

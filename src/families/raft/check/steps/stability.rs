@@ -48,6 +48,10 @@ fn is_established(cluster: &Cluster<Server>, leader: &Server) -> bool {
 }
 
 impl StepChecker<Server> for Stability {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("raft/stability")
+    }
+
     fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
         self.calm.step(cluster, step);
         let input = match step.happening {

@@ -34,6 +34,10 @@ impl Durability {
 }
 
 impl StepChecker<Transactions> for Durability {
+    fn rule(&self) -> lamplight_check::rule::CheckedRule {
+        lamplight_check::rule::CheckedRule::model("transactions/durability")
+    }
+
     fn checks_disks(&self) -> bool {
         true
     }
