@@ -79,7 +79,6 @@ pub mod verdict;
 pub mod warnings;
 pub mod workbench;
 
-#[doc(hidden)]
 pub use lamplight_draw::kit::picture;
 pub use lamplight_draw::kit::{chart, grid, slider, tiers, timeline, tree, zone};
 pub use lamplight_draw::{as_json, circle, circle_svg, ink, model, turn, viewport};

@@ -14,7 +14,8 @@ use super::facts::{ClusterFactOf, Fact, FactOf, Verb};
 use super::grid::Grid;
 use super::model::Prompt;
 use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
-use super::moment::Moment;
+#[doc(inline)]
+pub use super::moment::Moment;
 use super::names::Names;
 use super::picture::Picture;
 #[doc(inline)]
@@ -82,7 +83,7 @@ pub trait Portray: Presets {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = &[];
 
     /// Short ways to say something of a node: `leads`.
-    const VERBS: &'static [Verb];
+    const VERBS: &'static [Verb] = &[];
 
     /// The nodes that go by another name, too.
     const NAMED_NODES: &'static [(&'static str, NodeId)] = &[];
@@ -110,10 +111,8 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     const ARRIVAL_TIMER: Option<Self::Timer> = None;
 
-    /// The system's own picture and headline, which Watch shows. Without one, Watch shows the network, as Inspect does.
-    ///
-    /// It is hidden because the parts of a picture are not stable yet. Only the families of this workspace use them.
-    #[doc(hidden)]
+    /// The system's own [picture](super::picture) and headline, which Watch shows. Without one, Watch shows Inspect's
+    /// network of [portraits](Portray::portrait).
     fn picture(_moment: &Moment<'_, Self>) -> Option<Picture> {
         None
     }
@@ -343,12 +342,21 @@ pub trait Portray: Presets {
     }
 
     /// How a kind of message looks; the position is that of [`Participant::MESSAGE_KINDS`].
-    fn face(kind: u8) -> Face;
+    fn face(kind: u8) -> Face {
+        let initial = Self::MESSAGE_KINDS.get(usize::from(kind)).and_then(|name| name.chars().next());
+        Face { letter: initial.unwrap_or('?'), tone: Tone::Member, answer: false }
+    }
 
     /// The number of a node's group, if it is one of several replicas that act as one machine, as a shard's Raft group does.
     /// A story follows causes through the messages inside a group, and does not draw them. It tells the steps whose
     /// [weight](Portray::reason_weight) is at least 9, so give that to changes of the replicated state.
     fn replica_group(_node: NodeId, _nodes: u16, _options: &Self::Options) -> Option<u16> {
+        None
+    }
+
+    /// The name of a node's [replica group](Portray::replica_group), by which scripts and conditions refer to it: `shard 1`.
+    #[doc(hidden)]
+    fn group_name(_node: NodeId, _nodes: u16, _options: &Self::Options, _lang: Lang) -> Option<String> {
         None
     }
 
@@ -399,13 +407,19 @@ pub trait Portray: Presets {
     }
 
     /// What a timer is called.
-    fn timer_name(timer: Self::Timer, lang: Lang) -> String;
+    fn timer_name(timer: Self::Timer, _lang: Lang) -> String {
+        Self::TIMERS.get(usize::from(Self::timer_index(timer))).copied().unwrap_or_default().to_owned()
+    }
 
     /// A message's kind and fields in one sentence, without its sender and receiver.
-    fn message_text(message: &Self::Message, lang: Lang) -> String;
+    fn message_text(message: &Self::Message, _lang: Lang) -> String {
+        format!("{message:?}")
+    }
 
     /// A message's fields.
-    fn message_fields(message: &Self::Message, lang: Lang) -> Vec<Field>;
+    fn message_fields(message: &Self::Message, lang: Lang) -> Vec<Field> {
+        vec![Field::shown(crate::word!(lang, "content", "内容"), Self::message_text(message, lang))]
+    }
 
     /// A reason as a sentence about the node whose effect it explains.
     fn reason_text(why: &Self::Reason, node: NodeId, lang: Lang) -> String;
@@ -422,7 +436,13 @@ pub trait Portray: Presets {
     }
 
     /// A node's fields, for the inspector. Each has a key of its own, by which changes are found.
-    fn fields(&self, options: &Self::Options, lang: Lang) -> Vec<Field>;
+    /// By default, they are its facts.
+    fn fields(&self, options: &Self::Options, _lang: Lang) -> Vec<Field> {
+        self.facts(options)
+            .into_iter()
+            .map(|fact| Field::new(fact.key, fact.key, fact.value.to_string()))
+            .collect()
+    }
 
     /// Lets one field speak for others that say the same, where a node has very many. Those that the step changed are marked by then.
     fn share_fields(_fields: &mut Vec<Field>, _lang: Lang) {}
@@ -488,7 +508,9 @@ pub trait Portray: Presets {
     }
 
     /// A record of the log on disk, in short.
-    fn record_text(record: &Self::Record, lang: Lang) -> String;
+    fn record_text(record: &Self::Record, _lang: Lang) -> String {
+        format!("{record:?}")
+    }
 
     /// A command as a person would type it.
     fn command_text(command: &Self::Command) -> String;

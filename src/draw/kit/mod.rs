@@ -2,8 +2,6 @@
 
 pub mod chart;
 pub mod grid;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "not released yet; obvious fields and builders have no comment")]
 pub mod picture;
 pub mod slider;
 pub mod tiers;

@@ -2,19 +2,16 @@
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
-use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb};
+use lamplight_scene::facts::{FactKind, FactOf, FactValue};
 use lamplight_scene::model::{Field, Prompt, Tone};
-use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Label, Part, Peer, Picture, Symbol};
-use lamplight_scene::portray::{Cue, Face, Parties, Portrait, Portray};
+use lamplight_scene::portray::{Cue, Moment, Parties, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, meaning, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
-use crate::protocol::{
-    Command, Counter, Gossip, GossipTimer, LostIncrement, Options, OwnCount, Reason, Reply,
-};
+use crate::protocol::{Command, Counter, Gossip, LostIncrement, Options, OwnCount, Reason, Reply};
 
 impl Portray for Counter {
     /// The smallest and the largest sum among the nodes that are up.
@@ -26,7 +23,6 @@ impl Portray for Counter {
         |lang| word!(lang, "the value of the counter at this node", "该节点上计数器的值"),
         |node, _| FactValue::number(node.sum()),
     )];
-    const VERBS: &'static [Verb] = &[];
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
@@ -81,10 +77,6 @@ impl Portray for Counter {
         (field == "gossip_us").then_some(word!(lang, "Gossip interval, µs", "Gossip 间隔（µs）"))
     }
 
-    fn face(_: u8) -> Face {
-        Face { letter: 'G', tone: Tone::Member, answer: false }
-    }
-
     fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {
         let (role, tone) = match self.own() {
             Some(_) => (word!(lang, "replica", "副本"), Tone::Member),
@@ -108,16 +100,8 @@ impl Portray for Counter {
         }
     }
 
-    fn timer_name(_: GossipTimer, lang: Lang) -> String {
-        say!(lang, "gossip", "gossip")
-    }
-
     fn message_text(Gossip(counts): &Gossip, lang: Lang) -> String {
         say!(lang, "Gossip with the vector {counts:?}", "Gossip，向量 {counts:?}")
-    }
-
-    fn message_fields(Gossip(counts): &Gossip, lang: Lang) -> Vec<Field> {
-        vec![Field::shown(word!(lang, "vector", "向量"), format!("{counts:?}"))]
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {

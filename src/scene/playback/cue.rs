@@ -15,7 +15,7 @@ use crate::sim::Address;
 pub struct Cue {
     /// A sentence of about six words that is true once the message is sent, whether or not it arrives.
     pub action: String,
-    /// What its token shows. The default is `Portray::message_gist`.
+    /// What its token shows besides the message's kind.
     pub face: Option<String>,
     /// Its token's color.
     pub tone: Tone,

@@ -7,6 +7,7 @@ use crate::model::Tone;
 use crate::sim::Address;
 
 /// A row is 22 to 44 px high. With more than 14 rows, tiles lose their text and rows shrink to 4 px.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Lanes {
     /// It takes a line unless it is empty.
@@ -33,6 +34,7 @@ pub struct Lanes {
     pub lines: Option<Vec<Pointer>>,
 }
 
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Lane {
     /// Whose row it is. The row is marked when that machine takes a step or is selected, and muted while it is down.
@@ -60,6 +62,7 @@ pub struct Lane {
     pub is_selectable: bool,
 }
 
+#[doc(hidden)]
 impl Lane {
     pub fn new(address: Option<Address>, name: impl Into<Label>, tiles: Vec<Option<Tile>>) -> Lane {
         Lane {
@@ -87,7 +90,9 @@ impl Lane {
     }
 }
 
+/// How certain a [`Tile`] is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Fill {
     /// Tinted: committed.
     Filled,
@@ -99,32 +104,42 @@ pub enum Fill {
     Bare,
 }
 
+/// A value in a box.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Tile {
     /// It may be a user's text, so it is cut with an ellipsis where it does not fit.
+    #[doc(hidden)]
     pub text: Label,
     /// A term, ballot or version in the corner. If any tile has one, rows are at least 32 px high.
+    #[doc(hidden)]
     pub corner: String,
+    #[doc(hidden)]
     pub fill: Fill,
+    #[doc(hidden)]
     pub tone: Tone,
     /// Its tooltip.
+    #[doc(hidden)]
     pub hint: String,
 }
 
 impl Tile {
+    /// A box with a short text.
     pub fn new(text: impl Into<Label>, fill: Fill, tone: Tone) -> Tile {
         Tile { text: text.into(), corner: String::new(), fill, tone, hint: String::new() }
     }
 
+    /// Sets a term, ballot or version in its corner.
     pub fn corner(self, corner: impl ToString) -> Tile {
         Tile { corner: corner.to_string(), ..self }
     }
 
+    #[doc(hidden)]
     pub fn hint(self, hint: impl Into<String>) -> Tile {
         Tile { hint: hint.into(), ..self }
     }
 }
 
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PointerShape {
     /// A vertical line, for a threshold.
@@ -133,6 +148,7 @@ pub enum PointerShape {
 }
 
 /// A position between two columns.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Pointer {
     /// How many columns are before it.
@@ -143,6 +159,7 @@ pub struct Pointer {
     pub label: Label,
 }
 
+#[doc(hidden)]
 impl Pointer {
     pub fn new(after: u16, shape: PointerShape, tone: Tone, label: impl Into<Label>) -> Pointer {
         Pointer { after, shape, tone, label: label.into() }

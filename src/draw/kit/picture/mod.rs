@@ -3,6 +3,9 @@
 //! A picture has no pixel positions: the same tree is laid out for a phone and for a projector. Widths come from the
 //! parent and heights from the structure, never from the text. So a picture stays still during a run if its structure
 //! does: return the same parts, rows and lines at every step, and leave those empty that have nothing to say.
+//!
+//! Arrange a [`Card`] for each machine in a [`Block`], and put [`Slots`] and [`Figure`]s inside. The builders shown here are
+//! stable. The fields, and the further parts that the built-in families use, are hidden because they may change.
 
 mod lanes;
 mod parts;
@@ -24,24 +27,31 @@ use crate::sim::Address;
 /// Everything on the stage except the messages, which the layout adds between the machines.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Picture {
+    #[doc(hidden)]
     pub root: Block,
     /// It replaces the stage's headline, unless a property is violated. It must state any hazard.
     #[serde(default)]
+    #[doc(hidden)]
     pub headline: Option<Headline>,
     /// The family's marks with their meanings. The layout adds those of faults.
+    #[doc(hidden)]
     pub key: Vec<(Symbol, Label)>,
     /// The usual paths of traffic, drawn as faint lines.
     #[serde(default)]
+    #[doc(hidden)]
     pub links: Vec<(Address, Address)>,
     /// The faults so far, oldest first, such as `broker 1 crashed at 1.2 s`. *Why?* lists them.
     #[serde(default)]
+    #[doc(hidden)]
     pub faults: Vec<Label>,
     /// The rule that is broken on purpose. The engine sets it.
     #[serde(default)]
+    #[doc(hidden)]
     pub bug: Option<Label>,
 }
 
 /// The most important true fact about the moment.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Headline {
     pub label: Label,
@@ -51,10 +61,12 @@ pub struct Headline {
 }
 
 impl Picture {
+    /// A picture without a headline or a key.
     pub fn new(root: Block) -> Picture {
         Picture { root, headline: None, key: Vec::new(), links: Vec::new(), faults: Vec::new(), bug: None }
     }
 
+    /// Sets the most important true fact about the moment. `detail` appears behind *Why?*.
     pub fn headline(self, label: impl Into<Label>, tone: Tone, detail: impl Into<String>) -> Picture {
         Picture { headline: Some(Headline { label: label.into(), tone, detail: detail.into() }), ..self }
     }
@@ -66,6 +78,7 @@ impl Picture {
     }
 
     /// Adds an entry to the key.
+    #[doc(hidden)]
     pub fn explain(mut self, symbol: Symbol, meaning: impl Into<Label>) -> Picture {
         self.key.push((symbol, meaning.into()));
         self
@@ -73,6 +86,7 @@ impl Picture {
 }
 
 /// A mark, as the key shows it.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Symbol {
     /// With the tone of an era or an owner, it shows several such colors.
@@ -100,7 +114,9 @@ pub enum Symbol {
 /// A text with a shorter form for where it does not fit.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Label {
+    #[doc(hidden)]
     pub text: String,
+    #[doc(hidden)]
     pub short: Option<String>,
 }
 
@@ -110,6 +126,7 @@ impl Label {
         Label { text: text.into(), short: Some(short.into()) }
     }
 
+    #[doc(hidden)]
     pub fn is_empty(&self) -> bool {
         self.text.is_empty()
     }
@@ -128,6 +145,7 @@ impl From<&str> for Label {
 }
 
 /// What a block shows.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Part {
     /// Blocks side by side, centered vertically.
@@ -158,6 +176,7 @@ pub enum Part {
 }
 
 /// On which stages a block is shown.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Shown {
     Always,
@@ -167,6 +186,7 @@ pub enum Shown {
 }
 
 /// When a block is left out because the picture is higher than the stage.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Importance {
     /// First.
@@ -180,16 +200,23 @@ pub enum Importance {
 /// A part with its place in its parent.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Block {
+    #[doc(hidden)]
     pub part: Part,
     /// Its share of a row's width. The default is 1.
+    #[doc(hidden)]
     pub weight: u8,
     /// Its width in a row, in place of a share.
+    #[doc(hidden)]
     pub width: Option<u16>,
     /// The space between its children when they are side by side. A message's pill needs 110 to 190.
+    #[doc(hidden)]
     pub gap_x: u16,
     /// The space between its children when they are stacked. A message's pill needs 32.
+    #[doc(hidden)]
     pub gap_y: u16,
+    #[doc(hidden)]
     pub shown: Shown,
+    #[doc(hidden)]
     pub importance: Importance,
 }
 
@@ -209,6 +236,7 @@ macro_rules! blocks_from {
         }
 
         impl $part {
+            /// It as a part of a row, column or card.
             pub fn block(self) -> Block {
                 self.into()
             }
@@ -219,14 +247,17 @@ macro_rules! blocks_from {
 blocks_from!(Card, Text, Figure, Lanes, Slots, Queue, Plot, Ring);
 
 impl Block {
+    /// Blocks side by side.
     pub fn row(blocks: Vec<Block>) -> Block {
         Part::Row(blocks).into()
     }
 
+    /// Blocks from top to bottom.
     pub fn column(blocks: Vec<Block>) -> Block {
         Part::Column(blocks).into()
     }
 
+    /// Equal blocks in as many columns as fit, each at least `min_width` px wide.
     pub fn wrap(min_width: u16, blocks: Vec<Block>) -> Block {
         Part::Wrap { min_width, blocks }.into()
     }
@@ -236,30 +267,37 @@ impl Block {
         Block::column(vec![wide.wide_only(), narrow.narrow_only()])
     }
 
+    #[doc(hidden)]
     pub fn weight(self, weight: u8) -> Block {
         Block { weight, ..self }
     }
 
+    #[doc(hidden)]
     pub fn width(self, width: u16) -> Block {
         Block { width: Some(width), ..self }
     }
 
+    /// Sets the space between its children, in px. Messages need 120 across and 32 down.
     pub fn gaps(self, gap_x: u16, gap_y: u16) -> Block {
         Block { gap_x, gap_y, ..self }
     }
 
+    #[doc(hidden)]
     pub fn wide_only(self) -> Block {
         Block { shown: Shown::Wide, ..self }
     }
 
+    #[doc(hidden)]
     pub fn narrow_only(self) -> Block {
         Block { shown: Shown::Narrow, ..self }
     }
 
+    #[doc(hidden)]
     pub fn aside(self) -> Block {
         Block { importance: Importance::Aside, ..self }
     }
 
+    #[doc(hidden)]
     pub fn secondary(self) -> Block {
         Block { importance: Importance::Secondary, ..self }
     }

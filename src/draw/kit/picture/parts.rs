@@ -6,6 +6,7 @@ use super::{Block, Label, Tile};
 use crate::model::Tone;
 use crate::sim::Address;
 
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum CardStyle {
     Main,
@@ -20,19 +21,26 @@ pub enum CardStyle {
 pub struct Card {
     /// The machines that it stands for: usually one, and several for a summary such as `12 more servers`. Messages
     /// between them run along its top border.
+    #[doc(hidden)]
     pub addresses: Vec<Address>,
     /// Its role, such as `broker 2`. The layout adds the address where there is room.
+    #[doc(hidden)]
     pub title: Label,
     /// Shown after the title in a card of 230 px or more, and below it otherwise. `None` takes no space. The layout
     /// replaces it while the machine is down or paused.
+    #[doc(hidden)]
     pub status: Option<Label>,
     /// The color of the status. [`Tone::Leader`] and [`Tone::Bad`] also color the border.
+    #[doc(hidden)]
     pub tone: Tone,
+    #[doc(hidden)]
     pub style: CardStyle,
     /// Stacked inside it, with 10 px of padding.
+    #[doc(hidden)]
     pub body: Vec<Block>,
     /// Lets a card of several machines open.
     #[serde(default)]
+    #[doc(hidden)]
     pub group: Option<Box<Group>>,
 }
 
@@ -47,6 +55,7 @@ pub struct Group {
 }
 
 impl Card {
+    /// An empty card that stands for these machines.
     pub fn new(addresses: impl IntoIterator<Item = Address>, title: impl Into<Label>) -> Card {
         let (addresses, title) = (addresses.into_iter().collect(), title.into());
         Card {
@@ -60,18 +69,22 @@ impl Card {
         }
     }
 
+    /// Sets a word after the title, such as `leader`.
     pub fn status(self, status: impl Into<Label>, tone: Tone) -> Card {
         Card { status: Some(status.into()), tone, ..self }
     }
 
+    #[doc(hidden)]
     pub fn style(self, style: CardStyle) -> Card {
         Card { style, ..self }
     }
 
+    #[doc(hidden)]
     pub fn opens(self, selects: Address, members: Block) -> Card {
         Card { group: Some(Box::new(Group { selects, members })), ..self }
     }
 
+    /// Adds a part to its body.
     pub fn with(mut self, block: impl Into<Block>) -> Card {
         self.body.push(block.into());
         self
@@ -79,6 +92,7 @@ impl Card {
 }
 
 /// Text that wraps into a fixed number of lines of 16 px.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Text {
     pub label: Label,
@@ -89,6 +103,7 @@ pub struct Text {
     pub centered: bool,
 }
 
+#[doc(hidden)]
 impl Text {
     pub fn new(label: impl Into<Label>) -> Text {
         Text { label: label.into(), lines: 1, tone: Tone::Plain, bold: false, centered: false }
@@ -114,18 +129,23 @@ impl Text {
 /// A large number followed by its unit, 26 px high.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Figure {
+    #[doc(hidden)]
     pub value: String,
+    #[doc(hidden)]
     pub unit: Label,
+    #[doc(hidden)]
     pub tone: Tone,
 }
 
 impl Figure {
+    /// A figure such as `3 records`.
     pub fn new(value: impl ToString, unit: impl Into<Label>, tone: Tone) -> Figure {
         Figure { value: value.to_string(), unit: unit.into(), tone }
     }
 }
 
 /// One of several equal machines on a ring. Five of them need 190 px of height, and use up to 440.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Peer {
     pub address: Address,
@@ -140,6 +160,7 @@ pub struct Peer {
     pub tag_tone: Tone,
 }
 
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Glyph {
     Dot,
@@ -151,6 +172,7 @@ pub enum Glyph {
 }
 
 /// Items that wait in a tray, with those in service in boxes at its right end. It is 22 to 28 px high.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Queue {
     /// The next one to be served first. Those that do not fit are counted.
@@ -165,6 +187,7 @@ pub struct Queue {
 }
 
 /// A hash ring with a few labeled places, 230 to 440 px high. Positions are in 65,536ths of a turn, clockwise from the top.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Ring {
     /// Back to front.
@@ -175,6 +198,7 @@ pub struct Ring {
     pub center: Vec<(Label, Tone)>,
 }
 
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct RingArc {
     pub from: u16,
@@ -185,6 +209,7 @@ pub struct RingArc {
     pub dashed: bool,
 }
 
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct RingStop {
     pub position: u16,

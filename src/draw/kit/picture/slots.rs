@@ -5,21 +5,27 @@ use serde::{Deserialize, Serialize};
 use super::{Label, Tile};
 use crate::model::Tone;
 
-/// It is 22 to 34 px high, below a line of 14 px if any slot has a header.
+/// A machine's state as a row of boxes. It is 22 to 34 px high, below a line of 14 px if any slot has a header.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Slots {
+    #[doc(hidden)]
     pub slots: Vec<Slot>,
     /// The largest width of a slot.
+    #[doc(hidden)]
     pub width: u16,
     /// Draws a threshold after this many slots, with a label in the line of the headers.
+    #[doc(hidden)]
     pub threshold: Option<(u16, Label)>,
     /// How many slots, from the first, are on disk. Drawn as a bar beneath them.
+    #[doc(hidden)]
     pub on_disk: u16,
     /// Makes room for the corners of tiles.
+    #[doc(hidden)]
     pub is_tall: bool,
 }
 
 impl Slots {
+    /// A row of boxes, each at most `width` px wide.
     pub fn new(width: u16, slots: impl IntoIterator<Item = Slot>) -> Slots {
         Slots { slots: slots.into_iter().collect(), width, ..Slots::default() }
     }
@@ -36,18 +42,25 @@ impl Slots {
     }
 }
 
+/// One box of [`Slots`].
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Slot {
     /// It may reach to the next header. An empty one still reserves the line.
+    #[doc(hidden)]
     pub header: Option<Label>,
+    #[doc(hidden)]
     pub content: Content,
 }
 
+/// What a [`Slot`] holds.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Content {
+    /// A gap.
     Nothing,
     /// A box that waits to be filled.
     Empty,
+    /// A value.
     Tile(Tile),
     /// A large number.
     Number(i64),
@@ -56,6 +69,7 @@ pub enum Content {
 }
 
 impl Content {
+    /// A slot with this header.
     pub fn under(self, header: impl Into<Label>) -> Slot {
         Slot { header: Some(header.into()), content: self }
     }
