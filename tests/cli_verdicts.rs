@@ -61,6 +61,22 @@ fn a_stopped_checker_is_undecided() {
     let script = field("paused-checker-a") + "expect no violation\n";
     let text = lamplight("run -", &script, 1);
     assert!(text.contains("\nundecided: ") && text.contains("Found: undecided"), "{text}");
+    prints(
+        "check paused-checker-a.lamp --seeds 0..1 --steps 1",
+        "",
+        1,
+        "undecided: a step checker lost track in 1 of 1",
+    );
+}
+
+#[test]
+fn a_cluster_that_did_nothing_does_not_pass() {
+    prints(
+        "run -",
+        "protocol raft\nwait 1ms\ncrash all\nwait 1s\nexpect no violation",
+        1,
+        "nothing was tested",
+    );
 }
 
 #[test]

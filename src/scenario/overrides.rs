@@ -61,10 +61,13 @@ pub fn apply_in_format<P: Presets>(
 ) -> Result<ClusterSetup<P>, FileError> {
     let read = |resolve: Resolve| {
         let mut setup = changed(base, changes, P::FIELD_KINDS, resolve)?;
+        let derives_nodes = format >= 2 && setup.get("nodes").is_none();
         if format >= 2 {
             fill(&mut setup, P::FORMAT_2_DEFAULTS, P::FIELD_KINDS)?;
         }
-        Ok(json::read_setup_value::<P>(&setup)?)
+        let mut setup = json::read_setup_value::<P>(&setup)?;
+        setup.nodes = P::format_2_nodes(&setup.options).filter(|_| derives_nodes).unwrap_or(setup.nodes);
+        Ok(setup)
     };
     // As for a file, other spellings are tried only if the values cannot be read as they are.
     let setup = read(Given::as_given).or_else(|_: FileError| read(Given::canonical))?;

@@ -49,6 +49,12 @@ pub trait Presets: Watched + Commands {
     #[doc(hidden)]
     const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[];
 
+    /// The default number of nodes in format 2, if it depends on the options.
+    #[doc(hidden)]
+    fn format_2_nodes(_options: &Self::Options) -> Option<u16> {
+        None
+    }
+
     /// The scenarios, the calmest first. There is at least one.
     fn presets() -> Vec<Preset<Self>>;
 

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::lang::{Lang, Language};
 use crate::names::Names;
-use crate::protocol::NodeId;
+use crate::protocol::{NodeId, NodeSet};
 use crate::spelling::same_name;
 use crate::{say, word};
 
@@ -15,7 +15,11 @@ const NAME_BYTES_MAX: usize = 64;
 
 /// The role names of a cluster, in both languages. A cluster of equal peers has none.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct RoleNames(Vec<Role>);
+pub struct RoleNames {
+    nodes: Vec<Role>,
+    /// The name of each node's replica group, such as `shard 1`, if it has one.
+    groups: Vec<Role>,
+}
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 struct Role {
@@ -43,17 +47,33 @@ impl RoleNames {
     /// Asks for the name of each of `nodes` nodes.
     pub fn new(nodes: u16, name: &dyn Fn(NodeId, Lang) -> Option<String>) -> RoleNames {
         let role = |node| Some(Role { node, english: name(node, Lang::En)?, chinese: name(node, Lang::Zh)? });
-        RoleNames((0..nodes).map(NodeId).filter_map(role).collect())
+        RoleNames { nodes: (0..nodes).map(NodeId).filter_map(role).collect(), groups: Vec::new() }
+    }
+
+    /// Adds replica groups. `groups` gives each member its group's name.
+    pub fn with_groups(self, groups: RoleNames) -> RoleNames {
+        RoleNames { groups: groups.nodes, ..self }
+    }
+
+    /// The members of this node's replica group.
+    pub(crate) fn group_of(&self, node: NodeId) -> Option<NodeSet> {
+        let own = self.groups.iter().find(|role| role.node == node)?;
+        Some(self.groups.iter().filter(|role| role.english == own.english).map(|role| role.node).collect())
+    }
+
+    /// The groups' names, each of which stands for its first member.
+    pub(crate) fn groups(&self) -> RoleNames {
+        RoleNames { nodes: self.groups.clone(), groups: Vec::new() }
     }
 
     /// Whether no node has a role name.
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.nodes.is_empty()
     }
 
     /// The role name of a node.
     pub fn get(&self, node: NodeId, lang: Lang) -> Option<&str> {
-        let role = self.0.iter().find(|role| role.node == node)?;
+        let role = self.nodes.iter().find(|role| role.node == node)?;
         Some(match lang.language {
             Language::En => &role.english,
             Language::Zh => &role.chinese,
@@ -68,7 +88,7 @@ impl RoleNames {
     /// The node with this name in either language, ignoring case and word separators: `broker 2`, `Broker2`, `broker-2`.
     pub fn find(&self, name: &str) -> Option<NodeId> {
         let is_meant = |role: &&Role| same_name(&role.english, name) || same_name(&role.chinese, name);
-        self.0.iter().find(is_meant).map(|role| role.node)
+        self.nodes.iter().find(is_meant).map(|role| role.node)
     }
 
     /// The longest name that these words start with: its node, and how many words it has.
@@ -111,7 +131,7 @@ impl RoleNames {
     /// A sentence that lists the names, for an error about an unknown node.
     pub fn hint(&self, lang: Lang) -> Option<String> {
         let stem = |role: &Role| role.english.rsplit_once(' ').map(|(stem, _)| stem.to_owned());
-        let series = self.0.chunk_by(|one, next| stem(one).is_some() && stem(one) == stem(next));
+        let series = self.nodes.chunk_by(|one, next| stem(one).is_some() && stem(one) == stem(next));
         let mut parts = Vec::new();
         for roles in series {
             match roles {
@@ -124,6 +144,11 @@ impl RoleNames {
         let list = parts.join(word!(lang, ", ", "、"));
         (!self.is_empty()).then(|| say!(lang, "Role names: {list}.", "角色名：{list}。"))
     }
+}
+
+/// The leader of a replica group, as generated scripts and conditions write it.
+pub(crate) fn leader_name(group: NodeSet) -> String {
+    format!("leader of {}", group.first().unwrap_or(NodeId(0)))
 }
 
 #[cfg(test)]

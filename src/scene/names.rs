@@ -57,6 +57,7 @@ pub fn role_names<P: Portray>(nodes: u16, options: &P::Options) -> RoleNames {
     RoleNames::new(nodes, &|node, lang| {
         P::role_name_among(node, nodes, options, lang).or_else(|| own_name(node, lang))
     })
+    .with_groups(RoleNames::new(nodes, &|node, lang| P::group_name(node, nodes, options, lang)))
 }
 
 /// The stage with role names for its parties, for a reader. Programs look parties up by the name that they had.

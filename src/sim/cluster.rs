@@ -258,10 +258,22 @@ impl<P: Participant> Cluster<P> {
     where
         P: Watched,
     {
+        self.leader_among(&|_| true)
+    }
+
+    /// [`Cluster::leader`] for one replica group.
+    #[doc(hidden)]
+    pub fn leader_among(&self, is_member: &dyn Fn(NodeId) -> bool) -> Option<NodeId>
+    where
+        P: Watched,
+    {
         let mut best: Option<(u64, NodeId)> = None;
         for (node, process) in (0..).map(NodeId).zip(&self.nodes) {
             let Some(lane) = process.as_ref().map(P::lane) else { continue };
-            if lane.standing == Standing::Leader && best.is_none_or(|(era, _)| lane.era > era) {
+            if lane.standing == Standing::Leader
+                && is_member(node)
+                && best.is_none_or(|(era, _)| lane.era > era)
+            {
                 best = Some((lane.era, node));
             }
         }

@@ -290,6 +290,7 @@ impl Who {
     fn position<P: Watched>(self, cluster: &Cluster<P>) -> Option<u16> {
         match self {
             Who::One(party) => Some(party),
+            Who::LeaderOf(group) => cluster.leader_among(&|node| group.contains(node)).map(|node| node.0),
             Who::Leader => cluster.leader().map(|node| node.0),
             _ => None,
         }
@@ -299,7 +300,7 @@ impl Who {
     fn are_enough<P: Watched>(self, passes: &[bool], cluster: &Cluster<P>) -> bool {
         let count = passes.iter().filter(|passes| **passes).count();
         match self {
-            Who::One(_) | Who::Leader | Who::Label(_) => {
+            Who::One(_) | Who::Leader | Who::LeaderOf(_) | Who::Label(_) => {
                 self.position(cluster).is_some_and(|party| passes.get(usize::from(party)) == Some(&true))
             }
             Who::Every => count == passes.len(),

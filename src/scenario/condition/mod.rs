@@ -36,8 +36,8 @@ mod values;
 use std::fmt;
 
 use super::facts::{FactName, FactValue, Verb};
-use crate::protocol::{ClientId, NodeId};
-use crate::role_names::RoleNames;
+use crate::protocol::{ClientId, NodeId, NodeSet};
+use crate::role_names::{RoleNames, leader_name};
 
 #[doc(hidden)]
 pub use evaluate::{FactTables, Walk, cluster_facts, holds_at_head, of_every_node, until};
@@ -154,6 +154,8 @@ enum Who {
     One(u16),
     /// The node that leads at the moment, if there is one.
     Leader,
+    /// The same within this replica group.
+    LeaderOf(NodeSet),
     /// The node that a script gave this label. A plan replaces it before the condition is evaluated.
     Label(u8),
     Every,
@@ -294,6 +296,7 @@ fn write_parties(who: Who, of: Whom, f: &mut fmt::Formatter<'_>) -> fmt::Result 
         (Who::One(at), Whom::Clients) => write!(f, "{}", ClientId(at)),
         (Who::One(_), Whom::Cluster) => f.write_str("cluster"),
         (Who::Leader, _) => f.write_str("leader"),
+        (Who::LeaderOf(group), _) => f.write_str(&leader_name(group)),
         (Who::Label(label), _) => f.write_str(&label_name(label)),
         (Who::Every, _) => write!(f, "every {one}"),
         (Who::Majority, _) => write!(f, "a majority"),

@@ -8,6 +8,7 @@ use crate::facts::{
     VERBS_OF_EVERY_NODE, Verb, VerbTest,
 };
 use crate::protocol::NodeId;
+use crate::role_names::RoleNames;
 use crate::spelling::{duration_us, same_name, whole_number};
 
 type Read<T> = Result<T, ConditionError>;
@@ -291,7 +292,7 @@ impl<'t> Parser<'t> {
     }
 
     /// The node whose role name comes next. Moves to the last word of the name, which may carry a fact if `has_fact`.
-    fn role(&mut self, has_fact: bool) -> Option<NodeId> {
+    fn role(&mut self, roles: &RoleNames, has_fact: bool) -> Option<NodeId> {
         let first = self.peek_name()?;
         let words = std::iter::once(first).chain((1..).map_while(|ahead| self.peek_word(ahead)));
         let mut is_over = false;
@@ -304,7 +305,7 @@ impl<'t> Parser<'t> {
         if words.peek().is_some_and(|first| self.node_of(first, 0) != Ok(None)) {
             return None;
         }
-        let found = self.vocabulary.roles.longest(&mut words);
+        let found = roles.longest(&mut words);
         let (node, count) = found.filter(|(node, _)| node.0 < self.vocabulary.nodes)?;
         self.next += count - 1;
         Some(node)
@@ -312,7 +313,25 @@ impl<'t> Parser<'t> {
 
     /// The node that comes next, by any name. Moves to the last word of the name.
     fn next_node(&mut self, name: &str) -> Read<Option<NodeId>> {
-        Ok(self.node_of(name, self.at())?.or_else(|| self.role(false)))
+        Ok(self.node_of(name, self.at())?.or_else(|| self.role(self.vocabulary.roles, false)))
+    }
+
+    /// `leader of`, and then a replica group or one of its members. Moves to the last word, as [`Self::role`] does.
+    fn group_leader(&mut self, has_fact: bool) -> Read<Option<Who>> {
+        let is = |ahead, wanted| self.peek_word(ahead).is_some_and(|word| word.eq_ignore_ascii_case(wanted));
+        if !is(0, "leader") || !is(1, "of") {
+            return Ok(None);
+        }
+        self.next += 2;
+        let roles = self.vocabulary.roles;
+        let name = self.peek_name().and_then(|word| word.split('.').next()).unwrap_or_default();
+        let member = self
+            .node_of(name, self.at())?
+            .or_else(|| self.role(roles, has_fact))
+            .or_else(|| self.role(&roles.groups(), has_fact));
+        let group =
+            member.and_then(|node| roles.group_of(node)).ok_or_else(|| self.unexpected(Wanted::Node))?;
+        Ok(Some(Who::LeaderOf(group)))
     }
 
     /// `leader` or a label. Every other name takes precedence.
@@ -328,7 +347,10 @@ impl<'t> Parser<'t> {
         // An article is nothing but polite: `to the coordinator`.
         self.takes("the");
         let Some(name) = self.peek_name() else { return Err(self.unexpected(Wanted::Node)) };
-        let node = self.next_node(name)?.map(|node| Who::One(node.0)).or_else(|| self.variable(name));
+        let node = match self.group_leader(false)? {
+            None => self.next_node(name)?.map(|node| Who::One(node.0)).or_else(|| self.variable(name)),
+            leader => leader,
+        };
         let node = node.ok_or_else(|| self.unexpected(Wanted::Node))?;
         self.next += 1;
         Ok(node)
@@ -361,7 +383,12 @@ impl<'t> Parser<'t> {
         } else {
             None
         };
-        let role = if who.is_none() { self.role(true) } else { None };
+        let role = match who {
+            None => {
+                self.group_leader(true)?.or_else(|| Some(Who::One(self.role(self.vocabulary.roles, true)?.0)))
+            }
+            Some(_) => None,
+        };
         let Some(Token { kind: TokenKind::Word | TokenKind::Quoted, text, at }) = self.peek() else {
             let wanted = if who.is_some() { Wanted::Noun } else { Wanted::Claim };
             return Err(self.unexpected(wanted));
@@ -378,7 +405,7 @@ impl<'t> Parser<'t> {
             None if is(&["cluster"]) => (Who::One(0), Whom::Cluster),
             None if is(&["majority"]) => (Who::Majority, Whom::Nodes),
             None => match role {
-                Some(node) => (Who::One(node.0), Whom::Nodes),
+                Some(who) => (who, Whom::Nodes),
                 None => self.party(name, at)?,
             },
         };
@@ -494,7 +521,7 @@ impl<'t> Parser<'t> {
     fn other_fact(&mut self, fact: FactName, operator: Operator) -> Read<Option<Operand>> {
         let Some(first) = self.peek().filter(|token| token.kind == TokenKind::Word) else { return Ok(None) };
         let Ok(Subject {
-            who: who @ (Who::One(_) | Who::Leader | Who::Label(_)),
+            who: who @ (Who::One(_) | Who::Leader | Who::LeaderOf(_) | Who::Label(_)),
             of,
             fact: Some((name, at)),
         }) = self.subject()

@@ -54,7 +54,12 @@ impl Condition {
                     Address::Node(NodeId(index)) => (Whom::Nodes, index),
                     Address::Client(ClientId(index)) => (Whom::Clients, index),
                 };
-                if kind == of && !matches!(who, Who::One(one) if one != index) {
+                let is_meant = match who {
+                    Who::One(one) => one == index,
+                    Who::LeaderOf(group) => group.contains(NodeId(index)),
+                    _ => true,
+                };
+                if kind == of && is_meant {
                     add(value(&party.to_string(), facts, key));
                 }
             }

@@ -11,7 +11,6 @@ use crate::sim::{Problem, Scripted};
 pub struct Position {
     pub steps: u32,
     pub now_us: u64,
-    pub leader: Option<NodeId>,
     /// The ID that the next event will get.
     pub next_event: u32,
 }
@@ -40,6 +39,8 @@ pub trait Machine {
     fn schedule(&mut self, timed: &[Scripted<Action>], lang: Lang) -> Result<(), String>;
 
     fn position(&self) -> Position;
+
+    fn leader(&self, is_member: &dyn Fn(NodeId) -> bool) -> Option<NodeId>;
 
     /// Takes one step, unless there is none up to this time.
     fn step(&mut self, until_us: u64) -> Result<bool, Problem>;

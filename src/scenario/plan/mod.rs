@@ -18,7 +18,7 @@ pub use machine::{Machine, Position, Review};
 pub use run::{Halt, HaltCause, Observation, Outcome, Refusal};
 
 use crate::condition::Condition;
-use crate::protocol::NodeId;
+use crate::protocol::{NodeId, NodeSet};
 use crate::sim::{Address, Intervention, Scripted};
 
 /// The most steps of a plan's run.
@@ -74,15 +74,18 @@ pub enum Party {
     Fixed(Address),
     /// The node that leads when its statement begins.
     Leader,
+    /// The same within this replica group.
+    LeaderOf(NodeSet),
     /// The node that [`Statement::Remember`] last gave this label.
     Label(u8),
 }
 
 impl Party {
-    fn address(self, leader: Option<NodeId>, labels: &[NodeId]) -> Option<Address> {
+    fn address(self, machine: &dyn Machine, labels: &[NodeId]) -> Option<Address> {
         match self {
             Party::Fixed(address) => Some(address),
-            Party::Leader => leader.map(Address::Node),
+            Party::Leader => machine.leader(&|_| true).map(Address::Node),
+            Party::LeaderOf(group) => machine.leader(&|node| group.contains(node)).map(Address::Node),
             Party::Label(label) => labels.get(usize::from(label)).copied().map(Address::Node),
         }
     }
@@ -104,13 +107,13 @@ impl Statement {
     }
 
     /// The same statement with fixed parties. `None` if it names the leader and there is none.
-    fn resolved(&self, leader: Option<NodeId>, labels: &[NodeId]) -> Option<Statement> {
+    fn resolved(&self, machine: &dyn Machine, labels: &[NodeId]) -> Option<Statement> {
         let mut statement = self.clone();
         let parties = match &mut statement {
             Statement::Act { action, variables } => {
                 let mut nodes = nodes_mut(action);
                 for (at, party) in variables.drain(..) {
-                    *nodes.get_mut(at)?.take()? = party.address(leader, labels)?.node()?;
+                    *nodes.get_mut(at)?.take()? = party.address(machine, labels)?.node()?;
                 }
                 Vec::new()
             }
@@ -126,7 +129,7 @@ impl Statement {
             _ => Vec::new(),
         };
         for party in parties {
-            *party = Party::Fixed(party.address(leader, labels)?);
+            *party = Party::Fixed(party.address(machine, labels)?);
         }
         Some(statement)
     }

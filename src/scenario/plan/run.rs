@@ -146,8 +146,7 @@ impl Runner<'_> {
         }
         for (index, statement) in plan.sequence.iter().enumerate() {
             self.statement = index;
-            let leader = self.machine.position().leader;
-            let statement = statement.resolved(leader, &self.labels).ok_or(HaltCause::NoLeader)?;
+            let statement = statement.resolved(self.machine, &self.labels).ok_or(HaltCause::NoLeader)?;
             // The nodes start first, unless the plan counts the steps itself.
             if index == 0 && !matches!(statement, Statement::UntilStep(_)) {
                 self.execute(Statement::UntilStep(self.machine.names().nodes.into()))?;
@@ -263,7 +262,7 @@ impl Runner<'_> {
                         self.machine.client_of(node).ok_or(HaltCause::NoClient(node))?
                     }
                     Party::Fixed(Address::Client(client)) => client,
-                    Party::Leader | Party::Label(_) => return Err(HaltCause::NoLeader),
+                    Party::Leader | Party::LeaderOf(_) | Party::Label(_) => return Err(HaltCause::NoLeader),
                 };
                 self.act(Action::Command { client, command }, self.clock_us)?;
             }

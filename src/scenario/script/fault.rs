@@ -26,7 +26,7 @@ impl NamedParties {
         self.count += 1;
         match party {
             Party::Fixed(address) => address,
-            Party::Leader | Party::Label(_) => {
+            Party::Leader | Party::LeaderOf(_) | Party::Label(_) => {
                 self.variables.push((self.count - 1, party));
                 Address::Node(NodeId(0))
             }
@@ -55,10 +55,14 @@ impl<'t> Parser<'_, 't> {
         if words.takes("all") {
             return Ok(Statement::OnAll(optional_part(verb, action, words)?));
         }
-        let (mut earlier, mut last) = (Vec::new(), self.labeled_node(words)?);
-        while words.takes("and") || self.party(&mut { *words })?.is_some() {
-            earlier.push(std::mem::replace(&mut last, self.labeled_node(words)?));
+        let mut earlier = self.nodes(words)?;
+        while words.takes("and")
+            || self.party(&mut { *words })?.is_some()
+            || self.group(&mut { *words }).is_some()
+        {
+            earlier.append(&mut self.nodes(words)?);
         }
+        let last = earlier.pop().ok_or_else(|| words.expected(word!(words.lang, "a node", "节点")))?;
         let action = optional_part(verb, action, words)?;
         self.leading.borrow_mut().extend(earlier.into_iter().map(|node| Statement::on(node, action.clone())));
         Ok(Statement::on(last, action))
@@ -77,7 +81,8 @@ impl<'t> Parser<'_, 't> {
                 while groups.is_empty() && group.is_empty() || !words.rest.is_empty() {
                     match words.takes("|") {
                         true => groups.push(std::mem::take(&mut group)),
-                        false => group.extend(named.add(self.labeled_node(words)?).node()),
+                        false => group
+                            .extend(self.nodes(words)?.into_iter().filter_map(|node| named.add(node).node())),
                     }
                 }
                 groups.push(group);
@@ -112,14 +117,17 @@ impl<'t> Parser<'_, 't> {
         node.ok_or_else(|| self.no_party(start, word!(start.lang, "a node", "节点")))
     }
 
-    /// `NODE` or `NODE as LABEL`.
-    fn labeled_node(&self, words: &mut Words<'t>) -> Parsed<Party> {
+    /// A replica group, `NODE` or `NODE as LABEL`.
+    fn nodes(&self, words: &mut Words<'t>) -> Parsed<Vec<Party>> {
+        if let Some(group) = self.group(words) {
+            return Ok(group.iter().map(|node| Party::Fixed(Address::Node(node))).collect());
+        }
         let node = self.node(words)?;
         if words.takes("as") {
             let statement = self.remember(node, words)?;
             self.leading.borrow_mut().push(statement);
         }
-        Ok(node)
+        Ok(vec![node])
     }
 }
 

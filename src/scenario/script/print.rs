@@ -6,6 +6,7 @@ use serde_json::Value;
 use crate::condition::label_name;
 use crate::json::value_of;
 use crate::plan::{Action, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
+use crate::role_names::leader_name;
 use crate::sim::{
     Chaos, ClusterSetup, DiskOptions, Intervention, InterventionOf, LinkOptions, Unsynced, Workload,
 };
@@ -167,6 +168,7 @@ fn name(party: Party) -> String {
     match party {
         Party::Fixed(address) => address.to_string(),
         Party::Leader => "leader".to_owned(),
+        Party::LeaderOf(group) => leader_name(group),
         Party::Label(label) => label_name(label),
     }
 }

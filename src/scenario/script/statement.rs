@@ -9,7 +9,8 @@ use super::words::{Line, Words, echo};
 use crate::condition::{self, Condition, ConditionProblem, Names};
 use crate::lang::Lang;
 use crate::plan::{Action, CLIENT_KINDS, Machine, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
-use crate::protocol::{ClientId, NodeId};
+use crate::protocol::{ClientId, NodeId, NodeSet};
+use crate::role_names::RoleNames;
 use crate::sim::{Address, EventId, limits};
 use crate::spelling::{same_name, unquote, whole_number};
 use crate::{say, word};
@@ -239,13 +240,29 @@ impl<'t> Parser<'_, 't> {
 
     /// Takes the next words if they are a role name.
     fn role(&self, words: &mut Words<'t>) -> Option<Party> {
-        let mut ahead = *words;
-        let (node, count) =
-            self.vocabulary.roles.longest(&mut std::iter::repeat_with(|| unquote(ahead.take())))?;
-        for _ in 0..count {
-            words.take();
+        take_name(self.vocabulary.roles, words).map(|node| Party::Fixed(Address::Node(node)))
+    }
+
+    /// Takes the next words if they name a replica group. `PD 2` is a node, although `PD` is a group.
+    pub(super) fn group(&self, words: &mut Words<'t>) -> Option<NodeSet> {
+        let roles = self.vocabulary.roles;
+        if self.role(&mut { *words }).is_some() || self.labeled(words.peek()).is_some() {
+            return None;
         }
-        Some(Party::Fixed(Address::Node(node)))
+        roles.group_of(take_name(&roles.groups(), words)?)
+    }
+
+    /// What follows `leader of`: a replica group, or one of its members.
+    fn group_leader(&self, words: &mut Words<'t>) -> Parsed<Party> {
+        let start = words.with_example("crash leader of shard 1");
+        let group = self.group(words).or_else(|| {
+            let member = take_name(self.vocabulary.roles, words)
+                .or_else(|| index_of(words.take(), 'n')?.try_into().ok().map(NodeId));
+            self.vocabulary.roles.group_of(member?)
+        });
+        group
+            .map(Party::LeaderOf)
+            .ok_or_else(|| start.expected(word!(start.lang, "a replica group", "副本组")))
     }
 
     /// The error for a next word that is not a party. It lists the role names, if there are any.
@@ -283,7 +300,10 @@ impl<'t> Parser<'_, 't> {
             Party::Fixed(Address::Node(*node))
         } else if same_name(name, "leader") {
             self.leader.set(self.leader.get().or(Some(*words)));
-            Party::Leader
+            words.take();
+            // An older script may have a label `of`.
+            let has_group = self.labeled("of").is_none() && words.takes("of");
+            return if has_group { self.group_leader(words).map(Some) } else { Ok(Some(Party::Leader)) };
         } else if let Some(party) = self.labeled(name) {
             party
         } else {
@@ -418,4 +438,14 @@ fn ordinal(words: &mut Words<'_>) -> Option<usize> {
     let position = usize::try_from(whole_number(number)?.checked_sub(1)?).ok()?;
     words.take();
     Some(position)
+}
+
+/// Takes the next words if they are one of these names.
+fn take_name(names: &RoleNames, words: &mut Words<'_>) -> Option<NodeId> {
+    let mut ahead = *words;
+    let (node, count) = names.longest(&mut std::iter::repeat_with(|| unquote(ahead.take())))?;
+    for _ in 0..count {
+        words.take();
+    }
+    Some(node)
 }

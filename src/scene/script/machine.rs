@@ -23,6 +23,7 @@ use crate::portray::Portray;
 use crate::protocol::{ClientId, NodeId};
 use crate::refusal::refusal;
 use crate::scenario::Scenario;
+use crate::sim::cluster::kind_code;
 use crate::sim::{Cluster, Doer, EventId, InterventionOf, Problem, Recording, Scratch, Scripted};
 use crate::typed::{self, Parse};
 use crate::verdict;
@@ -182,7 +183,11 @@ impl<P: Portray> Machine for MachineOf<P> {
     fn position(&self) -> Position {
         let head = self.recording.head();
         let next_event = head.queue().next_id().0 - self.timed;
-        Position { steps: head.steps(), now_us: head.now_us(), leader: head.leader(), next_event }
+        Position { steps: head.steps(), now_us: head.now_us(), next_event }
+    }
+
+    fn leader(&self, is_member: &dyn Fn(NodeId) -> bool) -> Option<NodeId> {
+        self.recording.head().leader_among(is_member)
     }
 
     fn step(&mut self, until_us: u64) -> Result<bool, Problem> {
@@ -247,7 +252,15 @@ impl<P: Portray> Machine for MachineOf<P> {
     }
 
     fn review(&self, lang: Lang) -> plan::Review {
-        let review = verdict::review(&self.recording, self.recording.steps(), lang);
+        let mut review = verdict::review(&self.recording, self.recording.steps(), lang);
+        let mut steps = (0..self.recording.steps()).filter_map(|index| self.recording.info(index));
+        if !steps.any(|step| step.kind <= kind_code::REQUEST) {
+            review.undecided.push(crate::say!(
+                lang,
+                "No node received a message, so nothing was tested.",
+                "没有节点收到过消息，因此什么也没有测试。"
+            ));
+        }
         let violated = review.verdicts.into_iter().map(|verdict| verdict.property).collect();
         plan::Review { violated, undecided: review.undecided }
     }

@@ -42,6 +42,10 @@ impl Presets for Transactions {
         ("transactions/bank", "any node.commit_records >= 2"),
     ];
 
+    fn format_2_nodes(options: &Self::Options) -> Option<u16> {
+        Some(options.nodes(3))
+    }
+
     fn presets() -> Vec<Preset<Transactions>> {
         vec![
             Preset {

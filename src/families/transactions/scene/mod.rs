@@ -153,6 +153,10 @@ impl Portray for Transactions {
         options.group_of(node, nodes).map(|group| options.members(group, nodes).start)
     }
 
+    fn group_name(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Option<String> {
+        options.group_of(node, nodes).map(|group| names::group(group, lang))
+    }
+
     fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {
         let (role, figure, tone) = if self.gateway().is_some() {
             let latest = facts::latest(self);
