@@ -8,6 +8,7 @@ const LAG_US = 100_000;
 
 interface Shot {
   is_fast_forward: boolean;
+  has_unrecorded_loss: boolean;
   caption: { action: string; outcome: string };
   from: { screen_us: number };
   to: { screen_us: number };

@@ -13,7 +13,7 @@ import { watchPartitionLine } from "./partition-line.ts";
 import { roleNames } from "./role-names.js";
 import { Sliders } from "./sliders.ts";
 import { showsPicture } from "./stage-room.ts";
-import { openStageMenu } from "./stage-menu.ts";
+import { menuPlace, openStageMenu } from "./stage-menu.ts";
 import { StageScroller } from "./stage-scroller.ts";
 import { StoryView } from "./story.ts";
 import { say } from "./words.js";
@@ -346,6 +346,8 @@ export class Figure {
   #act(action) {
     if (action.verb === "partition" && this.#allowed?.interventions.includes("partition") === false) return;
     if (this.#chosen?.group) this.#chosen = undefined;
+    // A message that the reader has seen die must not arrive after the repair.
+    if (this.#beats.shot?.has_unrecorded_loss && ["heal", "partition", "isolate", "restart"].includes(action.verb)) void this.step(1);
     this.#intervene(() => interventionsOf(action, this.cluster.state().stage)).catch((error) => this.#parts.sentence.replaceChildren(error.message));
   }
 
@@ -733,14 +735,14 @@ export class Figure {
   }
 
   async #click(event, selection, isFolded) {
+    const place = menuPlace(event);
     this.#choose(selection);
-    // A click that the keyboard has made has no place, and its reader goes on to the fault bar.
-    if (!event.detail || !selection || selection.group || isFolded || this.#asked.controls !== "faults") return;
+    if (!selection || selection.group || isFolded || this.#asked.controls !== "faults") return;
     this.pause();
     await this.#wishes;
     if (this.#chosen !== selection) return;
     const { stage, faults } = this.#parts;
-    openStageMenu(stage, event, [...faults.querySelectorAll("button:not([name=group])")], async () => {
+    openStageMenu(stage, place, [...faults.querySelectorAll("button:not([name=group])")], async () => {
       const pauses = this.#pauses;
       await this.#wishes;
       // A challenge may need several faults at one step.

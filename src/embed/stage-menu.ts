@@ -1,12 +1,19 @@
-// The menu that a click on the stage opens. It repeats the fault bar's buttons for the selection, which the keyboard uses.
+// The menu of a node or message on the stage. It repeats the fault bar's buttons for the selection.
 
 import { html } from "./dom.ts";
 
 /** The distance from the pointer and from the edges of the window, in pixels. */
 const MARGIN = 8;
 
-/** Opens a menu of these buttons at a click, and calls `chosen` after one of them has acted. */
-export function openStageMenu(parent: Element, { clientX, clientY }: MouseEvent, buttons: HTMLButtonElement[], chosen: () => void): void {
+/** Where a click's menu opens. A click by keyboard has no pointer, so that is the center of its target. */
+export function menuPlace(event: MouseEvent): DOMPoint {
+  if (event.detail || !(event.target instanceof Element)) return new DOMPoint(event.clientX, event.clientY);
+  const { x, y, width, height } = event.target.getBoundingClientRect();
+  return new DOMPoint(x + width / 2, y + height / 2);
+}
+
+/** Opens a menu of these buttons, and calls `chosen` after one of them has acted. */
+export function openStageMenu(parent: Element, { x, y }: DOMPoint, buttons: HTMLButtonElement[], chosen: () => void): void {
   if (!buttons.length || !parent.isConnected) return;
   const menu = html("div", { className: "stage-menu", role: "menu", popover: "auto" });
   const items = buttons.map((button) => {
@@ -24,6 +31,8 @@ export function openStageMenu(parent: Element, { clientX, clientY }: MouseEvent,
   menu.onkeydown = (event) => {
     // The host page and the figure have keys of their own.
     event.stopPropagation();
+    // Closing returns the focus to the node, from which Tab then moves on.
+    if (event.key === "Tab") menu.hidePopover();
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (!by) return;
     event.preventDefault();
@@ -32,7 +41,7 @@ export function openStageMenu(parent: Element, { clientX, clientY }: MouseEvent,
   parent.append(menu);
   menu.showPopover();
   const place = (pointer: number, room: number) => Math.max(0, Math.min(pointer + MARGIN, room - MARGIN));
-  menu.style.left = `${scrollX + place(clientX, innerWidth - menu.offsetWidth)}px`;
-  menu.style.top = `${scrollY + place(clientY, innerHeight - menu.offsetHeight)}px`;
+  menu.style.left = `${scrollX + place(x, innerWidth - menu.offsetWidth)}px`;
+  menu.style.top = `${scrollY + place(y, innerHeight - menu.offsetHeight)}px`;
   items[0]?.focus({ preventScroll: true });
 }

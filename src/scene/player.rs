@@ -700,7 +700,11 @@ impl Player {
             _ => None,
         };
         let changes_load = self.bench.shows_load() && matches!(action, Intervention::Operation { .. });
-        self.bench.act(action, lang)?;
+        let cursor = self.bench.cursor();
+        if self.would_undo_loss(&action) {
+            self.bench.seek(cursor + 1);
+        }
+        self.bench.act(action, lang).inspect_err(|_| _ = self.bench.seek(cursor))?;
         self.awaited =
             asks.map(|client| (client, answers_of(self.bench.as_ref(), client) + 1)).or(self.awaited);
         (self.rest, self.routine) = (Rest::default(), Routine::default());

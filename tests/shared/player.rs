@@ -3,6 +3,7 @@
 use lamplight::lang::Lang;
 use lamplight::protocol::NodeId;
 use lamplight::scene::facts::FactValue;
+use lamplight::scene::playback::traffic::TokenState;
 use lamplight::scene::player::*;
 use lamplight::scene::workbench::{Ahead, Layouts, Selection};
 use lamplight::sim::{Address, Problem};
@@ -576,4 +577,24 @@ fn beats_end_when_only_heartbeats_are_left() {
     run(&mut player, Command::Play);
     let notice = (0..2_000).find_map(|_| player.tick(TICK_US_MAX).notice);
     assert_eq!((notice, player.is_playing()), (Some(Notice::NothingMore), false));
+}
+
+#[test]
+fn a_restart_does_not_revive_a_message_that_was_shown_to_die() {
+    let mut player = player();
+    player.set_glides(true);
+    player.set_beats(Some(Lang::En));
+    run_to_its_end(&mut player, Command::Seek(60));
+    run(&mut player, crash());
+    let lost = (0..2_000).find_map(|_| {
+        player.tick(FRAME_US);
+        let traffic = player.frame(Layouts::Both, Lang::En).traffic;
+        let pending = player.bench().traffic();
+        let mut dead =
+            traffic.tokens.iter().filter(|token| token.state == TokenState::Lost).map(|token| token.id);
+        dead.find(|id| pending.iter().any(|message| message.id == *id))
+    });
+    let lost = lost.unwrap();
+    run(&mut player, Command::Act(Intervention::Restart { node: NodeId(1) }));
+    assert!(player.bench().traffic().iter().all(|message| message.id != lost));
 }

@@ -117,6 +117,8 @@ pub struct Shot {
     /// Tells the shots of one beat from those of the next.
     pub beat: u32,
     pub is_fast_forward: bool,
+    /// Whether it shows a loss that only the next step records. A repair before that step would revive the message.
+    pub has_unrecorded_loss: bool,
     pub caption: Caption,
     /// The party whose step the caption reports.
     pub actor: Option<Address>,

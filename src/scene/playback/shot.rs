@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Playback;
 use super::captions::Line;
-use super::log::{Flight, Log};
+use super::log::{EventKind, Flight, Log};
 use super::plan::Topic;
 use super::traffic::{Caption, Instant, Shot, Stream, Token, TokenState, Traffic};
 use crate::draw::Frame;
@@ -38,11 +38,14 @@ impl Playback {
 
     /// The current beat's text and clocks.
     pub fn shot(&self) -> Option<Shot> {
-        let schedule = self.schedule.as_ref()?;
+        let (plan, schedule) = self.current()?;
+        let mut since_step =
+            plan.log.events.get(..self.done)?.iter().rev().take_while(|event| !event.is_step());
         let shown = |line: &Line| if line.after <= self.done { line.text.clone() } else { String::new() };
         Some(Shot {
             beat: self.beats_played,
             is_fast_forward: self.is_fast_forward(),
+            has_unrecorded_loss: since_step.any(|event| event.kind == EventKind::Loss),
             caption: Caption { action: shown(&schedule.action), outcome: shown(&schedule.outcome) },
             actor: schedule.outcome.actor.filter(|_| schedule.outcome.after <= self.done),
             from: self.instant(self.screen_us)?,

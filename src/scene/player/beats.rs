@@ -1,6 +1,6 @@
 //! The player in Watch, where time passes in beats.
 
-use super::{Change, Motion, Notice, Player, initial_slowdown};
+use super::{Action, Change, Motion, Notice, Player, initial_slowdown};
 use crate::Lang;
 use crate::draw::Frame;
 use crate::playback::{Advance, Goal, Manner};
@@ -54,6 +54,14 @@ impl Player {
             player.end_single_beat(advance)
         });
         Change { mode: true, ..change }
+    }
+
+    /// Whether a message that the reader has just seen die could arrive after all.
+    pub(super) fn would_undo_loss(&self, action: &Action) -> bool {
+        matches!(
+            action,
+            Action::Heal | Action::Mend { .. } | Action::Partition { .. } | Action::Restart { .. }
+        ) && self.playback.shot().is_some_and(|shot| shot.has_unrecorded_loss)
     }
 
     pub(super) fn manner(&self) -> Manner {

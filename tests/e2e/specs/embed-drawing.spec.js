@@ -239,6 +239,8 @@ test("a node keeps focus and selection across steps and attribute changes", asyn
   const node = widget.getByRole("button", { name: /^n2,/ });
   await node.focus();
   await page.keyboard.press("Space");
+  await expect(widget.getByRole("menuitem").first()).toBeFocused();
+  await page.keyboard.press("Escape");
   await expect(node).toHaveAttribute("aria-pressed", "true");
   await widget.evaluate((element) => element.step(40).then(() => element.setAttribute("point", "n4")));
   await expect(widget.locator(".is-pointed")).toHaveAttribute("data-key", "n4");

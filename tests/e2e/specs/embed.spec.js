@@ -113,6 +113,8 @@ test("it is played, stepped and broken by keyboard alone, and says what happens"
   await figure.getByRole("button", { name: /^n2,/ }).focus();
   await page.keyboard.press("Enter");
   await expect(figure.getByRole("table")).toContainText("n2");
+  await expect(figure.getByRole("menuitem", { name: "Crash n2" })).toBeFocused();
+  await page.keyboard.press("Escape");
   await figure.getByRole("button", { name: "Crash n2" }).focus();
   await page.keyboard.press("Enter");
   await expect(figure.locator(".sentence")).toContainText("n2 crashes");

@@ -56,7 +56,7 @@ test.describe("for the first time", () => {
   test("whoever breaks something there takes it along to the workbench, by keyboard", async ({ page }) => {
     await page.goto("./");
     await figure(page).getByRole("button", { name: /^n2,/ }).press("Enter");
-    await figure(page).getByRole("button", { name: "Crash n2" }).press("Enter");
+    await figure(page).getByRole("menuitem", { name: "Crash n2" }).press("Enter");
     await expect.poll(() => figure(page).evaluate((one) => one.state().stage.parties[1].up)).toBe(false);
     const door = page.getByRole("link", { name: /^Break something/ });
     await door.focus();
