@@ -292,13 +292,21 @@ fn stream_item(stream: &Stream, route: &[Point], wall: Option<f64>, dense: bool)
     Item::group(dots.chain(cross).collect()).key(format!("s{}-{}", stream.from, stream.to)).class("stream")
 }
 
-/// The pills of the told wave. The one with the longest way comes first and names it. The others show what has room.
+/// The pills of the told wave. The first names it: the one with the longest way, unless that would hide another
+/// message. The others show what has room.
 fn wave_pills<'a>(placed: &[Placed<'a>], obstacles: &[Area]) -> Vec<(EventId, Pill<'a>)> {
     let way = |it: &Placed<'_>| it.length * it.wall.unwrap_or(1.0);
     let labeled = || placed.iter().filter_map(|it| Some((it, it.token.label.as_ref()?)));
-    let Some(named) =
-        labeled().max_by_key(|(it, _)| (it.token.travel.to > it.token.travel.from, way(it) as u32))
-    else {
+    let middle = |it: &Placed<'_>| midway(&it.route, 0.5 * it.grave().unwrap_or(1.0));
+    let hides_others = |it: &Placed<'_>, pill: Pill<'_>| {
+        let area = Area { centre: middle(it), ..pill.area() };
+        let mut others = labeled().take(PILLS_MAX).filter(|(other, _)| other.route != it.route);
+        others.any(|(other, _)| area.gap(Area::circle(middle(other), 1.0)) < 0.0)
+    };
+    let Some(named) = labeled().max_by_key(|(it, label)| {
+        let [_, name] = Pill::named(label);
+        (it.token.travel.to > it.token.travel.from, !hides_others(it, name), way(it) as u32)
+    }) else {
         return Vec::new();
     };
     let others = labeled().filter(|(it, _)| it.token.id != named.0.token.id);
@@ -322,7 +330,8 @@ fn wave_pills<'a>(placed: &[Placed<'a>], obstacles: &[Area]) -> Vec<(EventId, Pi
         // A response or a command is known by its content, and any other message by its kind.
         let short = if it.token.is_response || it.token.from.node().is_none() { face } else { name };
         let pill = match pills.is_empty() {
-            true => [long, short, face].into_iter().find(fits).unwrap_or(name),
+            true if fits(&long) && !hides_others(it, long) => long,
+            true => [short, face].into_iter().find(fits).unwrap_or(name),
             false => Some(if face == Pill::default() { name } else { face }).filter(fits).unwrap_or_default(),
         };
         taken.push(places(pill));
