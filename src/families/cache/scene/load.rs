@@ -69,11 +69,16 @@ pub(super) fn charts(cluster: &Cluster<Cache>, lang: Lang) -> Vec<Chart> {
         *hits = percent.or((begun > Some(0)).then_some(0));
     }
     let hits = Series::new(word!(lang, "hits", "命中"), Tone::Good, hit_rate);
+    let mut failed = samples(&statistics.failures.rate);
+    for ((_, failed), (_, missed)) in failed.iter_mut().zip(samples(&cluster.monitor().missed.requests.rate))
+    {
+        *failed = failed.map(|count| count + missed.unwrap_or(0));
+    }
     let requests = vec![
         Series::new(word!(lang, "served", "成功"), Tone::Member, samples(&statistics.successes.rate)),
         Series::new(word!(lang, "stale", "陈旧"), Tone::Leader, samples(&statistics.stale_reads.rate))
             .dashed(),
-        Series::new(word!(lang, "failed", "失败"), Tone::Bad, samples(&statistics.failures.rate)),
+        Series::new(word!(lang, "failed", "失败"), Tone::Bad, failed),
     ];
     vec![
         chart(word!(lang, "Hit rate, %", "命中率（%）"), vec![hits]),
