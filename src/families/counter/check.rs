@@ -3,16 +3,50 @@
 use std::collections::BTreeSet;
 
 use lamplight_check::history::OperationOf;
-use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
+use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop};
+use lamplight_check::rule::CheckedRule;
+use lamplight_check::step_checker::StepChecker;
+use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence, require};
+use lamplight_protocol::NodeSet;
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
-use crate::protocol::{Counter, Options, Reply};
+use crate::protocol::{Counter, GossipTimer, Options, Reply};
+
+/// A node sends its vector to every peer in each round.
+struct GossipModel;
+
+impl NodeModel<Counter> for GossipModel {
+    type Shared = ();
+    // A counter that gossips to one random peer would also converge, so this is not a guarantee.
+    const RULE: CheckedRule = CheckedRule::model("counter/gossip");
+    const CHECKS_DISKS: bool = false;
+
+    fn start(_: &mut NodeStep<'_, Counter>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
+        Ok(Some(GossipModel))
+    }
+
+    fn step(&mut self, step: &mut NodeStep<'_, Counter>, _: &mut ()) -> Result<(), Stop> {
+        if step.fired(GossipTimer) {
+            let peers = NodeSet::all(step.nodes).without(NodeSet::of(step.id));
+            require!(
+                step.receivers(|_| true) == peers,
+                "does not gossip to every peer",
+                "没有向所有其他节点发送 gossip"
+            );
+        }
+        Ok(step.must_run(GossipTimer)?)
+    }
+}
 
 impl Checkable for Counter {
     type Judge = ();
 
     const STEPS: u32 = 1_500;
+
+    fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
+        vec![PerNode::<Self, GossipModel>::boxed(setup)]
+    }
 
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Self> {
         let options = Options { gossip_us: stream.between(20_000, 200_000), ..Options::default() };

@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 
 use lamplight_counter::protocol::Gossip;
 use lamplight_counter::{Counter, PROTOCOLS};
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_scene::Lang;
 use lamplight_scene::registry::open_among;
 use lamplight_sim::Cluster;
 use lamplight_testkit::conformance;
 use lamplight_testkit::headlines::{Reading, unless};
+use lamplight_testkit::step_checkers::finding_without;
 
 conformance!(counter, Counter, headlines: Gossiped);
 
@@ -41,4 +42,12 @@ fn a_single_node_is_refused_in_both_languages() {
     let cause = open_among(PROTOCOLS, file, None).err().unwrap().cause;
     assert_eq!(cause.to_string(), "nodes: must be at least 2: gossip needs a peer");
     assert_eq!(cause.text(Lang::Zh), "设置无效：nodes：至少为 2：gossip 需要另一个节点。");
+}
+
+#[test]
+fn the_model_notices_a_peer_that_gets_no_gossip() {
+    let finding = finding_without::<Counter>(Default::default(), |effect| {
+        matches!(effect.body, EffectBody::Send { to: NodeId(1), .. })
+    });
+    assert!(finding.ends_with("does not gossip to every peer"), "{finding}");
 }
