@@ -4,8 +4,8 @@
 //! zxids are a witness for the linearization, and only their order remains to be checked.
 
 use lamplight_check::annotations::Annotations;
-use lamplight_check::evidence;
 use lamplight_check::history::OperationOf;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::ClientId;
 
 use crate::protocol::{Answer, Completion, Label, Request, Zab, Zxid};
@@ -22,6 +22,13 @@ pub(super) fn check(history: &[OperationOf<Zab>]) -> Result<(), String> {
     let mut responses = responses.into_iter().peekable();
     let mut latest: Option<(Zxid, ClientId)> = None;
     for (operation, _, done) in completed {
+        require!(
+            done.request == operation.command,
+            "{}'s “{}” got the result of another request",
+            "{} 的“{}”得到的是另一个请求的结果",
+            operation.client,
+            Label::from(&operation.command)
+        );
         while let Some((_, client, earlier)) = responses.next_if(|(step, ..)| *step < operation.asked) {
             latest = latest.max(Some((earlier.zxid, client)));
         }

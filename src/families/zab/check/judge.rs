@@ -1,19 +1,24 @@
 //! A second reading of a run, from the disks: it replays the committed transactions into a tree of its own, and compares
 //! that with the servers' trees and with everything that the applications are told.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use lamplight_check::audit::Audit;
-use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
-use lamplight_protocol::{EffectBody, NodeId};
+use lamplight_check::node_step::NodeStep;
+use lamplight_check::rule::RuleViolation;
+use lamplight_check::{evidence, require};
+use lamplight_protocol::NodeId;
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
+use super::rule_names::{CLIENT_ORDER, DURABILITY, RESULTS, WATCHES};
+use super::wire::Header;
 use super::words;
+use super::znodes::{Znodes, watch_of};
 use crate::protocol::{
-    Application, Change, Completion, Label, Message, Packet, Reason, Record, Request, SessionId, SyncKind,
-    Tree, Txn, Zab, Zxid,
+    Application, Change, Completion, Label, Message, Packet, Reason, Record, Reply, Request, Server,
+    SessionId, SyncKind, Tree, Txn, Watch, Zab, Zxid,
 };
 
 const COUNTERS: [&str; 8] = [
@@ -27,14 +32,45 @@ const COUNTERS: [&str; 8] = [
     "checked writes",
 ];
 
+const SUPERSEDED_MAX: usize = 256;
+
 /// What is durable on one disk.
 #[derive(Clone, PartialEq, Debug, Default)]
 struct Disk {
     accepted_epoch: u32,
+    current_epoch: u32,
+    /// The highest epoch that its server has acknowledged.
+    promised: u32,
     snapshot: Zxid,
     txns: BTreeMap<Zxid, Arc<Txn>>,
     /// If the disk was lost or damaged, the last transaction that it can have held.
     lost_up_to: Option<Zxid>,
+}
+
+impl Disk {
+    fn holds(&self, zxid: Zxid) -> bool {
+        self.lost_up_to >= Some(zxid) || self.snapshot >= zxid || self.txns.contains_key(&zxid)
+    }
+
+    /// `epoch` is the one that the packet responds to.
+    fn check_acknowledgement(&mut self, node: NodeId, epoch: u32, packet: &Packet) -> Result<(), String> {
+        let is_durable = match *packet {
+            Packet::AckEpoch { .. } => {
+                self.promised = self.promised.max(epoch);
+                self.accepted_epoch == epoch
+            }
+            Packet::AckNewLeader(zxid) => self.current_epoch == epoch && self.holds(zxid),
+            Packet::Ack(zxid) => self.holds(zxid),
+            _ => true,
+        };
+        require!(
+            is_durable,
+            "{node} sends {} before the state behind it is durable",
+            "{node} 在相应状态持久化之前就发送了 {}",
+            words::packet(packet)
+        );
+        Ok(())
+    }
 }
 
 /// The judge of Zab.
@@ -45,9 +81,20 @@ pub struct Replay {
     logged: BTreeMap<Zxid, Arc<Txn>>,
     /// The state after each committed transaction.
     states: BTreeMap<Zxid, Tree>,
-    /// Each application's latest session.
-    sessions: BTreeMap<NodeId, SessionId>,
+    /// Each application's latest session, and its connection.
+    sessions: BTreeMap<NodeId, (SessionId, u32)>,
+    /// The latest connections that a session has left for another.
+    superseded: VecDeque<u32>,
+    /// Each application's unfired watches, with the zxid of the read that set each.
+    watches: BTreeMap<NodeId, BTreeMap<Watch, Zxid>>,
     counts: [u64; COUNTERS.len()],
+}
+
+fn wrong_tree(node: NodeId, zxid: Zxid) -> String {
+    evidence!(
+        "{node}'s tree differs from the replay up to {zxid}",
+        "{node} 的 znode 树与重放至 {zxid} 的结果不同"
+    )
 }
 
 impl Replay {
@@ -71,25 +118,48 @@ impl Replay {
     }
 
     /// A transaction must be durable on a quorum when it is first delivered.
-    fn commit(&mut self, node: NodeId, zxid: Zxid, quorum: usize) -> Result<(), String> {
+    fn commit(&mut self, node: NodeId, zxid: Zxid, quorum: usize) -> Result<(), RuleViolation> {
         let Some((_, last)) = self.states.last_key_value().filter(|(last, _)| **last < zxid) else {
             return Ok(());
         };
-        let holds = |disk: &&Disk| {
-            disk.lost_up_to >= Some(zxid) || disk.snapshot >= zxid || disk.txns.contains_key(&zxid)
-        };
-        let holders = self.disks.iter().filter(holds).count();
+        let holders = self.holders(zxid);
         let txn = self.logged.get(&zxid).filter(|_| holders >= quorum);
         let txn = txn.ok_or_else(|| {
-            evidence!(
+            DURABILITY.violated(evidence!(
                 "{node} delivers {zxid}, which is durable on only {holders} disks",
                 "{node} 交付了 {zxid}，但它只持久化到 {holders} 块磁盘"
-            )
+            ))
         })?;
-        let mut tree = last.clone();
+        // Trees share their memory, so they store the states. The checker's own znodes vouch for each one.
+        let (mut tree, mut znodes) = (last.clone(), Znodes::load(last));
         tree.apply(txn);
-        self.states.insert(zxid, tree);
+        drop(znodes.apply(txn));
+        if !znodes.equals(self.states.entry(zxid).or_insert(tree)) {
+            return Err(RESULTS.violated(wrong_tree(node, zxid)));
+        }
+        if txn.connection.is_some_and(|connection| self.superseded.contains(&connection)) {
+            return Err(CLIENT_ORDER.violated(evidence!(
+                "{node} delivers {zxid}, whose session had already moved to another connection",
+                "{node} 交付了 {zxid}，但它的会话此前已转移到另一条连接"
+            )));
+        }
         Ok(())
+    }
+
+    fn holders(&self, zxid: Zxid) -> usize {
+        self.disks.iter().filter(|disk| disk.holds(zxid)).count()
+    }
+
+    fn connect(&mut self, step: &NodeStep<'_, Zab>, session: SessionId) {
+        let Some((_, Message::Client(segment))) = step.message() else { return };
+        let connection = Header::of(segment).acceptor;
+        if let Some((known, earlier)) = self.sessions.insert(step.id, (session, connection))
+            && known == session
+            && earlier != connection
+        {
+            self.superseded.push_front(earlier);
+            self.superseded.truncate(SUPERSEDED_MAX);
+        }
     }
 
     fn state(&self, node: NodeId, zxid: Zxid) -> Result<&Tree, String> {
@@ -102,20 +172,22 @@ impl Replay {
     fn check_result(&self, node: NodeId, done: &Completion) -> Result<(), String> {
         let Completion { request, zxid, result } = done;
         let after = self.state(node, *zxid)?;
-        let expected = match (request, self.sessions.get(&node), self.states.range(..zxid).next_back()) {
-            _ if request.is_read() => after.read(request),
-            (Request::Sync, ..) => after.result_of(&Change::Sync),
-            (_, Some(session), Some((_, before))) if before.sessions().contains(session) => {
-                let change = before.prepare(*session, request);
-                if self.logged.get(zxid).is_none_or(|txn| txn.change != change) {
+        let read = request.is_read().then(|| Znodes::load(after).read(request)).flatten();
+        let expected = match (read, self.sessions.get(&node), self.states.range(..zxid).next_back()) {
+            (Some(result), ..) => result,
+            _ if *request == Request::Sync => Ok(Reply::Synced),
+            (_, Some((session, _)), Some((_, before))) if before.sessions().contains(session) => {
+                let mut znodes = Znodes::load(before);
+                let change = znodes.decide(*session, request).unwrap_or_else(Change::Error);
+                let Some(txn) = self.logged.get(zxid).filter(|txn| txn.change == change) else {
                     return Err(evidence!(
                         "{node}'s “{}” completed as {zxid}, which is not the expected “{}”",
                         "{node} 的“{}”以事务 {zxid} 完成，但该事务不是应有的“{}”",
                         Label::from(request),
                         Label::from(&change)
                     ));
-                }
-                after.result_of(&change)
+                };
+                znodes.apply(txn).1
             }
             _ => {
                 return Err(evidence!(
@@ -141,7 +213,11 @@ impl Replay {
     fn check_watches(&self, node: NodeId, application: &Application) -> Result<(), String> {
         let zxid = application.session().last_zxid();
         let tree = self.state(node, zxid)?;
-        match application.session().watches().find_map(|(watch, since)| tree.missed_event(watch, since)) {
+        let Some(watches) = self.watches.get(&node).filter(|watches| !watches.is_empty()) else {
+            return Ok(());
+        };
+        let znodes = Znodes::load(tree);
+        match watches.iter().find_map(|(watch, since)| znodes.missed(watch, *since)) {
             Some(event) => Err(evidence!(
                 "{node} has seen {zxid}, but its watch did not report {}",
                 "{node} 已见过 {zxid}，但它的监视没有报告 {}",
@@ -151,51 +227,91 @@ impl Replay {
         }
     }
 
-    fn check(&mut self, cluster: &Cluster<Zab>, step: &Step<'_, Zab>) -> Result<(), String> {
-        let Some(node) = step.party.and_then(|party| party.node()) else { return Ok(()) };
-        let Some(subject) = cluster.node(node) else { return Ok(()) };
-        let (mut has_delivered, mut has_seen) = (false, false);
+    fn check_server(&mut self, step: &NodeStep<'_, Zab>, server: &Server) -> Result<(), RuleViolation> {
+        let (node, quorum) = (step.id, usize::from(step.options.servers) / 2 + 1);
+        let mut has_delivered = false;
         for effect in step.effects {
-            self.count(&effect.why);
-            match (effect.why, &effect.body) {
-                (Reason::Delivers { zxid, .. }, _) => {
-                    self.commit(node, zxid, cluster.setup().options.quorum())?;
-                    has_delivered = true;
-                }
-                (Reason::Connected(_, session), _) => {
-                    self.sessions.insert(node, session);
+            if let Reason::Delivers { zxid, .. } = effect.why {
+                self.commit(node, zxid, quorum)?;
+                has_delivered = true;
+            }
+        }
+        if let Some(tree) = server.tree().filter(|_| has_delivered)
+            && self.states.get(&tree.last_zxid()) != Some(tree)
+        {
+            return Err(RESULTS.violated(wrong_tree(node, tree.last_zxid())));
+        }
+        self.check_disks(step, server, quorum).map_err(|found| DURABILITY.violated(found))
+    }
+
+    fn check_disks(
+        &mut self,
+        step: &NodeStep<'_, Zab>,
+        server: &Server,
+        quorum: usize,
+    ) -> Result<(), String> {
+        let (node, epoch) = (step.id, server.accepted_epoch());
+        let Some(disk) = self.disks.get_mut(node.index()) else { return Ok(()) };
+        for (_, message) in step.sends() {
+            if let Message::Quorum(segment) = message
+                && let Some(packet) = segment.message()
+            {
+                disk.check_acknowledgement(node, epoch, packet)?;
+            }
+        }
+        require!(
+            disk.promised <= epoch.min(disk.accepted_epoch) || disk.lost_up_to.is_some(),
+            "{node} has forgotten its promise of epoch {}",
+            "{node} 忘记了它对纪元 {} 的承诺",
+            disk.promised
+        );
+        let last = self.states.keys().next_back().copied().unwrap_or_default();
+        let holders = self.holders(last);
+        require!(
+            holders >= quorum,
+            "{last} was delivered, but remains on only {holders} disks",
+            "{last} 已被交付，却只留存在 {holders} 块磁盘上"
+        );
+        Ok(())
+    }
+
+    fn check_application(
+        &mut self,
+        step: &NodeStep<'_, Zab>,
+        application: &Application,
+    ) -> Result<(), RuleViolation> {
+        let (node, session) = (step.id, application.session());
+        let (mut done, mut has_seen, mut is_notified) = (None, false, false);
+        for effect in step.effects {
+            match effect.why {
+                Reason::Connected(_, session) => {
+                    self.connect(step, session);
                     has_seen = true;
                 }
-                (Reason::Completes { .. }, _) => has_seen = true,
-                (Reason::AcksEpoch { .. }, EffectBody::Send { message: Message::Quorum(segment), .. })
-                    if matches!(segment.message(), Some(Packet::AckEpoch { .. })) =>
-                {
-                    let durable = self.disks.get(node.index()).map(|disk| disk.accepted_epoch);
-                    if durable != subject.server().map(|server| server.accepted_epoch()) {
-                        return Err(evidence!(
-                            "{node} sends ACKEPOCH before its acceptedEpoch is durable",
-                            "{node} 在 acceptedEpoch 持久化之前就发送了 ACKEPOCH"
-                        ));
-                    }
+                Reason::Completes { .. } => {
+                    done = application.completions().1.filter(|done| done.is_response());
+                    has_seen = true;
                 }
+                Reason::Notified(..) => is_notified = true,
                 _ => {}
             }
         }
-        if let Some(tree) = subject.server().and_then(|server| server.tree()).filter(|_| has_delivered)
-            && self.state(node, tree.last_zxid())? != tree
+        // Only an event or the end of the session lets the client library drop a watch.
+        let watches = self.watches.entry(node).or_default();
+        if is_notified || session.id().is_none() {
+            *watches = session.watches().map(|(watch, since)| (watch.clone(), since)).collect();
+        } else if let Some(done) = done
+            && let Some(watch) = watch_of(&done.request, &done.result)
         {
-            return Err(evidence!(
-                "{node}'s tree differs from the replay up to {}",
-                "{node} 的 znode 树与重放至 {} 的结果不同",
-                tree.last_zxid()
-            ));
+            watches.entry(watch).or_insert(done.zxid);
         }
-        let Some(application) = subject.application().filter(|_| has_seen) else { return Ok(()) };
-        let has_completed = step.effects.iter().any(|effect| matches!(effect.why, Reason::Completes { .. }));
-        if let Some(done) = application.completions().1.filter(|done| has_completed && done.is_response()) {
-            self.check_result(node, done)?;
+        if let Some(done) = done {
+            self.check_result(node, done).map_err(|found| RESULTS.violated(found))?;
         }
-        self.check_watches(node, application)
+        if has_seen {
+            self.check_watches(node, application).map_err(|found| WATCHES.violated(found))?;
+        }
+        Ok(())
     }
 }
 
@@ -206,6 +322,8 @@ impl Judge<Zab> for Replay {
             logged: BTreeMap::new(),
             states: BTreeMap::from([(Zxid::ZERO, Tree::default())]),
             sessions: BTreeMap::new(),
+            superseded: VecDeque::new(),
+            watches: BTreeMap::new(),
             counts: Default::default(),
         }
     }
@@ -214,7 +332,7 @@ impl Judge<Zab> for Replay {
         let Some(disk) = self.disks.get_mut(node.index()) else { return };
         match record {
             Record::AcceptedEpoch(epoch) => disk.accepted_epoch = epoch,
-            Record::CurrentEpoch(_) => {}
+            Record::CurrentEpoch(epoch) => disk.current_epoch = epoch,
             Record::Txn(txn) => {
                 self.logged.entry(txn.zxid).or_insert_with(|| txn.clone());
                 disk.txns.insert(txn.zxid, txn);
@@ -228,11 +346,20 @@ impl Judge<Zab> for Replay {
         if let Some(disk) = self.disks.get_mut(node.index()) {
             let last = disk.txns.keys().copied().chain([disk.snapshot]).max();
             let lost_up_to = disk.lost_up_to.max(last.filter(|_| cause == Replacement::Harmed));
-            *disk = Disk { lost_up_to, ..Disk::default() };
+            *disk = Disk { lost_up_to, promised: disk.promised, ..Disk::default() };
         }
     }
 
     fn step(&mut self, cluster: &Cluster<Zab>, step: &Step<'_, Zab>) -> Option<String> {
-        self.check(cluster, step).err()
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, cluster: &Cluster<Zab>, step: &Step<'_, Zab>) -> Option<RuleViolation> {
+        let step = &NodeStep::of(cluster, step)?;
+        step.effects.iter().for_each(|effect| self.count(&effect.why));
+        match step.node {
+            Zab::Server(server) => self.check_server(step, server).err(),
+            Zab::Application(application) => self.check_application(step, application).err(),
+        }
     }
 }

@@ -4,10 +4,12 @@ mod client;
 mod connections;
 mod disks;
 mod election;
+mod expiry;
 mod follower;
 mod history;
 mod judge;
 mod leader;
+mod rule_names;
 mod rules;
 mod server;
 mod sessions;
@@ -121,7 +123,7 @@ impl Checkable for Zab {
     const OPERATION_KINDS: &'static [&'static str] = &["application request"];
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![PerNode::<Self, rules::Process>::boxed(setup)]
+        vec![PerNode::<Self, rules::Process>::boxed(setup), PerNode::<Self, expiry::Expiry>::boxed(setup)]
     }
 
     /// `nodes` is the number of servers. The applications come on top.

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::node_step::{NodeModel, PROTOCOL_RULES};
+use lamplight_check::node_step::{NodeModel, PROTOCOL_RULES, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_protocol::NodeId;
 
 use super::client::Client;
 use super::disks::{Image, Ledger};
+use super::rule_names::{CONNECTIONS, DISK};
 use super::server::Member;
 use super::turn::{Checked, Turn};
 use crate::protocol::{Record, Zab};
@@ -24,6 +26,7 @@ pub(super) enum Process {
 
 impl NodeModel<Zab> for Process {
     type Shared = Shared;
+    const RULE: CheckedRule = CONNECTIONS;
     const PROPERTY: Option<&'static str> = Some(PROTOCOL_RULES);
     const NAMES_NODE: bool = true;
     const STOPS_ALL: bool = true;
@@ -31,7 +34,9 @@ impl NodeModel<Zab> for Process {
     fn start(turn: &mut Turn<'_>, _: Option<Self>, _: &mut Shared) -> Checked<Option<Self>> {
         Ok(match turn.node {
             Zab::Application(_) => Some(Process::Client(Box::default())),
-            Zab::Server(server) => Member::start(turn, server)?.map(|member| Process::Server(member.into())),
+            Zab::Server(server) => {
+                Member::start(turn, server).under(DISK)?.map(|member| Process::Server(member.into()))
+            }
         })
     }
 

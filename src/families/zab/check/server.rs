@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::node_step::Under;
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::channel::Segment;
 use lamplight_protocol::wal::Tail;
@@ -12,6 +13,7 @@ use super::disks::{Disk, Image, Ledger};
 use super::election::Election;
 use super::follower::Follower;
 use super::leader::Leader;
+use super::rule_names::{DISK, ELECTION, FOLLOWER, LEADER, SESSIONS};
 use super::sessions::{Caller, Sessions};
 use super::turn::{Checked, Turn};
 use super::wire::{Header, Traffic, Wire};
@@ -104,23 +106,25 @@ impl Member {
         let Some((after, tree)) = server.state().zip(server.tree()) else { return Ok(()) };
         let before = std::mem::replace(&mut self.state, after);
         self.disk.durable = durable;
-        self.disk.step(turn, before == State::Leading, server, ledger)?;
+        self.disk.step(turn, before == State::Leading, server, ledger).under(DISK)?;
         let is_unestablished = self.leader.as_ref().is_some_and(|leader| !leader.is_established());
         let is_stalled = is_unestablished && turn.fired(Timer::Tick) && self.disk.is_syncing();
-        self.election.step(turn, (before, after), self.disk.written, is_stalled)?;
+        self.election.step(turn, (before, after), self.disk.written, is_stalled).under(ELECTION)?;
         let (peers, joined) = self.peer_traffic(turn)?;
         let (clients, calls) = self.client_traffic(turn, &peers)?;
         let delivered = self.connections.znodes.last;
         if let Some(follower) = &mut self.follower {
-            if follower.step(turn, &peers, &mut self.disk, server)? {
+            if follower.step(turn, &peers, &mut self.disk, server).under(FOLLOWER)? {
                 self.connections.znodes = Znodes::load(tree);
             }
         } else if after == State::Following {
-            self.follower =
-                Some(Follower::start(turn, self.election.leader(), &peers, &self.disk, delivered)?);
+            self.follower = Some(
+                Follower::start(turn, self.election.leader(), &peers, &self.disk, delivered)
+                    .under(FOLLOWER)?,
+            );
         } else if before == State::Leading || after == State::Leading {
             let leader = self.leader.get_or_insert_with(|| Leader::new(delivered));
-            leader.step(turn, &peers, &joined, &self.disk, ledger, server)?;
+            leader.step(turn, &peers, &joined, &self.disk, ledger, server).under(LEADER)?;
         }
         if after == State::Looking {
             (self.follower, self.leader, self.sessions) = (None, None, None);
@@ -128,8 +132,8 @@ impl Member {
             return self.connections.close_all(turn, &clients);
         }
         let resolutions = match after {
-            State::Leading => self.check_leader_calls(turn, &peers, calls)?,
-            _ => self.check_follower_calls(turn, &peers, &calls)?,
+            State::Leading => self.check_leader_calls(turn, &peers, calls).under(SESSIONS)?,
+            _ => self.check_follower_calls(turn, &peers, &calls).under(SESSIONS)?,
         };
         self.connections.check_output(
             turn,

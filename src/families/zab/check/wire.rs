@@ -13,7 +13,7 @@ use super::turn::{Checked, Stop, Turn, TurnExt};
 #[derive(Clone, Copy, Default, Deserialize)]
 pub(super) struct Header {
     opener: u32,
-    acceptor: u32,
+    pub acceptor: u32,
     ack: u64,
 }
 

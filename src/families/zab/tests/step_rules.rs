@@ -1,11 +1,15 @@
 //! The checkers of the protocol's rules notice a doctored step, and accept whatever a user does to a correct run.
 
-use lamplight_check::{Checkable, FaultModel};
+use std::sync::Arc;
+
+use lamplight_check::{Checkable, FaultModel, Judge};
+use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::random::Stream;
+use lamplight_sim::{Cluster, Intervention, Scratch, Scripted, Step, Unsynced, Watcher, Workload};
 use lamplight_testkit::soak;
-use lamplight_testkit::step_checkers::{assert_found, doubles, expect_undecided, first_finding};
+use lamplight_testkit::step_checkers::{assert_found, doubles, expect_undecided, first_finding, preset};
 use lamplight_zab::Zab;
-use lamplight_zab::protocol::{Options, Reason, Timer};
+use lamplight_zab::protocol::{Change, Options, Reason, Record, SessionId, Timer, Zxid};
 
 #[test]
 fn edited_timers_and_wild_clocks_raise_no_false_alarm() {
@@ -32,7 +36,8 @@ fn each_checker_notices_a_missing_or_altered_effect() {
         ("late-joiner-broken", |_| true, "instead of TRUNC"),
         ("committed-log-broken", |_| true, "jumps from 1:1 to 2:1"),
         ("stale-sync-broken", |_| true, "does not propose “sync”"),
-        ("accepted-epoch-broken", |_| true, "acceptedEpoch 1 in memory"),
+        ("accepted-epoch-broken", |_| true, "has forgotten its promise"),
+        ("early-ack-broken", |_| true, "before the state behind it is durable"),
     ]);
 }
 
@@ -60,4 +65,71 @@ fn a_leader_with_too_many_calls_leaves_the_run_undecided() {
         workload keys=4
         wait 5s",
     );
+}
+
+#[test]
+fn a_session_gets_a_whole_timeout() {
+    assert_found::<Zab>(&[(
+        "calm",
+        |effect| {
+            if let EffectBody::Append { record: Record::Txn(txn) } = &mut effect.body
+                && matches!(txn.change, Change::Create { .. })
+            {
+                let txn = Arc::make_mut(txn);
+                txn.connection = None;
+                txn.change = Change::CloseSession(SessionId(Zxid { counter: 1, ..txn.zxid }));
+            }
+            true
+        },
+        "but the timeout is",
+    )]);
+}
+
+/// Shows the judge no watch event, and attributes each transaction to the first connection.
+struct Misled {
+    judge: <Zab as Checkable>::Judge,
+    first: Option<u32>,
+    rules: Vec<&'static str>,
+}
+
+impl Watcher<Zab> for Misled {
+    fn wants_details(&self) -> bool {
+        true
+    }
+
+    fn step(&mut self, cluster: &Cluster<Zab>, step: &Step<'_, Zab>) {
+        let mut effects = step.effects.to_vec();
+        effects.retain(|effect| !matches!(effect.why, Reason::Notified(..)));
+        for effect in &effects {
+            let EffectBody::Append { mut record } = effect.body.clone() else { continue };
+            if let Record::Txn(txn) = &mut record {
+                self.first = self.first.or(txn.connection);
+                Arc::make_mut(txn).connection = self.first;
+            }
+            self.judge.durable(step.party.unwrap().node().unwrap(), record);
+        }
+        let found = self.judge.violation(cluster, &Step { effects: &effects, ..*step });
+        self.rules.extend(found.map(|found| found.rule.name));
+    }
+}
+
+#[test]
+fn a_lost_event_and_a_write_from_an_old_connection_violate_guarantees() {
+    let mut setup = preset::<Zab>("calm");
+    setup.options = Options::default();
+    (setup.options.snapshot_every, setup.options.committed_log) = (10_000, 10_000);
+    setup.workload = Some(Workload { keys: 1, think_us_mean: 10_000, ..Workload::default() });
+    for node in (0..3).map(NodeId) {
+        let acts = [
+            Intervention::Crash { node, unsynced: Unsynced::Kept, unsent: 0 },
+            Intervention::Restart { node },
+        ];
+        setup.script.extend(acts.map(|act| Scripted { at_us: 600_000, from_leader: false, act }));
+    }
+    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), 1), Scratch::default());
+    let mut watcher = Misled { judge: Judge::new(cluster.setup()), first: None, rules: Vec::new() };
+    while cluster.steps() < 3_000 && cluster.step(&mut scratch, &mut watcher).is_ok() {}
+    for rule in ["zab/watches", "zab/client-order"] {
+        assert!(watcher.rules.contains(&rule), "{rule}: {:?}", watcher.rules);
+    }
 }
