@@ -8,9 +8,11 @@
 mod etcd_client;
 mod etcd_history;
 mod etcd_server;
+mod fencing;
 mod journal;
 mod redis_client;
 mod redis_server;
+mod rule_names;
 mod rules;
 mod storage;
 mod turn;
@@ -55,6 +57,22 @@ fn drift_apart(setup: &mut ClusterSetup<Locks>) {
     }
 }
 
+fn cut_power_repeatedly(setup: &mut ClusterSetup<Locks>, stream: &mut Stream) {
+    if setup.options.fencing {
+        setup.options.persistence = one_of(Persistence::Off, &[Persistence::Everysec], stream);
+    }
+    setup.options.work_us = setup.options.ttl_us / 3;
+    let mut at_us = 0;
+    for _ in 0..6 {
+        at_us += stream.between(200_000, 700_000);
+        for node in setup.options.servers(setup.nodes).map(NodeId) {
+            let crash = Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 };
+            let acts = [crash, Intervention::Restart { node }];
+            setup.script.extend(acts.map(|act| Scripted { at_us, from_leader: false, act }));
+        }
+    }
+}
+
 impl Checkable for Locks {
     type Judge = ();
 
@@ -62,7 +80,11 @@ impl Checkable for Locks {
     const OPERATION_KINDS: &'static [&'static str] = &["failover"];
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![PerNode::<Self, rules::Process>::boxed(setup)]
+        vec![
+            PerNode::<Self, rules::Process>::boxed(setup),
+            PerNode::<Self, fencing::Fencing>::boxed(setup),
+            PerNode::<Self, zookeeper_server::ZookeeperServer>::boxed(setup),
+        ]
     }
 
     /// `servers` counts the lock servers. The workers and the storage node are added.
@@ -119,21 +141,14 @@ impl Checkable for Locks {
         if stream.chance(300_000) {
             drift_apart(setup);
         }
-        if !setup.options.uses_redis() || !stream.chance(600_000) {
-            return;
+        if setup.options.uses_redis() && stream.chance(600_000) {
+            cut_power_repeatedly(setup, stream);
         }
-        if setup.options.fencing {
-            setup.options.persistence = one_of(Persistence::Off, &[Persistence::Everysec], stream);
-        }
-        setup.options.work_us = setup.options.ttl_us / 3;
-        let mut at_us = 0;
-        for _ in 0..6 {
-            at_us += stream.between(200_000, 700_000);
-            for node in setup.options.servers(setup.nodes).map(NodeId) {
-                let crash = Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 };
-                let acts = [crash, Intervention::Restart { node }];
-                setup.script.extend(acts.map(|act| Scripted { at_us, from_leader: false, act }));
-            }
+        // A lock that ends too early does harm only if its holder is still working. A crowd would make the run too long.
+        let options = &mut setup.options;
+        if options.fencing && options.workers <= WORKERS && stream.chance(300_000) {
+            options.work_us =
+                options.ttl_us * if options.uses_redis() { 3 } else { stream.between(4, 12) } / 4;
         }
     }
 

@@ -76,13 +76,7 @@ impl Storage {
         Storage { written: state.clone(), state, journal: Journal::open(turn) }
     }
 
-    /// `durable_token` is the highest token on the medium.
-    pub(super) fn step(
-        &mut self,
-        turn: &Turn<'_>,
-        register: Option<&Register>,
-        durable_token: u64,
-    ) -> Checked {
+    pub(super) fn step(&mut self, turn: &Turn<'_>, register: Option<&Register>) -> Checked {
         let node = turn.id;
         self.journal.observe(turn, |record| self.written = state_of(record));
         if let Some(((worker, &Message::Access(access)), state)) = turn.message().zip(self.state.as_mut()) {
@@ -90,15 +84,6 @@ impl Storage {
             self.journal.owe(self.journal.written, worker, Message::Outcome(access.owner, outcome));
         }
         self.journal.check_responses(turn)?;
-        for (_, sent) in turn.sends() {
-            if let Message::Outcome(_, Outcome::Rejected(token)) = *sent {
-                require!(
-                    token <= durable_token,
-                    "{node} reports token {token}, but only {durable_token} is durable",
-                    "{node} 报告了令牌 {token}，但已持久化的只有 {durable_token}"
-                );
-            }
-        }
         let (state, written, memory) = (&self.state, &self.written, register.map(State::from));
         require!(
             memory == *state,

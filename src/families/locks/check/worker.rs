@@ -3,11 +3,13 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use lamplight_check::node_step::{Stop, Under};
 use lamplight_check::require;
 use lamplight_protocol::{ClientId, EffectBody, Input, RequestId};
 
 use super::etcd_client::EtcdClient;
 use super::redis_client::RedisClient;
+use super::rule_names::{ETCD, REDIS, ZOOKEEPER};
 use super::turn::{Checked, Turn, TurnExt};
 use super::words;
 use super::zookeeper_client::ZookeeperClient;
@@ -75,14 +77,19 @@ impl Worker {
         Worker { library, phase: Phase::Idle, owner: None, token: 0, highest_token: 0, jobs, answered }
     }
 
-    pub(super) fn step(&mut self, turn: &Turn<'_>, actual: &worker::Worker, ensemble: &Ensemble) -> Checked {
+    pub(super) fn step(
+        &mut self,
+        turn: &Turn<'_>,
+        actual: &worker::Worker,
+        ensemble: &Ensemble,
+    ) -> Result<(), Stop> {
         let (node, before) = (turn.id, self.phase);
         let verdict = match &mut self.library {
             Library::Redis(client) => client.observe(turn),
             Library::Etcd(client) => client.observe(turn),
             Library::Zookeeper(client) => {
                 let enters = before == Phase::Acquiring && actual.phase == Phase::Reading;
-                client.observe(turn, enters.then_some(actual.token), ensemble)?
+                client.observe(turn, enters.then_some(actual.token), ensemble).under(ZOOKEEPER)?
             }
         };
         let response =
@@ -109,9 +116,11 @@ impl Worker {
             _ => Transition::Continues,
         };
         match &mut self.library {
-            Library::Redis(client) => client.check(turn, transition)?,
-            Library::Etcd(client) => client.check(turn, transition)?,
-            Library::Zookeeper(client) => client.check(turn, transition, is_inside(phase))?,
+            Library::Redis(client) => client.check(turn, transition).under(REDIS)?,
+            Library::Etcd(client) => client.check(turn, transition).under(ETCD)?,
+            Library::Zookeeper(client) => {
+                client.check(turn, transition, is_inside(phase)).under(ZOOKEEPER)?
+            }
         }
         let replies = turn.effects.iter().filter_map(|effect| match effect.body {
             EffectBody::Reply { client, request, answer } => Some((client, request, answer)),
@@ -126,7 +135,7 @@ impl Worker {
             words::list(replies.map(text))
         );
         self.check_access(turn, phase != before)?;
-        self.check_timers(turn, phase != before, verdict)
+        Ok(self.check_timers(turn, phase != before, verdict)?)
     }
 
     /// Moves to the next phase, and returns the response that a client is due.

@@ -90,3 +90,17 @@ fn a_stale_segment_does_not_extend_a_zookeeper_lock() {
     assert!((2_500_000..2_910_000).contains(&cluster.now_us()), "{}", cluster.now_us());
     assert_eq!(observer.findings.first(), None);
 }
+
+#[test]
+fn the_storage_node_serves_only_durable_and_current_tokens() {
+    for (rule, expected) in
+        [("ignore_tokens", "has served another owner"), ("acknowledge_before_sync", "its disk has counter")]
+    {
+        let mut setup = preset::<Locks>("gc-pause-fenced");
+        setup.options.break_rules = serde_json::from_value(serde_json::json!({ rule: true })).unwrap();
+        let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), 1), Scratch::default());
+        let mut observer = Doctored::new(&cluster, |_| true);
+        while cluster.steps() < 1_000 && cluster.step(&mut scratch, &mut observer).is_ok() {}
+        assert!(observer.findings.iter().any(|it| it.contains(expected)), "{:?}", observer.findings);
+    }
+}
