@@ -1,13 +1,16 @@
-//! The database reveals no row and no log position before it is durable, and every write to a disk precedes its sync.
+//! The database reveals no row and no log position before it is durable, and keeps each revealed row on its disk.
+//! It keeps each invalidation until every cache node has acknowledged it.
 
 use std::collections::BTreeMap;
 
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Replacement, evidence};
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::{Cluster, Step};
 
-use crate::protocol::{Cache, Key, Message, Record, Row};
+use super::rule_names::DURABILITY;
+use crate::protocol::{Cache, Invalidation, Key, Message, Record, Row};
 
 #[derive(Default)]
 pub(super) struct DurabilityChecker {
@@ -15,11 +18,16 @@ pub(super) struct DurabilityChecker {
     database: Option<NodeId>,
     versions: BTreeMap<Key, u32>,
     position: u64,
+    /// The latest version of each row in a response, since the last disk fault.
+    revealed: BTreeMap<Key, u32>,
+    is_rewritten: bool,
+    /// The highest log position that each cache node has acknowledged.
+    acknowledged: BTreeMap<u16, u64>,
 }
 
 impl StepChecker<Cache> for DurabilityChecker {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("cache/durability")
+    fn rule(&self) -> CheckedRule {
+        DURABILITY
     }
 
     fn checks_disks(&self) -> bool {
@@ -34,24 +42,48 @@ impl StepChecker<Cache> for DurabilityChecker {
         }
     }
 
-    fn replaced(&mut self, node: NodeId, _: Replacement) {
+    fn replaced(&mut self, node: NodeId, cause: Replacement) {
         if self.database == Some(node) {
             (self.versions, self.position) = (BTreeMap::new(), 0);
+            self.is_rewritten = cause == Replacement::Rewritten;
+            if !self.is_rewritten {
+                self.revealed.clear();
+            }
         }
     }
 
-    fn step(&mut self, _: &Cluster<Cache>, step: &Step<'_, Cache>) -> Option<String> {
+    fn step(&mut self, cluster: &Cluster<Cache>, step: &Step<'_, Cache>) -> Option<String> {
         let node = step.party?.node()?;
-        let bodies = || step.effects.iter().map(|effect| &effect.body);
-        let mut after_sync = bodies().skip_while(|body| !matches!(body, EffectBody::Sync { .. }));
-        if after_sync.any(|body| matches!(body, EffectBody::Append { .. } | EffectBody::Rewrite { .. })) {
-            return Some(evidence!(
-                "{node} starts a sync before the write that it should cover",
-                "{node} 在写入之前就发起了本应覆盖该写入的 fsync"
-            ));
+        for effect in step.effects {
+            if let EffectBody::Send { message: Message::Invalidated(position), .. } = effect.body {
+                let known = self.acknowledged.entry(node.0).or_default();
+                *known = position.max(*known);
+            }
         }
         self.database.filter(|database| *database == node)?;
-        let judge = |key: Key, row: Row| {
+        // The monitor relies on this position.
+        let (setup, invalidated) =
+            (cluster.setup(), cluster.node(node).and_then(Cache::database).map_or(0, |it| it.invalidated()));
+        let is_behind = |cache: &u16| self.acknowledged.get(cache).unwrap_or(&0) < &invalidated;
+        if setup.options.invalidates(Invalidation::CommitLog)
+            && let Some(cache) = setup.options.caches(setup.nodes).find(is_behind).map(NodeId)
+        {
+            return Some(evidence!(
+                "{node} drops the invalidations up to position {invalidated}, which {cache} has not acknowledged",
+                "{node} 丢弃了截至位置 {invalidated} 的失效通知，但 {cache} 尚未确认"
+            ));
+        }
+        if std::mem::take(&mut self.is_rewritten)
+            && let Some((key, version)) =
+                self.revealed.iter().find(|(key, version)| self.versions.get(key).unwrap_or(&0) < version)
+        {
+            return Some(evidence!(
+                "{node} has revealed {key} v{version}, but its compacted log lacks it",
+                "{node} 已对外给出 {key} v{version}，但压缩后的日志中没有它"
+            ));
+        }
+        let mut judge = |key: Key, row: Row| {
+            self.revealed.insert(key, row.version);
             let durable = self.versions.get(&key).copied().unwrap_or(0);
             (row.version > durable).then(|| match durable {
                 0 => evidence!(
@@ -64,7 +96,7 @@ impl StepChecker<Cache> for DurabilityChecker {
                 ),
             })
         };
-        bodies().find_map(|body| match body {
+        step.effects.iter().find_map(|effect| match &effect.body {
             EffectBody::Send { message: Message::Row(_, key, row, _), .. } => judge(*key, *row),
             EffectBody::Send { message: Message::Rows(_, rows), .. } => {
                 rows.iter().find_map(|(key, row)| judge(*key, *row))

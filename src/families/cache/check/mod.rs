@@ -6,8 +6,10 @@ mod app;
 mod database;
 mod durability;
 mod entries;
+mod hits;
 mod obligations;
 mod routing;
+mod rule_names;
 mod server;
 mod settings;
 mod statistics;
@@ -23,7 +25,7 @@ use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::NodeId;
 use lamplight_protocol::load::Distribution;
 use lamplight_sim::random::Stream;
-use lamplight_sim::{Cluster, ClusterSetup, Workload};
+use lamplight_sim::{Cluster, ClusterSetup, Intervention, Scripted, Unsynced, Workload};
 
 use crate::protocol::options;
 use crate::protocol::{
@@ -68,6 +70,7 @@ impl Checkable for Cache {
         vec![
             Box::new(durability::DurabilityChecker::default()),
             PerNode::<Self, obligations::Model>::boxed(setup),
+            PerNode::<Self, hits::Hits>::boxed(setup),
             Box::new(statistics::StatisticsChecker::default()),
         ]
     }
@@ -135,6 +138,23 @@ impl Checkable for Cache {
         let mut model = FaultModel::asynchronous(setup.nodes);
         model.chaos.disks_lost_max = 1;
         model
+    }
+
+    /// Some runs with a high load keep writing until the database has compacted its log, and then restart it.
+    fn harden(setup: &mut ClusterSetup<Self>, faults: &mut FaultModel, stream: &mut Stream) {
+        if is_quiet(&setup.options) || !stream.chance(250_000) {
+            return;
+        }
+        let options = &mut setup.options;
+        (options.rate, options.write_percent, options.keys) = (120, 90, 40);
+        (options.slots, options.query_us) = (8, 1_000);
+        (faults.chaos.pause, faults.chaos.partition, faults.chaos.disks_lost_max) = (0, 0, 0);
+        let (node, at_us) = (options::database(setup.nodes), stream.between(1_300_000, 2_500_000));
+        let acts = [
+            Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 },
+            Intervention::Restart { node },
+        ];
+        setup.script.extend(acts.map(|act| Scripted { at_us, from_leader: false, act }));
     }
 
     fn draw_operation(&self, _: &ClusterSetup<Self>, stream: &mut Stream) -> Option<Operation> {
@@ -229,6 +249,16 @@ impl Checkable for Cache {
                 return Judgement::Broken(evidence!(
                     "{} saw {key} = {}, which no client had written",
                     "{} 看到 {key} = {}，但此前没有客户端写入过这个值",
+                    first.client,
+                    earlier.value
+                ));
+            }
+            if let Command::Write { value, .. } = first.command
+                && value != earlier.value
+            {
+                return Judgement::Broken(evidence!(
+                    "{} wrote {key} = {value}, but the response has the value {}",
+                    "{} 写入了 {key} = {value}，但响应中的值是 {}",
                     first.client,
                     earlier.value
                 ));

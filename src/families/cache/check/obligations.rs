@@ -3,13 +3,15 @@
 
 use std::ops::RangeInclusive;
 
-use lamplight_check::evidence;
-use lamplight_check::node_step::{Claimable, Claims, NodeModel, NodeStep, Stop};
+use lamplight_check::node_step::{Claimable, Claims, NodeModel, NodeStep, Stop, Under};
 pub(super) use lamplight_check::node_step::{Verdict, agree, agree_in_words};
+use lamplight_check::rule::CheckedRule;
+use lamplight_check::{evidence, require};
 use lamplight_protocol::{Effect, EffectBody, NodeId};
 
 use super::app::AppRules;
 use super::database::DatabaseRules;
+use super::rule_names::{APPLICATION, CACHE_NODE, DATABASE, SYNC_ORDER};
 use super::server::ServerRules;
 use super::words;
 use crate::protocol::{Cache, Message, Reason, Timer};
@@ -138,8 +140,17 @@ pub(super) enum Model {
     Database(Box<DatabaseRules>),
 }
 
+fn rule_of(step: &NodeStep<'_, Cache>) -> CheckedRule {
+    match step.id.0 {
+        id if id < step.options.apps => APPLICATION,
+        id if id + 1 == step.nodes => DATABASE,
+        _ => CACHE_NODE,
+    }
+}
+
 impl NodeModel<Cache> for Model {
     type Shared = ();
+    const RULE: CheckedRule = SYNC_ORDER;
     const CHECKS_DISKS: bool = false;
 
     fn start(
@@ -160,14 +171,25 @@ impl NodeModel<Cache> for Model {
                 _ => Model::Server(ServerRules::start(server, disk, turn)?.into()),
             }))
         })
+        .under(rule_of(step))
     }
 
     fn step(&mut self, step: &mut NodeStep<'_, Cache>, _: &mut ()) -> Result<(), Stop> {
+        let bodies = step.effects.iter().map(|effect| &effect.body);
+        let mut after_sync = bodies.skip_while(|body| !matches!(body, EffectBody::Sync { .. }));
+        require!(
+            !after_sync.any(|body| matches!(body, EffectBody::Append { .. } | EffectBody::Rewrite { .. })),
+            "starts a sync before the write that it should cover",
+            "在写入之前就发起了本应覆盖该写入的 fsync"
+        );
         let Some(input) = step.input else { return Ok(()) };
-        Turn::check(step, (), |turn| Ok(match self {
-            Model::App(rules) => rules.input(input, turn),
-            Model::Server(rules) => rules.input(input, turn),
-            Model::Database(rules) => rules.input(input, turn),
-        }?))
+        Turn::check(step, (), |turn| {
+            Ok(match self {
+                Model::App(rules) => rules.input(input, turn),
+                Model::Server(rules) => rules.input(input, turn),
+                Model::Database(rules) => rules.input(input, turn),
+            }?)
+        })
+        .under(rule_of(step))
     }
 }

@@ -3,12 +3,14 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::NodeId;
 use lamplight_sim::{Cluster, Step};
 
 use super::obligations::{Verdict, agree, agree_in_words};
+use super::rule_names::STATISTICS;
 use super::words;
 use crate::protocol::database::State;
 use crate::protocol::statistics::Statistics;
@@ -83,8 +85,8 @@ pub(super) struct StatisticsChecker {
 }
 
 impl StepChecker<Cache> for StatisticsChecker {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("cache/statistics")
+    fn rule(&self) -> CheckedRule {
+        STATISTICS
     }
 
     fn step(&mut self, cluster: &Cluster<Cache>, step: &Step<'_, Cache>) -> Option<String> {

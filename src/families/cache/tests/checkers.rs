@@ -109,3 +109,18 @@ fn a_restart_before_the_first_boot_pauses_the_checker() {
         "protocol cache\nat step 0: restart n1\nwait until step 2",
     );
 }
+
+#[test]
+fn a_hit_needs_a_recent_fill() {
+    let mut setup = lamplight_testkit::step_checkers::preset::<Cache>("ttl");
+    (setup.options.break_rules.hit_renews_ttl, setup.options.rate) = (true, 20);
+    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), 1), Scratch::default());
+    let mut watcher = Doctored::new(&cluster, |_| true);
+    while cluster.steps() < 3_000 && cluster.step(&mut scratch, &mut watcher).is_ok() {}
+    assert!(watcher.findings.iter().any(|it| it.contains("within the TTL")), "{:?}", watcher.findings);
+}
+
+#[test]
+fn an_invalidation_is_kept_until_it_is_acknowledged() {
+    assert_found("commit-log", "has not acknowledged", |it| !matches!(it.why, Reason::AppliesLog(_)));
+}
