@@ -97,6 +97,7 @@ impl Rule {
     }
 }
 
+#[derive(Default)]
 pub(super) struct Rules(Vec<Rule>);
 
 fn is_about_alerts(why: &Reason) -> bool {
@@ -136,13 +137,27 @@ impl Rules {
         )
     }
 
+    /// A notification lists exactly the firing rules.
+    pub(super) fn check_notification(&self, names: &[Name]) -> Checked {
+        let wrong = self.0.iter().find(|rule| names.contains(&rule.name) != (rule.state() == Some(true)));
+        wrong.map_or(Ok(()), |rule| {
+            Err(evidence!(
+                "misinforms the pager about whether {} is firing",
+                "在通知中错报了 {} 是否正在触发",
+                rule.name
+            ))
+        })
+    }
+
+    /// The inner result is that of the model rule for notes and notifications. `is_last` is false if the step evaluates again.
     pub(super) fn check_evaluation(
         &mut self,
         turn: &Turn<'_>,
         node: &Alerts,
         samples: &Samples<'_>,
+        is_last: bool,
         cases: &mut Cases,
-    ) -> Checked {
+    ) -> Checked<Checked> {
         let at_ms = samples.at_ms;
         let (mut notes, mut firing) = (vec![Reason::Evaluates { at_ms }], Vec::new());
         let mut must_notify = turn.options.watchdog;
@@ -159,7 +174,9 @@ impl Rules {
                 own.map(|(_, labels)| labels.to_string()).collect()
             };
             rule.advance(returned, at_ms);
-            rule.compare(node, at_ms)?;
+            if is_last {
+                rule.compare(node, at_ms)?;
+            }
             let after = rule.state();
             notes.extend(match (before, after) {
                 _ if before == after => None,
@@ -172,10 +189,7 @@ impl Rules {
             must_notify |= before == Some(true) || after == Some(true);
             firing.extend((after == Some(true)).then_some(name));
         }
-        turn.must_note(is_about_alerts, &notes)?;
-        turn.must_send(
-            is_notification,
-            must_notify.then_some((PAGER, Message::Alerts(at_ms, firing))).as_slice(),
-        )
+        let due = must_notify.then_some((PAGER, Message::Alerts(at_ms, firing)));
+        Ok(turn.must_note(is_about_alerts, &notes).and(turn.must_send(is_notification, due.as_slice())))
     }
 }

@@ -14,10 +14,10 @@ const RETAINED_BATCHES: usize = 256;
 const UNSYNCED_MAX: usize = 64;
 
 #[derive(PartialEq)]
-struct Batch {
+pub(super) struct Batch {
     /// The number of documents before it.
-    first: u64,
-    lines: Vec<Line>,
+    pub(super) first: u64,
+    pub(super) lines: Vec<Line>,
 }
 
 struct Promise {
@@ -120,15 +120,37 @@ impl Index {
         }
         Some(Record::Segment(first, lines))
     }
+}
 
-    fn answer(&self, search: &str) -> Answer {
-        let Some(terms) = Term::all_of(search) else { return Answer::Invalid };
-        let Some(searchable) = self.searchable else { return Answer::Unavailable };
+/// The node chooses when a durable batch becomes searchable, and when an old one leaves retention. `stored` is its disk.
+pub(super) fn check_search(turn: &Turn<'_>, stored: &[Batch]) -> Checked {
+    let Role::Index(node) = &turn.node.role else { return Ok(()) };
+    let documents = node.durable.unwrap_or(0);
+    let durable = stored.last().map_or(0, |batch| batch.first + batch.lines.len() as u64);
+    require!(
+        documents <= durable,
+        "treats {documents} documents as durable, but its disk has only {durable}",
+        "把 {documents} 个文档视为已持久化，但磁盘上只有 {durable} 个"
+    );
+    let Some(Input::Request { command: Command::Search(text), .. }) = turn.input else { return Ok(()) };
+    let Some(reply) = turn.replies().find(|reply| **reply != Answer::Unavailable) else { return Ok(()) };
+    let retained: u64 = node.segments.iter().map(|it| it.lines.len() as u64).sum();
+    let oldest =
+        if node.segments.len() < RETAINED_BATCHES { 0 } else { node.documents().saturating_sub(retained) };
+    let due = Term::all_of(text).map_or(Answer::Invalid, |terms| {
         let lines =
-            self.retained.iter().filter(|batch| batch.first < searchable).flat_map(|batch| &batch.lines);
+            stored.iter().filter(|it| (oldest..documents).contains(&it.first)).flat_map(|it| &it.lines);
         let hits = lines.filter(|line| terms.iter().all(|term| term.matches(line)));
         Answer::Hits(hits.clone().count() as u64, hits.rev().take(3).copied().collect())
-    }
+    });
+    require!(
+        *reply == due,
+        "has {} as its reply to the search “{text}”, but should have {}",
+        "对搜索“{text}”的响应是 {}，但应为 {}",
+        reply.words(),
+        due.words()
+    );
+    Ok(())
 }
 
 impl Incarnation for Index {
@@ -150,26 +172,16 @@ impl Incarnation for Index {
                 }
             }
             Input::Request { command: Command::Search(text), .. } => {
-                let (reply, due) = (turn.replies().next(), self.answer(text));
-                require!(
-                    reply == Some(&due),
-                    "has {} as its reply to the search “{text}”, but should have {}",
-                    "对搜索“{text}”的响应是 {}，但应为 {}",
-                    reply.words(),
-                    due.words()
-                );
+                same(
+                    evidence_word!("its unavailability", "不可用状态"),
+                    turn.replies().any(|reply| *reply == Answer::Unavailable),
+                    self.searchable.is_none() && Term::all_of(text).is_some(),
+                )?;
             }
             _ => {}
         }
         turn.must_write(record.as_slice(), |records| stored_batches(records) == self.retained)?;
         turn.must_send(|_| true, &acknowledgments)?;
-        let durable = turn.durable.documents;
-        if let Some(documents) = self.searchable.filter(|documents| *documents > durable) {
-            return Err(evidence!(
-                "treats {documents} documents as durable, but its disk has only {durable}",
-                "把 {documents} 个文档视为已持久化，但磁盘上只有 {durable} 个"
-            ));
-        }
         let Role::Index(node) = &turn.node.role else { return Ok(()) };
         same(
             evidence_word!("the number of its searchable documents", "可搜索的文档数"),

@@ -4,6 +4,7 @@ mod alerts;
 mod cases;
 mod commands;
 mod draws;
+mod guarantees;
 mod index;
 mod log;
 mod nodes;
@@ -11,6 +12,7 @@ mod pager;
 mod prometheus;
 mod queries;
 mod reference;
+mod rule_names;
 mod scrapes;
 mod server;
 mod setups;
@@ -74,7 +76,11 @@ impl Checkable for Monitoring {
     const OPERATION_KINDS: &'static [&'static str] = &["load change", "slow server"];
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![PerNode::<Self, nodes::Process>::boxed(setup), Box::new(nodes::Replies)]
+        vec![
+            PerNode::<Self, nodes::Process>::boxed(setup),
+            Box::new(nodes::Replies),
+            PerNode::<Self, guarantees::Guarantees>::boxed(setup),
+        ]
     }
 
     /// `servers` counts the servers. The four other roles are added.

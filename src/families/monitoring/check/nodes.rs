@@ -1,48 +1,42 @@
 //! Gives each incarnation of a node the checkers of its role, and shows them its steps and its disk.
 
-use std::collections::BTreeMap;
-
 use lamplight_check::audit::Audit;
-use lamplight_check::node_step::{NodeModel, NodeStep, Stop};
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::Recovered;
-use lamplight_protocol::{EffectBody, Input, NodeId};
+use lamplight_protocol::{EffectBody, Input};
 use lamplight_sim::{Cluster, Step};
 
 use super::cases::Cases;
-use super::turn::{Checked, Durable, Incarnation, Turn, same};
-use super::{index, log, pager, prometheus, server, shipper, source};
+use super::rule_names::{DISK, REQUESTS, ROUNDS, SHIPPING};
+use super::turn::{Checked, Incarnation, Turn, same};
+use super::{index, log, prometheus, server, shipper, source};
 use crate::protocol::{Answer, Command, INDEX, Monitoring, PAGER, PROMETHEUS, Record, SOURCE};
 
-pub(super) struct Process(Vec<Box<dyn Incarnation>>);
+pub(super) struct Process(Vec<Part>);
 
-#[derive(Default)]
-pub(super) struct Shared {
-    durable: BTreeMap<NodeId, Durable>,
-    cases: Cases,
+type Part = (CheckedRule, Box<dyn Incarnation>);
+
+fn part(rule: CheckedRule, started: Checked<impl Incarnation + 'static>) -> Result<Part, Stop> {
+    Ok((rule, Box::new(started.under(rule)?)))
 }
 
-impl Shared {
-    fn turn<'a>(&self, step: &'a NodeStep<'a, Monitoring>) -> Turn<'a> {
-        Turn { step, durable: self.durable.get(&step.id).copied().unwrap_or_default() }
-    }
-}
-
-fn start(turn: &Turn<'_>, disk: &Recovered<Record>, cases: &mut Cases) -> Checked<Vec<Box<dyn Incarnation>>> {
+fn start(turn: &Turn<'_>, disk: &Recovered<Record>, cases: &mut Cases) -> Result<Vec<Part>, Stop> {
     turn.must_send(|_| true, &[])?;
     if turn.id == PAGER {
-        return Ok(vec![Box::new(pager::Pager::start(turn)?)]);
+        return Ok(Vec::new());
     }
-    let (log, records) = (Box::new(log::Log::start(turn, disk, cases)?), &disk.records);
+    let (log, records) = (part(DISK, log::Log::start(turn, disk, cases))?, &disk.records);
     Ok(match turn.id {
-        SOURCE => vec![log, Box::new(source::Source::start(turn, records)?)],
-        PROMETHEUS => vec![log, Box::new(prometheus::Prometheus::start(turn, records)?)],
-        INDEX => vec![log, Box::new(index::Index::start(turn, records)?)],
+        SOURCE => vec![log, part(REQUESTS, source::Source::start(turn, records))?],
+        PROMETHEUS => vec![log, part(ROUNDS, prometheus::Prometheus::start(turn, records))?],
+        INDEX => vec![log, part(SHIPPING, index::Index::start(turn, records))?],
         _ => vec![
             log,
-            Box::new(server::Server::start(turn, records)?),
-            Box::new(shipper::Shipper::start(turn, records)?),
+            part(REQUESTS, server::Server::start(turn, records))?,
+            part(SHIPPING, shipper::Shipper::start(turn, records))?,
         ],
     })
 }
@@ -81,50 +75,39 @@ fn check_reply(turn: &Turn<'_>, input: &Input<Monitoring>) -> Checked {
 pub(super) struct Replies;
 
 impl StepChecker<Monitoring> for Replies {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("monitoring/nodes")
+    fn rule(&self) -> CheckedRule {
+        REQUESTS
     }
 
     fn step(&mut self, cluster: &Cluster<Monitoring>, step: &Step<'_, Monitoring>) -> Option<String> {
         let step = &NodeStep::of(cluster, step)?;
-        let finding = check_reply(&Turn { step, durable: Durable::default() }, step.input?).err()?;
+        let finding = check_reply(&Turn { step }, step.input?).err()?;
         Some(format!("{} {finding}", step.id))
     }
 }
 
 impl NodeModel<Monitoring> for Process {
-    type Shared = Shared;
+    type Shared = Cases;
+
+    const RULE: CheckedRule = REQUESTS;
 
     fn start(
         step: &mut NodeStep<'_, Monitoring>,
         _: Option<Self>,
-        shared: &mut Shared,
+        cases: &mut Cases,
     ) -> Result<Option<Self>, Stop> {
         // The step's own writes have not reached the disk yet. After a kill, it includes unsynced records.
-        Ok(Some(Process(start(&shared.turn(step), &step.disk(), &mut shared.cases)?)))
+        Ok(Some(Process(start(&Turn { step }, &step.disk(), cases)?)))
     }
 
-    fn step(&mut self, step: &mut NodeStep<'_, Monitoring>, shared: &mut Shared) -> Result<(), Stop> {
+    fn step(&mut self, step: &mut NodeStep<'_, Monitoring>, cases: &mut Cases) -> Result<(), Stop> {
         let Some(input) = step.input else { return Ok(()) };
-        let turn = shared.turn(step);
+        let turn = Turn { step };
         check_reply(&turn, input)?;
-        Ok(self.0.iter_mut().try_for_each(|checker| checker.input(&turn, input, &mut shared.cases))?)
+        self.0.iter_mut().try_for_each(|(rule, checker)| checker.input(&turn, input, cases).under(*rule))
     }
 
-    fn durable(shared: &mut Shared, node: NodeId, record: &Record) {
-        let durable = shared.durable.entry(node).or_default();
-        match record {
-            Record::Round(round) => durable.newest_round_ms = Some(round.at_ms),
-            Record::Segment(first, lines) => durable.documents = first + lines.len() as u64,
-            _ => {}
-        }
-    }
-
-    fn replaced(shared: &mut Shared, node: NodeId) {
-        shared.durable.remove(&node);
-    }
-
-    fn audit(shared: &Shared, audit: &mut Audit) {
-        shared.cases.audit(audit);
+    fn audit(cases: &Cases, audit: &mut Audit) {
+        cases.audit(audit);
     }
 }

@@ -5,8 +5,8 @@ use lamplight_check::evidence_word;
 use lamplight_protocol::Input;
 
 use super::cases::Cases;
-use super::turn::{Checked, Incarnation, Turn, same};
-use crate::protocol::{Message, Monitoring, Name, Reason, Role, Timer};
+use super::turn::{Checked, Turn, same};
+use crate::protocol::{Message, Name, Reason, Role, Timer};
 
 #[derive(Default)]
 pub(super) struct Pager {
@@ -25,13 +25,6 @@ fn is_page(why: &Reason) -> bool {
 }
 
 impl Pager {
-    pub(super) fn start(turn: &Turn<'_>) -> Checked<Pager> {
-        let pager = Pager::default();
-        turn.must_set(Timer::Silence, Some(patience_us(turn)))?;
-        pager.check_state(turn)?;
-        Ok(pager)
-    }
-
     fn firing(&self) -> &[Name] {
         self.newest.as_ref().map_or(&[], |(_, names)| names)
     }
@@ -46,13 +39,13 @@ impl Pager {
         )?;
         same(evidence_word!("the number of its pages", "呼叫次数"), pager.pages, self.pages)
     }
-}
 
-impl Incarnation for Pager {
-    fn input(&mut self, turn: &Turn<'_>, input: &Input<Monitoring>, cases: &mut Cases) -> Checked {
+    /// The inner result is that of the model rule for its timer and messages.
+    pub(super) fn step(&mut self, turn: &Turn<'_>, cases: &mut Cases) -> Checked<Checked> {
         let (mut notes, mut timer_us) = (Vec::new(), None);
-        match input {
-            Input::Message { message: Message::Alerts(at_ms, names), .. }
+        match turn.input {
+            None => timer_us = Some(patience_us(turn)),
+            Some(Input::Message { message: Message::Alerts(at_ms, names), .. })
                 if self.newest.as_ref().is_none_or(|(newest_ms, _)| at_ms > newest_ms) =>
             {
                 for name in turn.options.alerts.iter().map(|rule| Name::new(&rule.alert)) {
@@ -65,7 +58,7 @@ impl Incarnation for Pager {
                 (self.newest, self.has_watchdog_paged) = (Some((*at_ms, names.clone())), false);
                 timer_us = Some(patience_us(turn));
             }
-            Input::Timer(Timer::Silence) => {
+            Some(Input::Timer(Timer::Silence)) => {
                 cases.expirations += self.firing().len() as u64;
                 notes.extend(self.firing().first().map(|_| Reason::Expires));
                 notes.extend(turn.options.watchdog.then_some(Reason::WatchdogPages));
@@ -75,8 +68,10 @@ impl Incarnation for Pager {
         }
         self.pages += notes.iter().filter(|why| is_page(why)).count() as u64;
         turn.must_note(|why| is_page(why) || matches!(why, Reason::Clears { .. } | Reason::Expires), &notes)?;
-        turn.must_set(Timer::Silence, timer_us)?;
-        turn.must_send(|_| true, &[])?;
-        self.check_state(turn)
+        self.check_state(turn)?;
+        if !self.firing().is_empty() || (turn.options.watchdog && !self.has_watchdog_paged) {
+            turn.must_run(Timer::Silence)?;
+        }
+        Ok(turn.must_set(Timer::Silence, timer_us).and(turn.must_send(|_| true, &[])))
     }
 }

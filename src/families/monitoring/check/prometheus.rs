@@ -3,14 +3,13 @@
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::Input;
 
-use super::alerts::Rules;
 use super::cases::Cases;
 use super::commands::{INVALID_QUERIES, VALID_QUERIES};
 use super::reference::{Query, Samples};
 use super::scrapes::Scrapes;
 use super::turn::{Checked, Incarnation, Turn, Unsynced, same};
 use super::words::Words;
-use crate::protocol::{Answer, Command, Monitoring, Record};
+use crate::protocol::{Answer, Command, Monitoring, Reason, Record};
 
 enum Awaited {
     Recovery,
@@ -19,81 +18,78 @@ enum Awaited {
 
 pub(super) struct Prometheus {
     scrapes: Scrapes,
-    rules: Rules,
     unsynced: Unsynced<Awaited>,
     is_ready: bool,
 }
 
-fn samples<'a>(scrapes: &'a Scrapes, turn: &Turn<'_>) -> Samples<'a> {
-    Samples {
-        rounds: &scrapes.written,
-        visible: scrapes.written.len() - scrapes.unsynced,
-        at_ms: scrapes.newest_visible().map_or(0, |round| round.at_ms),
-        is_version_3: turn.options.prometheus_3,
+pub(super) fn check_query(text: &str, answer: &Answer, samples: &Samples<'_>, cases: &mut Cases) -> Checked {
+    let vector = match answer {
+        Answer::Invalid if VALID_QUERIES.contains(&text) => {
+            return Err(evidence!("refuses the valid query {text}", "拒绝了有效的查询 {text}"));
+        }
+        Answer::Vector(_) if INVALID_QUERIES.contains(&text) => {
+            return Err(evidence!("accepts the invalid query {text}", "接受了无效的查询 {text}"));
+        }
+        Answer::Vector(vector) => vector,
+        _ => return Ok(()),
+    };
+    let Some(mut expected) = Query::parse(text).and_then(|query| query.evaluate(samples)) else {
+        cases.undecided_results += 1;
+        return Ok(());
+    };
+    cases.compared_results += 1;
+    let mut actual: Vec<_> = vector.iter().map(|(labels, value)| (labels.to_string(), *value)).collect();
+    actual.sort_unstable_by(|a, b| a.0.cmp(&b.0));
+    expected.sort_unstable_by(|a, b| a.0.cmp(&b.0));
+    let mut pairs = actual.iter().zip(&expected);
+    if actual.len() == expected.len() && pairs.all(|(a, b)| a.0 == b.0 && b.1.rounds_to(a.1.millionths())) {
+        return Ok(());
     }
+    let actual: Vec<_> = actual.iter().map(|(labels, value)| format!("{{{labels}}} {value}")).collect();
+    let expected: Vec<_> =
+        expected.iter().map(|(labels, it)| format!("{{{labels}}} {:.6}", it.value)).collect();
+    let (actual, expected, at_ms) = (actual.join(", "), expected.join(", "), samples.at_ms);
+    Err(evidence!(
+        "evaluates {text} at {at_ms} ms as [{actual}], but its samples give [{expected}]",
+        "在 {at_ms} ms 对 {text} 求值得到 [{actual}]，但按其样本应为 [{expected}]"
+    ))
 }
 
 impl Prometheus {
     pub(super) fn start(turn: &Turn<'_>, records: &[Record]) -> Checked<Prometheus> {
-        let (scrapes, rules) = (Scrapes::start(turn, records)?, Rules::new(turn.options));
-        if let Some(node) = turn.node.prometheus() {
-            if !scrapes.are_retained_in(node.tsdb.newest_first()) {
-                let (actual, stored) = (node.tsdb.newest_first().count(), scrapes.written.len());
-                return Err(evidence!(
-                    "restarts with {actual} rounds that differ from the {stored} in its log",
-                    "重启后有 {actual} 轮样本，与其日志中的 {stored} 轮不同"
-                ));
-            }
-            rules.check_unchanged(turn, &node.alerts)?;
+        let scrapes = Scrapes::start(turn, records)?;
+        if let Some(node) = turn.node.prometheus()
+            && !scrapes.are_retained_in(node.tsdb.newest_first())
+        {
+            let (actual, stored) = (node.tsdb.newest_first().count(), scrapes.written.len());
+            return Err(evidence!(
+                "restarts with {actual} rounds that differ from the {stored} in its log",
+                "重启后有 {actual} 轮样本，与其日志中的 {stored} 轮不同"
+            ));
         }
         let mut unsynced = Unsynced::new();
         unsynced.hold(turn, Awaited::Recovery)?;
-        Ok(Prometheus { scrapes, rules, unsynced, is_ready: false })
+        Ok(Prometheus { scrapes, unsynced, is_ready: false })
     }
 
-    fn check_query(&self, turn: &Turn<'_>, text: &str, cases: &mut Cases) -> Checked {
-        let vector = match turn.replies().next() {
-            Some(Answer::Invalid) if !VALID_QUERIES.contains(&text) => return Ok(()),
-            _ if INVALID_QUERIES.contains(&text) => {
-                return Err(evidence!("accepts the invalid query {text}", "接受了无效的查询 {text}"));
-            }
-            Some(Answer::Unavailable) if !self.is_ready => return Ok(()),
-            Some(Answer::Vector(vector)) if self.is_ready => vector,
-            answer => {
+    fn check_readiness(&self, turn: &Turn<'_>, text: &str) -> Checked {
+        match (turn.replies().next(), self.is_ready) {
+            (Some(Answer::Invalid), _)
+            | (Some(Answer::Unavailable), false)
+            | (Some(Answer::Vector(_)), true) => Ok(()),
+            (answer, _) => {
                 let when = if self.is_ready {
                     evidence_word!("after", "之后")
                 } else {
                     evidence_word!("before", "之前")
                 };
-                return Err(evidence!(
+                Err(evidence!(
                     "replies {} to the query {text}, {when} its log is durable",
                     "在日志持久化{when}以 {} 响应查询 {text}",
                     answer.words()
-                ));
+                ))
             }
-        };
-        let samples = samples(&self.scrapes, turn);
-        let Some(mut expected) = Query::parse(text).and_then(|query| query.evaluate(&samples)) else {
-            cases.undecided_results += 1;
-            return Ok(());
-        };
-        cases.compared_results += 1;
-        let mut actual: Vec<_> = vector.iter().map(|(labels, value)| (labels.to_string(), *value)).collect();
-        actual.sort_unstable_by(|a, b| a.0.cmp(&b.0));
-        expected.sort_unstable_by(|a, b| a.0.cmp(&b.0));
-        let mut pairs = actual.iter().zip(&expected);
-        if actual.len() == expected.len() && pairs.all(|(a, b)| a.0 == b.0 && b.1.rounds_to(a.1.millionths()))
-        {
-            return Ok(());
         }
-        let actual: Vec<_> = actual.iter().map(|(labels, value)| format!("{{{labels}}} {value}")).collect();
-        let expected: Vec<_> =
-            expected.iter().map(|(labels, it)| format!("{{{labels}}} {:.6}", it.value)).collect();
-        let (actual, expected, at_ms) = (actual.join(", "), expected.join(", "), samples.at_ms);
-        Err(evidence!(
-            "evaluates {text} at {at_ms} ms as [{actual}], but its samples give [{expected}]",
-            "在 {at_ms} ms 对 {text} 求值得到 [{actual}]，但按其样本应为 [{expected}]"
-        ))
     }
 }
 
@@ -121,20 +117,10 @@ impl Incarnation for Prometheus {
             node.tsdb.last().map(|round| round.at_ms),
             visible_ms,
         )?;
-        if let Some(at_ms) = visible_ms.filter(|_| self.is_ready && visible_ms > turn.durable.newest_round_ms)
-        {
-            return Err(evidence!(
-                "uses the samples of {at_ms} ms, which are not durable on its disk",
-                "使用了 {at_ms} ms 的样本，但它们尚未在磁盘上持久化"
-            ));
-        }
         if let Input::Request { command: Command::Query(text), .. } = input {
-            self.check_query(turn, text, cases)?;
+            self.check_readiness(turn, text)?;
         }
-        if has_new_samples {
-            self.rules.check_evaluation(turn, &node.alerts, &samples(&self.scrapes, turn), cases)
-        } else {
-            self.rules.check_unchanged(turn, &node.alerts)
-        }
+        let due = visible_ms.filter(|_| has_new_samples).map(|at_ms| Reason::Evaluates { at_ms });
+        turn.must_note(|why| matches!(why, Reason::Evaluates { .. }), due.as_slice())
     }
 }

@@ -9,7 +9,10 @@ use super::cases::Cases;
 use super::draws::{Exponential, Share};
 use super::reference::series::{BOUNDS_SECONDS, COLUMN_NAMES};
 use super::turn::{Checked, Incarnation, Turn, same};
-use crate::protocol::{Message, Metrics, Monitoring, Operation, Record, Role, SOURCE, Timer};
+use crate::protocol::{Message, Metrics, Monitoring, Operation, Reason, Record, Role, SOURCE, Timer};
+
+/// More than a server's slots and queue can hold.
+const OPEN_MAX: usize = 4_096;
 
 #[derive(Clone, Copy)]
 struct Job {
@@ -22,10 +25,6 @@ pub(super) struct Server {
     slowdown_percent: u32,
     in_service: BTreeMap<u16, Job>,
     queue: VecDeque<Job>,
-    rejected: u64,
-    /// For each bound, the served requests that took at most that long.
-    at_most: [u64; 8],
-    latency_sum_us: u64,
     service_times: Exponential,
     tails: Share,
 }
@@ -56,27 +55,6 @@ impl Server {
             server.station.slowdown_percent(),
             self.slowdown_percent,
         )
-    }
-
-    fn check_metrics(&self, metrics: &Metrics) -> Checked {
-        let [.., served] = self.at_most;
-        let others = [self.latency_sum_us, served, self.queue.len() as u64];
-        let counts = [served, self.rejected].into_iter().chain(self.at_most).chain(others);
-        for (column, (count, (metric, code, le))) in counts.zip(COLUMN_NAMES).enumerate() {
-            let exposed = metrics.get(column);
-            if exposed != count {
-                let series = match (code, le) {
-                    ("", "") => metric.to_owned(),
-                    (_, "") => format!("{metric}{{code=\"{code}\"}}"),
-                    _ => format!("{metric}{{le=\"{le}\"}}"),
-                };
-                return Err(evidence!(
-                    "exposes {exposed} for {series}, but the true value is {count}",
-                    "为 {series} 暴露的值是 {exposed}，但真实值是 {count}"
-                ));
-            }
-        }
-        Ok(())
     }
 
     /// The oldest waiting request starts exactly if a slot is free.
@@ -149,18 +127,12 @@ impl Incarnation for Server {
                     self.queue.push_back(Job { request, arrived_us: turn.clock_us() });
                     None
                 } else {
-                    self.rejected += 1;
                     Some((SOURCE, Message::Response(request, 503)))
                 }
             }
-            Input::Timer(Timer::Service(slot)) => self.in_service.remove(&slot).map(|job| {
-                let latency_us = turn.clock_us().saturating_sub(job.arrived_us);
-                self.latency_sum_us += latency_us;
-                for (count, bound) in self.at_most.iter_mut().zip(BOUNDS_SECONDS) {
-                    *count += u64::from(latency_us as f64 / 1e6 <= bound);
-                }
-                (SOURCE, Message::Response(job.request, 200))
-            }),
+            Input::Timer(Timer::Service(slot)) => {
+                self.in_service.remove(&slot).map(|job| (SOURCE, Message::Response(job.request, 200)))
+            }
             Input::Message { from, message: Message::Scrape(at_ms) } => {
                 let Some((_, Message::Metrics(_, metrics))) = turn.sends().next() else {
                     return Err(evidence!(
@@ -168,7 +140,6 @@ impl Incarnation for Server {
                         "没有响应 {at_ms} ms 的抓取"
                     ));
                 };
-                self.check_metrics(metrics)?;
                 Some((from, Message::Metrics(at_ms, *metrics)))
             }
             _ => None,
@@ -177,5 +148,75 @@ impl Incarnation for Server {
         turn.must_send(|message| !matches!(message, Message::Bulk(_)), send.as_slice())?;
         self.check_slowdown(turn)?;
         self.check_service(turn)
+    }
+}
+
+/// The true counts of a server, from its requests and responses.
+#[derive(Default)]
+pub(super) struct Counts {
+    /// The latest requests without a response, newest first.
+    open: VecDeque<Job>,
+    rejected: u64,
+    /// For each bound, the served requests that took at most that long.
+    at_most: [u64; 8],
+    latency_sum_us: u64,
+}
+
+impl Counts {
+    pub(super) fn step(&mut self, turn: &Turn<'_>, waiting: usize) -> Checked {
+        if let Some((_, &Message::Request(request))) = turn.message() {
+            self.open.push_front(Job { request, arrived_us: turn.clock_us() });
+            self.open.truncate(OPEN_MAX);
+        }
+        for effect in turn.effects {
+            match &effect.body {
+                EffectBody::Send { message: Message::Response(request, status), .. } => {
+                    self.count(*request, *status, effect.why, turn.clock_us())
+                }
+                EffectBody::Send { message: Message::Metrics(_, metrics), .. } => {
+                    self.check_metrics(metrics, waiting)?
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    fn count(&mut self, request: u64, status: u16, why: Reason, now_us: u64) {
+        // The server's own latency only selects among the copies of a duplicated request.
+        let claimed_us = if let Reason::Responds { latency_us, .. } = why { latency_us } else { 0 };
+        let copies = self.open.iter().enumerate().filter(|(_, job)| job.request == request);
+        let latencies = copies.map(|(at, job)| (at, now_us.saturating_sub(job.arrived_us)));
+        let Some((at, latency_us)) = latencies.min_by_key(|(_, us)| us.abs_diff(claimed_us)) else { return };
+        self.open.remove(at);
+        if status != 200 {
+            self.rejected += 1;
+            return;
+        }
+        self.latency_sum_us += latency_us;
+        for (count, bound) in self.at_most.iter_mut().zip(BOUNDS_SECONDS) {
+            *count += u64::from(latency_us as f64 / 1e6 <= bound);
+        }
+    }
+
+    fn check_metrics(&self, metrics: &Metrics, waiting: usize) -> Checked {
+        let [.., served] = self.at_most;
+        let others = [self.latency_sum_us, served, waiting as u64];
+        let counts = [served, self.rejected].into_iter().chain(self.at_most).chain(others);
+        for (column, (count, (metric, code, le))) in counts.zip(COLUMN_NAMES).enumerate() {
+            let exposed = metrics.get(column);
+            if exposed != count {
+                let series = match (code, le) {
+                    ("", "") => metric.to_owned(),
+                    (_, "") => format!("{metric}{{code=\"{code}\"}}"),
+                    _ => format!("{metric}{{le=\"{le}\"}}"),
+                };
+                return Err(evidence!(
+                    "exposes {exposed} for {series}, but the true value is {count}",
+                    "为 {series} 暴露的值是 {exposed}，但真实值是 {count}"
+                ));
+            }
+        }
+        Ok(())
     }
 }

@@ -20,16 +20,8 @@ pub(super) trait Incarnation {
     fn input(&mut self, turn: &Turn<'_>, input: &Input<Monitoring>, cases: &mut Cases) -> Checked;
 }
 
-/// What is durable on a node's disk, read back from its bytes.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Durable {
-    pub(super) newest_round_ms: Option<u64>,
-    pub(super) documents: u64,
-}
-
 pub(super) struct Turn<'a> {
     pub(super) step: &'a NodeStep<'a, Monitoring>,
-    pub(super) durable: Durable,
 }
 
 impl<'a> Deref for Turn<'a> {

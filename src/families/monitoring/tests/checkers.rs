@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lamplight_check::judge::DiskReader;
+use lamplight_check::judge::{DiskReader, Judge};
 use lamplight_check::step_checker::Checkers;
 use lamplight_monitoring::Monitoring;
 use lamplight_monitoring::protocol::{Answer, Message, Metrics, Observer, Reason, Record, Timer, Violation};
@@ -111,7 +111,7 @@ fn each_checker_objects_to_a_falsified_effect() {
         (|it| !matches!(it.why, Reason::Resolves { .. }), "TargetDown resolves"),
         (
             change!(Body::Send { message: Message::Alerts(_, names), .. } => names.clear()),
-            "should send Alerts",
+            "misinforms the pager",
         ),
         (|it| !matches!(it.why, Reason::Pages { .. }), "a page for TargetDown"),
         (|it| !matches!(it.body, Body::Reply { .. }), "the requests that it replies to"),
@@ -183,4 +183,32 @@ fn a_corrupted_disk_excuses_only_its_last_record() {
     });
     assert_eq!(samples, Some(Violation::SampleDurability { at_ms: 5_000 }));
     assert!(matches!(documents, Some(Violation::IndexDurability { recovered: 0, .. })), "{documents:?}");
+}
+
+/// Tells the checkers of the shippers' records but not of the index's, so that shipped lines seem lost.
+struct SpoolsOnly(Checkers<Monitoring>, Vec<&'static str>);
+
+impl Watcher<Monitoring> for SpoolsOnly {
+    fn wants_details(&self) -> bool {
+        true
+    }
+
+    fn step(&mut self, cluster: &Cluster<Monitoring>, step: &Step<'_, Monitoring>) {
+        self.1.extend(self.0.violation(cluster, step).map(|found| found.rule.name));
+        for effect in step.effects {
+            if let Body::Append { record: record @ Record::Line(line) } = &effect.body {
+                self.0.durable(line.host, record.clone());
+            }
+        }
+    }
+}
+
+#[test]
+fn the_guarantees_rest_on_the_disks() {
+    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup(json!({}))), 1), Scratch::default());
+    let mut watcher = SpoolsOnly(Checkers::new(cluster.setup()), Vec::new());
+    while cluster.now_us() < 5_000_000 {
+        cluster.step(&mut scratch, &mut watcher).unwrap();
+    }
+    assert_eq!(watcher.1, ["monitoring/queries", "monitoring/search", "monitoring/spool"]);
 }
