@@ -3,7 +3,9 @@
 mod gluster;
 mod hdfs;
 mod log;
+mod responses;
 mod roles;
+mod rule_names;
 mod sessions;
 mod words;
 

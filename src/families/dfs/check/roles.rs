@@ -6,13 +6,15 @@
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
-use lamplight_check::node_step::{NodeModel, NodeStep, Stop, extra_and_missing};
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop, Under, extra_and_missing};
 pub(super) use lamplight_check::node_step::{TimerChange, Verdict};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence, require};
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{EffectBody, Input, NodeId, Participant};
 
 use super::log::Log;
+use super::rule_names::LOG;
 use super::words::{Worded, list};
 
 /// One step of one node.
@@ -136,6 +138,9 @@ pub(super) trait Contracted: Worded {
         disk: Recovered<Self::Record>,
     ) -> Verdict<Option<Box<dyn Contract<Self>>>>;
 
+    /// The rule that this node's contract checks.
+    fn rule(node: NodeId, options: &Self::Options) -> CheckedRule;
+
     /// The messages that wait for a sync, without the first `skipped`.
     fn waiting(&self, skipped: usize) -> Vec<(NodeId, Self::Message)>;
 
@@ -151,6 +156,7 @@ pub(super) struct Incarnation<P: Participant> {
 impl<P: Contracted> NodeModel<P> for Incarnation<P> {
     /// The nonce of each node's previous incarnation.
     type Shared = BTreeMap<NodeId, u32>;
+    const RULE: CheckedRule = LOG;
     const PROPERTY: Option<&'static str> = Some("rules of each role");
 
     fn start(
@@ -174,7 +180,7 @@ impl<P: Contracted> NodeModel<P> for Incarnation<P> {
         let mut turn = Turn { step, sent: Vec::new() };
         if let Input::Synced(sync) = input {
             log.on_synced(*sync, direct)?;
-            contract.step(&turn, input)?;
+            contract.step(&turn, input).under(P::rule(step.id, step.options))?;
             return Ok(log.step(turn.rewritten().map_or(&[], |_| effects), Vec::new(), false)?);
         }
         let held = step.node.waiting(log.held());
@@ -184,7 +190,7 @@ impl<P: Contracted> NodeModel<P> for Incarnation<P> {
             ));
         }
         turn.sent.extend(direct.chain(held.iter().cloned()));
-        contract.step(&turn, input)?;
+        contract.step(&turn, input).under(P::rule(step.id, step.options))?;
         log.check_sends(effects, contract.skips_sync())?;
         log.step(effects, held, contract.skips_sync())?;
         require!(

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lamplight_check::Checkable;
+use lamplight_check::rule::RuleKind;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_dfs::{Gluster, Hdfs};
 use lamplight_protocol::{Effect, EffectBody, NodeId};
@@ -46,7 +47,7 @@ impl<P: Checkable> Watcher<P> for Doctor<P> {
                 self.changed = Some(kind(effect));
             }
         }
-        for checker in &mut self.checkers {
+        for checker in self.checkers.iter_mut().filter(|checker| checker.rule().kind == RuleKind::Model) {
             let finding = checker.step(cluster, &Step { effects: &effects, ..*step });
             assert!(finding.is_none() || self.changed.is_some(), "{finding:?}");
             self.is_noticed |= finding.is_some();

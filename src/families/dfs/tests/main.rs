@@ -5,6 +5,7 @@
 mod contracts;
 mod evidence;
 mod field;
+mod guarantees;
 mod headlines;
 mod liveness;
 mod options;

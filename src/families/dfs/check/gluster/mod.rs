@@ -6,6 +6,7 @@ mod contracts;
 mod transaction;
 mod volume;
 mod words;
+mod writes;
 
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
@@ -16,6 +17,7 @@ use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
+use super::responses::Responses;
 use super::roles::Incarnation;
 use super::{audit_convergence, draw_name, draw_text, draw_unreliable_network};
 use crate::protocol::Word;
@@ -39,10 +41,10 @@ fn unhealed(cluster: &Cluster<Gluster>) -> impl Iterator<Item = (Word, NodeId)> 
         node.iter().flat_map(Gluster::files).map(move |(file, copy)| (id, file, copy))
     });
     copies.filter_map(move |(id, file, copy)| {
-        let others = options.set_of(file, nodes).iter().filter(|other| !options.is_arbiter(*other));
+        let others = options.set_of(file, nodes).iter().filter(|other| volume::stores_data(*other, options));
         let mut others = others.filter_map(|other| cluster.node(other)?.copy(file));
-        let differs = !options.is_arbiter(id) && others.any(|other| other.content != copy.content);
-        (copy.needs_heal() || differs).then_some((file, id))
+        let differs = volume::stores_data(id, options) && others.any(|other| other.content != copy.content);
+        (!volume::is_clean(&copy) || differs).then_some((file, id))
     })
 }
 
@@ -60,7 +62,11 @@ impl Checkable for Gluster {
     type Judge = ();
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![PerNode::<Self, Incarnation<Self>>::boxed(setup)]
+        vec![
+            PerNode::<Self, Incarnation<Self>>::boxed(setup),
+            PerNode::<Self, Responses>::boxed(setup),
+            Box::<writes::Writes>::default(),
+        ]
     }
 
     const STEPS: u32 = 2_000;

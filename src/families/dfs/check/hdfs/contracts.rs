@@ -1,14 +1,19 @@
 //! Which contract each node of an HDFS cluster gets.
 
 use lamplight_check::require;
+use lamplight_check::rule::CheckedRule;
 use lamplight_protocol::NodeId;
 use lamplight_protocol::wal::{Recovered, Tail};
 
 use super::data_node::DataNodeContract;
 use super::name_node::NameNodeContract;
 use super::writer::WriterContract;
+use crate::check::responses::Acknowledging;
 use crate::check::roles::{Contract, Contracted, Turn, Verdict};
-use crate::protocol::hdfs::{Hdfs, Message, NAME_NODE, Record, Role};
+use crate::check::rule_names;
+use crate::protocol::hdfs::{
+    Answer, BlockId, Hdfs, Message, NAME_NODE, Options, Record, Response, Role, Stage,
+};
 
 impl Contracted for Hdfs {
     fn contract(turn: &Turn<'_, Self>, disk: Recovered<Record>) -> Verdict<Option<Box<dyn Contract<Self>>>> {
@@ -38,6 +43,14 @@ impl Contracted for Hdfs {
         Ok(Some(Box::new(NameNodeContract::start(turn, &disk.records)?)))
     }
 
+    fn rule(node: NodeId, options: &Options) -> CheckedRule {
+        match node {
+            NAME_NODE => rule_names::NAME_NODE,
+            _ if node.0 <= options.writers => rule_names::WRITER,
+            _ => rule_names::DATA_NODE,
+        }
+    }
+
     fn waiting(&self, skipped: usize) -> Vec<(NodeId, Message)> {
         self.held(skipped)
     }
@@ -54,5 +67,43 @@ impl Contracted for Hdfs {
                 | Message::ReplicaUpdated(_)
                 | Message::CommitSync(_)
         )
+    }
+}
+
+#[derive(PartialEq)]
+pub(in crate::check) enum Exchange {
+    Call(u32),
+    Pipeline(BlockId, u32),
+    Recovery(u32),
+}
+
+impl Acknowledging for Hdfs {
+    type Exchange = Exchange;
+
+    fn request(message: &Message, options: &Options) -> Option<Exchange> {
+        match message {
+            Message::Call(caller, _) => Some(Exchange::Call(caller.number)),
+            Message::Downstream(_, Stage::Create(_) | Stage::Packet { sync: false, .. }) => None,
+            Message::Downstream(_, Stage::Finalize) if options.close_without_sync => None,
+            Message::Downstream(envelope, _) => {
+                Some(Exchange::Pipeline(envelope.block.id, envelope.sequence))
+            }
+            Message::UpdateReplica(block) => Some(Exchange::Recovery(block.stamp)),
+            _ => None,
+        }
+    }
+
+    fn acknowledgement(message: &Message) -> Option<Exchange> {
+        match *message {
+            Message::Response(_, Response::Later(_) | Response::Refused(_)) => None,
+            Message::Response(number, _) => Some(Exchange::Call(number)),
+            Message::Ack(block, sequence, None) => Some(Exchange::Pipeline(block, sequence)),
+            Message::ReplicaUpdated(block) => Some(Exchange::Recovery(block.stamp)),
+            _ => None,
+        }
+    }
+
+    fn is_written(answer: &Answer) -> bool {
+        matches!(answer, Answer::Written { .. })
     }
 }

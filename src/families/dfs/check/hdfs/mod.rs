@@ -4,6 +4,7 @@ mod contracts;
 mod data_node;
 mod due;
 mod name_node;
+mod namespace;
 mod recovery;
 mod words;
 mod writer;
@@ -18,11 +19,12 @@ use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
 use self::recovery::{RecoveryChecker, is_unrecoverable};
+use super::responses::Responses;
 use super::roles::Incarnation;
 use super::{audit_convergence, draw_name, draw_text, draw_unreliable_network};
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::{
-    Answer, Block, BlockId, Command, Error, Hdfs, NAME_NODE, Operation, Options, Role,
+    Answer, Block, BlockId, Command, Error, Hdfs, NAME_NODE, Operation, Options, ReplicaState, Role,
 };
 
 const WRITERS: u16 = 2;
@@ -50,11 +52,40 @@ fn exemption(cluster: &Cluster<Hdfs>) -> Option<&'static str> {
     })
 }
 
+/// A file that existed at step `synced` stays until a client asks to delete it, and is gone once a later deletion is done.
+fn check_existence(file: &str, inode: u32, synced: u32, history: &[OperationOf<Hdfs>]) -> Option<String> {
+    let deletions =
+        || history.iter().filter(|it| matches!(&it.command, Command::Delete { file: same } if same == file));
+    let may_go = deletions().next().map_or(u32::MAX, |first| first.asked);
+    let gone = deletions().find_map(|it| match it.answered {
+        Some((at, Answer::Done)) if it.asked > synced => Some(at),
+        _ => None,
+    });
+    let mut reads = history.iter().filter(|it| {
+        it.asked > synced && matches!(&it.command, Command::Read { file: same } if same == file)
+    });
+    reads.find_map(|read| match read.answered.as_ref()? {
+        (_, Answer::Data(same, _)) if *same == inode => (gone? < read.asked).then(|| {
+            evidence!("{} read {file} after its deletion", "{} 在 {file} 删除之后仍读到了它", read.client)
+        }),
+        (at, Answer::Data(..) | Answer::Failed(Error::NotFound)) if *at < may_go => Some(evidence!(
+            "{file} vanished after an hsync, although no client deleted it",
+            "{file} 在 hsync 之后消失了，但没有客户端删除过它"
+        )),
+        _ => None,
+    })
+}
+
 impl Checkable for Hdfs {
     type Judge = ();
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![PerNode::<Self, Incarnation<Self>>::boxed(setup), Box::<RecoveryChecker>::default()]
+        vec![
+            PerNode::<Self, Incarnation<Self>>::boxed(setup),
+            Box::<RecoveryChecker>::default(),
+            PerNode::<Self, Responses>::boxed(setup),
+            PerNode::<Self, namespace::Namespace>::boxed(setup),
+        ]
     }
 
     const STEPS: u32 = 2_500;
@@ -184,6 +215,9 @@ impl Checkable for Hdfs {
             else {
                 continue;
             };
+            if let Some(found) = check_existence(file, *inode, *ended, history) {
+                return Judgement::Broken(found);
+            }
             for read in history.iter().filter(|read| read.asked > *ended) {
                 if let Some((_, Answer::Data(same, data))) = &read.answered
                     && same == inode
@@ -242,7 +276,9 @@ impl Checkable for Hdfs {
                 continue;
             }
             let actual = data_nodes().filter(|node| replicas(*node).any(|replica| replica.id == block.id));
-            if holders.len() != wanted || !actual.eq(holders.iter().copied()) {
+            let mut copies = data_nodes().flat_map(replicas).filter(|replica| replica.id == block.id);
+            let are_current = copies.all(|replica| replica.summary() == (block, ReplicaState::Finalized));
+            if !are_current || holders.len() != wanted || !actual.eq(holders.iter().copied()) {
                 return Some(evidence!(
                     "{} does not have exactly {wanted} replicas that are all current",
                     "{} 的副本不是恰好 {wanted} 个且全部为最新",

@@ -5,9 +5,11 @@
 use lamplight_check::calm::Calm;
 use lamplight_check::evidence;
 use lamplight_check::expectations::round_trip_us;
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_sim::{Cluster, Step};
 
+use crate::check::rule_names::RECOVERY_ENDS;
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::{Block, BlockId, Hdfs, NAME_NODE};
 
@@ -32,8 +34,8 @@ pub(super) fn is_unrecoverable(cluster: &Cluster<Hdfs>, block: Block) -> bool {
 }
 
 impl StepChecker<Hdfs> for RecoveryChecker {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("dfs/recovery")
+    fn rule(&self) -> CheckedRule {
+        RECOVERY_ENDS
     }
 
     fn step(&mut self, cluster: &Cluster<Hdfs>, step: &Step<'_, Hdfs>) -> Option<String> {

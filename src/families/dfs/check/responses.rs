@@ -1,0 +1,105 @@
+//! What an acknowledgement promises in any implementation: the change is on disk, and is not made again.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop, Under};
+use lamplight_check::require;
+use lamplight_check::rule::CheckedRule;
+use lamplight_protocol::{ClientId, EffectBody, NodeId, RequestId};
+
+use super::rule_names::{AT_MOST_ONCE, DURABLE_RESPONSE};
+use super::words::Worded;
+
+/// Twice as many requests as can wait for one disk.
+const REQUESTS_MAX: usize = 512;
+
+pub(super) trait Acknowledging: Worded {
+    /// Matches a request with its acknowledgement.
+    type Exchange: PartialEq;
+
+    /// `None` unless the request's change must be durable when it is acknowledged.
+    fn request(message: &Self::Message, options: &Self::Options) -> Option<Self::Exchange>;
+
+    fn acknowledgement(message: &Self::Message) -> Option<Self::Exchange>;
+
+    fn is_written(answer: &Self::Answer) -> bool;
+}
+
+/// The latest writes that an incarnation has acknowledged to clients.
+pub(super) struct Responses(VecDeque<(ClientId, RequestId)>);
+
+impl<P: Acknowledging> NodeModel<P> for Responses {
+    /// Each node's latest requests, with the record of each until that is durable.
+    type Shared = BTreeMap<NodeId, VecDeque<((NodeId, P::Exchange), Option<P::Record>)>>;
+    const RULE: CheckedRule = DURABLE_RESPONSE;
+
+    fn start(
+        step: &mut NodeStep<'_, P>,
+        _: Option<Self>,
+        shared: &mut Self::Shared,
+    ) -> Result<Option<Self>, Stop> {
+        shared.remove(&step.id);
+        Ok(Some(Responses(VecDeque::new())))
+    }
+
+    fn durable(shared: &mut Self::Shared, node: NodeId, record: &P::Record) {
+        for (_, pending) in shared.entry(node).or_default() {
+            pending.take_if(|pending| pending == record);
+        }
+    }
+
+    /// A checkpoint stands for records that never reach the disk themselves.
+    fn replaced(shared: &mut Self::Shared, node: NodeId) {
+        shared.entry(node).or_default().iter_mut().for_each(|(_, pending)| *pending = None);
+    }
+
+    fn step(&mut self, step: &mut NodeStep<'_, P>, shared: &mut Self::Shared) -> Result<(), Stop> {
+        let requests = shared.entry(step.id).or_default();
+        let request =
+            step.message().and_then(|(from, message)| Some((from, P::request(message, step.options)?)));
+        // A retry may log another record, for which the first response need not wait.
+        if let Some(request) = request.filter(|new| requests.iter().all(|(old, _)| old != new)) {
+            let record = step.effects.iter().find_map(|effect| match &effect.body {
+                EffectBody::Append { record } => Some(record.clone()),
+                _ => None,
+            });
+            requests.push_front((request, record));
+            requests.truncate(REQUESTS_MAX);
+        }
+        for (to, message) in step.sends() {
+            let Some(request) = P::acknowledgement(message).map(|exchange| (to, exchange)) else { continue };
+            require!(
+                requests
+                    .iter()
+                    .find(|(known, _)| *known == request)
+                    .is_none_or(|(_, record)| record.is_none()),
+                "sends {} to {to} before the records behind it are durable",
+                "在相关记录持久化之前就向 {to} 发送了 {}",
+                P::message_words(message)
+            );
+        }
+        self.check_repetition(step).under(AT_MOST_ONCE)
+    }
+}
+
+impl Responses {
+    /// A cached response follows the client's retry. One that follows a node's message ends an execution.
+    fn check_repetition<P: Acknowledging>(&mut self, step: &NodeStep<'_, P>) -> Result<(), String> {
+        let written = step.effects.iter().find_map(|effect| match &effect.body {
+            EffectBody::Reply { client, request, answer } if P::is_written(answer) => {
+                Some((*client, *request))
+            }
+            _ => None,
+        });
+        let Some((client, request)) = step.message().and(written) else { return Ok(()) };
+        require!(
+            !self.0.contains(&(client, request)),
+            "executes request {} of {client} twice",
+            "把 {client} 的请求 {} 执行了两次",
+            request.0
+        );
+        self.0.push_front((client, request));
+        self.0.truncate(REQUESTS_MAX);
+        Ok(())
+    }
+}
