@@ -8,11 +8,16 @@ use std::sync::Arc;
 
 use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
-use lamplight_protocol::{ClientId, Effect, EffectBody, NodeId, RequestId};
+use lamplight_check::rule::RuleViolation;
+use lamplight_protocol::{ClientId, Effect, EffectBody, Input, NodeId, RequestId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use super::freshness::Freshness;
+use super::rule_names::{
+    CAUSALITY, DISK, DURABLE_WRITES, FRESH_READS, MONOTONIC_MEMBERSHIP, SAFE_COLLECTION,
+};
 use super::words::{self, Content};
+use super::writes::Writes;
 use crate::protocol::disruption::has_stable_order;
 use crate::protocol::store::{
     Answer, Command, Dot, Dynamo, Entry, Message, Options, Place, Reason, Record, Ring, Sessions, Siblings,
@@ -51,6 +56,8 @@ pub struct StoreJudge {
     /// Counts what became durable.
     count: u64,
     found: Option<String>,
+    older_entry: Option<String>,
+    writes: Writes,
 }
 
 /// What a disk holds.
@@ -134,6 +141,8 @@ impl Judge<Dynamo> for StoreJudge {
                 || options.vector_entries_max >= u32::from(setup.clients),
             count: 0,
             found: None,
+            older_entry: None,
+            writes: Writes::default(),
             options,
         }
     }
@@ -178,18 +187,51 @@ impl Judge<Dynamo> for StoreJudge {
     }
 
     fn step(&mut self, cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) -> Option<RuleViolation> {
         self.note(step);
         self.freshness.observe(cluster, step);
         if let Some(node) = step.party.and_then(|party| party.node()) {
             self.dropped_with_the_log(node);
         }
-        let found = self.found.take();
-        let found = found.or_else(|| self.told_of_what_is_nowhere(step));
-        let found = found.or_else(|| self.acknowledged(cluster, step));
-        let found = found.or_else(|| self.joined(cluster, step));
-        let found = found.or_else(|| self.read(step));
-        found.or_else(|| self.collected_too_early(cluster))
+        // All of them run, because some keep state and a run may continue after a finding.
+        let unwritten = self.writes.check(step, &self.options, |dot| !self.dots.contains_key(dot));
+        let found = [
+            (CAUSALITY, self.found.take().or_else(|| superseded_sibling(step))),
+            (MONOTONIC_MEMBERSHIP, self.older_entry.take()),
+            (DURABLE_WRITES, self.acknowledged(cluster, step)),
+            (DURABLE_WRITES, self.joined(cluster, step).or_else(|| discarded_disk(cluster, step))),
+            (FRESH_READS, self.read(step)),
+            (SAFE_COLLECTION, self.collected_too_early(cluster)),
+            (DISK, self.told_of_what_is_nowhere(step)),
+        ];
+        unwritten.or(found.into_iter().find_map(|(rule, evidence)| Some(rule.violated(evidence?))))
     }
+}
+
+fn superseded_sibling(step: &Step<'_, Dynamo>) -> Option<String> {
+    let Happening::Answered { command, answer: Answer::Versions { siblings }, .. } = step.happening else {
+        return None;
+    };
+    let is_covered = |version: &&Version| siblings.iter().any(|other| other.context.covers(&version.dot));
+    // Forged contexts can cover each other in a cycle, in which no version is the successor.
+    let mut latest = siblings.iter().filter(|version| !is_covered(version));
+    let old = latest.find_map(|new| siblings.iter().find(|old| new.context.covers(&old.dot)))?;
+    let (key, value) = (command.key(), words::version(old));
+    Some(evidence!(
+        "a read of {key} returned {value} beside a version that superseded it",
+        "对 {key} 的读取同时返回了{value}和已取代它的版本"
+    ))
+}
+
+/// A lost disk excuses lost writes and stale reads, so the node's word for it is not enough.
+fn discarded_disk(cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) -> Option<String> {
+    let node = step.party?.node()?;
+    step.effects.iter().find(|effect| matches!(effect.why, Reason::DiskLost { .. }))?;
+    (cluster.host(node)?.disk.harms() == 0)
+        .then(|| evidence!("{node} discarded its intact disk", "{node} 丢弃了完好磁盘上的数据"))
 }
 
 impl StoreJudge {
@@ -331,7 +373,7 @@ impl StoreJudge {
         let before = disk.entries.insert(about, entry).unwrap_or_default();
         if entry.number < before.number {
             let (number, was) = (entry.number, before.number);
-            self.found.get_or_insert(evidence!(
+            self.older_entry.get_or_insert(evidence!(
                 "{node} replaced {about}'s membership entry {was} with the older entry {number}",
                 "{node} 用较旧的成员记录 {number} 取代了 {about} 的成员记录 {was}"
             ));
@@ -406,15 +448,23 @@ impl StoreJudge {
 
     /// A write that a client is told of is on W disks.
     fn acknowledged(&self, cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) -> Option<String> {
+        let is_relayed = matches!(
+            step.happening,
+            Happening::Input {
+                input: Some(Input::Message { message: Message::ForwardAnswer { .. }, .. }) | None,
+                ..
+            }
+        );
         step.effects.iter().find_map(|effect| {
-            let (place, dot) = match (&effect.body, effect.why) {
+            let is_relayed = is_relayed && !matches!(effect.why, Reason::WriteAcknowledged { .. });
+            let (place, dot) = match (&effect.body, is_relayed) {
                 (
                     EffectBody::Reply { answer: Answer::Written { place, dot }, .. }
                     | EffectBody::Send {
                         message: Message::ForwardAnswer { answer: Answer::Written { place, dot }, .. },
                         ..
                     },
-                    Reason::WriteAcknowledged { .. },
+                    false,
                 ) => (place, dot),
                 _ => return None,
             };
@@ -502,7 +552,11 @@ impl StoreJudge {
         match (command, answer) {
             (_, Answer::Written { place, dot }) => {
                 self.told.entry(place.clone()).or_default().push((*dot, step.time_us));
-                None
+                if matches!(command, Command::Put { .. }) {
+                    None
+                } else {
+                    self.left_behind(place, dot, *since_us)
+                }
             }
             (Command::Get { key }, Answer::Versions { siblings }) if self.freshness.count_read() => {
                 let place = Place::of(key);
@@ -532,6 +586,24 @@ impl StoreJudge {
             }
             _ => None,
         }
+    }
+
+    /// An update or a delete begins with a read. Where that is fresh, it replaces every earlier write.
+    fn left_behind(&self, place: &Place, dot: &Dot, since_us: u64) -> Option<String> {
+        let made = self.made.get(place)?.iter().rfind(|known| known.dot == *dot)?;
+        let may_be_cut =
+            (1..=made.replaces.iter().len()).contains(&(self.options.vector_entries_max as usize));
+        let (missed, _) = self.told.get(place).filter(|_| !may_be_cut)?.iter().find(|(earlier, at_us)| {
+            *at_us < since_us
+                && self.freshness.guarantees(earlier)
+                && !made.includes(earlier)
+                && !self.gone.get(place).is_some_and(|gone| gone.covers(earlier))
+        })?;
+        let (key, value) = (&place.key, words::content(&self.dots.get(missed)?.1));
+        Some(evidence!(
+            "an update or delete of {key} missed {value}, acknowledged before it began",
+            "对 {key} 的更新或删除漏掉了在它开始之前已确认的{value}"
+        ))
     }
 
     /// A tombstone goes only when no owner has anything older that was there before it.

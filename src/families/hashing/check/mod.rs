@@ -8,8 +8,10 @@
 mod commands;
 mod freshness;
 mod judge;
+mod rule_names;
 mod rules;
 mod words;
+mod writes;
 
 use std::collections::BTreeSet;
 
@@ -89,6 +91,19 @@ fn expose_stale_replicas(setup: &mut ClusterSetup<Dynamo>, faults: &mut FaultMod
     }
     let keys = if stream.chance(500_000) { 4 } else { 30 };
     setup.workload = Some(Workload { think_us_mean: 20_000, keys, ..Workload::default() });
+}
+
+/// A wrong refill shows only if a read trusts that replica alone. So refills are frequent and slow, and R is 1.
+fn expose_refills(setup: &mut ClusterSetup<Dynamo>, faults: &mut FaultModel) {
+    let options = &mut setup.options;
+    (options.read_quorum, options.write_quorum) = (1, options.replicas);
+    (options.initial_keys, options.chunk_keys) = (40, 1);
+    *faults = Dynamo::fault_model(setup);
+    faults.lose_disks_again_and_again(1);
+    // A node that is out of reach gets removed, which ends the guarantee.
+    let chaos = &mut faults.chaos;
+    (chaos.partition, chaos.cut, chaos.pause, chaos.lose_disk) = (0, 0, 0, 8);
+    chaos.restart *= 4;
 }
 
 /// Sets one option to a value that [`Checkable::draw_setup`] never draws.
@@ -217,7 +232,8 @@ impl Checkable for Dynamo {
         } else if stream.between(0, 7) == 7 && setup.options.write_quorum > 1 {
             faults.lose_disks_again_and_again(setup.options.write_quorum - 1);
         }
-        if variant.chance(500_000) {
+        let is_fresh = variant.chance(500_000);
+        if is_fresh {
             require_fresh_reads(setup, faults, &mut variant);
         } else if variant.chance(100_000) {
             // Replicas age a tombstone at different times, and compare their trees often in between.
@@ -228,6 +244,9 @@ impl Checkable for Dynamo {
         }
         if variant.chance(300_000) {
             draw_unusual_option(setup, &mut variant);
+        }
+        if is_fresh && setup.options.replicas > 1 && !faults.stragglers && variant.chance(250_000) {
+            expose_refills(setup, faults);
         }
     }
 

@@ -1,10 +1,12 @@
 //! Each set of step rules reports a step from which one effect was removed.
 
-use lamplight_hashing::protocol::store::{Dynamo, Message, Operation, Options, Record, Timer};
+use lamplight_hashing::protocol::store::{
+    DiskLoss, Dynamo, Message, Operation, Options, Reason, Record, Timer,
+};
 use lamplight_protocol::NodeId;
 use lamplight_protocol::{Effect, EffectBody};
-use lamplight_sim::{ClusterSetup, Intervention, Scripted, Workload};
-use lamplight_testkit::step_checkers::{expect_undecided, finding_without};
+use lamplight_sim::{Cluster, ClusterSetup, Intervention, Scratch, Scripted, Workload};
+use lamplight_testkit::step_checkers::{Doctor, Doctored, expect_undecided, finding_without};
 
 type Choice = fn(&Effect<Dynamo>) -> bool;
 
@@ -62,4 +64,39 @@ fn an_overloaded_node_leaves_the_run_undecided() {
         disk n3 sync_us_min=30s sync_us_max=30s
         wait 5s"#,
     );
+}
+
+/// The run goes on after the model's own findings.
+fn expect_violation(text: &str, options: Options, doctor: Doctor<Dynamo>) {
+    let workload = Some(Workload { keys: 1, think_us_mean: 1_000, ..Workload::default() });
+    let mut setup = ClusterSetup { nodes: 3, clients: 3, options, workload, ..ClusterSetup::default() };
+    setup.network.loss_ppm = 200_000;
+    let mut cluster = Cluster::new(setup.into(), 0);
+    let mut watcher = Doctored::new(&cluster, doctor);
+    (0..6_000).for_each(|_| drop(cluster.step(&mut Scratch::default(), &mut watcher)));
+    assert!(watcher.findings.iter().any(|found| found.contains(text)), "{:?}", watcher.findings);
+}
+
+#[test]
+fn an_acknowledged_write_needs_a_version() {
+    expect_violation("no node stored it", Options::default(), |effect| {
+        !matches!(effect.body, EffectBody::Append { .. })
+    });
+}
+
+#[test]
+fn a_node_cannot_claim_to_have_lost_an_intact_disk() {
+    expect_violation("discarded its intact disk", Options::default(), |effect| {
+        if matches!(effect.why, Reason::Started { .. }) {
+            effect.why = Reason::DiskLost { loss: DiskLoss::Empty };
+        }
+        true
+    });
+}
+
+#[test]
+fn an_update_replaces_earlier_writes_where_reads_are_fresh() {
+    let mut options = Options { sloppy_quorum: false, read_repair: false, ..Options::default() };
+    options.break_rules.read_of_too_few = true;
+    expect_violation("an update or delete of", options, |_| true);
 }

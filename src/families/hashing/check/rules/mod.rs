@@ -19,12 +19,14 @@ mod versions;
 
 use std::rc::Rc;
 
-use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop, Verdict};
+use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop, Under, Verdict};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::{Effect, Input};
 use lamplight_sim::ClusterSetup;
 
 use self::facts::{Facts, Shared};
+use super::rule_names::{ANTI_ENTROPY, DISK, HANDOFF, MEMBERSHIP, REPLICA, REQUESTS, TRANSFERS};
 use crate::protocol::store::Dynamo;
 
 /// A node sheds load at 1,024 requests or 4,096 actions that wait for its disk. The rules do not describe that.
@@ -46,39 +48,44 @@ trait Rules {
 
 struct Process {
     facts: Facts,
-    rules: [Box<dyn Rules>; 6],
+    rules: [(CheckedRule, Box<dyn Rules>); 6],
 }
 
 impl Process {
     fn new(facts: Facts) -> Process {
-        let rules: [Box<dyn Rules>; 6] = [
-            Box::<membership::MembershipRules>::default(),
-            Box::<requests::RequestRules>::default(),
-            Box::<replica::ReplicaRules>::default(),
-            Box::new(handoff::HandoffRules::new(&facts)),
-            Box::<transfer::TransferRules>::default(),
-            Box::new(anti_entropy::AntiEntropyRules::new(&facts)),
+        let rules: [(_, Box<dyn Rules>); 6] = [
+            (MEMBERSHIP, Box::<membership::MembershipRules>::default()),
+            (REQUESTS, Box::<requests::RequestRules>::default()),
+            (REPLICA, Box::<replica::ReplicaRules>::default()),
+            (HANDOFF, Box::new(handoff::HandoffRules::new(&facts))),
+            (TRANSFERS, Box::<transfer::TransferRules>::default()),
+            (ANTI_ENTROPY, Box::new(anti_entropy::AntiEntropyRules::new(&facts))),
         ];
         Process { facts, rules }
     }
 
-    fn check(&mut self, input: Option<&Input<Dynamo>>, effects: &[Effect<Dynamo>], node: &Dynamo) -> Verdict {
+    fn check(
+        &mut self,
+        input: Option<&Input<Dynamo>>,
+        effects: &[Effect<Dynamo>],
+        node: &Dynamo,
+    ) -> Result<(), Stop> {
         let Process { facts, rules } = self;
         if let Some(input) = input {
             facts.input(input);
-            rules.iter_mut().try_for_each(|rules| rules.input(input, facts))?;
+            rules.iter_mut().try_for_each(|(name, rules)| rules.input(input, facts).under(*name))?;
         }
         for effect in effects {
-            rules.iter_mut().try_for_each(|rules| rules.effect(effect, facts))?;
+            rules.iter_mut().try_for_each(|(name, rules)| rules.effect(effect, facts).under(*name))?;
             facts.effect(effect)?;
         }
         facts.compare(node)?;
-        rules.iter_mut().try_for_each(|rules| rules.finish(node, facts))
+        rules.iter_mut().try_for_each(|(name, rules)| rules.finish(node, facts).under(*name))
     }
 
     fn is_overloaded(&self, node: &Dynamo) -> bool {
         let syncs = self.facts.log.syncs_outstanding();
-        self.rules.iter().any(|rules| rules.backlog() >= BACKLOG_MAX)
+        self.rules.iter().any(|(_, rules)| rules.backlog() >= BACKLOG_MAX)
             || syncs >= BACKLOG_MAX
             || syncs > 0 && node.held_for_disk().nth(BACKLOG_MAX).is_some()
     }
@@ -90,6 +97,7 @@ pub(super) fn checker(setup: &ClusterSetup<Dynamo>) -> Box<dyn StepChecker<Dynam
 
 impl NodeModel<Dynamo> for Process {
     type Shared = Rc<Shared>;
+    const RULE: CheckedRule = DISK;
     const PROPERTY: Option<&'static str> = Some("store rules");
 
     fn start(
