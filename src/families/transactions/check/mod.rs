@@ -4,6 +4,7 @@ mod convergence;
 mod draws;
 mod history;
 mod meaning;
+mod rule_names;
 mod steps;
 
 use lamplight_check::audit::{Audit, LIVENESS_AFTER_REPAIR};

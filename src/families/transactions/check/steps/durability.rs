@@ -3,10 +3,12 @@
 use std::collections::BTreeMap;
 
 use lamplight_check::evidence;
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
+use crate::check::rule_names::DURABLE_MAJORITY;
 use crate::protocol::{GroupId, Options, Record, Transactions};
 
 pub(super) struct Durability {
@@ -34,8 +36,8 @@ impl Durability {
 }
 
 impl StepChecker<Transactions> for Durability {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("transactions/durability")
+    fn rule(&self) -> CheckedRule {
+        DURABLE_MAJORITY
     }
 
     fn checks_disks(&self) -> bool {

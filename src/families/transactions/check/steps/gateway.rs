@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::node_step::{Verdict, timer_change};
+use lamplight_check::node_step::{Stop, Under, Verdict, timer_change};
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{ClientId, EffectBody, Input, RequestId};
 
@@ -11,6 +11,7 @@ use super::placement::{Owners, members, slot_of, slots_where};
 use super::transaction::{Outputs, Reply, Transaction};
 use super::{Shared, Step, words};
 use crate::check::meaning::continues;
+use crate::check::rule_names::RPCS;
 use crate::protocol::{
     AbortCause, Answer, Command, GroupId, Message, Operation, Request, Response, ShardId, Timer,
 };
@@ -36,7 +37,7 @@ impl Gateway {
         Gateway { out, transactions, last_requests, latest, begun: 0, awaits_report: false }
     }
 
-    pub(super) fn step(&mut self, step: &Step<'_>, shared: &mut Shared) -> Verdict {
+    pub(super) fn step(&mut self, step: &Step<'_>, shared: &mut Shared) -> Result<(), Stop> {
         match step.input {
             Some(Input::Request { client, request, command }) => {
                 self.on_command(*client, *request, command, step)
@@ -48,7 +49,7 @@ impl Gateway {
             .retain(|number, own| !own.is_done() || self.latest.get(&own.client) == Some(number));
         self.check_replies(step)?;
         self.check_report(step)?;
-        self.out.caller.check(step, shared)?;
+        self.out.caller.check(step, shared).under(RPCS)?;
         let kept = step.node.gateway().map_or(0, |gateway| gateway.transactions.len());
         require!(
             kept <= self.transactions.len(),

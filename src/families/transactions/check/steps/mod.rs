@@ -15,11 +15,13 @@ mod words;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lamplight_check::audit::Audit;
-use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop};
+use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::NodeId;
 use lamplight_sim::ClusterSetup;
 
+use super::rule_names::{GATEWAY, REPLICA};
 use crate::protocol::{CallId, GroupId, Transactions};
 
 type Step<'a> = NodeStep<'a, Transactions>;
@@ -66,6 +68,7 @@ const CASES: [(Case, &str); 7] = [
 impl NodeModel<Transactions> for Role {
     type Shared = Shared;
 
+    const RULE: CheckedRule = REPLICA;
     const STOPS_ALL: bool = true;
 
     fn start(step: &mut Step<'_>, _: Option<Role>, _: &mut Shared) -> Result<Option<Role>, Stop> {
@@ -77,8 +80,8 @@ impl NodeModel<Transactions> for Role {
 
     fn step(&mut self, step: &mut Step<'_>, shared: &mut Shared) -> Result<(), Stop> {
         match self {
-            Role::Gateway(gateway) => Ok(gateway.step(step, shared)?),
-            Role::Replica(replica) => Ok(replica.step(step, shared)?),
+            Role::Gateway(gateway) => gateway.step(step, shared).under(GATEWAY),
+            Role::Replica(replica) => replica.step(step, shared),
         }
     }
 

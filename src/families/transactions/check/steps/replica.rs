@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use lamplight_check::node_step::{Verdict, agree};
+use lamplight_check::node_step::{Stop, Under, Verdict, agree};
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::Input;
 use lamplight_raft::group::{self, Payload};
@@ -12,6 +12,7 @@ use lamplight_raft::group::{self, Payload};
 use super::driver::Driver;
 use super::groups::{Group, Rpc};
 use super::{Shared, Step, caller, words};
+use crate::check::rule_names::{LEADER_DUTIES, STATE_MACHINE};
 use crate::protocol::{Action, Answer, Entry, GroupId, KeyRequest, Machine, Message, Request, Response};
 
 type Raft = group::Group<Machine>;
@@ -60,7 +61,7 @@ impl Replica {
         Replica { id, applied: 0, last_index: 0, proposed: BTreeMap::new(), lead: None }
     }
 
-    pub(super) fn step(&mut self, step: &Step<'_>, shared: &mut Shared) -> Verdict {
+    pub(super) fn step(&mut self, step: &Step<'_>, shared: &mut Shared) -> Result<(), Stop> {
         let raft =
             step.node.raft().ok_or_else(|| evidence!("is not in its Raft group", "不在它的 Raft 组中"))?;
         let mut responses: Responses<'_> = step
@@ -72,15 +73,16 @@ impl Replica {
             .collect();
         let frontier = shared.groups.entry(self.id).or_default().applied;
         let mut due = Vec::from_iter(self.admit(step, raft, frontier, &mut responses)?);
-        self.apply(step, raft, shared, &mut responses)?;
+        self.apply(step, raft, shared, &mut responses).under(STATE_MACHINE)?;
         if let Some(((to, _), response)) = responses.first() {
             return Err(evidence!(
                 "sends {to} the response {}, which no applied entry or current read yields",
                 "向 {to} 发送了响应 {}，但它既不来自已应用的条目，也不来自对最新状态的读取",
                 words::response(response)
-            ));
+            ))
+            .under(STATE_MACHINE);
         }
-        due.extend(self.lead(step, raft, shared)?);
+        due.extend(self.lead(step, raft, shared).under(LEADER_DUTIES)?);
         self.check_proposals(raft, &due)?;
         if let Some(Input::Request { client, request, .. }) = step.input {
             require!(

@@ -59,7 +59,11 @@ impl Calls {
         ledger: &mut Ledger,
     ) -> Checked {
         match (self.in_flight.get(&(node, id)).copied(), response) {
-            (Some(Call::Timestamp(earlier)), &Response::Timestamp { ts, .. }) => self.issued(ts, earlier),
+            (Some(Call::Timestamp(earlier)), &Response::Timestamp { ts, .. }) => {
+                // A copy of this response is not a second timestamp, even if the gateway lets its retry timer run out.
+                self.ended(node, id);
+                self.issued(ts, earlier)
+            }
             (Some(Call::Get(key, ts)), &Response::Key(KeyResponse::Value { value, .. })) => {
                 ledger.read(key, ts, value)
             }
