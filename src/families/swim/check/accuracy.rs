@@ -2,7 +2,7 @@
 
 use lamplight_check::calm::Calm;
 use lamplight_check::require;
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::NodeId;
 use lamplight_sim::{Cluster, Step};
 
 use super::turn::Verdict;
@@ -13,14 +13,16 @@ pub(super) struct Accuracy {
     calm: Calm,
     /// When a node was last slow or out of the group, or anyone last intervened.
     impaired_us: u64,
+    is_impaired: bool,
 }
 
 impl Accuracy {
-    /// `responsive` holds the nodes that took part and were not slow until this step.
-    pub(super) fn observe(&mut self, cluster: &Cluster<Swim>, step: &Step<'_, Swim>, responsive: NodeSet) {
+    pub(super) fn observe(&mut self, cluster: &Cluster<Swim>, step: &Step<'_, Swim>) {
         self.calm.step(cluster, step);
         let is_intervention = matches!(step.happening, lamplight_sim::Happening::Intervention { .. });
-        if is_intervention || responsive.len() < cluster.setup().nodes {
+        let is_impaired =
+            cluster.nodes().iter().flatten().any(|node| !node.is_active() || node.slow_ms() > 0);
+        if std::mem::replace(&mut self.is_impaired, is_impaired) || is_intervention {
             self.impaired_us = step.time_us;
         }
     }

@@ -5,22 +5,34 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::node_step::{NodeModel, NodeStep, Stop};
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
-use lamplight_sim::{Cluster, Step};
 
-use super::accuracy::Accuracy;
 use super::heartbeats::Deadlines;
 use super::list::is_member;
 use super::member::Duties;
+use super::rule_names::{HEARTBEATS, INCARNATIONS, LIST, OUTPUTS, PROBES};
 use super::turn::{Turn, Verdict};
 use super::words;
 use crate::protocol::{Answer, Belief, Message, Operation, Swim, Timer};
 
 /// How many messages each queue of a slow node holds.
-const QUEUE_MAX: usize = 256;
+pub(super) const QUEUE_MAX: usize = 256;
+
+/// A dropped message hides the random choice that it carried.
+pub(super) fn must_see_sends(step: &NodeStep<'_, Swim>) -> Result<(), Stop> {
+    let is_full = step.node.queued_sends().len() >= QUEUE_MAX;
+    if is_full { Err(Stop::Undecided("a slow node's send queue overflowed")) } else { Ok(()) }
+}
+
+/// The entry on a starting node's disk, unless that is lost or damaged.
+pub(super) fn stored_entry(step: &NodeStep<'_, Swim>) -> Option<Belief> {
+    let disk = step.disk();
+    disk.records.last().copied().filter(|_| !matches!(disk.tail, Tail::Damaged { .. }))
+}
 
 enum Rules {
     Heartbeats(Deadlines),
@@ -39,9 +51,7 @@ pub(super) struct Process {
 impl Process {
     fn new(turn: &mut Turn) -> Process {
         let rules = if turn.options.detector.probes() {
-            let disk = turn.disk();
-            let stored = disk.records.last().filter(|_| !matches!(disk.tail, Tail::Damaged { .. }));
-            Rules::Member(Box::new(Duties::start(stored.copied(), turn)))
+            Rules::Member(Box::new(Duties::start(stored_entry(turn), turn)))
         } else {
             Rules::Heartbeats(Deadlines::start(turn))
         };
@@ -152,7 +162,7 @@ impl Process {
         Ok(())
     }
 
-    fn finish(&mut self, turn: &Turn, shared: &mut Shared) -> Verdict {
+    fn finish(&mut self, turn: &Turn) -> Result<(), Stop> {
         let node = turn.node;
         for (member, listed) in (0..).map(NodeId).zip(node.view()) {
             let due = self.belief(member);
@@ -164,83 +174,52 @@ impl Process {
                 words::belief(due)
             );
         }
-        turn.finish()?;
+        turn.finish().under(OUTPUTS)?;
         match &mut self.rules {
-            Rules::Heartbeats(deadlines) => deadlines.finish(node, turn)?,
-            Rules::Member(duties) => duties.finish(node, turn)?,
-        }
-        require!(
-            shared.first_sequences.get(&turn.id).is_none_or(|first| self.first_sequence() != Some(*first)),
-            "reuses the sequence numbers of its previous process, so a late Ack can complete a new probe",
-            "重复使用上一个进程的序列号，迟到的 Ack 因此可能结束新的探测"
-        );
-        if self.is_active() && self.stall_ms == 0 {
-            shared.responsive.insert(turn.id);
+            Rules::Heartbeats(deadlines) => deadlines.finish(node, turn).under(HEARTBEATS)?,
+            Rules::Member(duties) => {
+                duties.finish(node, turn).under(INCARNATIONS)?;
+                duties.check_health(node).under(PROBES)?;
+            }
         }
         Ok(())
     }
-
-    fn first_sequence(&self) -> Option<u32> {
-        self.duties()?.probes.first_sequence
-    }
 }
 
-#[derive(Default)]
-pub(super) struct Shared {
-    durable: BTreeMap<NodeId, Belief>,
-    /// The first sequence number of each node's previous process that sent a ping.
-    first_sequences: BTreeMap<NodeId, u32>,
-    /// The nodes that take part and are not slow.
-    responsive: NodeSet,
-    accuracy: Accuracy,
-}
+/// Each node's durable entry.
+type Shared = BTreeMap<NodeId, Belief>;
 
 impl NodeModel<Swim> for Process {
     type Shared = Shared;
+    const RULE: CheckedRule = LIST;
     const PROPERTY: Option<&'static str> = Some("detector rules");
 
-    fn start(
-        step: &mut NodeStep<'_, Swim>,
-        earlier: Option<Self>,
-        shared: &mut Shared,
-    ) -> Result<Option<Self>, Stop> {
-        shared.responsive.remove(step.id);
-        shared.first_sequences.extend(earlier.and_then(|old| Some((step.id, old.first_sequence()?))));
+    fn start(step: &mut NodeStep<'_, Swim>, _: Option<Self>, _: &mut Shared) -> Result<Option<Self>, Stop> {
         let turn = &mut Turn::of(step);
         let mut process = Process::new(turn);
-        process.finish(turn, shared)?;
+        process.finish(turn)?;
         Ok(Some(process))
     }
 
     fn step(&mut self, step: &mut NodeStep<'_, Swim>, shared: &mut Shared) -> Result<(), Stop> {
         let Some(input) = step.input else { return Ok(()) };
-        shared.responsive.remove(step.id);
-        if self.stall_ms > 0 && step.node.queued_sends().len() >= QUEUE_MAX {
-            // A dropped message hides the random choice that it carried.
-            return Err(Stop::Undecided("a slow node's send queue overflowed"));
-        }
+        must_see_sends(step)?;
+        let rule = match (input, &self.rules) {
+            (Input::Request { .. }, _) => LIST,
+            (_, Rules::Heartbeats(_)) => HEARTBEATS,
+            (Input::Synced(_), _) => INCARNATIONS,
+            _ => PROBES,
+        };
         let turn = &mut Turn::of(step);
-        self.handle(input, step.node, shared.durable.get(&step.id).copied(), turn)?;
-        self.finish(turn, shared)?;
-        if let Some(accused) = turn.accused {
-            step.report(shared.accuracy.check(accused, step.cluster));
-        }
-        Ok(())
-    }
-
-    fn observe(shared: &mut Shared, cluster: &Cluster<Swim>, step: &Step<'_, Swim>) {
-        shared.accuracy.observe(cluster, step, shared.responsive);
-        if let Some(down) = step.party.and_then(|party| party.node()).filter(|id| cluster.node(*id).is_none())
-        {
-            shared.responsive.remove(down);
-        }
+        self.handle(input, step.node, shared.get(&step.id).copied(), turn).under(rule)?;
+        self.finish(turn)
     }
 
     fn durable(shared: &mut Shared, node: NodeId, record: &Belief) {
-        shared.durable.insert(node, *record);
+        shared.insert(node, *record);
     }
 
     fn replaced(shared: &mut Shared, node: NodeId) {
-        shared.durable.remove(&node);
+        shared.remove(&node);
     }
 }

@@ -92,7 +92,7 @@ impl Deadlines {
         for (id, peer) in (0..).map(NodeId).zip(&mut self.peers) {
             let is_overdue = timer == Timer::Period && peer.deadline_us <= self.period_began_us;
             if id != turn.id && !peer.is_dead && (is_overdue || timer == Timer::Silence(id)) {
-                (peer.is_dead, turn.accused) = (true, Some(id));
+                peer.is_dead = true;
                 turn.may_cancel(Timer::Silence(id));
             }
         }

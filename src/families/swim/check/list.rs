@@ -2,49 +2,60 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::node_step::NodeStep;
 use lamplight_check::require;
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::rumors::Rumors;
 use super::turn::{Turn, Verdict};
 use super::words;
-use crate::protocol::{Belief, Detector, Kind, Message, State, Timer, Update};
-
-/// Entries are ordered by incarnation, and then as alive < suspect < dead < left.
-pub(super) fn rank(belief: Belief) -> (u32, u8) {
-    let state = match belief.state {
-        State::Alive => 0,
-        State::Suspect => 1,
-        State::Dead => 2,
-        State::Left => 3,
-    };
-    (belief.incarnation, state)
-}
-
-pub(super) fn is_member(belief: Belief) -> bool {
-    matches!(belief.state, State::Alive | State::Suspect)
-}
+pub(super) use crate::protocol::monitor::{is_member, rank};
+use crate::protocol::{Belief, Detector, Kind, Message, State, Swim, Timer, Update};
 
 pub(super) fn update(node: NodeId, belief: Belief) -> Update {
     Update { node, belief, accuser: None }
 }
 
-struct Suspicion {
+/// A dead entry in a push-pull exchange counts only as a suspicion.
+pub(super) fn updates_of(message: &Message) -> impl Iterator<Item = Update> {
+    let is_exchange = matches!(message.kind, Kind::PushPull | Kind::PushPullResponse);
+    message.updates.iter().copied().map(move |mut news| {
+        if is_exchange && news.belief.state == State::Dead {
+            news.belief.state = State::Suspect;
+        }
+        news
+    })
+}
+
+pub(super) struct Suspicion {
     since_us: u64,
     min_us: u64,
     /// Lifeguard's k.
     wanted: u16,
-    accusers: NodeSet,
+    pub accusers: NodeSet,
 }
 
 impl Suspicion {
+    /// One that begins now, in a group of this size.
+    pub(super) fn new(size: u16, step: &NodeStep<'_, Swim>) -> Suspicion {
+        let options = step.options;
+        let scale = (1000.0 * libm::log10(size.into()).max(1.0)) as u64;
+        let is_confirmable = options.detector == Detector::Lifeguard && size >= options.confirmations + 2;
+        Suspicion {
+            since_us: step.clock_us(),
+            min_us: options.period_us * u64::from(options.suspicion_periods) * scale / 1000,
+            wanted: if is_confirmable { options.confirmations } else { 0 },
+            accusers: NodeSet::EMPTY,
+        }
+    }
+
     /// The first accuser does not count, and no accuser counts twice (`Confirm` in memberlist's `suspicion.go`).
     fn confirmations(&self) -> u16 {
         self.accusers.len().saturating_sub(1)
     }
 
     /// See `remainingSuspicionTime` in the same file.
-    fn deadline_us(&self) -> u64 {
+    pub(super) fn deadline_us(&self) -> u64 {
         let mut timeout_us = self.min_us;
         if self.confirmations() < self.wanted {
             let share =
@@ -101,15 +112,8 @@ impl List {
     }
 
     fn suspect(&mut self, news: Update, turn: &mut Turn) {
-        let (options, size) = (turn.options, self.members(turn).len() + 1);
-        let scale = (1000.0 * libm::log10(size.into()).max(1.0)) as u64;
-        let is_confirmable = options.detector == Detector::Lifeguard && size >= options.confirmations + 2;
-        let suspicion = Suspicion {
-            since_us: turn.clock_us(),
-            min_us: options.period_us * u64::from(options.suspicion_periods) * scale / 1000,
-            wanted: if is_confirmable { options.confirmations } else { 0 },
-            accusers: news.accuser.into_iter().collect(),
-        };
+        let mut suspicion = Suspicion::new(self.members(turn).len() + 1, turn);
+        suspicion.accusers = news.accuser.into_iter().collect();
         suspicion.must_run(news.node, turn);
         self.suspicions.insert(news.node, suspicion);
     }

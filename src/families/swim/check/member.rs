@@ -3,7 +3,7 @@
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{EffectBody, NodeId, NodeSet, SyncId};
 
-use super::list::{List, rank, update};
+use super::list::{List, rank, update, updates_of};
 use super::probes::Probes;
 use super::turn::{Turn, Verdict};
 use super::words;
@@ -56,14 +56,10 @@ impl Duties {
         if !self.is_active {
             return Ok(());
         }
-        let is_exchange = matches!(message.kind, Kind::PushPull | Kind::PushPullResponse);
-        for mut news in message.updates.iter().copied() {
+        for (news, sent) in updates_of(message).zip(&message.updates) {
             if news.node == turn.id {
-                self.on_claim(from, news.belief, turn);
+                self.on_claim(from, sent.belief, turn);
                 continue;
-            }
-            if is_exchange && news.belief.state == State::Dead {
-                news.belief.state = State::Suspect;
             }
             self.list.learn(news, turn);
         }
@@ -204,6 +200,10 @@ impl Duties {
                 evidence_word!("takes part", "参与成员组")
             }
         );
+        Ok(())
+    }
+
+    pub(super) fn check_health(&self, node: &Swim) -> Verdict {
         let (health, due) = (u16::from(node.health()), self.probes.health);
         require!(
             health == due,

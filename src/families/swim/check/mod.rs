@@ -2,10 +2,12 @@
 
 mod accuracy;
 mod detector;
+mod guarantees;
 mod heartbeats;
 mod list;
 mod member;
 mod probes;
+mod rule_names;
 mod rumors;
 mod turn;
 mod words;
@@ -17,9 +19,23 @@ use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence};
 use lamplight_protocol::{NodeId, Standing, Watched};
 use lamplight_sim::random::Stream;
-use lamplight_sim::{Cluster, ClusterSetup, Intervention, Workload};
+use lamplight_sim::{Cluster, ClusterSetup, Intervention, LinkOptions, Scripted, Workload};
 
 use crate::protocol::{Answer, Detector, Operation, Options, State, Swim};
+
+/// Heavy loss makes suspicions and refutations cross. Then no message arrives, so gossip cannot hide a node's mistake.
+fn flap_then_isolate(setup: &mut ClusterSetup<Swim>, stream: &mut Stream) {
+    let options = &mut setup.options;
+    (options.indirect_probes, options.gossip_fanout, options.confirmations) = (0, 0, 0);
+    options.suspicion_periods = stream.between(4, 12) as u16;
+    let isolated = stream.between(10, 30);
+    let healed = isolated + u64::from(options.suspicion_periods) + 4;
+    let phases = [(1, 500_000), (isolated, 1_000_000), (healed, setup.network.loss_ppm)];
+    setup.script.extend(phases.map(|(periods, loss_ppm)| {
+        let act = Intervention::Network { options: LinkOptions { loss_ppm, ..setup.network } };
+        Scripted { at_us: periods * options.period_us, from_leader: false, act }
+    }));
+}
 
 impl Checkable for Swim {
     type Judge = ();
@@ -28,7 +44,10 @@ impl Checkable for Swim {
     const OPERATION_KINDS: &'static [&'static str] = &["leave", "join", "slow"];
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![PerNode::<Self, detector::Process>::boxed(setup)]
+        vec![
+            PerNode::<Self, detector::Process>::boxed(setup),
+            PerNode::<Self, guarantees::Guarantees>::boxed(setup),
+        ]
     }
 
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Self> {
@@ -90,6 +109,13 @@ impl Checkable for Swim {
                 6 => options.suspicion_periods = stream.between(5, 12) as u16,
                 _ => options.timeout_us = options.period_us * 3 / 2,
             }
+        }
+        // The defaults of format 2.
+        if stream.chance(100_000) {
+            (options.fixed_ack_timeout, options.phi_pause_us) = (true, 300_000);
+        }
+        if options.detector.probes() && stream.chance(150_000) {
+            flap_then_isolate(setup, stream);
         }
     }
 

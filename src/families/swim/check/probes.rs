@@ -30,7 +30,6 @@ pub(super) struct Probes {
     open: Option<Probe>,
     /// By origin: the sequence number of its PingReq, and the ping that was sent for it.
     relayed: BTreeMap<NodeId, (u32, Ping)>,
-    pub first_sequence: Option<u32>,
     last_sequence: Option<u32>,
     pub health: u16,
 }
@@ -55,7 +54,6 @@ impl Probes {
         let Kind::Ping(sequence) = kind else {
             return Err(evidence!("sent {} instead of a Ping", "发送了 {}，而不是 Ping", words::kind(kind)));
         };
-        self.first_sequence.get_or_insert(sequence);
         let last = self.last_sequence.replace(sequence);
         require!(
             last.is_none_or(|last| sequence.wrapping_sub(last).cast_signed() > 0),
@@ -73,7 +71,6 @@ impl Probes {
             0 => (State::Dead, None),
             _ => (State::Suspect, Some(turn.id)),
         };
-        turn.accused = Some(ping.target);
         list.learn(Update { node: ping.target, belief: Belief { incarnation, state }, accuser }, turn);
     }
 

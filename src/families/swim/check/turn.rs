@@ -16,8 +16,6 @@ pub(super) struct Turn<'a> {
     pub sends: VecDeque<(NodeId, &'a Message)>,
     /// The timers that must be set, with their durations in µs, and those that may be canceled.
     pub timers: Vec<(Timer, Option<RangeInclusive<u64>>)>,
-    /// The peer that the node's own probe or timeout has given up on.
-    pub accused: Option<NodeId>,
 }
 
 impl<'a> Deref for Turn<'a> {
@@ -30,7 +28,7 @@ impl<'a> Deref for Turn<'a> {
 
 impl<'a> Turn<'a> {
     pub(super) fn of(step: &'a NodeStep<'a, Swim>) -> Self {
-        Turn { step, sends: step.sends().collect(), timers: Vec::new(), accused: None }
+        Turn { step, sends: step.sends().collect(), timers: Vec::new() }
     }
 
     pub(super) fn peers(&self) -> NodeSet {

@@ -5,7 +5,7 @@ mod context;
 mod heartbeats;
 mod member;
 mod message;
-mod monitor;
+pub(crate) mod monitor;
 mod options;
 mod quality;
 mod reason;

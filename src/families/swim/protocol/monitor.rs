@@ -1,12 +1,15 @@
 //! The invariants, checked after every step. They hold under any timing, because their bounds are in each observer's own
 //! periods and on its own clock.
+//!
+//! The monitor judges the nodes' lists by their inputs and messages. It has its own order of entries and its own bounds, so
+//! that a mistake in the detector's does not excuse itself.
 
 use std::sync::Arc;
 
 use lamplight_protocol::{EffectBody, Fault, Input, Monitor, NodeId, NodeSet, Observation};
 use serde::Serialize;
 
-use super::{Belief, Detector, Options, Quality, Reason, State, SuspicionTimeout, Swim};
+use super::{Belief, Detector, Kind, Options, Quality, Reason, State, Swim, Timer};
 
 /// A violated invariant.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize)]
@@ -27,6 +30,21 @@ pub enum Violation {
     StaleAck { observer: NodeId, member: NodeId },
     /// Update Precedence: `observer` listed `member` as dead or left, and has readmitted it on a mere suspicion.
     Readmitted { observer: NodeId, member: NodeId },
+}
+
+/// Entries are ordered by incarnation, and then as alive < suspect < dead < left.
+pub(crate) fn rank(belief: Belief) -> (u32, u8) {
+    let state = match belief.state {
+        State::Alive => 0,
+        State::Suspect => 1,
+        State::Dead => 2,
+        State::Left => 3,
+    };
+    (belief.incarnation, state)
+}
+
+pub(crate) fn is_member(belief: Belief) -> bool {
+    matches!(belief.state, State::Alive | State::Suspect)
 }
 
 /// What one node knows of one peer.
@@ -61,7 +79,12 @@ impl Entry {
                 longest_us * (1 + 2 * u64::from(options.phi_threshold)) + options.phi_pause_us
             }
             (_, State::Alive) => return self.periods_down > probe_bound(nodes) + 1,
-            (_, State::Suspect) => SuspicionTimeout::of(options, nodes).after(0),
+            (_, State::Suspect) => {
+                let is_confirmable = options.detector == Detector::Lifeguard
+                    && (1..nodes.saturating_sub(1)).contains(&options.confirmations);
+                let periods = u64::from(options.suspicion_periods) * if is_confirmable { 6 } else { 1 };
+                ((periods * options.period_us) as f64 * libm::log10(nodes.into()).max(1.0)) as u64
+            }
         };
         clock_us.saturating_sub(self.news_us) > bound_us
     }
@@ -79,6 +102,10 @@ struct Row {
     period_began_us: u64,
     /// The peers that have been up at some time during its current probe.
     up_during_probe: NodeSet,
+    /// The target of that probe, and its entry when the probe began.
+    probe: Option<(NodeId, Belief)>,
+    /// The senders of the messages that wait for the end of a stall.
+    stalled: NodeSet,
 }
 
 /// The invariants, and the measurements of [`Quality`].
@@ -94,8 +121,10 @@ pub struct SwimMonitor {
     active: NodeSet,
     now_us: u64,
     is_paused: bool,
-    /// Whether this step handles one message, which has at most one update per member.
-    is_one_message: bool,
+    /// The sender, if this step's input is a message, which has at most one update per member.
+    sender: Option<NodeId>,
+    /// Whether its input is the period timer.
+    ends_period: bool,
 }
 
 impl SwimMonitor {
@@ -115,7 +144,7 @@ impl SwimMonitor {
     pub fn is_converged(&self) -> bool {
         let is_right = |observer, node| match self.belief(observer, node) {
             belief if self.active.contains(node) => belief == self.belief(node, node),
-            belief => !belief.state.is_member(),
+            belief => !is_member(belief),
         };
         let nodes = NodeSet::all(self.rows.len() as u16);
         !self.active.is_empty()
@@ -160,10 +189,14 @@ impl SwimMonitor {
         let own = node.view().get(step.node.index())?.incarnation;
         let (ever, on_this_disk) = self.announced.get_mut(step.node.index())?;
         let announced = *on_this_disk;
-        let announces = |why| matches!(why, Reason::Joins(_) | Reason::Refutes(_) | Reason::Leaves);
-        if own < announced || step.effects.iter().any(|effect| announces(effect.why)) {
-            (*ever, *on_this_disk) = (own.max(*ever), own);
+        *on_this_disk = own.min(announced);
+        for effect in step.effects {
+            let EffectBody::Send { message, .. } = &effect.body else { continue };
+            for update in message.updates.iter().filter(|update| update.node == step.node) {
+                *on_this_disk = update.belief.incarnation.max(*on_this_disk);
+            }
         }
+        *ever = (*on_this_disk).max(*ever);
         (own < announced).then_some(Violation::Forgotten { node: step.node, announced, recovered: own })
     }
 
@@ -176,7 +209,7 @@ impl SwimMonitor {
             }
             let old = std::mem::replace(&mut entry.belief, new);
             entry.renew(node.now_us);
-            if !old.state.is_member() {
+            if !is_member(old) {
                 entry.periods_unprobed = 0;
             }
             if member == observer {
@@ -185,52 +218,84 @@ impl SwimMonitor {
             if old.state != new.state {
                 self.quality.count(member, new);
             }
-            if new < old && options.detector.probes() {
+            if rank(new) < rank(old) && options.detector.probes() {
                 violation = Some(Violation::Regressed { observer, member, old, new });
             } else if self.announced.get(member.index()).is_some_and(|(ever, _)| new.incarnation > *ever) {
                 violation = Some(Violation::Forged { observer, member, incarnation: new.incarnation });
-            } else if self.is_one_message && !old.state.is_member() && new.state == State::Suspect {
+            } else if self.sender.is_some() && !is_member(old) && new.state == State::Suspect {
                 violation = Some(Violation::Readmitted { observer, member });
             }
         }
         violation
     }
 
-    fn check_probes(&mut self, step: &Observation<'_, Swim>, clock_us: u64) -> Option<Violation> {
+    /// A heartbeat is news once the node's network thread has read it. So is every entry when the node joins.
+    fn renew_entries(&mut self, step: &Observation<'_, Swim>, node: &Swim, joins: bool) -> Option<()> {
+        let row = Arc::make_mut(self.rows.get_mut(step.node.index())?);
+        if step.options.detector.probes() {
+            if joins {
+                row.probe = None;
+                for entry in &mut row.entries {
+                    *entry = Entry { belief: entry.belief, news_us: node.now_us, ..Entry::default() };
+                }
+            }
+        } else if let Some((from, _)) = node.stall.inbox.0.last() {
+            row.stalled.insert(*from);
+        } else {
+            for from in std::mem::take(&mut row.stalled).iter().chain(self.sender) {
+                row.entries.get_mut(from.index())?.renew(node.now_us);
+            }
+        }
+        Some(())
+    }
+
+    fn check_probes(&mut self, step: &Observation<'_, Swim>, node: &Swim) -> Option<Violation> {
         let observer = step.node;
         let row = Arc::make_mut(self.rows.get_mut(observer.index())?);
-        let (mut violation, mut new_period) = (None, None);
+        let (mut violation, mut target) = (None, None);
         for effect in step.effects {
+            if let EffectBody::Send { to, message } = &effect.body
+                && matches!(message.kind, Kind::Ping(_))
+            {
+                target = target.or(Some(*to));
+            }
             match effect.why {
-                Reason::Probes(target) => new_period = Some(Some(target)),
-                Reason::Alone | Reason::Beats => new_period = Some(None),
-                Reason::Hears { from, .. } => row.entries.get_mut(from.index())?.renew(clock_us),
-                Reason::Joins(_) => {
-                    for entry in &mut row.entries {
-                        *entry = Entry { belief: entry.belief, news_us: clock_us, ..Entry::default() };
-                    }
-                }
+                // A slow node's ping is not on the wire yet.
+                Reason::Probes(queued) if node.slow_ms() > 0 => target = Some(queued),
                 Reason::IsAccused(_) if matches!(effect.body, EffectBody::Sync { .. }) => {
                     self.quality.refutations += 1
                 }
                 Reason::Acked { target, helper } => {
                     self.quality.indirect_acks += u64::from(helper.is_some());
                     if !row.up_during_probe.contains(target) {
+                        row.probe = None;
                         violation = Some(Violation::StaleAck { observer, member: target });
                     }
                 }
                 _ => {}
             }
         }
-        let Some(target) = new_period else { return violation };
+        if !self.ends_period || !self.active.contains(observer) {
+            return violation;
+        }
+        // A probe that leaves its target alive has succeeded, whatever the node calls it.
+        let entry_of = |member: NodeId| Some((member, row.entries.get(member.index())?.belief));
+        if let Some((member, probed)) = std::mem::replace(&mut row.probe, target.and_then(entry_of))
+            && probed.state == State::Alive
+            && entry_of(member) == Some((member, probed))
+            && !row.up_during_probe.contains(member)
+        {
+            violation = Some(Violation::StaleAck { observer, member });
+        }
         row.up_during_probe = self.up;
         // A timer may fire late, so a deadline is missed only if it was before the period that has just ended.
-        let last_period_us = std::mem::replace(&mut row.period_began_us, clock_us);
+        let last_period_us = std::mem::replace(&mut row.period_began_us, node.now_us);
         let nodes = row.entries.len() as u16;
         for (member, entry) in
             (0..).map(NodeId).zip(&mut row.entries).filter(|(member, _)| *member != observer)
         {
-            let is_waiting = target.is_some_and(|target| target != member) && entry.belief.state.is_member();
+            let is_waiting =
+                step.options.detector.probes() && target != Some(member) && is_member(entry.belief);
             entry.periods_unprobed = if is_waiting { entry.periods_unprobed.saturating_add(1) } else { 0 };
             if entry.periods_unprobed == probe_bound(nodes) {
                 violation = Some(Violation::Unprobed { observer, member, periods: entry.periods_unprobed });
@@ -258,7 +323,8 @@ impl Monitor<Swim> for SwimMonitor {
             active: NodeSet::EMPTY,
             now_us: 0,
             is_paused: false,
-            is_one_message: false,
+            sender: None,
+            ends_period: false,
         }
     }
 
@@ -267,7 +333,8 @@ impl Monitor<Swim> for SwimMonitor {
     }
 
     fn observe_input(&mut self, _: NodeId, _: u64, input: &Input<Swim>) {
-        self.is_one_message = matches!(input, Input::Message { .. });
+        self.sender = if let Input::Message { from, .. } = input { Some(*from) } else { None };
+        self.ends_period = matches!(input, Input::Timer(Timer::Period));
     }
 
     fn observe_fault(&mut self, _: u64, fault: Fault) {
@@ -279,17 +346,18 @@ impl Monitor<Swim> for SwimMonitor {
     }
 
     fn observe(&mut self, step: &Observation<'_, Swim>) -> Option<Violation> {
+        let was_active = self.active.contains(step.node);
         self.see_host(step.node, step.subject());
         let violation = step.subject().and_then(|node| {
             let own = self.check_incarnation(step, node);
             let list = self.check_list(step.node, node, step.options);
-            own.or(list).or(self.check_probes(step, node.now_us))
+            self.renew_entries(step, node, !was_active && node.is_active());
+            own.or(list).or(self.check_probes(step, node))
         });
-        self.is_one_message = false;
+        (self.sender, self.ends_period) = (None, false);
         let lists = |observer: NodeId, member: NodeId| {
             let node = step.nodes.get(observer.index()).and_then(Option::as_ref);
-            node.and_then(|node| node.view().get(member.index()))
-                .is_some_and(|belief| belief.state.is_member())
+            node.and_then(|node| node.view().get(member.index())).is_some_and(|belief| is_member(*belief))
         };
         self.quality.await_detection(self.now_us, &lists);
         violation

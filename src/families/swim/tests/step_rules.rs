@@ -6,7 +6,7 @@ use lamplight_protocol::{Effect, EffectBody};
 use lamplight_sim::{Cluster, ClusterSetup, Doer, Intervention, LinkOptions, Scratch};
 use lamplight_swim::Swim;
 use lamplight_swim::protocol::{Kind, Message, Timer};
-use lamplight_testkit::step_checkers::{Doctored, expect_undecided, finding_without};
+use lamplight_testkit::step_checkers::{Doctor, Doctored, expect_undecided, finding_without};
 use serde_json::json;
 
 type Choice = fn(&Effect<Swim>) -> bool;
@@ -79,4 +79,42 @@ fn a_full_send_queue_leaves_the_run_undecided() {
         n1 slow 10000 1
         wait 7s"#,
     );
+}
+
+#[test]
+fn each_guarantee_notices_a_doctored_message() {
+    fn alter(effect: &mut Effect<Swim>, change: fn(&mut Message)) -> bool {
+        if let EffectBody::Send { message, .. } = &mut effect.body {
+            change(message);
+        }
+        true
+    }
+    let cases: [(Doctor<Swim>, &str); 4] = [
+        (
+            |it| {
+                alter(it, |message| {
+                    if let Kind::Ping(sequence) = &mut message.kind {
+                        *sequence += 1_000;
+                    }
+                })
+            },
+            "after a probe without an Ack",
+        ),
+        (|it| alter(it, |message| message.kind = Kind::Gossip), "failed probe or expired timeout"),
+        (|it| alter(it, |message| message.kind = Kind::Ping(7)), "reuses sequence number 7"),
+        (
+            |it| alter(it, |message| message.updates.iter_mut().for_each(|it| it.belief.incarnation += 1)),
+            "before that is durable",
+        ),
+    ];
+    for (doctor, expected) in cases {
+        let setup =
+            serde_json::from_value(json!({ "nodes": 5, "network": { "loss_ppm": 300_000 } })).unwrap();
+        let mut cluster = Cluster::new(Arc::new(setup), 1);
+        let mut observer = Doctored::new(&cluster, doctor);
+        while cluster.steps() < 2_000 {
+            cluster.step(&mut Scratch::default(), &mut observer).unwrap();
+        }
+        assert!(observer.findings.iter().any(|it| it.contains(expected)), "{:#?}", observer.findings);
+    }
 }
