@@ -7,9 +7,11 @@
 
 mod balancer;
 mod breaker;
+mod guarantees;
 mod health;
 mod obligations;
 mod picks;
+mod rule_names;
 mod server;
 mod settings;
 mod source;
@@ -109,6 +111,7 @@ impl Checkable for Balancing {
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
         vec![
             PerNode::<Self, obligations::Model>::boxed(setup),
+            PerNode::<Self, guarantees::Guarantees>::boxed(setup),
             Box::new(statistics::StatisticsChecker::default()),
         ]
     }
@@ -175,6 +178,24 @@ impl Checkable for Balancing {
 
     fn fault_model(setup: &ClusterSetup<Self>) -> FaultModel {
         FaultModel::asynchronous(setup.nodes)
+    }
+
+    /// Makes the mechanisms overlap: the breaker cycles while attempts wait for their hedges, or health decides every pick.
+    fn harden(setup: &mut ClusterSetup<Self>, _: &mut FaultModel, stream: &mut Stream) {
+        let options = &mut setup.options;
+        match stream.between(0, 9) {
+            0 => {
+                options.breaker_percent = stream.between(1, 20) as u32;
+                options.breaker_us = stream.between(1_000, 20_000);
+                options.hedge_us = options.service_us + stream.between(1_000, 30_000);
+            }
+            1 => {
+                (options.check_us, options.check_fall, options.panic_percent) = (100_000, 1, 0);
+                options.eject_after = stream.between(0, 1) as u32;
+                options.ejected_percent_max = 100;
+            }
+            _ => {}
+        }
     }
 
     /// Repairs do not undo operations, so each leaves the cluster able to serve, or has a remedy.
@@ -260,14 +281,14 @@ impl Checkable for Balancing {
     /// Once the clients stop, every balancer finishes their requests, and its circuit breaker admits attempts.
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
         (0..).map(NodeId).zip(cluster.nodes()).find_map(|(id, node)| {
-            let balancer = node.as_ref()?.balancer()?;
-            if balancer.calls.keys().any(|request| matches!(request, Request::Client(..))) {
+            let ledger = node.as_ref().and(cluster.monitor().ledger(id))?;
+            if ledger.unanswered.iter().any(|request| matches!(request, Request::Client(..))) {
                 return Some(evidence!(
                     "{id} has not finished a client's request",
                     "{id} 还没有完成某个客户端的请求"
                 ));
             }
-            (!balancer.breaker.allows())
+            (!ledger.admits_attempt())
                 .then(|| evidence!("{id}'s circuit breaker admits no attempt", "{id} 的熔断器不放行任何尝试"))
         })
     }

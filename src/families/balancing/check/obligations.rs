@@ -2,11 +2,13 @@
 //! records. The node must emit those, and nothing else.
 
 pub(super) use lamplight_check::node_step::Verdict;
-use lamplight_check::node_step::{self, Claimable, Claims, NodeModel, NodeStep, Stop};
+use lamplight_check::node_step::{self, Claimable, Claims, NodeModel, NodeStep, Stop, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{Effect, EffectBody, Input};
 
 use super::balancer::BalancerRules;
+use super::rule_names::{BALANCER, OUTPUTS, SERVER, SETTINGS, SOURCE};
 use super::server::ServerRules;
 use super::source::SourceRules;
 use super::{settings, words};
@@ -68,6 +70,7 @@ pub(super) struct Model {
 
 impl NodeModel<Balancing> for Model {
     type Shared = ();
+    const RULE: CheckedRule = OUTPUTS;
 
     fn start(
         step: &mut NodeStep<'_, Balancing>,
@@ -82,14 +85,14 @@ impl NodeModel<Balancing> for Model {
         let before = settings::at_start(step.id, step.cluster);
         Turn::check(step, before, |turn| {
             let role = match turn.id.0 {
-                0 => Role::Source(SourceRules::start(source, turn)?.into()),
+                0 => Role::Source(SourceRules::start(source, turn).under(SOURCE)?.into()),
                 id if id <= turn.options.balancers => {
-                    Role::Balancer(BalancerRules::start(balancer, turn)?.into())
+                    Role::Balancer(BalancerRules::start(balancer, turn).under(BALANCER)?.into())
                 }
-                _ => Role::Server(ServerRules::start(turn)?.into()),
+                _ => Role::Server(ServerRules::start(turn).under(SERVER)?.into()),
             };
             turn.settings.is_warm = false;
-            settings::must_be_saved(before, turn)?;
+            settings::must_be_saved(before, turn).under(SETTINGS)?;
             Ok(Some(Model { role, settings: turn.settings }))
         })
     }
@@ -98,18 +101,19 @@ impl NodeModel<Balancing> for Model {
         let Some(input) = step.input else { return Ok(()) };
         Turn::check(step, self.settings, |turn| {
             if let Input::Operation(operation) = input {
-                settings::apply(*operation, turn);
+                settings::apply(*operation, turn.id, turn.options, &mut turn.settings);
             }
             match (&mut self.role, input) {
-                (Role::Balancer(rules), _) => rules.input(input, turn)?,
+                (Role::Balancer(rules), _) => rules.input(input, turn).under(BALANCER)?,
                 (_, &Input::Request { client, request, .. }) => turn.must_emit(
                     EffectBody::Reply { client, request, answer: Outcome::Failed(Failure::NotBalancer) },
                     evidence_word!("it is not a balancer", "它不是均衡器"),
                 )?,
-                (Role::Source(rules), _) => rules.input(input, turn)?,
-                (Role::Server(rules), _) => rules.input(input, turn)?,
+                (Role::Source(rules), _) => rules.input(input, turn).under(SOURCE)?,
+                (Role::Server(rules), _) => rules.input(input, turn).under(SERVER)?,
             }
-            Ok(settings::must_be_saved(std::mem::replace(&mut self.settings, turn.settings), turn)?)
+            settings::must_be_saved(std::mem::replace(&mut self.settings, turn.settings), turn)
+                .under(SETTINGS)
         })
     }
 }

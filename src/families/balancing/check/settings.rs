@@ -1,12 +1,11 @@
 //! An operator's settings take effect on the role that they are for, reach the disk, and return after a restart.
 
-use lamplight_check::{evidence, evidence_word};
+use lamplight_check::evidence_word;
 use lamplight_protocol::{EffectBody, NodeId, wal};
 use lamplight_sim::Cluster;
 
-use super::obligations::{Turn, Verdict, agree_in_words};
-use super::words;
-use crate::protocol::{Balancing, Operation, Settings};
+use super::obligations::{Turn, Verdict};
+use crate::protocol::{Balancing, Operation, Options, Settings};
 
 /// The last record on the disk. The options apply at the first start, and if the disk was lost or damaged.
 pub(super) fn at_start(node: NodeId, cluster: &Cluster<Balancing>) -> Settings {
@@ -27,9 +26,9 @@ pub(super) fn at_start(node: NodeId, cluster: &Cluster<Balancing>) -> Settings {
     }
 }
 
-pub(super) fn apply(operation: Operation, turn: &mut Turn<'_>) {
-    let (is_source, is_server) = (turn.id.0 == 0, turn.id.0 > turn.options.balancers);
-    let (is_balancer, settings) = (!is_source && !is_server, &mut turn.settings);
+pub(super) fn apply(operation: Operation, node: NodeId, options: &Options, settings: &mut Settings) {
+    let (is_source, is_server) = (node.0 == 0, node.0 > options.balancers);
+    let is_balancer = !is_source && !is_server;
     match operation {
         Operation::Rate(rate @ 0..=10_000) if is_source => settings.rate = rate,
         Operation::Timeout(ms @ 1..=60_000) if is_balancer => settings.timeout_us = u64::from(ms) * 1_000,
@@ -52,5 +51,5 @@ pub(super) fn must_be_saved(before: Settings, turn: &mut Turn<'_>) -> Verdict {
             .filter(|()| is_synced)
             .ok_or(evidence_word!("does not sync its settings after writing them", "写入设置之后没有同步"))?;
     }
-    agree_in_words(|| evidence!("its settings", "设置"), turn.node.settings, turn.settings, words::settings)
+    Ok(())
 }

@@ -3,11 +3,13 @@
 use std::collections::VecDeque;
 
 use lamplight_check::evidence;
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::EffectBody;
 use lamplight_sim::{Cluster, Step};
 
 use super::obligations::{Verdict, agree, agree_in_words};
+use super::rule_names::STATISTICS;
 use super::words;
 use crate::protocol::{AttemptKind, Balancing, Message, Metrics, Reason, Summary};
 
@@ -38,8 +40,8 @@ pub(super) struct StatisticsChecker {
 }
 
 impl StepChecker<Balancing> for StatisticsChecker {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("balancing/statistics")
+    fn rule(&self) -> CheckedRule {
+        STATISTICS
     }
 
     fn step(&mut self, cluster: &Cluster<Balancing>, step: &Step<'_, Balancing>) -> Option<String> {

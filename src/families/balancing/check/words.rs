@@ -28,7 +28,7 @@ pub(super) fn attempt_kind(kind: AttemptKind) -> &'static str {
     }
 }
 
-fn outcome(outcome: Outcome) -> String {
+pub(super) fn outcome(outcome: Outcome) -> String {
     match outcome {
         Outcome::Served(server, key) => evidence!("key {key} from {server}", "来自 {server} 的键 {key}"),
         Outcome::Failed(Failure::Error) => evidence!("server error", "服务器错误"),

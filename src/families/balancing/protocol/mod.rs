@@ -6,7 +6,7 @@ pub(crate) mod balancer;
 pub(crate) mod episodes;
 mod message;
 pub(crate) mod metrics;
-mod monitor;
+pub(crate) mod monitor;
 mod options;
 mod reason;
 pub(crate) mod server;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use lamplight_balancing::Balancing;
-use lamplight_balancing::protocol::{Message, Reason, Timer};
+use lamplight_balancing::protocol::{AttemptKind, Failure, Message, Outcome, Reason, Timer};
 use lamplight_check::Checkable;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::{Effect, EffectBody};
@@ -112,5 +112,25 @@ fn settings_must_be_synced() {
 fn the_statistics_must_agree_with_a_recount() {
     assert_found("round-robin", "the monitor has 1 as its successes, but its inputs give 0", |it| {
         !matches!(it.why, Reason::Succeeds { .. })
+    });
+}
+
+#[test]
+fn each_guarantee_notices_a_doctored_effect() {
+    assert_found("slow-server", "new settings durable", |it| !matches!(it.body, EffectBody::Rewrite { .. }));
+    assert_found("round-robin", "without a response, a timeout", |it| {
+        !is_timer(it, |timer| matches!(timer, Timer::Timeout(_)))
+    });
+    assert_found("round-robin", "its inputs do not justify", |effect| {
+        if let EffectBody::Send { message: Message::Response(_, outcome), .. } = &mut effect.body {
+            *outcome = Outcome::Failed(Failure::BreakerOpen);
+        }
+        true
+    });
+    assert_found("round-robin", "beyond its limit", |effect| {
+        if let EffectBody::Send { message: Message::Attempt(.., kind), .. } = &mut effect.body {
+            *kind = AttemptKind::Retry;
+        }
+        true
     });
 }

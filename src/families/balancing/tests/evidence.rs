@@ -16,8 +16,8 @@ fn a_finding_is_in_both_languages() {
             })
         })
     });
-    assert!(english.contains("n2 does not set the timeout of attempt "), "{english}");
-    assert!(chinese.contains("的超时定时器，尽管它已发出该尝试"), "{chinese}");
+    assert!(english.contains("without a response, a timeout or a scheduled retry"), "{english}");
+    assert!(chinese.contains("也没有为它设置超时或安排重试"), "{chinese}");
 }
 
 /// With `timeouts_skip_budget`, the balancer's own count still has tokens, and the retry is only scheduled.
