@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use lamplight_check::node_step::{NodeModel, Stop};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 
 use super::leaders::Term;
 use super::process::{Identity, ProcessStep, Verdict, learn, replicas, require_exactly};
 use super::replica::{Actions, Replica, epoch_text};
+use super::rule_names::BROKERS;
 use crate::protocol::broker::Broker;
 use crate::protocol::message::FollowerEpochs;
 use crate::protocol::{Error, Fetch, Fetched, LogEnd, Message, Metadata, Queue, Record, Timer};
@@ -39,6 +41,7 @@ struct Following {
 
 impl NodeModel<Queue> for BrokerChecker {
     type Shared = ();
+    const RULE: CheckedRule = BROKERS;
     const CHECKS_DISKS: bool = false;
 
     /// The disk checker verifies the recovered logs.

@@ -6,12 +6,14 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use lamplight_check::node_step::{NodeModel, Stop};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId};
 
 use super::groups::position_text;
 use super::process::{Identity, ProcessStep, Verdict, learn, require_exactly};
 use super::replica::fetch_text;
+use super::rule_names::CONSUMERS;
 use crate::protocol::message::ConsumerEpochs;
 use crate::protocol::{
     Delivery, Entry, Fetch, Fetched, Item, Message, Metadata, OffsetCommit, OffsetReset, Operation, Options,
@@ -64,6 +66,7 @@ struct Due {
 
 impl NodeModel<Queue> for ConsumerChecker {
     type Shared = ();
+    const RULE: CheckedRule = CONSUMERS;
     const CHECKS_DISKS: bool = false;
 
     fn start(step: &mut ProcessStep, previous: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {

@@ -4,13 +4,15 @@
 
 use std::sync::Arc;
 
-use lamplight_check::node_step::{NodeModel, Stop};
+use lamplight_check::node_step::{NodeModel, Stop, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::elections::BrokerSessions;
 use super::groups::GroupSessions;
 use super::process::{ProcessStep, require_exactly};
+use super::rule_names::{CONTROLLERS, GROUP};
 use crate::protocol::{Message, Metadata, Queue, Role, Timer};
 
 pub(super) struct ControllerChecker {
@@ -31,6 +33,7 @@ struct Tenure {
 
 impl NodeModel<Queue> for ControllerChecker {
     type Shared = ();
+    const RULE: CheckedRule = CONTROLLERS;
     const CHECKS_DISKS: bool = false;
 
     fn start(step: &mut ProcessStep, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
@@ -111,14 +114,9 @@ impl NodeModel<Queue> for ControllerChecker {
 
 impl Tenure {
     /// Returns the node that must get a response.
-    fn check(
-        &mut self,
-        draft: &Metadata,
-        committed: &Metadata,
-        step: &ProcessStep,
-    ) -> Result<NodeSet, String> {
+    fn check(&mut self, draft: &Metadata, committed: &Metadata, step: &ProcessStep) -> Result<NodeSet, Stop> {
         self.brokers.check(&self.draft, draft, step)?;
-        self.group.check(&self.draft.group, &draft.group, step)?;
+        self.group.check(&self.draft.group, &draft.group, step).under(GROUP)?;
         let responds_to = step.message().filter(|(_, message)| match message {
             Message::OffsetCommit(_) => self.draft.group == draft.group,
             Message::BrokerRegistration(_)

@@ -1,10 +1,12 @@
 //! Counts the rare decisions, so that a report shows whether the runs have reached them.
 
 use lamplight_check::audit::Audit;
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::{Effect, EffectBody};
 use lamplight_sim::{Cluster, Step};
 
+use super::rule_names::REPLICATION;
 use crate::protocol::{Election, Fetched, Message, Queue, Reason};
 
 type Case = (&'static str, fn(&Effect<Queue>) -> bool);
@@ -33,8 +35,9 @@ const CASES: [Case; 9] = [
 pub(super) struct Coverage([u64; CASES.len()]);
 
 impl StepChecker<Queue> for Coverage {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("queue/coverage")
+    /// It reports nothing, but must count with `--guarantees-only` too.
+    fn rule(&self) -> CheckedRule {
+        REPLICATION
     }
 
     fn step(&mut self, _: &Cluster<Queue>, step: &Step<'_, Queue>) -> Option<String> {

@@ -1,17 +1,18 @@
-//! What the disks must hold. A broker acknowledges records before it flushes them, but it must flush in time, recover
-//! exactly what its disk holds, and make a truncation durable before it fetches. Metadata is durable before it is sent.
+//! What the disks must hold. A broker acknowledges records before it flushes them, but it must flush in time, and
+//! recover exactly what its disk holds.
 
 use lamplight_check::Replacement;
 use lamplight_check::require;
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::wal::{self, Tail};
 use lamplight_protocol::{EffectBody, Input, NodeId};
-use lamplight_raft::group;
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
 use super::process::{ProcessStep, Verdict};
+use super::rule_names::DISKS;
 use crate::protocol::broker::Broker;
-use crate::protocol::{Entry, Image, Message, Queue, Record, Timer};
+use crate::protocol::{Entry, Message, Queue, Record, Timer};
 
 /// The partitions that a sequence of records describes.
 #[derive(Clone, Default)]
@@ -50,12 +51,19 @@ impl File {
     }
 }
 
+/// The log of each partition on a starting broker's disk. A damaged file has none.
+pub(super) fn stored_logs(step: &ProcessStep) -> Vec<Vec<Entry>> {
+    let (disk, mut file) = (step.disk(), File::new(step.options.partitions));
+    for record in disk.records.iter().filter(|_| !matches!(disk.tail, Tail::Damaged { .. })) {
+        file.apply(record);
+    }
+    file.0.into_iter().map(|segment| segment.entries).collect()
+}
+
 #[derive(Clone, Default)]
 struct BrokerDisk {
     written: File,
     durable: File,
-    /// The partition of each truncation that is not durable yet.
-    truncations: Vec<u8>,
     /// The ID of the last fsync, while it is in progress.
     last_sync: Option<u64>,
     has_contacted_controller: bool,
@@ -64,8 +72,6 @@ struct BrokerDisk {
 pub(super) struct DiskChecker {
     partitions: u8,
     brokers: Vec<BrokerDisk>,
-    /// The highest metadata version that has ever been durable on each node.
-    versions: Vec<u64>,
     has_failed: bool,
 }
 
@@ -73,33 +79,13 @@ impl DiskChecker {
     pub(super) fn new(setup: &ClusterSetup<Queue>) -> DiskChecker {
         let partitions = setup.options.partitions;
         let disk = BrokerDisk { durable: File::new(partitions), ..BrokerDisk::default() };
-        DiskChecker {
-            partitions,
-            brokers: vec![disk; setup.options.brokers.into()],
-            versions: vec![0; setup.nodes.into()],
-            has_failed: false,
-        }
-    }
-
-    fn check_controller(&self, step: &ProcessStep) -> Verdict {
-        let controllers = usize::from(step.nodes - step.options.first_controller());
-        for (to, message) in step.sends() {
-            let Message::Metadata(metadata) = message else { continue };
-            let version = metadata.version;
-            let copies = self.versions.iter().filter(|durable| **durable >= version).count();
-            require!(
-                2 * copies > controllers,
-                "sends metadata version {version} to {to}, but only {copies} of {controllers} controllers have flushed it",
-                "把版本 {version} 的元数据发给 {to}，但 {controllers} 个控制器中只有 {copies} 个已将它刷盘"
-            );
-        }
-        Ok(())
+        DiskChecker { partitions, brokers: vec![disk; setup.options.brokers.into()], has_failed: false }
     }
 }
 
 impl StepChecker<Queue> for DiskChecker {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("queue/disks")
+    fn rule(&self) -> CheckedRule {
+        DISKS
     }
 
     fn checks_disks(&self) -> bool {
@@ -109,22 +95,6 @@ impl StepChecker<Queue> for DiskChecker {
     fn durable(&mut self, node: NodeId, record: &Record) {
         if let Some(disk) = self.brokers.get_mut(node.index()) {
             disk.durable.apply(record);
-            if let Record::Truncate(partition, _) = record
-                && let Some(place) = disk.truncations.iter().position(|other| other == partition)
-            {
-                disk.truncations.remove(place);
-            }
-        }
-        let metadata = match record {
-            Record::Raft(group::Record::<Image>::Entry { entry, .. }) => match &entry.payload {
-                group::Payload::OwnCommand(metadata) => Some(metadata),
-                _ => None,
-            },
-            Record::Raft(group::Record::<Image>::Snapshot(snapshot)) => snapshot.machine.store.0.as_ref(),
-            _ => None,
-        };
-        if let Some((version, metadata)) = self.versions.get_mut(node.index()).zip(metadata) {
-            *version = metadata.version.max(*version);
         }
     }
 
@@ -136,10 +106,7 @@ impl StepChecker<Queue> for DiskChecker {
 
     fn step(&mut self, cluster: &Cluster<Queue>, step: &Step<'_, Queue>) -> Option<String> {
         let step = ProcessStep::of(cluster, step).filter(|_| !self.has_failed)?;
-        let verdict = match self.brokers.get_mut(step.id.index()).zip(step.node.broker()) {
-            Some((disk, broker)) => disk.check(broker, &step),
-            None => self.check_controller(&step),
-        };
+        let verdict = self.brokers.get_mut(step.id.index())?.check(step.node.broker()?, &step);
         self.has_failed = verdict.is_err();
         verdict.err().map(|finding| format!("{} {finding}", step.id))
     }
@@ -252,10 +219,7 @@ impl BrokerDisk {
             match &effect.body {
                 EffectBody::Append { record } => {
                     self.written.apply(record);
-                    if let Record::Truncate(partition, _) = record {
-                        self.truncations.push(*partition);
-                        must_sync = true;
-                    }
+                    must_sync |= matches!(record, Record::Truncate(..));
                 }
                 EffectBody::Sync { sync } => {
                     require!(
@@ -270,14 +234,6 @@ impl BrokerDisk {
                     );
                     (self.last_sync, must_sync) = (Some(sync.0), false);
                     self.written.0.iter_mut().for_each(|segment| segment.syncing = segment.entries.len());
-                }
-                EffectBody::Send { message: Message::Fetch(fetch), .. } => {
-                    let partition = fetch.partition;
-                    require!(
-                        !self.truncations.contains(&partition),
-                        "fetches p{partition} before its truncation is durable",
-                        "在截断持久化之前就拉取 p{partition}"
-                    );
                 }
                 EffectBody::Send {
                     message: Message::BrokerHeartbeat(..) | Message::BrokerRegistration(_),

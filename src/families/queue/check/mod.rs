@@ -9,10 +9,12 @@ mod coverage;
 mod disks;
 mod elections;
 mod groups;
+mod guarantees;
 mod leaders;
 mod process;
 mod producers;
 mod replica;
+mod rule_names;
 mod setups;
 mod uplinks;
 
@@ -32,6 +34,7 @@ use self::setups::{
 };
 use crate::protocol::broker::Replica;
 use crate::protocol::message::COUNT_MAX;
+use crate::protocol::options::IN_FLIGHT_MAX;
 use crate::protocol::{
     Acks, Answer, Assignor, Command, Delivery, OffsetReset, Operation, Options, Queue, Role,
 };
@@ -80,6 +83,7 @@ impl Checkable for Queue {
             PerNode::<Self, controllers::ControllerChecker>::boxed(setup),
             PerNode::<Self, producers::ProducerChecker>::boxed(setup),
             PerNode::<Self, consumers::ConsumerChecker>::boxed(setup),
+            PerNode::<Self, guarantees::Guarantees>::boxed(setup),
             Box::new(coverage::Coverage::default()),
         ]
     }
@@ -159,6 +163,10 @@ impl Checkable for Queue {
         }
         if setup.options.auto_offset_reset == Some(OffsetReset::Manual) {
             seek_regularly(setup);
+        }
+        // A full window reaches the edge of what a leader deduplicates.
+        if setup.options.idempotent && stream.chance(200_000) {
+            setup.options.max_in_flight = IN_FLIGHT_MAX;
         }
     }
 
@@ -289,7 +297,8 @@ impl Checkable for Queue {
                 let replica =
                     cluster.node(id).and_then(Queue::broker).and_then(|broker| broker.replica(partition));
                 if !replica.is_some_and(|replica| {
-                    replica.is_in_sync
+                    monitor.metadata.partition(partition).isr.contains(id)
+                        && replica.is_in_sync
                         && replica.high_watermark == committed.end()
                         && replica.log.iter_from(0).eq(committed.iter_from(0))
                 }) {

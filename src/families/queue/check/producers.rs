@@ -5,10 +5,12 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use lamplight_check::node_step::{NodeModel, Stop};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
 
 use super::process::{Identity, ProcessStep, Verdict, learn, require_exactly};
+use super::rule_names::PRODUCERS;
 use crate::protocol::{
     Acks, Answer, Command, Error, Item, Message, Metadata, Produce, Queue, Receipt, Timer,
 };
@@ -66,6 +68,7 @@ pub(super) fn partition_of(key: u16, partitions: u8) -> u8 {
 
 impl NodeModel<Queue> for ProducerChecker {
     type Shared = ();
+    const RULE: CheckedRule = PRODUCERS;
     const CHECKS_DISKS: bool = false;
 
     fn start(step: &mut ProcessStep, previous: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {

@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use lamplight_check::node_step::{NodeModel, Stop};
 use lamplight_check::require;
+use lamplight_check::rule::CheckedRule;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
 use super::process::{ProcessStep, Verdict, learn, replicas};
+use super::rule_names::HEARTBEATS;
 use crate::protocol::{Answer, Message, Metadata, Queue, Role, Timer};
 
 pub(super) struct UplinkChecker {
@@ -21,6 +23,7 @@ pub(super) struct UplinkChecker {
 
 impl NodeModel<Queue> for UplinkChecker {
     type Shared = ();
+    const RULE: CheckedRule = HEARTBEATS;
     const CHECKS_DISKS: bool = false;
 
     fn start(step: &mut ProcessStep, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {

@@ -10,7 +10,7 @@ mod log;
 pub(crate) mod message;
 pub(crate) mod metadata;
 mod monitor;
-mod options;
+pub(crate) mod options;
 mod placement;
 mod producer;
 mod reason;

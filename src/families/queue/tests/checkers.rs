@@ -89,7 +89,7 @@ fn a_broken_rule_is_found_where_it_applies() {
         ("kip-279", "ignore_epoch_gaps", "to add n2 in the ISR"),
         ("retry-deduplicated", "accept_duplicates", "appends [A of epoch 0]"),
         ("most-advanced-log", "trust_restarted_broker", "the rules lead to"),
-        ("zombie", "ignore_generation", "its owners' latest commit"),
+        ("zombie", "ignore_generation", "without a commit from its owner"),
         ("commit-first", "skip_commit_wait", "starts to process a record that is not due"),
     ] {
         let mut setup = (Queue::preset(name).unwrap().setup)();

@@ -5,6 +5,7 @@
 mod checkers;
 mod evidence;
 mod field;
+mod guarantees;
 mod headlines;
 mod oracle;
 mod picture;

@@ -166,7 +166,7 @@ impl QueueMonitor {
                 return deliveries.on_processed(offset, item, &ledger.committed, options);
             }
             (EffectBody::Note, Reason::Elects { partition, election, leader, epoch }) => {
-                partitions.get_mut(usize::from(partition))?.0.on_election(election, leader, epoch);
+                partitions.get_mut(usize::from(partition))?.0.on_election(election, leader, epoch, options);
             }
             (EffectBody::Append { .. }, Reason::Appends { partition, offset, item }) => {
                 partitions.get_mut(usize::from(partition))?.0.on_appended(Append {
@@ -237,14 +237,14 @@ impl Monitor<Queue> for QueueMonitor {
             }
         }
         if let Some(broker) = node.broker() {
-            let has_started = step.effects.first().is_some_and(|effect| effect.why == Reason::Starts);
-            let may_have_lost = has_started && self.harmed.contains(step.node);
-            if has_started {
-                self.harmed.remove(step.node);
-            }
+            // These faults end the process, so its next step is its start.
+            let may_have_lost = self.harmed.contains(step.node);
+            self.harmed.remove(step.node);
             for replica in &broker.replicas {
                 if let Some((ledger, deliveries)) = self.partitions.get_mut(usize::from(replica.partition)) {
-                    ledger.track_losses(step.node, replica, may_have_lost);
+                    let is_in_isr = broker.epoch == Some(self.metadata.broker(step.node).epoch)
+                        && self.metadata.partition(replica.partition).isr.contains(step.node);
+                    ledger.track_losses(step.node, replica, may_have_lost, is_in_isr);
                     let changed = ledger.observe(step.node, replica, step.options, self.now_us, &mut found);
                     if !changed.is_empty() {
                         deliveries.on_log_changed(changed, &ledger.committed, step.options);

@@ -1,4 +1,7 @@
 //! The committed log of a partition, and everything that must agree with it.
+//!
+//! A broker's high watermark is a promise that binds the cluster, and the rule `queue/replication` checks what backs it.
+//! Only the options and injected faults excuse a loss.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -7,7 +10,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 
 use super::Violation;
 use crate::protocol::broker::Replica;
-use crate::protocol::log::{Log, latest_of};
+use crate::protocol::log::Log;
 use crate::protocol::{Acks, Election, Entry, Item, Metadata, Options, Queue, Receipt};
 
 /// The monitor forgets the oldest producer, and the oldest record at risk, beyond this many.
@@ -25,6 +28,8 @@ pub(crate) struct Ledger {
     replicas: Vec<(u64, u64)>,
     /// The brokers that lost records in a crash, and have not been in the ISR since.
     lossy: NodeSet,
+    /// The brokers that are in the committed ISR, or act as if they were.
+    in_sync: NodeSet,
     /// The epoch of the last election that may have lost committed records, or 0. The log invariants start over there.
     pub baseline: u32,
     /// Records that were acknowledged, committed or sent with `acks=0`, but are not in the committed log now.
@@ -53,6 +58,14 @@ pub(crate) struct Append {
     pub item: Item,
 }
 
+/// One producer's records, newest first. The leader's deduplication has its own search, which this one judges.
+fn items_of(log: &Log, producer: u64) -> impl Iterator<Item = Item> {
+    (0..log.end())
+        .rev()
+        .filter_map(|offset| Some(log.get(offset)?.item))
+        .filter(move |item| item.producer == producer)
+}
+
 impl Ledger {
     pub(super) fn new(partition: u8, options: &Options) -> Ledger {
         Ledger {
@@ -61,6 +74,7 @@ impl Ledger {
             leader_epoch: 0,
             replicas: vec![(0, 0); options.brokers.into()],
             lossy: NodeSet::EMPTY,
+            in_sync: NodeSet::EMPTY,
             baseline: 0,
             at_risk: Vec::new(),
             forgotten_losses: 0,
@@ -81,12 +95,17 @@ impl Ledger {
         self.at_risk.iter().filter(|record| record.is_lost).map(|record| record.item)
     }
 
-    pub(super) fn on_election(&mut self, election: Election, leader: NodeId, epoch: u32) {
+    /// What the controller calls an election can only narrow the excuse that the options and the faults give.
+    pub(super) fn on_election(&mut self, election: Election, leader: NodeId, epoch: u32, options: &Options) {
         let may_lose = match election {
             Election::Isr | Election::Elr => false,
-            Election::Recovery(among) => among.without(self.lossy).is_empty(),
-            Election::LastKnownLeader => self.lossy.contains(leader),
-            Election::Unclean => true,
+            Election::Recovery(among) => {
+                self.lossy.len() >= options.min_insync_replicas
+                    && self.lossy.contains(leader)
+                    && among.without(self.lossy).is_empty()
+            }
+            Election::LastKnownLeader => options.elect_last_known_leader && self.lossy.contains(leader),
+            Election::Unclean => options.unclean_election,
         };
         if may_lose {
             self.baseline = self.baseline.max(epoch);
@@ -99,11 +118,19 @@ impl Ledger {
     }
 
     /// `may_have_lost` says whether the broker has just started after an injected power loss or disk fault.
-    pub(super) fn track_losses(&mut self, broker: NodeId, replica: &Replica, may_have_lost: bool) {
+    pub(super) fn track_losses(
+        &mut self,
+        broker: NodeId,
+        replica: &Replica,
+        may_have_lost: bool,
+        is_in_isr: bool,
+    ) {
         let Some((end, compared)) = self.replicas.get_mut(broker.index()) else { return };
+        self.in_sync.remove(broker);
         if may_have_lost && replica.log.end() < *end {
             self.lossy.insert(broker);
-        } else if replica.is_in_sync {
+        } else if is_in_isr || replica.is_in_sync {
+            self.in_sync.insert(broker);
             self.lossy.remove(broker);
         }
         (*end, *compared) = (replica.log.end(), replica.high_watermark.min(*compared));
@@ -132,8 +159,8 @@ impl Ledger {
                 self.put_at_risk(item, 0);
                 for (_, next) in self.sequences.iter_mut().filter(|(producer, _)| *producer == item.producer)
                 {
-                    let kept = latest_of(&self.committed, item.producer).take(TRACKED_MAX);
-                    *next = kept.map(|(_, other)| other.sequence + 1).max().unwrap_or(0);
+                    let kept = items_of(&self.committed, item.producer).take(TRACKED_MAX);
+                    *next = kept.map(|other| other.sequence + 1).max().unwrap_or(0);
                 }
             }
             // An unclean leader can bring back records below its high watermark that an earlier one had lost.
@@ -143,7 +170,8 @@ impl Ledger {
         }
         let kept = self.committed.end();
         // Outside the ISR, a replica may not have truncated the records that such an election lost.
-        let is_bound = self.binds(replica.state.leader_epoch) && (self.baseline == 0 || replica.is_in_sync);
+        let is_bound =
+            self.binds(replica.state.leader_epoch) && (self.baseline == 0 || self.in_sync.contains(broker));
         let Some(&(_, compared)) = self.replicas.get(broker.index()) else { return kept..old_end };
         let mut agreed = replica.high_watermark;
         for offset in compared..replica.high_watermark {
@@ -182,7 +210,7 @@ impl Ledger {
     }
 
     fn is_committed(&self, item: Item) -> bool {
-        latest_of(&self.committed, item.producer).take(TRACKED_MAX).any(|(_, other)| other == item)
+        items_of(&self.committed, item.producer).take(TRACKED_MAX).any(|other| other == item)
     }
 
     pub(super) fn put_at_risk(&mut self, item: Item, in_flight_until_us: u64) {
@@ -207,7 +235,7 @@ impl Ledger {
         };
         self.sequences.push((item.producer, next.max(item.sequence + 1)));
         let is_duplicate =
-            item.sequence < next && latest_of(&self.committed, item.producer).any(|(_, other)| other == item);
+            item.sequence < next && items_of(&self.committed, item.producer).any(|other| other == item);
         self.duplicated += u64::from(is_duplicate);
         self.reordered += u64::from(item.sequence < next && !is_duplicate);
         self.committed.push(entry);
