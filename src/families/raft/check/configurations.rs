@@ -46,6 +46,15 @@ impl Configurations {
         self.prescribed.get(node.index()).copied().unwrap_or_default()
     }
 
+    /// Whether the quorums of `next` intersect those of the last committed configuration. Majorities do if their voters
+    /// differ by at most one server.
+    pub(super) fn may_follow(&self, next: &Configuration) -> bool {
+        let groups =
+            |of: &Configuration| [of.voters, of.old_voters].into_iter().filter(|voters| !voters.is_empty());
+        let mut last = self.committed.last().into_iter().flat_map(|(_, last)| groups(last));
+        last.any(|old| groups(next).any(|new| old.without(new).len() + new.without(old).len() <= 1))
+    }
+
     pub(super) fn commit(&mut self, index: Index, configuration: Configuration) {
         self.committed.push((index, configuration));
     }

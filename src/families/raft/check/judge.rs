@@ -6,18 +6,20 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::marker::PhantomData;
 
+use lamplight_check::rule::{CheckedRule, RuleKind, RuleViolation};
 use lamplight_check::{Judge, Replacement, evidence};
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{Input, NodeId, NodeSet};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use super::configurations::Configurations;
+use crate::check::rule_names as rule;
 use crate::group::log::{Index, Term};
 use crate::group::message::AppendResult;
 use crate::group::observed::{Observed, StepEffects, observed};
 use crate::group::{
     BaseReason, Configuration, Group, LogPayload, MachineOf, Membership, MessageOf, Options, Payload,
-    PayloadRef, Reason, Record, RecordOf, Server, StateMachine, Tally,
+    PayloadRef, Reason, Record, RecordOf, Server, StateMachine,
 };
 
 type Machine = MachineOf<Store>;
@@ -34,6 +36,8 @@ struct Disk {
     snapshot_index: Index,
     /// The terms of the entries after the base.
     terms: Vec<Term>,
+    /// The last entry that the node has acknowledged, after the term in which it did so.
+    acknowledged: (Term, Index),
     /// The node lost its disk or found it damaged, and was not readmitted since. What it knew is forgotten by right, and
     /// counts as if it were still there: that is the fault of the disk.
     is_lost: bool,
@@ -56,10 +60,12 @@ impl Disk {
     }
 }
 
-/// The tally that keeps `nodes` from being a quorum, if any.
-fn shortfall(configuration: Configuration, nodes: NodeSet) -> Option<Tally> {
-    let tallies = [configuration.tally(nodes)].into_iter().chain(configuration.old_tally(nodes));
-    tallies.into_iter().find(|tally| !tally.is_majority())
+/// If `nodes` are not a quorum: how many of the new or the old voters they include, and how many are needed.
+fn shortfall(configuration: Configuration, nodes: NodeSet) -> Option<(u16, u16)> {
+    let groups =
+        [configuration.voters, configuration.old_voters].into_iter().filter(|voters| !voters.is_empty());
+    let mut tallies = groups.map(|voters| (voters.len() - voters.without(nodes).len(), voters.len() / 2 + 1));
+    tallies.find(|(count, needed)| count < needed)
 }
 
 /// Looks at the disks, and at what follows from all logs together.
@@ -82,7 +88,7 @@ pub struct JudgeOf<P> {
     /// The number that a node has drawn when it found its disk lost, until it is back, and whether an entry has readmitted
     /// it under that number. An older request may be committed behind it, and then its state machine names that one.
     incarnations: Vec<Option<(u64, bool)>>,
-    broken: Option<String>,
+    broken: Option<RuleViolation>,
 }
 
 impl Judge<Server> for JudgeOf<Payload<Store>> {
@@ -99,6 +105,10 @@ impl Judge<Server> for JudgeOf<Payload<Store>> {
     }
 
     fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<RuleViolation> {
         let received = match step.happening {
             Happening::Input { input: Some(Input::Message { from, message }), .. } => Some((*from, message)),
             _ => None,
@@ -136,8 +146,8 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
     pub(crate) fn replace_disk(&mut self, node: NodeId, cause: Replacement) {
         let Some(disk) = self.disks.get_mut(node.index()) else { return };
         // Term and vote must not fall even so; the log may be any.
-        let Disk { term, voted_for, is_lost, was_lost, .. } = *disk;
-        *disk = Disk { term, voted_for, is_lost, was_lost, ..Disk::default() };
+        let Disk { term, voted_for, acknowledged, is_lost, was_lost, .. } = *disk;
+        *disk = Disk { term, voted_for, acknowledged, is_lost, was_lost, ..Disk::default() };
         if cause == Replacement::Harmed {
             *disk = Disk { is_lost: true, was_lost: true, ..Disk::default() };
             self.forget_votes_of(node);
@@ -151,20 +161,23 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         nodes: &[Option<Group<Store, P>>],
         received: Option<(NodeId, &MessageOf<P>)>,
         effects: impl StepEffects<'a, P>,
-    ) -> Option<String> {
+    ) -> Option<RuleViolation> {
         if let Some(at) = at {
             self.look(at, nodes, effects.clone());
             if let (Some(Some(process)), Some((from, message))) = (nodes.get(at.index()), received) {
                 self.look_at_message(process, from, message, effects.clone());
-                let disruption = self.configurations.look_at_message(process, from, message, effects);
-                self.broken = self.broken.take().or(disruption);
+                if let Some(disruption) = self.configurations.look_at_message(process, from, message, effects)
+                {
+                    self.complain(rule::ELECTIONS, disruption);
+                }
             }
         }
         self.broken.take()
     }
 
-    fn complain(&mut self, text: String) {
-        self.broken.get_or_insert(text);
+    fn complain(&mut self, rule: CheckedRule, text: String) {
+        self.broken.take_if(|found| found.rule.kind == RuleKind::Model);
+        self.broken.get_or_insert(rule.violated(text));
     }
 
     fn forget_votes_of(&mut self, node: NodeId) {
@@ -186,24 +199,33 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                 let (before, had_voted_for) = (disk.term, disk.voted_for);
                 (disk.term, disk.voted_for) = (*term, *voted_for);
                 if *term < before {
-                    self.complain(evidence!(
-                        "{node}'s persisted term went back from {before} to {term}",
-                        "{node} 已持久化的任期从 {before} 退回到 {term}"
-                    ));
+                    self.complain(
+                        rule::DURABLE_VOTE,
+                        evidence!(
+                            "{node}'s persisted term went back from {before} to {term}",
+                            "{node} 已持久化的任期从 {before} 退回到 {term}"
+                        ),
+                    );
                 } else if *term == before && had_voted_for.is_some() && *voted_for != had_voted_for {
-                    self.complain(evidence!(
-                        "{node}'s persisted vote in term {term} changed",
-                        "{node} 在任期 {term} 已持久化的选票发生了改变"
-                    ));
+                    self.complain(
+                        rule::DURABLE_VOTE,
+                        evidence!(
+                            "{node}'s persisted vote in term {term} changed",
+                            "{node} 在任期 {term} 已持久化的选票发生了改变"
+                        ),
+                    );
                 }
                 if let Some(candidate) = *voted_for {
                     let Some(votes) = self.votes.get_mut(node.index()) else { return };
                     let first = *votes.entry(*term).or_insert(candidate);
                     if first != candidate {
-                        self.complain(evidence!(
-                            "{node} voted for both {first} and {candidate} in term {term}",
-                            "{node} 在任期 {term} 既投票给 {first}，又投票给 {candidate}"
-                        ));
+                        self.complain(
+                            rule::DURABLE_VOTE,
+                            evidence!(
+                                "{node} voted for both {first} and {candidate} in term {term}",
+                                "{node} 在任期 {term} 既投票给 {first}，又投票给 {candidate}"
+                            ),
+                        );
                     }
                 }
             }
@@ -237,13 +259,15 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         self.look_at_loss(node);
         if !node.is_out() {
             self.look_at_term(node);
+            self.check_promises(node);
             for (effect, why) in effects.clone() {
                 self.look_at_effect(node, &effect, why);
             }
             self.look_at_leader(node);
             self.look_at_machine(node, nodes);
-            let wrong = self.configurations.look(node, effects);
-            self.broken = self.broken.take().or(wrong);
+            if let Some(wrong) = self.configurations.look(node, effects) {
+                self.complain(rule::MEMBERSHIP, wrong);
+            }
         }
     }
 
@@ -260,10 +284,13 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                 // Otherwise it could vote a second time in the term in which it returns.
                 let has_voted = self.votes.get(id.index()).is_some_and(|votes| !votes.is_empty());
                 if incarnation.take().is_some() && !has_voted {
-                    self.complain(evidence!(
-                        "{id} rejoined without recording a vote for the leader",
-                        "{id} 重新加入时没有记录投给领导者的选票"
-                    ));
+                    self.complain(
+                        rule::MEMBERSHIP,
+                        evidence!(
+                            "{id} rejoined without recording a vote for the leader",
+                            "{id} 重新加入时没有记录投给领导者的选票"
+                        ),
+                    );
                 }
             }
             Membership::Out(out) => {
@@ -272,10 +299,13 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     was_readmitted || node.machine().readmitted.get(&id) == Some(&out.incarnation);
                 *incarnation = Some((out.incarnation, is_readmitted));
                 if out.returning.is_some() && !is_readmitted {
-                    self.complain(evidence!(
-                        "{id} is rejoining without a readmission entry for its latest disk loss",
-                        "{id} 正在重新加入，却没有针对最近一次磁盘丢失的重新接纳条目"
-                    ));
+                    self.complain(
+                        rule::MEMBERSHIP,
+                        evidence!(
+                            "{id} is rejoining without a readmission entry for its latest disk loss",
+                            "{id} 正在重新加入，却没有针对最近一次磁盘丢失的重新接纳条目"
+                        ),
+                    );
                     return;
                 }
                 (disk.is_lost, disk.was_lost) = (true, true);
@@ -309,16 +339,19 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     && effects.any(|(effect, _)| matches!(effect, Observed::AppendEntry { .. })) =>
             {
                 let old = append.term;
-                self.complain(evidence!(
-                    "{id} is in term {term} but accepted entries that {from} sent in term {old}",
-                    "{id} 处于任期 {term}，却接受了 {from} 在任期 {old} 发送的条目"
-                ));
+                self.complain(
+                    rule::DURABLE_LOG,
+                    evidence!(
+                        "{id} is in term {term} but accepted entries that {from} sent in term {old}",
+                        "{id} 处于任期 {term}，却接受了 {from} 在任期 {old} 发送的条目"
+                    ),
+                );
             }
             MessageOf::AppendEntriesResponse { .. } => {
                 let counted = node.progress(from).map_or(0, |progress| progress.acknowledged_round);
                 let (heard_in, round) = self.heard.get(from.index()).copied().unwrap_or_default();
                 if counted > 0 && heard_in <= term && (heard_in, round) < (term, counted) {
-                    self.complain(evidence!(
+                    self.complain(rule::CONFIRMED_READS, evidence!(
                         "{id} counts {from} as acknowledging round {counted} of term {term}, which {from} never received", "{id} 认为 {from} 已确认任期 {term} 的第 {counted} 轮心跳，但 {from} 从未收到该轮心跳"
                     ));
                 }
@@ -336,54 +369,83 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         let Some(disk) = self.disk(node) else { return };
         let (own, durable) = (node.term(), disk.term);
         if own < durable {
-            self.complain(evidence!(
-                "{} is in term {own}, but its persisted term is {durable}",
-                "{} 处于任期 {own}，但它已持久化的任期是 {durable}",
-                node.id()
-            ));
+            self.complain(
+                rule::DURABLE_VOTE,
+                evidence!(
+                    "{} is in term {own}, but its persisted term is {durable}",
+                    "{} 处于任期 {own}，但它已持久化的任期是 {durable}",
+                    node.id()
+                ),
+            );
+        }
+    }
+
+    /// Others count on a vote or an acknowledgment for the rest of its term, across restarts and compactions.
+    fn check_promises(&mut self, node: &Group<Store, P>) {
+        let (id, term) = (node.id(), node.term());
+        let Some(disk) = self.disks.get_mut(id.index()) else { return };
+        let (acknowledged_in, index) = disk.acknowledged;
+        if acknowledged_in == term && node.log().last_index().min(disk.last_index()) < index {
+            disk.acknowledged = (0, 0);
+            self.complain(
+                rule::DURABLE_LOG,
+                evidence!(
+                    "{id} no longer has entry {index}, which it acknowledged in term {term}",
+                    "{id} 在任期 {term} 确认过条目 {index}，现在却没有该条目"
+                ),
+            );
+        } else if disk.term == term && disk.voted_for.is_some() && node.voted_for().is_none() {
+            self.complain(
+                rule::DURABLE_VOTE,
+                evidence!("{id} forgot its vote in term {term}", "{id} 忘记了它在任期 {term} 的投票"),
+            );
         }
     }
 
     /// What leaves a node rests on what is on its disk.
     fn look_at_effect(&mut self, node: &Group<Store, P>, body: &Observed<'_, P>, why: Reason) {
         let (id, Some(disk)) = (node.id(), self.disk(node)) else { return };
-        let mut complaint = None;
+        let (mut complaint, mut acknowledged) = (None, disk.acknowledged);
         if let Observed::Send { to, message } = body {
             let term = message.term();
+            // It is safe to send a durable vote after the node has moved to a later term.
+            let vote = self.votes.get(id.index()).and_then(|votes| votes.get(&term));
+            let vote_rule = |to| if vote == Some(&to) { rule::STORAGE } else { rule::DURABLE_VOTE };
             match &**message {
                 MessageOf::RequestVoteResponse { vote_granted: true, .. }
                     if (disk.term, disk.voted_for) != (term, Some(*to)) =>
                 {
-                    complaint = Some(evidence!(
+                    complaint = Some(vote_rule(*to).violated(evidence!(
                         "{id} voted for {to} in term {term} without a durable record of the vote",
                         "{id} 在任期 {term} 投票给 {to}，却没有这张选票的持久化记录"
-                    ));
+                    )));
                 }
                 MessageOf::RequestVote { .. } if (disk.term, disk.voted_for) != (term, Some(id)) => {
-                    complaint = Some(evidence!(
+                    complaint = Some(vote_rule(id).violated(evidence!(
                         "{id} requested votes in term {term} before its own vote was durable",
                         "{id} 在投给自己的选票持久化之前，就请求任期 {term} 的选票"
-                    ));
+                    )));
                 }
                 MessageOf::AppendEntriesResponse {
                     counts: true,
                     result: AppendResult::Matched { match_index },
                     ..
                 } => {
+                    acknowledged = acknowledged.max((term, *match_index));
                     let held = node.log().term(*match_index);
                     let is_there =
                         held.map_or(disk.last_index() >= *match_index, |held| disk.holds(*match_index, held));
                     if !is_there {
-                        complaint = Some(evidence!(
+                        complaint = Some(rule::DURABLE_LOG.violated(evidence!(
                             "{id} acknowledged entry {match_index} before it was durable",
                             "{id} 在条目 {match_index} 持久化之前就确认了它"
-                        ));
+                        )));
                     } else if disk.term < term {
-                        complaint = Some(evidence!(
+                        complaint = Some(rule::DURABLE_VOTE.violated(evidence!(
                             "{id} acknowledged in term {term}, but its durable term is {}",
                             "{id} 在任期 {term} 发出确认，但它已持久化的任期是 {}",
                             disk.term
-                        ));
+                        )));
                     }
                 }
                 MessageOf::InstallSnapshotResponse {
@@ -392,13 +454,16 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     last_included_index,
                     ..
                 } if disk.last_index().max(disk.snapshot_index) < *last_included_index => {
-                    complaint = Some(evidence!(
+                    complaint = Some(rule::DURABLE_LOG.violated(evidence!(
                         "{id} acknowledged the snapshot up to {last_included_index} before it was durable",
                         "{id} 在截至索引 {last_included_index} 的快照持久化之前就确认了它"
-                    ));
+                    )));
                 }
                 _ => {}
             }
+        }
+        if let (None, Some(disk)) = (&complaint, self.disks.get_mut(id.index())) {
+            disk.acknowledged = acknowledged;
         }
         if let Reason::Base(BaseReason::TookSnapshot { last_included_index, .. }) = &why
             && node.snapshot().last_included_index == *last_included_index
@@ -407,7 +472,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             self.compare_snapshot(id, *last_included_index, &machine);
         }
         if let Some(complaint) = complaint {
-            self.complain(complaint);
+            self.complain(complaint.rule, complaint.evidence);
         }
     }
 
@@ -429,12 +494,14 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             };
             let voters =
                 (0..).zip(self.disks.iter().zip(&self.votes)).filter(gave).map(|(voter, _)| NodeId(voter));
-            if let Some(tally) = shortfall(configuration, voters.collect()) {
-                let (votes, needed) = (tally.count, tally.needed());
-                self.complain(evidence!(
-                    "{id} is the leader in term {term} with {votes} durable votes; {needed} are needed",
-                    "{id} 是任期 {term} 的领导者，却只有 {votes} 张已持久化的选票，需要 {needed} 张"
-                ));
+            if let Some((votes, needed)) = shortfall(configuration, voters.collect()) {
+                self.complain(
+                    rule::DURABLE_VOTE,
+                    evidence!(
+                        "{id} is the leader in term {term} with {votes} durable votes; {needed} are needed",
+                        "{id} 是任期 {term} 的领导者，却只有 {votes} 张已持久化的选票，需要 {needed} 张"
+                    ),
+                );
             }
         }
         if leads_in.is_some()
@@ -445,16 +512,16 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             let index = node.commit_index();
             if entry_term != term {
                 // A majority holds it, and a leader of a term between may overwrite it (Raft §5.4.2, Figure 8).
-                self.complain(evidence!(
+                self.complain(rule::DURABLE_LOG, evidence!(
                     "{id}, the leader in term {term}, committed an entry from term {entry_term} by counting replicas", "任期 {term} 的领导者 {id} 通过统计副本数提交了任期 {entry_term} 的条目"
                 ));
             }
             let holders =
                 (0..).zip(&self.disks).filter(|(_, disk)| disk.is_lost || disk.holds(index, entry_term));
-            if let Some(tally) = shortfall(configuration, holders.map(|(holder, _)| NodeId(holder)).collect())
+            if let Some((holders, needed)) =
+                shortfall(configuration, holders.map(|(holder, _)| NodeId(holder)).collect())
             {
-                let (holders, needed) = (tally.count, tally.needed());
-                self.complain(evidence!(
+                self.complain(rule::DURABLE_LOG, evidence!(
                     "{id} committed entry {index} (term {entry_term}) while it was durable on {holders} disks; {needed} are needed", "{id} 提交条目 {index}（任期 {entry_term}）时，它只持久化到 {holders} 块磁盘，需要 {needed} 块"
                 ));
             }
@@ -468,22 +535,37 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         if *known == applied {
             return;
         }
-        *known = applied;
+        let before = std::mem::replace(known, applied);
+        if applied < before {
+            self.complain(
+                rule::STATE_MACHINE,
+                evidence!(
+                    "{id}'s state went back from entry {before} to entry {applied}",
+                    "{id} 的状态从条目 {before} 退回到条目 {applied}"
+                ),
+            );
+        }
         while self.reference_index < applied {
             let index = self.reference_index + 1;
             match node.log().get(index) {
-                Some(entry) => match entry.payload.view() {
-                    PayloadRef::NoOp => {}
-                    PayloadRef::Command(origin, command) => {
-                        StateMachine::apply(&mut self.reference.store, index, origin, command);
+                Some(entry) => {
+                    match entry.payload.view() {
+                        PayloadRef::NoOp => {}
+                        PayloadRef::Command(origin, command) => {
+                            StateMachine::apply(&mut self.reference.store, index, origin, command);
+                        }
+                        PayloadRef::Readmit(node, incarnation) => {
+                            std::sync::Arc::make_mut(&mut self.reference.readmitted)
+                                .insert(node, incarnation);
+                        }
+                        PayloadRef::Configuration(configuration) => {
+                            if !self.configurations.may_follow(configuration) {
+                                self.complain(rule::MEMBERSHIP, evidence!("{id} changed several voters in entry {index} without joint consensus", "{id} 未经联合共识，就在条目 {index} 中变更了多个投票成员"));
+                            }
+                            self.configurations.commit(index, *configuration)
+                        }
                     }
-                    PayloadRef::Readmit(node, incarnation) => {
-                        std::sync::Arc::make_mut(&mut self.reference.readmitted).insert(node, incarnation);
-                    }
-                    PayloadRef::Configuration(configuration) => {
-                        self.configurations.commit(index, *configuration)
-                    }
-                },
+                }
                 None => {
                     // Nobody whom this judge has seen applied it, and it is compacted: there is nothing to compare with.
                     self.reference = node.machine().clone();
@@ -496,19 +578,25 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             self.reference_index = index;
         }
         if applied == self.reference_index && *node.machine() != self.reference {
-            self.complain(evidence!(
-                "{id}'s state does not match the {applied} entries it applied",
-                "{id} 的状态与它已应用的 {applied} 个条目不符"
-            ));
+            self.complain(
+                rule::STATE_MACHINE,
+                evidence!(
+                    "{id}'s state does not match the {applied} entries it applied",
+                    "{id} 的状态与它已应用的 {applied} 个条目不符"
+                ),
+            );
             return;
         }
         for other in nodes.iter().flatten().filter(|other| other.id() != id && !other.is_out()) {
             if other.applied_index() == applied && other.machine() != node.machine() {
-                self.complain(evidence!(
-                    "{id} and {} both applied {applied} entries but have different states",
-                    "{id} 和 {} 都应用了 {applied} 个条目，状态却不同",
-                    other.id()
-                ));
+                self.complain(
+                    rule::STATE_MACHINE,
+                    evidence!(
+                        "{id} and {} both applied {applied} entries but have different states",
+                        "{id} 和 {} 都应用了 {applied} 个条目，状态却不同",
+                        other.id()
+                    ),
+                );
                 return;
             }
         }
@@ -519,10 +607,13 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         let expected = known.or_else(|| (index == self.reference_index).then_some(&self.reference));
         match expected {
             Some(expected) if expected != machine => {
-                self.complain(evidence!(
-                    "{node}'s snapshot does not match the state at index {index}",
-                    "{node} 的快照与索引 {index} 处的状态不符"
-                ));
+                self.complain(
+                    rule::STATE_MACHINE,
+                    evidence!(
+                        "{node}'s snapshot does not match the state at index {index}",
+                        "{node} 的快照与索引 {index} 处的状态不符"
+                    ),
+                );
             }
             _ if known.is_none() => {
                 if self.snapshots.len() >= SNAPSHOTS_MAX {

@@ -4,6 +4,7 @@ mod configurations;
 mod judge;
 pub(crate) mod membership;
 mod rare_setups;
+mod rule_names;
 mod steps;
 
 use lamplight_check::annotations::Annotations;
@@ -178,7 +179,8 @@ impl Checkable for Server {
     }
 
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
-        unsettled(cluster, &cluster.setup().options)
+        // When to take a snapshot is a model rule, which the step checkers cover.
+        unsettled(cluster, 0)
     }
 }
 
@@ -200,7 +202,7 @@ pub(crate) fn harden_with(
 /// Why the cluster has not come to rest, if it has not.
 pub(crate) fn unsettled<P: LogPayload<Store>>(
     cluster: &Cluster<Group<Store, P>>,
-    options: &Options,
+    snapshot_every_entries: u32,
 ) -> Option<String>
 where
     Group<Store, P>: Watched + Commands,
@@ -235,7 +237,7 @@ where
                 "{id} 尚未应用所有已提交的条目"
             ));
         }
-        let every = u64::from(options.snapshot_every_entries);
+        let every = u64::from(snapshot_every_entries);
         if every > 0 && last.saturating_sub(node.snapshot().last_included_index) >= every {
             return Some(evidence!("{id} has not taken a snapshot that is due", "{id} 尚未生成应有的快照"));
         }

@@ -3,6 +3,7 @@
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
 use lamplight_check::history::OperationOf;
+use lamplight_check::rule::RuleViolation;
 use lamplight_check::{Checkable, FaultModel, Judge, Judgement, Replacement, Tolerance, key_value};
 use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{ClientId, Input, NodeId};
@@ -35,6 +36,10 @@ impl Judge<Raft> for RaftJudge {
     }
 
     fn step(&mut self, cluster: &Cluster<Raft>, step: &Step<'_, Raft>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, cluster: &Cluster<Raft>, step: &Step<'_, Raft>) -> Option<RuleViolation> {
         let received = match step.happening {
             Happening::Input { input: Some(Input::Message { from, message }), .. } => {
                 Some((*from, message.clone().widen()))
@@ -113,6 +118,6 @@ impl Checkable for Raft {
     }
 
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
-        check::unsettled(cluster, &cluster.setup().options.widen_without_logs())
+        check::unsettled(cluster, cluster.setup().options.snapshot_every_entries)
     }
 }

@@ -13,6 +13,7 @@ mod compat;
 mod conformance;
 mod field_raft;
 mod group;
+mod guarantees;
 mod headlines;
 mod membership;
 mod picture;

@@ -167,7 +167,10 @@ fn a_second_leader_during_a_lease_is_excused_only_by_excessive_drift() {
     }
     at(&mut setup, 1_010, Intervention::Partition { groups: vec![vec![NodeId(0)]] });
     assert_eq!(doctored(&setup, |_| {}, false), [""; 0]);
-    assert!(doctored(&setup, |_| {}, true).iter().any(|finding| finding.contains("lease from term")));
+    let found = doctored(&setup, |_| {}, true);
+    for expected in ["lease from term", "could still hold a lease"] {
+        assert!(found.iter().any(|finding| finding.contains(expected)), "{expected}");
+    }
 }
 
 #[test]

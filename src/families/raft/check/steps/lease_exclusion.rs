@@ -2,14 +2,16 @@
 
 use lamplight_check::audit::Audit;
 use lamplight_check::evidence;
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
 
+use crate::check::rule_names as rule;
 use crate::group::{ReadPolicy, Server};
 
 const PROPERTY: &str = "one leader during a lease";
 /// A drifting clock rounds down to whole microseconds.
-const ROUNDING_US: u64 = 10;
+pub(super) const ROUNDING_US: u64 = 10;
 
 #[derive(Default)]
 pub(super) struct LeaseExclusion {
@@ -19,8 +21,8 @@ pub(super) struct LeaseExclusion {
 }
 
 impl StepChecker<Server> for LeaseExclusion {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("raft/lease-exclusion")
+    fn rule(&self) -> CheckedRule {
+        rule::LEASE_EXCLUSION
     }
 
     fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {

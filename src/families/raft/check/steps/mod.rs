@@ -14,6 +14,7 @@ mod lease_exclusion;
 mod log_copy;
 mod quarantine;
 mod quorum;
+mod read_quorum;
 mod replies;
 mod responses;
 mod stability;
@@ -23,7 +24,8 @@ mod timers;
 mod turn;
 mod words;
 
-use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop};
+use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{Input, NodeId};
@@ -41,6 +43,7 @@ use self::responses::Responses;
 use self::storage::Image;
 use self::syncs::Syncs;
 use self::turn::{State, Turn};
+use crate::check::rule_names as rule;
 use crate::group::{Record, RecordOf, Role, Server, Term};
 
 /// A sentence that describes a broken rule, or nothing.
@@ -54,6 +57,7 @@ pub(super) fn checkers(setup: &ClusterSetup<Server>) -> Vec<Box<dyn StepChecker<
     vec![
         PerNode::<Server, Process>::sharing(setup, shared),
         Box::<lease_exclusion::LeaseExclusion>::default(),
+        Box::<read_quorum::ReadQuorum>::default(),
         Box::<stability::Stability>::default(),
     ]
 }
@@ -87,6 +91,7 @@ struct Process {
 
 impl NodeModel<Server> for Process {
     type Shared = Shared;
+    const RULE: CheckedRule = rule::REPLICATION;
     const PROPERTY: Option<&'static str> = Some("responses to RPCs");
     const NAMES_NODE: bool = true;
 
@@ -109,7 +114,7 @@ impl NodeModel<Server> for Process {
     ) -> Result<Option<Self>, Stop> {
         let node = step.node;
         let (written, recovery) = Image::recover(node, &step.host.disk.bytes());
-        step.report(recovery);
+        step.report(recovery.under(rule::STORAGE));
         if let Some(known) = shared.nodes.get_mut(step.id.index()) {
             known.follower_reads.restart();
         }
@@ -155,22 +160,22 @@ impl NodeModel<Server> for Process {
         let (owed, followed) = self.follower.check(&turn);
         // Every part sees every step, because a run may continue after a finding.
         let verdicts = [
-            applied,
-            self.elections.check(&turn, &self.syncs),
-            followed,
-            turn.check_configuration(),
-            known.quarantine.check(&turn),
-            self.written.check(&turn),
-            synced,
-            storage::check_responses(&turn, known.durable_term),
-            self.responses.check(&turn, owed, &self.syncs),
+            applied.under(rule::CLIENTS),
+            self.elections.check(&turn, &self.syncs).under(rule::ELECTIONS),
+            followed.under(rule::REPLICATION),
+            turn.check_configuration().under(rule::OPERATOR_COMMANDS),
+            known.quarantine.check(&turn).under(rule::OPERATOR_COMMANDS),
+            self.written.check(&turn).under(rule::STORAGE),
+            synced.under(rule::STORAGE),
+            storage::check_responses(&turn, known.durable_term).under(rule::STORAGE),
+            self.responses.check(&turn, owed, &self.syncs).under(rule::REPLICATION),
             match &mut self.leader {
                 Some(leader) => leader.check(&turn, &mut replies),
                 None => leader::check_other_role(&turn, &mut replies),
             },
-            known.follower_reads.check(&turn, &mut replies),
-            replies.check_none_left(&turn),
-            timers::check(&turn, step.host),
+            known.follower_reads.check(&turn, &mut replies).under(rule::READS),
+            replies.check_none_left(&turn).under(rule::CLIENTS),
+            timers::check(&turn, step.host).under(rule::ELECTIONS),
         ];
         if turn.leader_heard().is_some() {
             self.heard_us = now_us;
@@ -178,7 +183,7 @@ impl NodeModel<Server> for Process {
         self.state = turn.after;
         self.leader.take_if(|_| node.role() != Role::Leader);
         self.log.follow(node.log(), kept, pending);
-        step.report(verdicts.into_iter().collect::<Verdict>());
+        step.report(verdicts.into_iter().collect::<Result<(), Stop>>());
         if self.responses.has_forgotten() {
             step.report(Err(Stop::Undecided(
                 "a slow disk held back more responses than the checker remembers",

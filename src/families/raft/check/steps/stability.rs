@@ -3,11 +3,13 @@
 use lamplight_check::audit::Audit;
 use lamplight_check::calm::Calm;
 use lamplight_check::evidence;
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::{Input, NodeId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use super::quorum::members;
+use crate::check::rule_names as rule;
 use crate::group::{Role, Server, Term, Timer};
 
 const PROPERTY: &str = "a healthy leader keeps its term";
@@ -48,8 +50,8 @@ fn is_established(cluster: &Cluster<Server>, leader: &Server) -> bool {
 }
 
 impl StepChecker<Server> for Stability {
-    fn rule(&self) -> lamplight_check::rule::CheckedRule {
-        lamplight_check::rule::CheckedRule::model("raft/stability")
+    fn rule(&self) -> CheckedRule {
+        rule::STABILITY
     }
 
     fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {

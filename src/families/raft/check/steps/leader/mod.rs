@@ -9,6 +9,7 @@ mod snapshots;
 mod transfer;
 mod writes;
 
+use lamplight_check::node_step::{Stop, Under};
 use lamplight_check::require;
 use lamplight_protocol::NodeSet;
 
@@ -23,6 +24,7 @@ use super::quorum::{is_quorum, names};
 use super::replies::{Query, Replies};
 use super::turn::Turn;
 use super::{Verdict, is_sync};
+use crate::check::rule_names as rule;
 use crate::group::{Index, MessageOf, Timer};
 
 pub(super) struct Leader {
@@ -58,17 +60,19 @@ impl Leader {
         }
     }
 
-    pub(super) fn check(&mut self, turn: &Turn, replies: &mut Replies) -> Verdict {
+    pub(super) fn check(&mut self, turn: &Turn, replies: &mut Replies) -> Result<(), Stop> {
         let is_deposed = !turn.after.leads() && turn.after.term != turn.before.term;
         let verdict =
             if is_deposed { check_other_role(turn, replies) } else { self.check_in_office(turn, replies) };
         if turn.after.leads() {
             return verdict;
         }
-        verdict.and(self.writes.check_abandoned(turn, replies)).and(self.reads.check_abandoned(turn, replies))
+        verdict
+            .and(self.writes.check_abandoned(turn, replies).under(rule::CLIENTS))
+            .and(self.reads.check_abandoned(turn, replies).under(rule::READS))
     }
 
-    fn check_in_office(&mut self, turn: &Turn, replies: &mut Replies) -> Verdict {
+    fn check_in_office(&mut self, turn: &Turn, replies: &mut Replies) -> Result<(), Stop> {
         let news = self.peers.receive(turn);
         let is_ready = turn.after.commit >= self.first_index;
         let committed = self.check_commit(turn, news.has_match);
@@ -88,14 +92,15 @@ impl Leader {
         let leased = self.lease.check(turn, &self.peers, news.is_append_response);
         let changed = self.changes.check(turn, &office);
         committed
-            .and(stayed)
-            .and(written)
-            .and(served)
-            .and(leased)
-            .and(changed)
-            .and(transferred)
-            .and(replicated)
-            .and(compacted)
+            .under(rule::REPLICATION)
+            .and(stayed.under(rule::ELECTIONS))
+            .and(written.under(rule::CLIENTS))
+            .and(served.under(rule::READS))
+            .and(leased.under(rule::READS))
+            .and(changed.under(rule::OPERATOR_COMMANDS))
+            .and(transferred.under(rule::OPERATOR_COMMANDS))
+            .and(replicated.under(rule::REPLICATION))
+            .and(compacted.under(rule::SNAPSHOTS))
     }
 
     /// It commits exactly what a quorum has acknowledged, once that includes an entry of its term (Raft §5.3, §5.4.2).
@@ -148,7 +153,7 @@ impl Leader {
 }
 
 /// A node that is not the leader sends nothing that only a leader may send.
-pub(super) fn check_other_role(turn: &Turn, replies: &mut Replies) -> Verdict {
+pub(super) fn check_other_role(turn: &Turn, replies: &mut Replies) -> Result<(), Stop> {
     for (to, message) in turn.sends() {
         let needs_leader = matches!(
             message,
@@ -162,7 +167,7 @@ pub(super) fn check_other_role(turn: &Turn, replies: &mut Replies) -> Verdict {
         );
     }
     if let Some((follower, MessageOf::ReadIndex { read, .. })) = turn.message() {
-        replies.expect_refusal(turn, Query { follower, number: *read })?;
+        replies.expect_refusal(turn, Query { follower, number: *read }).under(rule::READS)?;
     }
-    compaction::check(turn, Retention::default())
+    compaction::check(turn, Retention::default()).under(rule::SNAPSHOTS)
 }
