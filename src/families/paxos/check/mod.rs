@@ -1,8 +1,11 @@
 //! How Paxos is checked.
 
+mod ballots;
 mod models;
 mod multi_judge;
 mod multi_rules;
+mod read_quorum;
+mod rule_names;
 mod synod_judge;
 mod synod_rules;
 mod words;
@@ -276,7 +279,7 @@ impl Checkable for MultiPaxos {
     type Judge = MultiJudge;
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![PerNode::<Self, multi_rules::Rules>::boxed(setup)]
+        vec![PerNode::<Self, multi_rules::Rules>::boxed(setup), Box::<read_quorum::ReadQuorum>::default()]
     }
 
     fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<MultiPaxos> {

@@ -4,10 +4,13 @@ use std::collections::BTreeMap;
 
 use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
+use lamplight_check::rule::RuleViolation;
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, NodeSet, RequestId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
+use super::ballots::Ballots;
+use crate::check::rule_names as rule;
 use crate::check::words::multi as words;
 use crate::protocol::multi::{Message, MultiPaxos, Reason, Record, Report, Role, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
@@ -48,8 +51,7 @@ impl Disk {
 #[derive(Clone, PartialEq, Debug)]
 pub struct MultiJudge {
     disks: Vec<Disk>,
-    /// The value of each ballot that was accepted for a slot.
-    values: BTreeMap<(Slot, Ballot), Value>,
+    ballots: Ballots<Value>,
     /// Who has promised a ballot, and the ballots under which they had accepted something, by slot.
     promises: BTreeMap<Ballot, BTreeMap<NodeId, BTreeMap<Slot, Ballot>>>,
     /// Who has said to have accepted a ballot for a slot.
@@ -61,7 +63,7 @@ pub struct MultiJudge {
     quorums: Quorums,
     /// The state of the replica that first had applied a slot, and which one that was.
     states: BTreeMap<Slot, (NodeId, Store)>,
-    found: Option<String>,
+    found: Option<RuleViolation>,
 }
 
 impl MultiJudge {
@@ -241,7 +243,10 @@ impl Judge<MultiPaxos> for MultiJudge {
     fn new(setup: &ClusterSetup<MultiPaxos>) -> Self {
         MultiJudge {
             disks: vec![Disk::default(); usize::from(setup.nodes)],
-            values: BTreeMap::new(),
+            ballots: Ballots::new(
+                setup.options.acceptors(setup.nodes),
+                setup.options.quorums(setup.nodes).phase_1,
+            ),
             promises: BTreeMap::new(),
             votes: BTreeMap::new(),
             answered: 0,
@@ -260,24 +265,21 @@ impl Judge<MultiPaxos> for MultiJudge {
                 disk.promised = disk.promised.max(Some(ballot));
                 let held = disk.accepted.entry(slot).or_insert(ballot);
                 *held = ballot.max(*held);
-                let known = self.values.entry((slot, ballot)).or_insert_with(|| value.clone());
+                let known = self.ballots.accept(node, slot, ballot, &value);
                 if *known != value {
-                    self.found = Some(evidence!(
+                    self.found = Some(rule::SAFE_PROPOSAL.violated(evidence!(
                         "two values were accepted for slot {slot} in ballot {ballot}: {} and {}",
                         "槽位 {slot} 在提案编号 {ballot} 下接受了两个值：{} 和 {}",
                         words::value(known),
                         words::value(&value)
-                    ));
-                }
-                if self.values.len() > SLOTS_MAX {
-                    self.values.pop_first();
+                    )));
                 }
             }
             Record::Snapshot { through, trimmed, store } => {
                 disk.trimmed = disk.trimmed.max(trimmed);
                 disk.accepted = disk.accepted.split_off(&(disk.trimmed + 1));
                 if let Some(differs) = self.state(node, through, &store) {
-                    self.found = Some(differs);
+                    self.found = Some(rule::CHOSEN_LOG.violated(differs));
                 }
             }
             Record::Formatted { .. } | Record::Chosen { .. } | Record::Learned { .. } => {}
@@ -293,9 +295,18 @@ impl Judge<MultiPaxos> for MultiJudge {
     }
 
     fn step(&mut self, cluster: &Cluster<MultiPaxos>, step: &Step<'_, MultiPaxos>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(
+        &mut self,
+        cluster: &Cluster<MultiPaxos>,
+        step: &Step<'_, MultiPaxos>,
+    ) -> Option<RuleViolation> {
         let mut found = self.found.take();
         let node = step.party?.node()?;
-        found = found.or(self.fallen(node));
+        self.ballots.promise(node, self.disks.get(node.index())?.promised);
+        found = found.or(self.fallen(node).map(|text| rule::DURABLE_STATE.violated(text)));
         if step.effects.iter().any(|effect| matches!(effect.why, Reason::Started { .. }))
             && let Some(disk) = self.disks.get_mut(node.index())
         {
@@ -364,11 +375,20 @@ impl Judge<MultiPaxos> for MultiJudge {
                 }
                 _ => None,
             };
-            found = found.or(wrong);
+            let rule = match effect.why {
+                Reason::Leads { .. } | Reason::TakenOver { .. } => rule::SAFE_PROPOSAL,
+                Reason::Chosen { .. } => rule::CHOSEN_LOG,
+                Reason::ReadConfirmed { .. } => rule::CONFIRMED_READS,
+                _ => rule::DURABLE_STATE,
+            };
+            found = found.or(wrong.map(|text| rule.violated(text)));
+            if let EffectBody::Send { message: Message::Accept { ballot, slot, value }, .. } = &effect.body {
+                found = found.or(self.ballots.propose(*slot, *ballot, value));
+            }
         }
         if has_applied && let Some(replica) = cluster.node(node) {
             let differs = self.state(node, replica.applied(), replica.store());
-            found = found.or(differs);
+            found = found.or(differs.map(|text| rule::CHOSEN_LOG.violated(text)));
         }
         found
     }

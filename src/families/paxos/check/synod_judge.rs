@@ -1,12 +1,13 @@
 //! The Synod, judged by its disks.
 
-use std::collections::BTreeMap;
-
 use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
+use lamplight_check::rule::{CheckedRule, RuleKind, RuleViolation};
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
+use super::ballots::Ballots;
+use crate::check::rule_names as rule;
 use crate::protocol::Ballot;
 use crate::protocol::synod::{Message, Proposal, Reason, Record, Synod, Value};
 
@@ -31,6 +32,11 @@ impl Disk {
         self.accepted.as_ref().map(|accepted| accepted.ballot)
     }
 
+    /// The rule that a missing record of this ballot breaks. A promise at least as high also prevents its reuse.
+    fn rule_for(&self, tried: Option<Ballot>) -> CheckedRule {
+        if self.promised >= tried { rule::PROPOSER } else { rule::DURABLE_STATE }
+    }
+
     /// What binds it.
     fn binding(&self) -> (Option<Ballot>, Option<Ballot>, Option<Ballot>) {
         (self.tried, self.promised, self.accepted_ballot())
@@ -41,8 +47,7 @@ impl Disk {
 #[derive(Clone, PartialEq, Debug)]
 pub struct SynodJudge {
     disks: Vec<Disk>,
-    /// The value of each ballot that was accepted.
-    values: BTreeMap<Ballot, Value>,
+    ballots: Ballots<Value>,
     found: Option<String>,
 }
 
@@ -93,7 +98,7 @@ impl SynodJudge {
         })
     }
 
-    fn prepare(&mut self, node: NodeId, ballot: Ballot) -> Option<String> {
+    fn prepare(&mut self, node: NodeId, ballot: Ballot, found: &mut Vec<RuleViolation>) -> Option<String> {
         let disk = self.disks.get_mut(node.index())?;
         if ballot.node != node {
             return Some(evidence!(
@@ -102,10 +107,10 @@ impl SynodJudge {
             ));
         }
         if disk.tried < Some(ballot) && !disk.is_harmed {
-            return Some(evidence!(
+            found.push(disk.rule_for(Some(ballot)).violated(evidence!(
                 "{node} used ballot {ballot} before it was durable",
                 "{node} 在提案编号 {ballot} 持久化之前就使用了它"
-            ));
+            )));
         }
         let starts = disk.starts;
         let before = disk.prepared.replace((ballot, starts));
@@ -122,7 +127,9 @@ impl SynodJudge {
 impl Judge<Synod> for SynodJudge {
     fn new(setup: &ClusterSetup<Synod>) -> Self {
         let disks = vec![Disk::default(); usize::from(setup.nodes)];
-        SynodJudge { disks, values: BTreeMap::new(), found: None }
+        let ballots =
+            Ballots::new(setup.options.acceptors(setup.nodes), setup.options.quorums(setup.nodes).phase_1);
+        SynodJudge { disks, ballots, found: None }
     }
 
     fn durable(&mut self, node: NodeId, record: Record) {
@@ -132,7 +139,7 @@ impl Judge<Synod> for SynodJudge {
             Record::Tried { ballot } => disk.tried = disk.tried.max(Some(ballot)),
             Record::Promised { ballot } => disk.promised = disk.promised.max(Some(ballot)),
             Record::Accepted(proposal) => {
-                let known = self.values.entry(proposal.ballot).or_insert_with(|| proposal.value.clone());
+                let known = self.ballots.accept(node, 0, proposal.ballot, &proposal.value);
                 if *known != proposal.value {
                     let (ballot, other) = (proposal.ballot, &proposal.value);
                     self.found = Some(evidence!(
@@ -146,6 +153,7 @@ impl Judge<Synod> for SynodJudge {
                 }
             }
         }
+        self.ballots.promise(node, disk.promised);
     }
 
     fn replaced(&mut self, node: NodeId, cause: Replacement) {
@@ -155,26 +163,26 @@ impl Judge<Synod> for SynodJudge {
         *disk = Disk { before, is_harmed, starts: disk.starts, prepared: disk.prepared, ..Disk::default() };
     }
 
-    fn step(&mut self, _: &Cluster<Synod>, step: &Step<'_, Synod>) -> Option<String> {
-        let mut found = self.found.take();
+    fn step(&mut self, cluster: &Cluster<Synod>, step: &Step<'_, Synod>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, _: &Cluster<Synod>, step: &Step<'_, Synod>) -> Option<RuleViolation> {
+        let mut found = Vec::from_iter(self.found.take().map(|text| rule::SAFE_PROPOSAL.violated(text)));
         let node = step.party?.node()?;
         let disk = self.disks.get_mut(node.index())?;
         if let Some((tried, promised, accepted)) = disk.before.take() {
             let now = disk.binding();
             if now.1 < promised || now.2 < accepted {
-                found = found.or_else(|| {
-                    Some(evidence!(
-                        "{node} lost a promise during log compaction",
-                        "{node} 在日志压缩时丢失了承诺"
-                    ))
-                });
+                found.push(rule::DURABLE_STATE.violated(evidence!(
+                    "{node} lost a promise during log compaction",
+                    "{node} 在日志压缩时丢失了承诺"
+                )));
             } else if now.0 < tried {
-                found = found.or_else(|| {
-                    Some(evidence!(
-                        "{node} lost its last used ballot during log compaction",
-                        "{node} 在日志压缩时丢失了最后用过的提案编号"
-                    ))
-                });
+                found.push(disk.rule_for(tried).violated(evidence!(
+                    "{node} lost its last used ballot during log compaction",
+                    "{node} 在日志压缩时丢失了最后用过的提案编号"
+                )));
             }
         }
         if step.effects.iter().any(|effect| matches!(effect.why, Reason::Started { .. })) {
@@ -193,12 +201,16 @@ impl Judge<Synod> for SynodJudge {
                 }
                 (EffectBody::Note, Reason::Accepted { ballot }) => self.accepted(node, ballot),
                 (EffectBody::Send { message: Message::Prepare { ballot }, .. }, _) => {
-                    self.prepare(node, *ballot)
+                    self.prepare(node, *ballot, &mut found)
+                }
+                (EffectBody::Send { message: Message::Accept(proposal), .. }, _) => {
+                    found.extend(self.ballots.propose(0, proposal.ballot, &proposal.value));
+                    None
                 }
                 _ => None,
             };
-            found = found.or(wrong);
+            found.extend(wrong.map(|text| rule::DURABLE_STATE.violated(text)));
         }
-        found
+        found.into_iter().min_by_key(|found| found.rule.kind == RuleKind::Model)
     }
 }

@@ -11,8 +11,13 @@ fn the_roles_of_single_decree_paxos_are_checked_in_each_step() {
 }
 
 #[test]
+fn a_proposal_needs_a_quorum_of_promises() {
+    expect_finding::<Synod>("count_promise_of_older_ballot", "no quorum of promises allows");
+}
+
+#[test]
 fn a_read_needs_a_quorum_for_a_round_that_began_after_it() {
-    expect_finding::<MultiPaxos>("read_without_confirmation", "before a quorum had confirmed");
+    expect_finding::<MultiPaxos>("read_without_confirmation", "no quorum had acknowledged");
     expect_finding::<MultiPaxos>("confirm_by_older_round", "before a quorum had confirmed");
     expect_finding::<MultiPaxos>("read_before_inherited", "before it had applied slot");
 }

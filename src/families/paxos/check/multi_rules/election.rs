@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_check::node_step::Verdict;
+use lamplight_check::node_step::{Stop, Under, Verdict};
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
 
@@ -11,6 +11,7 @@ use super::log::Log;
 use super::replica::Chosen;
 use super::tenure::Tenure;
 use super::{Step, StepExt};
+use crate::check::rule_names as rule;
 use crate::check::words::multi as words;
 use crate::protocol::Ballot;
 use crate::protocol::multi::{Answer, Message, MultiPaxos, Reason, Report, Role, Slot, Timer};
@@ -95,7 +96,7 @@ impl Election {
         log: &Log,
         applied_before: Slot,
         chosen: &mut Chosen,
-    ) -> Result<Option<Slot>, String> {
+    ) -> Result<Option<Slot>, Stop> {
         let (own, highest_before) = (self.ballot(), self.highest);
         let is_rejected = self.listen(step, is_honored)?;
         let is_preempted = own.is_some() && self.highest > own;
@@ -127,7 +128,7 @@ impl Election {
         self.check_start(step, must_start)?;
         self.check_phase_1(step, log, applied_before)?;
         if let Some(tenure) = &mut self.tenure {
-            tenure.step(step, log, applied_before, chosen)?;
+            tenure.step(step, log, applied_before, chosen).under(rule::LEADER)?;
         }
         let heard = self.check_following(step, is_honored, highest_before)?;
         check_timers(step)?;

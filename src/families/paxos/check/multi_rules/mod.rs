@@ -7,7 +7,8 @@ mod reads;
 mod replica;
 mod tenure;
 
-use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop};
+use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, NodeId, NodeSet};
@@ -15,6 +16,7 @@ use lamplight_protocol::{EffectBody, NodeId, NodeSet};
 use self::election::Election;
 use self::log::Log;
 use self::replica::{Chosen, Replica};
+use crate::check::rule_names as rule;
 use crate::protocol::Ballot;
 use crate::protocol::multi::{Message, MultiPaxos, Record};
 
@@ -58,6 +60,7 @@ pub(super) struct Rules {
 
 impl NodeModel<MultiPaxos> for Rules {
     type Shared = Chosen;
+    const RULE: CheckedRule = rule::ACCEPTOR;
     const PROPERTY: Option<&'static str> = Some("replicas apply the chosen log");
 
     fn start(step: &mut Step<'_>, _: Option<Self>, _: &mut Chosen) -> Result<Option<Self>, Stop> {
@@ -104,7 +107,7 @@ impl NodeModel<MultiPaxos> for Rules {
                 EffectBody::Append { record } => {
                     self.log.append(record)?;
                     if let Record::Chosen { slot } | Record::Learned { slot, .. } = record {
-                        chosen.add(*slot, self.log.chosen.get(slot))?;
+                        chosen.add(*slot, self.log.chosen.get(slot)).under(rule::LEARNER)?;
                     }
                 }
                 EffectBody::Rewrite { records } => self.log.rewrite(step, records)?,
@@ -116,11 +119,12 @@ impl NodeModel<MultiPaxos> for Rules {
         }
         acceptor::check_state(step, handled, &self.log)?;
         let applied_before = self.replica.applied;
-        self.replica.step(step, &self.log, self.responses.is_rewriting(), chosen)?;
-        let heard = self.election.step(step, handled, &self.log, applied_before, chosen)?;
+        self.replica.step(step, &self.log, self.responses.is_rewriting(), chosen).under(rule::LEARNER)?;
+        let heard =
+            self.election.step(step, handled, &self.log, applied_before, chosen).under(rule::PROPOSER)?;
         if chosen.has_forgotten {
             step.report(Err(Stop::Undecided("a replica lagged further than the checker remembers")));
         }
-        Ok(self.replica.notice_gap(step, heard)?)
+        self.replica.notice_gap(step, heard).under(rule::LEARNER)
     }
 }

@@ -4,7 +4,8 @@ mod acceptor;
 mod learner;
 mod proposer;
 
-use lamplight_check::node_step::{NodeModel, NodeStep, Stop};
+use lamplight_check::node_step::{NodeModel, NodeStep, Stop, Under};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, NodeSet};
@@ -12,6 +13,7 @@ use lamplight_protocol::{EffectBody, NodeSet};
 use self::acceptor::Acceptor;
 use self::learner::Learner;
 use self::proposer::Proposer;
+use crate::check::rule_names as rule;
 use crate::protocol::synod::{Reason, Record, Synod};
 
 type Step<'a> = NodeStep<'a, Synod>;
@@ -52,6 +54,7 @@ pub(super) struct Rules {
 
 impl NodeModel<Synod> for Rules {
     type Shared = ();
+    const RULE: CheckedRule = rule::ACCEPTOR;
 
     fn start(step: &mut Step<'_>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
         let disk = step.disk();
@@ -83,8 +86,8 @@ impl NodeModel<Synod> for Rules {
         );
         let (logged, knew) = (self.acceptor.log.tried.max(self.acceptor.log.promised), self.learner.knows);
         let promised = self.acceptor.step(step, knew)?;
-        let is_asked = self.learner.step(step, self.proposer.proposing())?;
+        let is_asked = self.learner.step(step, self.proposer.proposing()).under(rule::LEARNER)?;
         self.proposer.highest = self.proposer.highest.max(logged).max(promised);
-        Ok(self.proposer.step(step, promised, is_asked, &self.acceptor, &self.learner)?)
+        self.proposer.step(step, promised, is_asked, &self.acceptor, &self.learner).under(rule::PROPOSER)
     }
 }
