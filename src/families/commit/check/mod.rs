@@ -8,6 +8,7 @@ mod locks;
 mod models;
 mod paxos_commit;
 mod records;
+mod rule_names;
 mod rules;
 mod words;
 
@@ -21,9 +22,9 @@ use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::transaction::VALUE_MAX;
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{
-    Answer, Balance, COORDINATOR, Command, DeadlockHandling, Duty, Key, Message, Operation, OperatorRequest,
-    Phase, Place, Presumption, Reading, Refusal, ResourceOptions, ThreePhaseCommit, ThreePhaseOptions,
-    TwoPhaseCommit, TwoPhaseOptions, Variant,
+    AbortCause, Answer, Balance, COORDINATOR, Command, DeadlockHandling, Duty, Key, LockTable, Message,
+    NoVote, Operation, OperatorRequest, Phase, Place, Presumption, Reading, Refusal, ResourceOptions,
+    ThreePhaseCommit, ThreePhaseOptions, TwoPhaseCommit, TwoPhaseOptions, Variant,
 };
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
@@ -51,12 +52,18 @@ enum Told {
     Committed(Arc<[Reading]>),
     /// It had no effect, and no copy of the request ever has one.
     Nothing,
+    /// It had no effect, because it would have left a balance out of range.
+    OutOfRange,
 }
 
 impl Told {
     fn of(answer: &Answer) -> Told {
         match answer {
             Answer::Committed { readings, .. } => Told::Committed(readings.clone()),
+            Answer::Aborted {
+                why: AbortCause::VotedNo { why: NoVote::Overdrawn | NoVote::ValueOutOfRange, .. },
+                ..
+            } => Told::OutOfRange,
             _ => Told::Nothing,
         }
     }
@@ -131,11 +138,11 @@ impl Model for Accounts<'_> {
     ) -> impl IntoIterator<Item = State> {
         let unchanged = || state.clone();
         match (told, self.commit(state, command)) {
-            (Some(Told::Nothing), _) => vec![unchanged()],
+            (Some(Told::Nothing), _) | (Some(Told::OutOfRange), None) => vec![unchanged()],
             (Some(Told::Committed(readings)), Some((next, expected))) if agrees(&expected, readings) => {
                 vec![next]
             }
-            (Some(Told::Committed(_)), _) => Vec::new(),
+            (Some(Told::Committed(_) | Told::OutOfRange), _) => Vec::new(),
             (None, Some((next, _))) => vec![next],
             (None, None) => vec![unchanged()],
         }
@@ -216,6 +223,10 @@ fn judge(nodes: u16, resources: &ResourceOptions, history: &[Asked<Command, Answ
                     Some((step, Told::Nothing)) => {
                         evidence!("did not commit (step {step})", "未提交（第 {step} 步）")
                     }
+                    Some((step, Told::OutOfRange)) => evidence!(
+                        "aborted because of a balance (step {step})",
+                        "因余额不符合要求而中止（第 {step} 步）"
+                    ),
                     None => evidence!("no response", "没有响应"),
                 };
                 text.push_str(&evidence!(
@@ -302,9 +313,24 @@ fn unsettled<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
     }
     let undecided = cluster.monitor().undecided(cluster.nodes());
     let undecided = undecided.iter().find(|entry| !entry.with_a_disk_lost);
-    undecided.map(|entry| {
-        evidence!("{} has not decided {}", "{} 尚未对 {} 作出决定", entry.node, entry.transaction)
-    })
+    if let Some(entry) = undecided {
+        return Some(evidence!(
+            "{} has not decided {}",
+            "{} 尚未对 {} 作出决定",
+            entry.node,
+            entry.transaction
+        ));
+    }
+    let sites = cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)));
+    sites
+        .filter(|(_, site)| site.in_doubt().next().is_none())
+        .find_map(|(id, site)| leaked_lock(id, site.locks()))
+}
+
+/// A lock that is never released blocks its key, even though clients that use other keys are served.
+fn leaked_lock(site: NodeId, locks: &LockTable) -> Option<String> {
+    let (key, _) = locks.iter().find(|(_, lock)| !lock.holders.is_empty() || !lock.waiters.is_empty())?;
+    Some(evidence!("{site} has not released the lock on {key}", "{site} 尚未释放 {key} 上的锁"))
 }
 
 /// A transaction that an operational node has not decided. A node that has crashed since it voted is not operational for

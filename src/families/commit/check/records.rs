@@ -7,10 +7,12 @@ use std::marker::PhantomData;
 
 use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
+use lamplight_check::rule::{CheckedRule, RuleKind, RuleViolation};
 use lamplight_protocol::{ClientId, Effect, EffectBody, Input, NodeId, RequestId};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use super::words;
+use crate::check::rule_names as rule;
 use crate::protocol::node::{Node, Variant};
 use crate::protocol::session::{Ending, Session};
 use crate::protocol::{
@@ -45,14 +47,20 @@ pub struct Records<V: Variant> {
     told_aborted: BTreeSet<Request>,
     /// Whether the coordinator's disk was harmed: then nothing more is known of clients.
     is_blind: bool,
-    found: Option<String>,
+    /// The outcome that a 2PC coordinator reports for a transaction that it has forgotten.
+    presumed: Option<Outcome>,
+    /// The transactions whose abort the coordinator has announced.
+    announced_aborts: BTreeSet<TransactionId>,
+    /// The pre-commits that each node has sent since it last started.
+    pre_committed: BTreeSet<(NodeId, TransactionId)>,
+    found: Option<RuleViolation>,
     variant: PhantomData<V>,
 }
 
 impl<V: Variant> Records<V> {
-    fn found(&mut self, what: impl FnOnce() -> String) {
-        if self.found.is_none() {
-            self.found = Some(what());
+    fn found(&mut self, rule: CheckedRule, what: impl FnOnce() -> String) {
+        if self.found.as_ref().is_none_or(|found| found.rule.kind == RuleKind::Model) {
+            self.found = Some(rule.violated(what()));
         }
     }
 
@@ -60,17 +68,29 @@ impl<V: Variant> Records<V> {
         if outcome == Outcome::Commit && !self.first.contains_key(&transaction) {
             self.just_committed.push(transaction);
         }
+        // If it crashed now, a committable participant would commit.
+        if self.pre_committed.remove(&(node, transaction))
+            && outcome == Outcome::Abort
+            && !self.first.contains_key(&transaction)
+        {
+            self.found(rule::NONBLOCKING, || {
+                evidence!(
+                    "{node} aborted {transaction} after it had sent a pre-commit",
+                    "{node} 发出预提交之后又中止了 {transaction}"
+                )
+            });
+        }
         let own = *self.decided.entry((node, transaction)).or_insert(outcome);
         let (first, decided) = *self.first.entry(transaction).or_insert((node, outcome));
         if own != outcome {
-            self.found(|| {
+            self.found(rule::ATOMICITY, || {
                 evidence!(
                     "AC2: {node} logged both commit and abort for {transaction}",
                     "AC2：{node} 对 {transaction} 既记录了提交，又记录了中止"
                 )
             });
         } else if decided != outcome {
-            self.found(|| {
+            self.found(rule::ATOMICITY, || {
                 let (decided, outcome) = (words::outcome(decided), words::outcome(outcome));
                 evidence!(
                     "AC1: {transaction}: {first} logged {decided}, but {node} logged {outcome}",
@@ -83,7 +103,7 @@ impl<V: Variant> Records<V> {
     fn request_committed(&mut self, request: Request, transaction: TransactionId) {
         let known = *self.committed.entry(request).or_insert(transaction);
         if known != transaction && self.writers.contains(&transaction) {
-            self.found(|| {
+            self.found(rule::ATOMICITY, || {
                 evidence!(
                     "{} was committed as {known} and again as {transaction}",
                     "{} 先作为 {known} 提交，又作为 {transaction} 再次提交",
@@ -92,7 +112,7 @@ impl<V: Variant> Records<V> {
             });
         }
         if self.told_aborted.contains(&request) && self.writers.contains(&transaction) {
-            self.found(|| {
+            self.found(rule::ATOMICITY, || {
                 evidence!(
                     "{} was committed as {transaction}, but its client was told that it aborted",
                     "{} 已作为 {transaction} 提交，客户端却被告知它已中止",
@@ -114,18 +134,33 @@ impl<V: Variant> Records<V> {
         self.first.get(&transaction).is_some_and(|(_, outcome)| *outcome == Outcome::Commit)
     }
 
+    /// Forgetting the presumed outcome too early is harmless, so it breaks only the `model` rule.
+    fn rule_for_forgetting(&self, transaction: TransactionId, model: CheckedRule) -> CheckedRule {
+        let outcome = if self.is_committed(transaction) { Outcome::Commit } else { Outcome::Abort };
+        if self.presumed == Some(outcome) { model } else { rule::WRITE_AHEAD }
+    }
+
     fn sent(&mut self, node: NodeId, to: NodeId, message: &Message, why: &Reason) {
         let t = message.transaction();
         let is_durable = |judge: &Self, outcome| judge.decided.get(&(node, t)) == Some(&outcome);
         // What stands behind a prepared record that a crash could leave alone.
         let may_be_found = self.preparing.contains(&(node, t)) || self.prepared.contains(&(node, t));
         let must_be_durable = node != COORDINATOR && may_be_found;
+        // A participant needs no record of its own to pass on the coordinator's decision.
+        let abort_rule =
+            if self.announced_aborts.contains(&t) { rule::PARTICIPANT } else { rule::WRITE_AHEAD };
         match message {
+            Message::PreCommit { .. } => {
+                self.pre_committed.insert((node, t));
+            }
+            Message::Decision { outcome: Outcome::Abort, .. } if node == COORDINATOR => {
+                self.announced_aborts.insert(t);
+            }
             Message::Work { operations, .. } if operations.iter().any(|operation| !operation.is_read()) => {
                 self.writers.insert(t);
             }
             Message::Vote { vote: Vote::Yes, .. } if !self.prepared.contains(&(node, t)) => {
-                self.found(|| {
+                self.found(rule::WRITE_AHEAD, || {
                     evidence!(
                         "{node} voted yes on {t} before its prepared record was durable",
                         "{node} 在准备记录持久化之前就对 {t} 投了赞成票"
@@ -135,7 +170,7 @@ impl<V: Variant> Records<V> {
             Message::Vote { vote: Vote::No(_), .. } | Message::GaveUp { .. }
                 if must_be_durable && !is_durable(self, Outcome::Abort) =>
             {
-                self.found(|| {
+                self.found(abort_rule, || {
                     evidence!(
                         "{node} announced that it aborted {t} without a durable abort record",
                         "{node} 在没有持久化的中止记录时就宣布中止了 {t}"
@@ -145,7 +180,7 @@ impl<V: Variant> Records<V> {
             Message::Decision { outcome: Outcome::Abort, .. }
                 if must_be_durable && !is_durable(self, Outcome::Abort) =>
             {
-                self.found(|| {
+                self.found(abort_rule, || {
                     evidence!(
                         "{node} told {to} that {t} aborted without a durable abort record",
                         "{node} 在没有持久化的中止记录时就告知 {to}：{t} 已中止"
@@ -155,7 +190,7 @@ impl<V: Variant> Records<V> {
             Message::Decision { outcome: Outcome::Commit, .. }
                 if !matches!(why, Reason::Presumes { .. }) && !self.is_committed(t) =>
             {
-                self.found(|| {
+                self.found(rule::WRITE_AHEAD, || {
                     evidence!(
                         "{node} told {to} that {t} committed before any commit record was durable",
                         "{node} 在任何提交记录持久化之前就告知 {to}：{t} 已提交"
@@ -163,7 +198,7 @@ impl<V: Variant> Records<V> {
                 });
             }
             Message::Acknowledge { .. } if must_be_durable && !self.decided.contains_key(&(node, t)) => {
-                self.found(|| {
+                self.found(self.rule_for_forgetting(t, rule::PARTICIPANT), || {
                     evidence!(
                         "{node} acknowledged the decision on {t} before it was durable",
                         "{node} 在 {t} 的决定持久化之前就确认了它"
@@ -178,7 +213,7 @@ impl<V: Variant> Records<V> {
         match answer {
             Answer::Committed { transaction, .. } => {
                 if self.writers.contains(transaction) && !self.is_committed(*transaction) {
-                    self.found(|| {
+                    self.found(rule::WRITE_AHEAD, || {
                         evidence!(
                             "a client was told that {transaction} committed before the commit was durable",
                             "客户端在提交持久化之前就被告知 {transaction} 已提交"
@@ -190,7 +225,7 @@ impl<V: Variant> Records<V> {
                 self.told_aborted.insert(request);
                 let committed = self.committed.get(&request).copied();
                 if let Some(other) = committed.filter(|other| self.writers.contains(other)) {
-                    self.found(|| {
+                    self.found(rule::ATOMICITY, || {
                         evidence!(
                             "a client was told that {} aborted, but it committed as {other}",
                             "客户端被告知 {} 已中止，而它已作为 {other} 提交",
@@ -198,7 +233,7 @@ impl<V: Variant> Records<V> {
                         )
                     });
                 } else if !self.refused.contains(&request) {
-                    self.found(|| {
+                    self.found(rule::WRITE_AHEAD, || {
                         evidence!(
                             "a client was told that {} aborted as {transaction} before the abort was durable",
                             "客户端在中止持久化之前就被告知 {} 已中止（{transaction}）",
@@ -235,7 +270,7 @@ impl<V: Variant> Records<V> {
                     other == transaction && branch.state == BranchState::Prepared && !branch.recovered
                 }) {
                     let id = site.id();
-                    self.found(|| {
+                    self.found(rule::NONBLOCKING, || {
                         evidence!(
                             "{transaction} committed while {id} was operational and uncertain",
                             "{transaction} 提交时，{id} 正常运行且仍不确定"
@@ -254,7 +289,7 @@ impl<V: Variant> Records<V> {
                 if let Some(holder) =
                     site.locks().waits_for(waiter).first().filter(|holder| **holder < waiter)
                 {
-                    self.found(|| {
+                    self.found(rule::LOCKS, || {
                         evidence!(
                             "wait-die: {waiter} waits at {} for {holder}, which is older",
                             "wait-die：{waiter} 在 {} 上等待比它更早的 {holder}",
@@ -273,7 +308,7 @@ impl<V: Variant> Records<V> {
                 coordinator.transactions().any(|(other, book)| other == t && book.phase == Phase::Working)
             };
             if circle.iter().any(|t| works(*t)) {
-                self.found(|| {
+                self.found(rule::LOCKS, || {
                     evidence!(
                         "a deadlock of {} transactions was reported but not broken",
                         "{} 个事务的死锁已被报告，却没有被解除",
@@ -287,6 +322,7 @@ impl<V: Variant> Records<V> {
 
 impl<V: Variant> Judge<Node<V>> for Records<V> {
     fn new(setup: &ClusterSetup<Node<V>>) -> Self {
+        let settings = V::settings(&setup.options);
         Records {
             nodes: setup.nodes,
             prepared: BTreeSet::new(),
@@ -299,6 +335,9 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
             refused: BTreeSet::new(),
             told_aborted: BTreeSet::new(),
             is_blind: false,
+            presumed: (!settings.asks_outcomes).then(|| settings.presumption.outcome()),
+            announced_aborts: BTreeSet::new(),
+            pre_committed: BTreeSet::new(),
             found: None,
             variant: PhantomData,
         }
@@ -317,7 +356,7 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
                 let unprepared =
                     participants.iter().find(|site| !self.prepared.contains(&(**site, transaction)));
                 if let Some(site) = unprepared.copied() {
-                    self.found(|| {
+                    self.found(rule::ATOMICITY, || {
                         evidence!(
                             "AC3: {transaction} committed, but {site} had no durable prepared record",
                             "AC3：{transaction} 已提交，而 {site} 没有持久化的准备记录"
@@ -342,7 +381,7 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
                     self.prepared.contains(&branch) && !self.decided.contains_key(&branch)
                 };
                 if let Some(site) = (0..self.nodes).map(NodeId).find(is_uncertain) {
-                    self.found(|| evidence!("{transaction} was forgotten while {site} had a prepared record and no durable decision", "{transaction} 被遗忘时，{site} 有准备记录，却没有持久化的决定"));
+                    self.found(self.rule_for_forgetting(transaction, rule::COORDINATOR), || evidence!("{transaction} was forgotten while {site} had a prepared record and no durable decision", "{transaction} 被遗忘时，{site} 有准备记录，却没有持久化的决定"));
                 }
             }
             Record::Started { .. } | Record::Update { .. } => {}
@@ -356,6 +395,10 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
     }
 
     fn step(&mut self, cluster: &Cluster<Node<V>>, step: &Step<'_, Node<V>>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, cluster: &Cluster<Node<V>>, step: &Step<'_, Node<V>>) -> Option<RuleViolation> {
         if !self.just_committed.is_empty() {
             self.nobody_is_uncertain(cluster);
         }
@@ -366,7 +409,10 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
             match cluster.node(id) {
                 Some(node) => self.deadlocks(node, &cluster.setup().options, step),
                 // What it had written and was not durable may be gone with it.
-                None => self.preparing.retain(|(node, _)| *node != id),
+                None => {
+                    self.preparing.retain(|(node, _)| *node != id);
+                    self.pre_committed.retain(|(node, _)| *node != id);
+                }
             }
         }
         self.found.take()

@@ -20,6 +20,7 @@ mod commit_synchronous;
 mod conformance;
 mod evidence;
 mod field_commit;
+mod guarantees;
 mod headlines;
 mod paxos_commit;
 mod pictures;

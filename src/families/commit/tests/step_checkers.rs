@@ -25,8 +25,8 @@ fn a_backup_coordinator_follows_the_termination_rules() {
 
 #[test]
 fn the_roles_of_paxos_commit_are_checked_in_each_step() {
-    expect_finding::<PaxosCommit>("choose_without_majority", "before F + 1 acceptors");
-    expect_finding::<PaxosCommit>("ignore_accepted_votes", "but phase 1 reported");
+    expect_finding::<PaxosCommit>("choose_without_majority", "no quorum of acceptors backs: Decision");
+    expect_finding::<PaxosCommit>("ignore_accepted_votes", "no quorum of acceptors backs: Phase2a");
     expect_finding::<PaxosCommit>("accept_below_promise", "ballot");
     expect_finding::<PaxosCommit>(
         "discard_before_all_finished",

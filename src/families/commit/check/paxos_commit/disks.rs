@@ -1,26 +1,44 @@
-//! Checks that every vote, promise and acknowledgment that leaves a node is backed by a durable record.
+//! Checks that every vote, promise and acknowledgment that leaves a node is backed by a durable record, and every
+//! proposal and decision by the records of a quorum.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lamplight_check::evidence;
 use lamplight_check::judge::{Judge, Replacement};
-use lamplight_protocol::{EffectBody, NodeId};
+use lamplight_check::rule::RuleViolation;
+use lamplight_protocol::{EffectBody, NodeId, NodeSet};
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
 use super::words;
-use crate::protocol::TransactionId;
+use crate::check::rule_names as rule;
 use crate::protocol::paxos_commit::message::client_of;
-use crate::protocol::paxos_commit::{Accepted, Ballot, Message, PaxosCommit, Record, Vote};
+use crate::protocol::paxos_commit::{Accepted, Ballot, Message, PaxosCommit, Record, Txn, Vote};
+use crate::protocol::{Outcome, TransactionId};
 
 /// What each node's disk has ever held.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Disks {
     votes: BTreeMap<(NodeId, TransactionId), Vote>,
+    ended: BTreeSet<(NodeId, TransactionId)>,
     promised: BTreeMap<(NodeId, TransactionId), Ballot>,
     /// By acceptor, transaction and instance.
     accepted: BTreeMap<(NodeId, TransactionId, NodeId), Ballot>,
     /// By participant and client.
     closed: BTreeMap<(NodeId, u32), TransactionId>,
+    /// By transaction and instance. Like the other maps, it is bounded by the simulator's limit on steps.
+    ballots: BTreeMap<(TransactionId, NodeId), BTreeMap<Ballot, Tally>>,
+    nodes: u16,
+    quorum: usize,
+    found: Option<RuleViolation>,
+}
+
+/// The acceptors of one ballot of one instance.
+#[derive(Clone, PartialEq, Debug, Default)]
+struct Tally {
+    is_prepared: bool,
+    /// A checkpoint with a later vote can replace a written record before that becomes durable.
+    written: NodeSet,
+    durable: NodeSet,
 }
 
 fn raise<K: Ord, V: Ord + Copy>(map: &mut BTreeMap<K, V>, key: K, value: V) {
@@ -28,6 +46,49 @@ fn raise<K: Ord, V: Ord + Copy>(map: &mut BTreeMap<K, V>, key: K, value: V) {
 }
 
 impl Disks {
+    fn tally(&mut self, t: TransactionId, vote: &Accepted) -> &mut Tally {
+        let tally = self.ballots.entry((t, vote.site)).or_default().entry(vote.ballot).or_default();
+        tally.is_prepared = vote.vote.is_prepared();
+        tally
+    }
+
+    /// The highest ballot comes first.
+    fn tallies(&self, t: TransactionId, site: NodeId) -> impl Iterator<Item = (&Ballot, &Tally)> {
+        self.ballots.get(&(t, site)).into_iter().flatten().rev()
+    }
+
+    fn is_chosen(&self, t: TransactionId, site: NodeId, is_prepared: bool) -> bool {
+        self.tallies(t, site).any(|(ballot, tally)| {
+            let holds = |node: &NodeId| self.accepted.get(&(*node, t, site)) >= Some(ballot);
+            tally.is_prepared == is_prepared
+                && tally.written.union(tally.durable).iter().filter(holds).count() >= self.quorum
+        })
+    }
+
+    /// Whether a quorum has promised the ballot, and its highest earlier vote, if any, is this one.
+    fn is_safe(&self, t: TransactionId, vote: &Accepted) -> bool {
+        let earlier = self.tallies(t, vote.site).filter(|(ballot, _)| **ballot < vote.ballot);
+        let rivals = earlier.take_while(|(_, tally)| tally.is_prepared != vote.vote.is_prepared());
+        let free = rivals.fold(NodeSet::all(self.nodes), |free, (_, tally)| free.without(tally.durable));
+        free.iter().filter(|node| self.promised.get(&(*node, t)) >= Some(&vote.ballot)).count() >= self.quorum
+    }
+
+    fn has_quorum(&self, message: &Message) -> bool {
+        match message {
+            Message::Phase2a { txn, ballot, votes, .. } if *ballot > Ballot::ZERO => {
+                votes.iter().all(|vote| self.is_safe(txn.id, vote))
+            }
+            Message::Decision { txn, outcome: Outcome::Commit } => {
+                txn.participants.iter().all(|site| self.is_chosen(txn.id, site, true))
+            }
+            Message::Decision { txn, outcome: Outcome::Abort } => txn.participants.iter().any(|site| {
+                self.is_chosen(txn.id, site, false)
+                    || self.closed.get(&(site, client_of(txn.id))) >= Some(&txn.id)
+            }),
+            _ => true,
+        }
+    }
+
     fn backs(&self, node: NodeId, message: &Message) -> bool {
         let has_voted = |t, own: &Accepted| self.votes.get(&(node, t)) == Some(&own.vote);
         let has_accepted =
@@ -37,10 +98,15 @@ impl Disks {
             Message::Phase2a { txn, ballot: Ballot::ZERO, votes, .. } => {
                 votes.iter().all(|vote| has_voted(txn.id, vote))
             }
-            // A leader proposes only in a ballot that its own acceptor has durably promised.
-            Message::Phase1b { txn, ballot, .. } | Message::Phase2a { txn, ballot, .. } => {
-                self.promised.get(&(node, txn.id)) >= Some(ballot)
+            Message::Phase1b { txn, ballot, votes } => {
+                let is_reported = |site| {
+                    let earlier = self.accepted.get(&(node, txn.id, site)).filter(|held| *held < ballot);
+                    votes.iter().find(|vote| vote.site == site).map(|vote| &vote.ballot) >= earlier
+                };
+                self.promised.get(&(node, txn.id)) >= Some(ballot) && txn.participants.iter().all(is_reported)
             }
+            // A leader proposes only in a ballot that its own acceptor has durably promised.
+            Message::Phase2a { txn, ballot, .. } => self.promised.get(&(node, txn.id)) >= Some(ballot),
             Message::Phase2b { txn, votes } => votes.iter().all(|vote| has_accepted(txn.id, vote)),
             Message::Finished { up_to } => {
                 up_to.iter().all(|t| self.closed.get(&(node, client_of(*t))) >= Some(t))
@@ -51,11 +117,16 @@ impl Disks {
 }
 
 impl Judge<PaxosCommit> for Disks {
-    fn new(_: &ClusterSetup<PaxosCommit>) -> Self {
-        Disks::default()
+    fn new(setup: &ClusterSetup<PaxosCommit>) -> Self {
+        Disks { nodes: setup.nodes, quorum: usize::from(setup.options.faults) + 1, ..Disks::default() }
     }
 
     fn durable(&mut self, node: NodeId, record: Record) {
+        if let Record::Ended { id, .. } | Record::Voted { txn: Txn { id, .. }, vote: Vote::Aborted(_) } =
+            record
+        {
+            self.ended.insert((node, id));
+        }
         match record {
             Record::Voted { txn, vote } => {
                 if !vote.is_prepared() {
@@ -67,8 +138,16 @@ impl Judge<PaxosCommit> for Disks {
                 raise(&mut self.closed, (node, client_of(t)), t)
             }
             Record::Instances { txn, promised, votes } => {
+                let before = self.promised.get(&(node, txn.id)).copied().unwrap_or(Ballot::ZERO);
                 raise(&mut self.promised, (node, txn.id), promised);
                 for vote in votes.iter() {
+                    if self.tally(txn.id, vote).durable.insert(node) && vote.ballot < before {
+                        self.found = Some(rule::PAXOS_DURABLE_STATE.violated(evidence!(
+                            "{node} accepted {} after it had promised {before}",
+                            "{node} 承诺 {before} 之后，又接受了{}",
+                            words::accepted(vote)
+                        )));
+                    }
                     raise(&mut self.accepted, (node, txn.id, vote.site), vote.ballot);
                 }
             }
@@ -78,15 +157,46 @@ impl Judge<PaxosCommit> for Disks {
 
     fn replaced(&mut self, _: NodeId, _: Replacement) {}
 
-    fn step(&mut self, _: &Cluster<PaxosCommit>, step: &Step<'_, PaxosCommit>) -> Option<String> {
+    fn step(&mut self, cluster: &Cluster<PaxosCommit>, step: &Step<'_, PaxosCommit>) -> Option<String> {
+        self.violation(cluster, step).map(|found| found.evidence)
+    }
+
+    fn violation(&mut self, _: &Cluster<PaxosCommit>, step: &Step<'_, PaxosCommit>) -> Option<RuleViolation> {
         let node = step.party?.node()?;
-        step.effects.iter().find_map(|effect| match &effect.body {
-            EffectBody::Send { message, .. } if !self.backs(node, message) => Some(evidence!(
-                "{node} sent a message that its disk does not back: {}",
-                "{node} 发送了没有持久化记录支持的消息：{}",
-                words::message(message)
-            )),
-            _ => None,
-        })
+        let mut found = self.found.take();
+        for effect in step.effects {
+            match &effect.body {
+                EffectBody::Append { record: Record::Voted { txn, vote: Vote::Prepared(_) } }
+                    if self.ended.contains(&(node, txn.id)) =>
+                {
+                    found.get_or_insert(rule::PAXOS_DURABLE_STATE.violated(evidence!(
+                        "{node} prepared {} after it had ended it",
+                        "{node} 在 {} 结束之后又对它投了 Prepared",
+                        txn.id
+                    )));
+                }
+                EffectBody::Append { record: Record::Instances { txn, votes, .. } } => {
+                    for vote in votes.iter() {
+                        self.tally(txn.id, vote).written.insert(node);
+                    }
+                }
+                EffectBody::Send { message, .. } if !self.backs(node, message) => {
+                    found.get_or_insert(rule::PAXOS_DURABLE_STATE.violated(evidence!(
+                        "{node} sent a message that its disk does not back: {}",
+                        "{node} 发送了没有持久化记录支持的消息：{}",
+                        words::message(message)
+                    )));
+                }
+                EffectBody::Send { message, .. } if !self.has_quorum(message) => {
+                    found.get_or_insert(rule::PAXOS_QUORUMS.violated(evidence!(
+                        "{node} sent a message that no quorum of acceptors backs: {}",
+                        "{node} 发送了没有法定人数的接受者支持的消息：{}",
+                        words::message(message)
+                    )));
+                }
+                _ => {}
+            }
+        }
+        found
     }
 }

@@ -16,7 +16,7 @@ use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup};
 
 use super::commands::{Generator, count_shapes};
-use super::{LATE, draw_resources, judge, mostly, workload};
+use super::{LATE, draw_resources, judge, leaked_lock, mostly, workload};
 use crate::protocol::paxos_commit::{PaxosCommit, PaxosCommitOptions};
 use crate::protocol::{Answer, COORDINATOR, Command, Duty, OperatorRequest};
 
@@ -140,7 +140,7 @@ impl Checkable for PaxosCommit {
             })?;
             Some(evidence!("{} has not discarded {}", "{} 尚未丢弃 {}", node.id, txn.id))
         };
-        Self::unfinished(cluster)
-            .or_else(|| working(cluster).filter(|_| has_quorum(cluster)).find_map(leftover))
+        let leak = |node: &PaxosCommit| leftover(node).or_else(|| leaked_lock(node.id, &node.manager.locks));
+        Self::unfinished(cluster).or_else(|| working(cluster).filter(|_| has_quorum(cluster)).find_map(leak))
     }
 }

@@ -6,13 +6,15 @@ mod participant;
 mod site_log;
 mod termination;
 
-use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop, Verdict};
+use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop, Under, Verdict};
+use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
 use self::coordinator::Coordinator;
 use self::participant::Participant;
+use crate::check::rule_names as rule;
 use crate::check::words;
 use crate::protocol::node::Node;
 use crate::protocol::three_phase::ThreePhase;
@@ -146,6 +148,7 @@ pub(super) struct Rules {
 
 impl<V: Configured> NodeModel<Node<V>> for Rules {
     type Shared = ();
+    const RULE: CheckedRule = rule::NODE;
 
     fn start(step: &mut Step<'_, V>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
         let (disk, config) = (step.disk(), V::config(step.options));
@@ -224,8 +227,12 @@ impl<V: Configured> NodeModel<Node<V>> for Rules {
         }
         match &mut self.role {
             Role::Quarantined => {}
-            Role::Coordinator(coordinator) => coordinator.step(step, config, resumes)?,
-            Role::Participant(participant) => participant.step(step, config, resumes)?,
+            Role::Coordinator(coordinator) => {
+                coordinator.step(step, config, resumes).under(rule::COORDINATOR)?
+            }
+            Role::Participant(participant) => {
+                participant.step(step, config, resumes).under(rule::PARTICIPANT)?
+            }
         }
         Ok(())
     }

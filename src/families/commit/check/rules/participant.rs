@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use lamplight_check::node_step::{Obligations, Verdict};
+use lamplight_check::node_step::{Obligations, Stop, Under, Verdict};
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{Input, NodeId, NodeSet};
 
@@ -12,6 +12,7 @@ use super::site_log::SiteLog;
 use super::termination::{Doubt, Due};
 use super::{Config, Step, appended, rewritten, subject};
 use crate::check::locks::{Queues, must_hold};
+use crate::check::rule_names as rule;
 use crate::check::{objection, opening_balance, words};
 use crate::protocol::{
     BranchState, COORDINATOR, DeadlockHandling, Ended, GaveUp, Key, Message, NoVote, Operation, Outcome,
@@ -93,7 +94,7 @@ impl Participant {
         step: &Step<'_, V>,
         config: Config<'_>,
         resumes: bool,
-    ) -> Verdict {
+    ) -> Result<(), Stop> {
         let Some(site) = step.node.site() else { return Ok(()) };
         self.responses.follow(step);
         let mut due = Due::default();
@@ -104,7 +105,7 @@ impl Participant {
                 .for_each(|doubt| doubt.inquire(config, &mut due));
         }
         if let Some(t) = subject(step) {
-            self.terminate(step, config, t, &mut due)?;
+            self.terminate(step, config, t, &mut due).under(rule::TERMINATION)?;
             if let Some((from, message)) = step.message() {
                 self.on_message(step, config, site, from, message)?;
             }
@@ -114,8 +115,8 @@ impl Participant {
             Some(_) => self.follow_branches(step, config, site, &due)?,
             None => self.check_recovery(step, site)?,
         }
-        self.queues.step(site.locks(), |t| self.branches.contains_key(&t))?;
-        self.check_sends(step, site, &due)
+        self.queues.step(site.locks(), |t| self.branches.contains_key(&t)).under(rule::LOCKS)?;
+        Ok(self.check_sends(step, site, &due)?)
     }
 
     fn value(&self, id: NodeId, config: Config<'_>, key: &Key) -> i64 {

@@ -5,14 +5,16 @@ mod leader;
 mod log;
 mod participant;
 
-use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop};
+use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop, Under};
 use lamplight_check::require;
+use lamplight_check::rule::CheckedRule;
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
 use self::leader::Leader;
 use self::log::Log;
 use self::participant::Participant;
+use crate::check::rule_names as rule;
 use crate::protocol::paxos_commit::{Message, PaxosCommit, Reason, Timer};
 use crate::protocol::{Duty, TransactionId};
 
@@ -71,6 +73,7 @@ pub(super) struct Rules {
 
 impl NodeModel<PaxosCommit> for Rules {
     type Shared = ();
+    const RULE: CheckedRule = rule::PAXOS_NODE;
 
     fn start(step: &mut Step<'_>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
         let disk = step.disk();
@@ -104,8 +107,8 @@ impl NodeModel<PaxosCommit> for Rules {
                 "没有等待恢复出的日志持久化"
             );
             if step.input.is_none() {
-                self.participant.recover(step, &self.log)?;
-                acceptor::check_stored(step, &self.log)?;
+                self.participant.recover(step, &self.log).under(rule::PAXOS_PARTICIPANT)?;
+                acceptor::check_stored(step, &self.log).under(rule::PAXOS_ACCEPTOR)?;
             }
             return Ok(());
         }
@@ -116,12 +119,15 @@ impl NodeModel<PaxosCommit> for Rules {
         );
         let is_busy = step.node.backlog() >= BACKLOG;
         let message = step.message().filter(|_| !is_busy);
-        let accepted = acceptor::before(step, message, &self.log)?;
-        self.participant.before(step, message, &self.log, &mut self.responses)?;
+        let accepted = acceptor::before(step, message, &self.log).under(rule::PAXOS_ACCEPTOR)?;
+        self.participant
+            .before(step, message, &self.log, &mut self.responses)
+            .under(rule::PAXOS_PARTICIPANT)?;
         self.log.follow(step)?;
-        acceptor::after(step, accepted, &self.log, &mut self.responses, resumes)?;
-        self.participant.after(step, &self.log, resumes)?;
-        self.leader.step(step, is_busy, &self.log)?;
+        acceptor::after(step, accepted, &self.log, &mut self.responses, resumes)
+            .under(rule::PAXOS_ACCEPTOR)?;
+        self.participant.after(step, &self.log, resumes).under(rule::PAXOS_PARTICIPANT)?;
+        self.leader.step(step, is_busy, &self.log).under(rule::PAXOS_LEADER)?;
         for (to, sent) in step.sends() {
             self.responses.release(|(receiver, owed)| *receiver == to && owed == sent);
         }
