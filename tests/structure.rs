@@ -310,3 +310,27 @@ fn no_other_code_names_a_family() {
     let files: Vec<String> = outside.filter(|(_, code)| names_one(code)).map(|(file, _)| file).collect();
     assert_eq!(files, ["src/families/mod.rs", "src/lib.rs"]);
 }
+
+#[test]
+fn the_protocol_pages_list_every_checked_rule_with_its_kind() {
+    let mut in_code = BTreeSet::new();
+    for (_, code) in sources("src/families").iter().filter(|(name, _)| !name.contains("/counter/")) {
+        for kind in ["guarantee", "model"] {
+            let call = format!("CheckedRule::{kind}(");
+            let names = code.split(&call).skip(1).map(|rest| rest.split('"').nth(1).unwrap());
+            in_code.extend(names.map(|name| format!("`{name}` {kind}")));
+        }
+    }
+    let mut on_pages = BTreeSet::new();
+    for page in fs::read_dir("docs/reference/protocols").unwrap() {
+        for row in fs::read_to_string(page.unwrap().path()).unwrap().lines() {
+            if let ["", name, kind @ ("guarantee" | "model"), ..] =
+                Vec::from_iter(row.split('|').map(str::trim))[..]
+            {
+                on_pages.extend(name.starts_with('`').then(|| format!("{name} {kind}")));
+            }
+        }
+    }
+    let differing = Vec::from_iter(in_code.symmetric_difference(&on_pages));
+    assert!(!in_code.is_empty() && differing.is_empty(), "{differing:?}");
+}

@@ -54,9 +54,9 @@ pub trait NodeModel<P: Participant>: Sized {
     /// What the models know of the whole cluster, and of each node across its restarts.
     type Shared;
 
-    /// The rule of a finding that names none. All rules of one model are of this kind, because a model that no longer
+    /// The rule of a finding that names none. If it is a model rule, so are all others, because a model that no longer
     /// describes its node can vouch for nothing.
-    const RULE: CheckedRule = CheckedRule::model("protocol-rules");
+    const RULE: CheckedRule;
     /// The property that a run counts as checked unless it has a gap.
     const PROPERTY: Option<&'static str> = None;
     /// See [`StepChecker::checks_disks`].
