@@ -12,7 +12,7 @@ use super::rule_names as rule;
 use crate::protocol::Ballot;
 use crate::protocol::multi::Slot;
 
-/// The lowest are forgotten first, which cannot make a safe proposal look unsafe.
+/// The lowest slots and ballots are forgotten first, which cannot make a safe proposal look unsafe.
 const PROPOSALS_MAX: usize = 4_096;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -50,6 +50,7 @@ impl<V: Clone + PartialEq> Ballots<V> {
         self.proposals.entry((slot, ballot)).or_insert_with(|| (value.clone(), NodeSet::EMPTY))
     }
 
+    /// A phase 1 quorum must have promised the ballot, and cast no vote since the last ballot that proposed this value.
     pub(super) fn propose(&mut self, slot: Slot, ballot: Ballot, value: &V) -> Option<RuleViolation> {
         self.entry(slot, ballot, value);
         let earlier = self.proposals.range(..(slot, ballot)).rev();

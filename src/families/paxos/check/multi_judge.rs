@@ -15,7 +15,7 @@ use crate::check::words::multi as words;
 use crate::protocol::multi::{Message, MultiPaxos, Reason, Record, Report, Role, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
 
-/// For how many slots values are remembered, and at how many states.
+/// How many tallies of votes, and how many waiting reads, are remembered.
 const SLOTS_MAX: usize = 4_096;
 /// Of how many ballots promises are remembered.
 const BALLOTS_MAX: usize = 512;

@@ -20,11 +20,11 @@ use crate::protocol::multi::{Answer, Message, MultiPaxos};
 pub(super) struct ReadQuorum {
     /// Each client's latest request, and the step in which it first reached a node.
     arrivals: BTreeMap<ClientId, (RequestId, u32)>,
-    /// The highest ballot that each acceptor has sent a promise for.
+    /// The ballot of the latest Promise that each acceptor has sent.
     promises: BTreeMap<NodeId, Ballot>,
     /// By acceptor and leader, the step that sent the latest acknowledgment.
     sent: BTreeMap<(NodeId, NodeId), u32>,
-    /// What that was when the leader last received one, which cannot have been sent later.
+    /// The value of `sent` when the leader last received an acknowledgment: an upper bound on when that one was sent.
     received: BTreeMap<(NodeId, NodeId), u32>,
 }
 
@@ -65,7 +65,10 @@ impl StepChecker<MultiPaxos> for ReadQuorum {
             let (_, arrived) = self.arrivals.get(client).filter(|(latest, _)| latest == request)?;
             let confirms = |node: &NodeId| *node == id || self.received.get(&(*node, id)) >= Some(arrived);
             (options.acceptors(nodes).iter().filter(confirms).count() < options.quorums(nodes).phase_2.into()).then(|| {
-                evidence!("{id} served {client} a read, but no quorum had acknowledged it as leader since the read arrived", "{id} 响应了 {client} 的读请求，但该请求到达后，还没有法定人数确认它的领导权")
+                evidence!(
+                    "{id} served {client} a read, but no quorum had acknowledged it as leader since the read arrived",
+                    "{id} 响应了 {client} 的读请求，但该请求到达后，还没有法定人数确认它的领导权"
+                )
             })
         })
     }

@@ -49,8 +49,8 @@ pub(super) fn respond(
         };
         require!(
             is_justified,
-            "sent {} to {to}, which does not follow from a request and its log",
-            "向 {to} 发送了 {}，这与收到的请求和它的日志不符",
+            "sent {to} a message that does not follow from a request and its log: {}",
+            "向 {to} 发送的消息与收到的请求和它的日志不符：{}",
             words::message(message)
         );
     }

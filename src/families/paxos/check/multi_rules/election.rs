@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::evidence::language;
 use lamplight_check::node_step::{Stop, Under, Verdict};
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
@@ -13,6 +14,7 @@ use super::tenure::Tenure;
 use super::{Step, StepExt};
 use crate::check::rule_names as rule;
 use crate::check::words::multi as words;
+use crate::describe::multi::timer_name;
 use crate::protocol::Ballot;
 use crate::protocol::multi::{Answer, Message, MultiPaxos, Reason, Report, Role, Slot, Timer};
 
@@ -361,14 +363,14 @@ impl Election {
             let is_news = self.highest > highest_before;
             require!(
                 !resets || is_news || matches!(message, Message::Refused { .. }),
-                "reset its election timer for {} from {from}",
-                "因 {from} 发来的 {} 而重置了选举定时器",
+                "reset its election timer for this message from {from}: {}",
+                "因 {from} 发来的这条消息而重置了选举定时器：{}",
                 words::message(message)
             );
             require!(
                 resets || !is_news || !step.proposes(),
-                "did not reset its election timer for the new ballot in {}",
-                "没有因 {} 中的新提案编号而重置选举定时器",
+                "did not reset its election timer for the new ballot in this message: {}",
+                "没有因这条消息中的新提案编号而重置选举定时器：{}",
                 words::message(message)
             );
             return Ok(None);
@@ -411,7 +413,7 @@ fn check_timers(step: &Step<'_>) -> Verdict {
             is_right,
             "set its {} timer to {after_us} µs, which the options do not allow",
             "把{}定时器设为 {after_us} µs，而选项不允许该值",
-            words::timer(timer)
+            timer_name(timer, language())
         );
     }
     match step.node.role() {

@@ -1,11 +1,13 @@
 //! An acceptor rejects exactly the ballots below its promise, and its state and responses match its log.
 
+use lamplight_check::evidence::language;
 use lamplight_check::node_step::{Obligations, Verdict};
 use lamplight_check::require;
 use lamplight_protocol::{EffectBody, NodeId, NodeSet};
 
 use super::{Step, StepExt};
 use crate::check::words::{ballot_text, synod as words};
+use crate::describe::synod::message_text;
 use crate::protocol::Ballot;
 use crate::protocol::durable::HELD_MAX;
 use crate::protocol::synod::{Message, Proposal, Reason, Record};
@@ -124,9 +126,9 @@ impl Acceptor {
             };
             require!(
                 is_justified,
-                "sent {} to {to}, which does not follow from a request and its log",
-                "向 {to} 发送了 {}，这与收到的请求和它的日志不符",
-                words::message(message)
+                "sent {to} a message that does not follow from a request and its log: {}",
+                "向 {to} 发送的消息与收到的请求和它的日志不符：{}",
+                message_text(message, language())
             );
         }
         self.responses.check()?;

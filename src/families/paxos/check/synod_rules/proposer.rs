@@ -1,5 +1,6 @@
 //! When a proposer may and must start a ballot, propose, resend and back off, and which value it proposes.
 
+use lamplight_check::evidence::language;
 use lamplight_check::node_step::Verdict;
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{Input, NodeSet};
@@ -8,6 +9,7 @@ use super::acceptor::Acceptor;
 use super::learner::Learner;
 use super::{Step, StepExt};
 use crate::check::words::synod as words;
+use crate::describe::synod::timer_name;
 use crate::protocol::Ballot;
 use crate::protocol::synod::{Command, Message, Phase, Proposal, Reason, Timer, Value};
 
@@ -202,7 +204,7 @@ impl Proposer {
                 is_right,
                 "set its {} timer to {after_us} µs, which the options do not allow",
                 "把{}定时器设为 {after_us} µs，而选项不允许该值",
-                words::timer(timer)
+                timer_name(timer, language())
             );
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! Ballots, messages, replies and timers as they appear in findings.
+//! Ballots, values, messages and replies as they appear in findings.
 
 pub(super) mod multi;
 pub(super) mod synod;

@@ -1,10 +1,12 @@
 //! The words for Multi-Paxos.
 
-use lamplight_check::{evidence, evidence_word};
+use lamplight_check::evidence;
+use lamplight_check::evidence::language;
 use lamplight_protocol::key_value::{Command, Outcome};
 
 use super::nothing;
-use crate::protocol::multi::{Answer, Message, Timer, Value};
+use crate::describe::multi::message_text;
+use crate::protocol::multi::{Answer, Message, Value};
 
 pub(in crate::check) fn value(value: &Value) -> String {
     let Value::Command(sent) = value else { return evidence!("a no-op", "空操作") };
@@ -20,28 +22,7 @@ pub(in crate::check) fn value(value: &Value) -> String {
 }
 
 pub(in crate::check) fn message(message: &Message) -> String {
-    match message {
-        Message::Prepare { ballot, .. } => format!("Prepare {ballot}"),
-        Message::Promise { ballot, .. } => format!("Promise {ballot}"),
-        Message::Accept { ballot, slot, .. } => {
-            evidence!("Accept {ballot} (slot {slot})", "Accept {ballot}（槽位 {slot}）")
-        }
-        Message::Accepted { ballot, slot } => {
-            evidence!("Accepted {ballot} (slot {slot})", "Accepted {ballot}（槽位 {slot}）")
-        }
-        Message::Refused { ballot, promised } => {
-            evidence!("Refused {ballot} (promised {promised})", "Refused {ballot}（已承诺 {promised}）")
-        }
-        Message::Decision { slot, .. } => evidence!("Decision (slot {slot})", "Decision（槽位 {slot}）"),
-        Message::Heartbeat { ballot, .. } => format!("Heartbeat {ballot}"),
-        Message::StillFollowing { ballot, .. } => format!("StillFollowing {ballot}"),
-        Message::Canvass { ballot } => format!("Canvass {ballot}"),
-        Message::WouldPromise { ballot } => format!("WouldPromise {ballot}"),
-        Message::CatchUp { .. } => "CatchUp".to_owned(),
-        Message::Decisions { .. } => "Decisions".to_owned(),
-        Message::Snapshot { .. } => "Snapshot".to_owned(),
-        Message::SnapshotMore { .. } => "SnapshotMore".to_owned(),
-    }
+    message_text(message, value, language())
 }
 
 pub(in crate::check) fn reply(reply: Option<&Answer>) -> String {
@@ -69,12 +50,4 @@ pub(in crate::check) fn outcome(outcome: Option<&Outcome>) -> String {
 
 pub(in crate::check) fn read_value(value: Option<&str>) -> String {
     value.map_or_else(|| evidence!("no value", "空值"), |value| format!("“{value}”"))
-}
-
-pub(in crate::check) fn timer(timer: Timer) -> &'static str {
-    match timer {
-        Timer::Election => evidence_word!("election", "选举"),
-        Timer::Heartbeat => evidence_word!("heartbeat", "心跳"),
-        Timer::PrepareAgain => evidence_word!("Prepare retry", "重发"),
-    }
 }

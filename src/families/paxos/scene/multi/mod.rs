@@ -28,6 +28,7 @@ use serde_json::{Value as Json, json};
 
 use self::headline::Headline;
 use super::{ballot_json, ballot_text, promised_field, quorum, set_text, tone_of};
+use crate::describe::multi as describe;
 use crate::protocol::multi::{
     Answer, Leading, Message, MultiPaxos, Operation, Options, Preparing, Reason, Record, Role, Slot,
     SlotState, Timer, Value, Waiting,
@@ -194,16 +195,11 @@ impl Portray for MultiPaxos {
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
-        match timer {
-            Timer::Election => word!(lang, "election", "选举"),
-            Timer::Heartbeat => word!(lang, "heartbeat", "心跳"),
-            Timer::PrepareAgain => word!(lang, "Prepare retry", "重发"),
-        }
-        .to_owned()
+        describe::timer_name(timer, lang).to_owned()
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+        describe::message_text(message, |value| value_text(value, lang), lang)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {

@@ -1,34 +1,11 @@
-//! The Synod's messages in words.
+//! The fields of the Synod's messages.
 
-use lamplight_protocol::Participant;
 use lamplight_scene::Lang;
 use lamplight_scene::model::Field;
-use lamplight_scene::{say, word};
+use lamplight_scene::word;
 
 use super::proposal_text;
-use crate::protocol::synod::{Message, Synod};
-
-pub(super) fn text(message: &Message, lang: Lang) -> String {
-    let kind =
-        Synod::MESSAGE_KINDS.get(usize::from(Synod::message_kind(message))).copied().unwrap_or_default();
-    match message {
-        Message::Prepare { ballot } => format!("{kind} {ballot}"),
-        Message::Promise { ballot, accepted: None } => {
-            say!(lang, "{kind} {ballot}, nothing accepted", "{kind} {ballot}，未接受过")
-        }
-        Message::Promise { ballot, accepted: Some(accepted) } => {
-            let accepted = proposal_text(accepted);
-            say!(lang, "{kind} {ballot}, accepted {accepted}", "{kind} {ballot}，已接受 {accepted}")
-        }
-        Message::Accept(proposal) | Message::Accepted(proposal) | Message::Chosen(proposal) => {
-            format!("{kind} {}", proposal_text(proposal))
-        }
-        Message::Refused { ballot, promised } => {
-            say!(lang, "{kind} {ballot}, promised {promised}", "{kind} {ballot}，已承诺 {promised}")
-        }
-        Message::Ask { .. } => say!(lang, "{kind}: what was chosen?", "{kind}：选定了什么？"),
-    }
-}
+use crate::protocol::synod::Message;
 
 pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     let ballot_name = word!(lang, "ballot", "提案编号");

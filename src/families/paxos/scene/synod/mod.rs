@@ -30,14 +30,10 @@ use serde_json::{Value, json};
 
 use self::headline::Headline;
 use super::{ballot_json, ballot_text, promised_field, quorum, set_text, tone_of};
+use crate::describe::synod::{self as describe, proposal_text};
 use crate::protocol::synod::{
     Answer, Command, Message, Operation, Options, Phase, Proposal, Reason, Record, Synod, Timer, Waiting,
 };
-
-/// A proposal in short: `1.n1 tea`.
-fn proposal_text(proposal: &Proposal) -> String {
-    format!("{} {}", proposal.ballot, proposal.value)
-}
 
 /// The acceptors that hold this value under this ballot or a higher one.
 fn holders(nodes: &[Option<Synod>], chosen: &Proposal) -> NodeSet {
@@ -239,16 +235,11 @@ impl Portray for Synod {
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
-        match timer {
-            Timer::Resend => word!(lang, "resend", "重发"),
-            Timer::BackOff => word!(lang, "backoff", "退避"),
-            Timer::AskAgain => word!(lang, "learner retry", "学习者重试"),
-        }
-        .to_owned()
+        describe::timer_name(timer, lang).to_owned()
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+        describe::message_text(message, lang)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
@@ -405,13 +396,7 @@ impl Portray for Synod {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
-        match answer {
-            Answer::Chosen { value } => say!(lang, "chosen: {value}", "已选定：{value}"),
-            Answer::NotProposer { ask } => {
-                say!(lang, "not a proposer; try {ask}", "不是提议者；请改试 {ask}")
-            }
-            Answer::Out => word!(lang, "quarantined", "已停用").to_owned(),
-        }
+        describe::answer_text(answer, lang)
     }
 
     fn operation_text(_: &Operation) -> String {

@@ -1,0 +1,4 @@
+//! Text that findings and narration share.
+
+pub(crate) mod multi;
+pub(crate) mod synod;
