@@ -1,12 +1,14 @@
-//! How findings name outcomes, states, messages and timers.
+//! How findings name outcomes, states and messages.
 
 use std::fmt::Display;
 
+use lamplight_check::evidence::language;
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{ClientId, NodeId, RequestId};
 
+use crate::describe::{branch_text, outcome_text, state_text, vote_text};
 use crate::protocol::message::MESSAGE_KINDS;
-use crate::protocol::{BranchState, Duty, LockMode, Message, Outcome, Phase, ProcessState, Timer, Vote};
+use crate::protocol::{BranchState, Duty, LockMode, Message, Outcome, Phase};
 
 /// The items, or a word that says that there are none.
 pub(super) fn list(items: impl IntoIterator<Item = impl Display>) -> String {
@@ -24,10 +26,7 @@ pub(super) fn request((client, RequestId(number)): (ClientId, RequestId)) -> Str
 }
 
 pub(super) fn outcome(outcome: Outcome) -> &'static str {
-    match outcome {
-        Outcome::Commit => evidence_word!("commit", "提交"),
-        Outcome::Abort => evidence_word!("abort", "中止"),
-    }
+    outcome_text(outcome, language())
 }
 
 pub(super) fn write(is_forced: bool) -> &'static str {
@@ -55,14 +54,7 @@ pub(super) fn duty(duty: Duty) -> &'static str {
 }
 
 pub(super) fn branch(state: BranchState) -> &'static str {
-    match state {
-        BranchState::Working => evidence_word!("executing", "执行中"),
-        BranchState::Worked => evidence_word!("executed", "已执行"),
-        BranchState::Preparing => evidence_word!("preparing", "准备中"),
-        BranchState::Prepared => evidence_word!("in doubt", "存疑"),
-        BranchState::PreCommitted => evidence_word!("committable", "可提交"),
-        BranchState::Committing => evidence_word!("committing", "提交中"),
-    }
+    branch_text(state, language())
 }
 
 /// `None` is the phase of a transaction that the coordinator has forgotten.
@@ -82,42 +74,12 @@ pub(super) fn phase(phase: Option<Phase>) -> &'static str {
     }
 }
 
-pub(super) fn timer(timer: Timer) -> String {
-    let name = match timer {
-        Timer::Work(_) => evidence_word!("execution", "执行"),
-        Timer::Answers(_) => evidence_word!("response", "响应"),
-        Timer::Retransmit(_) => evidence_word!("retry", "重试"),
-        Timer::Prepare(_) => evidence_word!("prepare", "等待准备"),
-        Timer::Decision(_) => evidence_word!("decision", "等待决定"),
-        Timer::Election(_) => evidence_word!("election", "选举"),
-        Timer::Backup(_) => evidence_word!("backup", "备份协调者"),
-    };
-    let t = timer.transaction();
-    evidence!("{name} timer for {t}", "{t} 的{name}定时器")
-}
-
-fn vote(vote: Vote) -> &'static str {
-    match vote {
-        Vote::Yes => evidence_word!("yes", "赞成"),
-        Vote::No(_) => evidence_word!("no", "反对"),
-        Vote::ReadOnly => evidence_word!("read-only", "只读"),
-    }
-}
-
-fn process_state(state: ProcessState) -> &'static str {
-    match state {
-        ProcessState::Uncertain => evidence_word!("uncertain", "不确定"),
-        ProcessState::Committable => evidence_word!("committable", "可提交"),
-        ProcessState::Recovered => evidence_word!("recovered", "崩溃后恢复"),
-    }
-}
-
 /// Its kind and the fields that the rules compare, so that a wrong message reads differently from the right one.
 pub(super) fn message(message: &Message) -> String {
     let mut details = vec![message.transaction().to_string()];
     match message {
-        Message::Vote { vote: cast, .. } => details.push(vote(*cast).to_owned()),
-        Message::State { state, .. } => details.push(process_state(*state).to_owned()),
+        Message::Vote { vote, .. } => details.push(vote_text(*vote, language()).to_owned()),
+        Message::State { state, .. } => details.push(state_text(*state, language()).to_owned()),
         Message::Prepare { participants, .. } => {
             details.push(evidence!("participants {}", "参与者 {}", list(participants.iter())));
         }

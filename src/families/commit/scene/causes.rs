@@ -5,28 +5,14 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
+pub(super) use crate::describe::{outcome_text, state_text, vote_text};
 use crate::protocol::transaction::VALUE_MAX;
-use crate::protocol::{AbortCause, GaveUp, NoVote, Outcome, ProcessState, Refusal, Vote};
-
-pub(super) fn outcome_text(outcome: Outcome, lang: Lang) -> &'static str {
-    match outcome {
-        Outcome::Commit => word!(lang, "commit", "提交"),
-        Outcome::Abort => word!(lang, "abort", "中止"),
-    }
-}
+use crate::protocol::{AbortCause, GaveUp, NoVote, Outcome, Refusal};
 
 pub(super) fn ended_text(outcome: Outcome, lang: Lang) -> &'static str {
     match outcome {
         Outcome::Commit => word!(lang, "committed", "已提交"),
         Outcome::Abort => word!(lang, "aborted", "已中止"),
-    }
-}
-
-pub(super) fn vote_text(vote: Vote, lang: Lang) -> &'static str {
-    match vote {
-        Vote::Yes => word!(lang, "yes", "赞成"),
-        Vote::No(_) => word!(lang, "no", "反对"),
-        Vote::ReadOnly => word!(lang, "read-only", "只读"),
     }
 }
 
@@ -111,13 +97,5 @@ pub(super) fn refusal_text(why: Refusal, lang: Lang) -> String {
             "请求已过期，其结果不再保留"
         )
         .to_owned(),
-    }
-}
-
-pub(super) fn state_text(state: ProcessState, lang: Lang) -> &'static str {
-    match state {
-        ProcessState::Uncertain => word!(lang, "uncertain", "不确定"),
-        ProcessState::Committable => word!(lang, "committable", "可提交"),
-        ProcessState::Recovered => word!(lang, "recovered", "崩溃后恢复"),
     }
 }

@@ -44,6 +44,7 @@ use self::headline::Headline;
 pub use self::paxos_commit::PaxosCommitHeadline;
 use self::roles::{ByRole, InSentence};
 use self::view::{View, views};
+use crate::describe::{self, branch_text};
 use crate::protocol::{
     Answer, BranchState, COORDINATOR, Command, Coordination, Duty, Message, Node, OperatorRequest,
     OutBecause, Outcome, Phase, Reason, Record, Timer, Vote,
@@ -81,17 +82,6 @@ fn phase_text(book: &Coordination, lang: Lang) -> String {
     }
 }
 
-fn state_text(state: BranchState, lang: Lang) -> &'static str {
-    match state {
-        BranchState::Working => word!(lang, "executing", "执行中"),
-        BranchState::Worked => word!(lang, "executed", "已执行"),
-        BranchState::Preparing => word!(lang, "preparing", "准备中"),
-        BranchState::Prepared => word!(lang, "in doubt", "存疑"),
-        BranchState::PreCommitted => word!(lang, "committable", "可提交"),
-        BranchState::Committing => word!(lang, "committing", "提交中"),
-    }
-}
-
 fn portrait(node: View<'_>, lang: Lang) -> Portrait {
     // What a reader looks for in so small a picture are promises and decisions.
     let cells = tables::log_cells(&node, TAIL_CELLS, lang).into_iter().flatten();
@@ -116,7 +106,7 @@ fn participant(node: View<'_>, lang: Lang) -> (String, String, Tone) {
         let role = if node.waits(t, branch) {
             word!(lang, "waiting for lock", "等待锁")
         } else {
-            state_text(branch.state, lang)
+            branch_text(branch.state, lang)
         };
         let tone = match branch.state {
             _ if branch.leads() => Tone::Leader,
@@ -232,7 +222,7 @@ fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
         return fields;
     };
     for (t, branch) in site.branches() {
-        let state = state_text(branch.state, lang);
+        let state = branch_text(branch.state, lang);
         let hint = if branch.state.is_in_doubt() { meaning!(lang, "in-doubt") } else { "" };
         fields.push(Field::new(format!("state {t}"), t.to_string(), state).hint(hint));
         let held = site.locks().held_by(t);
@@ -413,16 +403,7 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
-        let t = timer.transaction();
-        match timer {
-            Timer::Work(_) => say!(lang, "{t} execution", "{t} 执行"),
-            Timer::Answers(_) => say!(lang, "{t} response", "{t} 响应"),
-            Timer::Retransmit(_) => say!(lang, "{t} retry", "{t} 重试"),
-            Timer::Prepare(_) => say!(lang, "{t} prepare", "{t} 等待准备"),
-            Timer::Decision(_) => say!(lang, "{t} decision", "{t} 等待决定"),
-            Timer::Election(_) => say!(lang, "{t} election", "{t} 选举"),
-            Timer::Backup(_) => say!(lang, "{t} backup", "{t} 备份协调者"),
-        }
+        describe::timer_name(timer, lang)
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {

@@ -6,6 +6,7 @@ mod participant;
 mod site_log;
 mod termination;
 
+use lamplight_check::evidence::language;
 use lamplight_check::node_step::{NodeModel, NodeStep, Obligations, Stop, Under, Verdict};
 use lamplight_check::rule::CheckedRule;
 use lamplight_check::{evidence_word, require};
@@ -16,6 +17,7 @@ use self::coordinator::Coordinator;
 use self::participant::Participant;
 use crate::check::rule_names as rule;
 use crate::check::words;
+use crate::describe::timer_name;
 use crate::protocol::node::Node;
 use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::two_phase::TwoPhase;
@@ -220,9 +222,9 @@ impl<V: Configured> NodeModel<Node<V>> for Rules {
             };
             require!(
                 after_us == configured_us,
-                "set its {} to {after_us} µs instead of {configured_us} µs",
-                "把 {}设为 {after_us} µs，而不是 {configured_us} µs",
-                words::timer(timer)
+                "set its “{}” timer to {after_us} µs instead of {configured_us} µs",
+                "把“{}”定时器设为 {after_us} µs，而不是 {configured_us} µs",
+                timer_name(timer, language())
             );
         }
         match &mut self.role {

@@ -6,8 +6,9 @@ use lamplight_scene::portray::Face;
 use lamplight_scene::telling::listed;
 use lamplight_scene::{Lang, say, word};
 
+use crate::describe::paxos_commit::{self as describe, ids_text, vote_name};
+use crate::protocol::Command;
 use crate::protocol::paxos_commit::{Accepted, Message, Record, Vote};
-use crate::protocol::{Command, TransactionId};
 use crate::scene::causes::outcome_text;
 use crate::scene::commands;
 
@@ -33,74 +34,8 @@ pub(super) fn face(kind: u8) -> Face {
     Face { letter, tone, answer }
 }
 
-/// The paper's name for a vote, in both languages.
-pub(super) fn vote_name(prepared: bool) -> &'static str {
-    if prepared { "Prepared" } else { "Aborted" }
-}
-
 pub(super) fn votes_text(votes: &[Accepted], names: &dyn Names) -> String {
-    let lang = names.lang();
-    let text = |Accepted { site, ballot, vote }: &Accepted| {
-        let (site, vote) = (names.of(*site), vote_name(vote.is_prepared()));
-        say!(lang, "{site} {vote} (ballot {ballot})", "{site} {vote}（提案 {ballot}）")
-    };
-    match votes {
-        [] => say!(lang, "no votes", "没有投票"),
-        _ => listed(&votes.iter().map(text).collect::<Vec<_>>(), lang),
-    }
-}
-
-fn ids_text(ids: &[TransactionId], lang: Lang) -> String {
-    listed(&ids.iter().map(ToString::to_string).collect::<Vec<_>>(), lang)
-}
-
-pub(super) fn text(message: &Message, names: &dyn Names) -> String {
-    let lang = names.lang();
-    let t = message.txn().map(|txn| txn.id).unwrap_or_default();
-    match message {
-        Message::Execute { .. } => say!(lang, "Execute for {t}", "{t} 的 Execute"),
-        Message::BeginCommit { vote: Accepted { site, .. }, .. } => {
-            let site = names.of(*site);
-            say!(lang, "BeginCommit for {t}, with {site}'s vote", "{t} 的 BeginCommit，附带 {site} 的投票")
-        }
-        Message::Prepare { .. } => say!(lang, "Prepare for {t}", "{t} 的 Prepare"),
-        Message::Phase1a { ballot, .. } => {
-            say!(lang, "Phase1a for {t} in ballot {ballot}", "{t} 的 Phase1a，提案 {ballot}")
-        }
-        Message::Phase1b { ballot, votes, .. } => {
-            let votes = votes_text(votes, names);
-            say!(
-                lang,
-                "Phase1b for {t} in ballot {ballot}, reporting {votes}",
-                "{t} 的 Phase1b，提案 {ballot}，报告：{votes}"
-            )
-        }
-        Message::Phase2a { votes, .. } => {
-            let votes = votes_text(votes, names);
-            say!(lang, "Phase2a for {t}, proposing {votes}", "{t} 的 Phase2a，提议 {votes}")
-        }
-        Message::Phase2b { votes, .. } => {
-            let votes = votes_text(votes, names);
-            say!(lang, "Phase2b for {t}, accepting {votes}", "{t} 的 Phase2b，接受 {votes}")
-        }
-        Message::Decision { outcome, .. } => {
-            let outcome = outcome_text(*outcome, lang);
-            say!(lang, "Decision to {outcome} {t}", "Decision：{outcome} {t}")
-        }
-        Message::TakeOver { .. } => say!(lang, "TakeOver for {t}", "{t} 的 TakeOver"),
-        Message::Preempted { promised, .. } => {
-            say!(lang, "Preempted for {t}, by ballot {promised}", "{t} 的 Preempted，已承诺提案 {promised}")
-        }
-        Message::Discarded { .. } => say!(lang, "Discarded for {t}", "{t} 的 Discarded"),
-        Message::Cleanup { up_to } => {
-            let ids = ids_text(up_to, lang);
-            say!(lang, "Cleanup for transactions up to {ids}", "Cleanup，截至事务 {ids}")
-        }
-        Message::Finished { up_to } => {
-            let ids = ids_text(up_to, lang);
-            say!(lang, "Finished for transactions up to {ids}", "Finished，截至事务 {ids}")
-        }
-    }
+    describe::votes_text(votes, &|site| names.of(site), names.lang())
 }
 
 fn votes_gist(votes: &[Accepted], lang: Lang) -> String {

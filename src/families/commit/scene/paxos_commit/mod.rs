@@ -28,6 +28,7 @@ use serde_json::Value;
 
 pub use self::headline::PaxosCommitHeadline;
 use super::{commands, option_labels};
+use crate::describe::paxos_commit as describe;
 use crate::protocol::paxos_commit::{
     Message, PaxosCommit, PaxosCommitOptions, Reason, Record, Timer, Violation,
 };
@@ -175,13 +176,7 @@ impl Portray for PaxosCommit {
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
-        match timer {
-            Timer::Decision(t) => say!(lang, "{t} decision", "{t} 等待决定"),
-            Timer::Ballot(t) => say!(lang, "{t} ballot", "{t} 发起提案"),
-            Timer::Prepare(t) => say!(lang, "{t} prepare", "{t} 等待准备"),
-            Timer::Retransmit(t) => say!(lang, "{t} retry", "{t} 重试"),
-            Timer::Cleanup => say!(lang, "cleanup", "清理"),
-        }
+        describe::timer_name(timer, lang)
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
@@ -189,7 +184,7 @@ impl Portray for PaxosCommit {
     }
 
     fn named_message(message: &Message, names: &dyn Names) -> String {
-        messages::text(message, names)
+        describe::message_text(message, &|site| names.of(site), names.lang())
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {

@@ -5,7 +5,7 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
 use lamplight_scene::say;
 
-use super::messages::vote_name;
+use crate::describe::paxos_commit::vote_name;
 use crate::protocol::paxos_commit::{Reason, Rule};
 use crate::protocol::{AbortCause, Outcome};
 use crate::scene::causes::{abort_text, no_vote_text, outcome_text, refusal_text};

@@ -8,8 +8,8 @@ use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
-use super::messages::vote_name;
 use super::roles::ByRole;
+use crate::describe::paxos_commit::vote_name;
 use crate::protocol::paxos_commit::acceptor::Instances;
 use crate::protocol::paxos_commit::{Ballot, PaxosCommit};
 

@@ -10,10 +10,11 @@ use lamplight_sim::Address;
 use super::account::{self, Account};
 use super::focus::Focus;
 use super::{log, parts};
+use crate::describe::branch_text;
 use crate::protocol::{Branch, BranchState, Duty, Node, Site, TransactionId};
 use crate::scenario::Staged;
+use crate::scene::roles;
 use crate::scene::view::View;
-use crate::scene::{roles, state_text};
 
 /// A lock is red only if `verdict`, the tone of the outcome, is.
 pub(super) fn card<V: Staged>(
@@ -68,7 +69,7 @@ fn status(
         }
         (_, Some((t, branch)), _) => {
             let is_in_doubt = matches!(branch.state, BranchState::Prepared | BranchState::PreCommitted);
-            (t, (state_text(branch.state, lang), if is_in_doubt { Tone::Contender } else { Tone::Member }))
+            (t, (branch_text(branch.state, lang), if is_in_doubt { Tone::Contender } else { Tone::Member }))
         }
         (.., Some((t, Some(outcome)))) => {
             (t, parts::ended(outcome, focus.is_some_and(|focus| focus.t == t && focus.is_split()), lang))

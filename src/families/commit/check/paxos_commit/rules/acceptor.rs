@@ -112,8 +112,8 @@ pub(super) fn after(
         };
         require!(
             is_justified,
-            "sent {} to {to}, which does not follow from its log",
-            "向 {to} 发送了与其日志不符的 {}",
+            "sent {to} a message that does not follow from its log: {}",
+            "向 {to} 发送了与其日志不符的消息：{}",
             words::message(sent)
         );
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::evidence::language;
 use lamplight_check::node_step::Verdict;
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{ClientId, Input, NodeId, NodeSet, RequestId};
@@ -9,6 +10,7 @@ use lamplight_protocol::{ClientId, Input, NodeId, NodeSet, RequestId};
 use super::log::Log;
 use super::{Step, StepExt};
 use crate::check::paxos_commit::words;
+use crate::describe::paxos_commit::timer_name;
 use crate::protocol::paxos_commit::leader::Phase;
 use crate::protocol::paxos_commit::{Accepted, Ballot, Message, Reason, Timer, Txn};
 use crate::protocol::{Answer, Outcome, TransactionId};
@@ -355,9 +357,9 @@ fn check_timers(step: &Step<'_>) -> Verdict {
         };
         require!(
             is_right,
-            "set its {} to {after_us} µs, which the options do not allow",
-            "把 {}设为 {after_us} µs，而选项不允许这个值",
-            words::timer(timer)
+            "set its “{}” timer to {after_us} µs, which the options do not allow",
+            "把“{}”定时器设为 {after_us} µs，而选项不允许这个值",
+            timer_name(timer, language())
         );
     }
     Ok(())
