@@ -4,9 +4,9 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::{Lang, say, word};
 
 use super::names::{self, assignment};
-use crate::protocol::command::KEYS_MAX;
+use crate::describe::abort_text;
 use crate::protocol::options::SHARDS_MAX;
-use crate::protocol::{AbortCause, Answer, Command, Key, Operation, Read, ShardId, Statement};
+use crate::protocol::{Answer, Command, Key, Operation, Read, ShardId, Statement};
 
 const COMMAND_FORMS: &str = "transfer FROM TO AMOUNT, withdraw FROM BACKED_BY AMOUNT, read KEY…, run STATEMENT…, \
     begin, get KEY, put KEY VALUE, delete KEY, commit, rollback";
@@ -181,21 +181,6 @@ pub(super) fn parse_operation(text: &str, lang: Lang) -> Result<Operation, Strin
             "Type “move KEY SHARD” or “rebalance SHARDS” for a gateway, or “readmit” for a replica.",
             "对网关请输入“move KEY SHARD”或“rebalance SHARDS”，对副本请输入“readmit”。"
         )),
-    }
-}
-
-pub(super) fn abort_text(cause: AbortCause, lang: Lang) -> String {
-    match cause {
-        AbortCause::Requested => say!(lang, "as requested", "应客户端要求"),
-        AbortCause::WriteConflict { key } => say!(lang, "write conflict on {key}", "{key} 上发生写冲突"),
-        AbortCause::RolledBack => say!(lang, "rolled back", "已被回滚"),
-        AbortCause::TooOld => say!(lang, "snapshot too old", "快照过旧"),
-        AbortCause::Full { key } => say!(lang, "no room for {key}", "没有空间存放 {key}"),
-        AbortCause::TooLarge => {
-            say!(lang, "more than {KEYS_MAX} keys or statements", "键或语句超过 {KEYS_MAX} 个")
-        }
-        AbortCause::Abandoned => say!(lang, "an earlier request was lost", "先前的请求已丢失"),
-        AbortCause::NoTransaction => say!(lang, "no open transaction", "没有已开启的事务"),
     }
 }
 

@@ -8,6 +8,7 @@ use lamplight_scene::{Lang, say, word};
 
 use super::names::{self, key_count, lock_count, message_kind, transaction};
 use super::reasons::move_text;
+use crate::describe::{key_response_text, status_text};
 use crate::protocol::message::{FIRST_RAFT_KIND, PROBE_KIND};
 use crate::protocol::{Action, Entry, Handover, KeyRequest, KeyResponse, Machine, Message, Mutation, Record};
 use crate::protocol::{Request, Response, Timer, TxnStatus};
@@ -36,30 +37,6 @@ pub(super) fn mutation_text(mutation: Mutation, lang: Lang) -> String {
         Mutation::Put(value) => value.to_string(),
         Mutation::Delete => say!(lang, "delete", "删除"),
         Mutation::Lock => say!(lang, "lock only", "仅加锁"),
-    }
-}
-
-fn status_text(status: TxnStatus, lang: Lang) -> String {
-    match status {
-        TxnStatus::Committed { commit_ts } => say!(lang, "committed at {commit_ts}", "提交于 {commit_ts}"),
-        TxnStatus::RolledBack => say!(lang, "rolled back", "已回滚"),
-        TxnStatus::Pending => say!(lang, "undecided", "尚未决定"),
-        TxnStatus::NotFound => say!(lang, "not found", "未找到"),
-        TxnStatus::Forgotten => say!(lang, "too old to know", "过旧，无从得知"),
-    }
-}
-
-fn key_response_text(response: KeyResponse, lang: Lang) -> String {
-    match response {
-        KeyResponse::Value { value: Some(value), .. } => say!(lang, "value {value}", "值 {value}"),
-        KeyResponse::Value { value: None, .. } => say!(lang, "no value", "空值"),
-        KeyResponse::Prewritten => say!(lang, "prewritten", "已预写"),
-        KeyResponse::Locked(lock) => say!(lang, "locked by T{}", "被 T{} 锁住", lock.start_ts),
-        KeyResponse::WriteConflict { .. } => say!(lang, "write conflict", "写冲突"),
-        KeyResponse::Status(status) => status_text(status, lang),
-        KeyResponse::TooOld { .. } => say!(lang, "too old", "快照过旧"),
-        KeyResponse::Full => say!(lang, "full", "空间已满"),
-        KeyResponse::WrongShard => say!(lang, "wrong shard", "分片不对"),
     }
 }
 

@@ -5,8 +5,9 @@ use lamplight_raft::{group, member_narration, protocol as raft};
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 
+use super::executions;
 use super::names::{self, assignment, key_count, lock_count, message_kind, record_count, transaction};
-use super::{commands, executions};
+use crate::describe::abort_text;
 use crate::protocol::{AbortCause, Action, KeyRequest, KeyResponse, Move, Options, Reason as R, Rule};
 use crate::protocol::{Timestamp, Transactions, TxnStatus};
 
@@ -471,9 +472,7 @@ fn abort_cause(cause: AbortCause, lang: Lang) -> String {
             say!(lang, "its snapshot is at or below the safe point", "它的快照不晚于安全点")
         }
         AbortCause::Abandoned => say!(lang, "its client has moved on", "客户端已不再等待它"),
-        AbortCause::Full { .. } | AbortCause::TooLarge | AbortCause::NoTransaction => {
-            commands::abort_text(cause, lang)
-        }
+        AbortCause::Full { .. } | AbortCause::TooLarge | AbortCause::NoTransaction => abort_text(cause, lang),
     }
 }
 

@@ -2,11 +2,13 @@
 //!
 //! A finding compares two of them, so each field that the checker predicts is mentioned.
 
+use lamplight_check::evidence::language;
 use lamplight_check::{evidence, evidence_word};
 
+use crate::describe::{abort_text, key_response_text};
 use crate::protocol::{
     AbortCause, Action, Answer, Entry, Handover, Key, KeyRequest, KeyResponse, Lock, Move, Mutation, Read,
-    Request, Response, Row, ShardId, Slots, Timestamp, TxnStatus, Write,
+    Request, Response, Row, ShardId, Slots, Timestamp, Write,
 };
 
 pub(super) fn or_nothing<T>(item: Option<T>, text: impl Fn(T) -> String) -> String {
@@ -161,21 +163,14 @@ fn key_response(response: KeyResponse) -> String {
             evidence!("{}, committed at {ts}", "{}，提交于 {ts}", value(read))
         }
         KeyResponse::Value { value: read, commit_ts: None } => value(read),
-        KeyResponse::Prewritten => evidence!("prewritten", "已预写"),
         KeyResponse::Locked(held) => evidence!("blocked by {}", "受阻于 {}", lock(held)),
         KeyResponse::WriteConflict { commit_ts } => {
             evidence!("write conflict with the commit at {commit_ts}", "与时间戳 {commit_ts} 的提交冲突")
         }
-        KeyResponse::Status(TxnStatus::Committed { commit_ts }) => {
-            evidence!("committed at {commit_ts}", "提交于 {commit_ts}")
-        }
-        KeyResponse::Status(TxnStatus::RolledBack) => evidence!("rolled back", "已回滚"),
-        KeyResponse::Status(TxnStatus::Pending) => evidence!("undecided", "尚未决定"),
-        KeyResponse::Status(TxnStatus::NotFound) => evidence!("not found", "未找到"),
-        KeyResponse::Status(TxnStatus::Forgotten) => evidence!("too old to know", "过旧，无从得知"),
         KeyResponse::TooOld { safe_point: ts } => evidence!("too old for {}", "快照过旧，{}", safe_point(ts)),
-        KeyResponse::Full => evidence!("full", "空间已满"),
-        KeyResponse::WrongShard => evidence!("wrong shard", "分片不对"),
+        KeyResponse::Prewritten | KeyResponse::Status(_) | KeyResponse::Full | KeyResponse::WrongShard => {
+            key_response_text(response, language())
+        }
     }
 }
 
@@ -216,19 +211,6 @@ pub(super) fn entry(entry: &Entry) -> String {
     }
 }
 
-fn abort_cause(cause: AbortCause) -> String {
-    match cause {
-        AbortCause::Requested => evidence!("requested by the client", "客户端要求回滚"),
-        AbortCause::WriteConflict { key } => evidence!("write conflict on {key}", "{key} 上有写冲突"),
-        AbortCause::RolledBack => evidence!("rolled back", "已被回滚"),
-        AbortCause::TooOld => evidence!("snapshot too old", "快照过旧"),
-        AbortCause::Full { key } => evidence!("no room for {key}", "{key} 没有空间"),
-        AbortCause::TooLarge => evidence!("too large", "事务过大"),
-        AbortCause::Abandoned => evidence!("the client gave up", "客户端已放弃"),
-        AbortCause::NoTransaction => evidence!("no open transaction", "没有未结束的事务"),
-    }
-}
-
 pub(super) fn answer(answer: &Answer) -> String {
     let read = |read: &Read| format!("{} = {}", read.key, value(read.value));
     let with_reads = |outcome: String, reads: &[Read]| match reads {
@@ -248,8 +230,8 @@ pub(super) fn answer(answer: &Answer) -> String {
         Answer::Declined { start_ts, reads } => {
             with_reads(evidence!("T{start_ts} declined", "T{start_ts} 已拒绝"), reads)
         }
-        Answer::NoTransaction => abort_cause(AbortCause::NoTransaction),
-        Answer::Aborted(cause) => evidence!("aborted: {}", "已中止：{}", abort_cause(*cause)),
+        Answer::NoTransaction => abort_text(AbortCause::NoTransaction, language()),
+        Answer::Aborted(cause) => evidence!("aborted: {}", "已中止：{}", abort_text(*cause, language())),
         Answer::Unknown => evidence!("outcome unknown", "结果未知"),
     };
     format!("“{text}”")
