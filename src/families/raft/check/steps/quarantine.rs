@@ -40,11 +40,7 @@ impl Quarantine {
             return Ok(());
         };
         let is_readmitted = turn.node.machine().readmitted.get(&id) == Some(&incarnation);
-        require!(
-            is_readmitted || !after.is_returning,
-            "{id} is rejoining without an entry that readmits it",
-            "{id} 没有重新接纳条目，却正在重新加入"
-        );
+        // The converse is part of `raft/membership`.
         require!(
             !is_readmitted || after.is_returning,
             "{id} applied its readmission, but is not rejoining",

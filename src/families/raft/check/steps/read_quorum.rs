@@ -25,7 +25,7 @@ pub(super) struct ReadQuorum {
     arrivals: BTreeMap<ClientId, (RequestId, u64)>,
     /// By follower and leader, when the latest acknowledgment was sent.
     sent_us: BTreeMap<(NodeId, NodeId), u64>,
-    /// What that was when the leader last received one, which cannot have been sent later.
+    /// The value of `sent_us` when the leader last received an acknowledgment: an upper bound on when that one was sent.
     received_us: BTreeMap<(NodeId, NodeId), u64>,
     /// When each node last received an AppendEntries of its term.
     followed_us: BTreeMap<NodeId, u64>,
