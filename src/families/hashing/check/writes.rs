@@ -1,4 +1,4 @@
-//! An acknowledgement stands for a version with what the client asked for, whichever dot it names.
+//! Before a write is acknowledged, some node logs a new version with the client's value and context.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,8 @@ use lamplight_sim::{Address, Happening, Step};
 use super::rule_names::{CAUSALITY, DURABLE_WRITES};
 use crate::protocol::store::{Answer, Command, Dot, Dynamo, Options, Record, Version};
 
-/// Each client's write in flight until a node logs its version, and whether one had at least its value.
+/// Each client's latest command, until a node logs its version. The flag is set if a version had the right value but
+/// the wrong context.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Writes(BTreeMap<ClientId, (Command, bool)>);
 
