@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use lamplight_check::evidence::language;
 use lamplight_check::{evidence, require};
 use lamplight_protocol::NodeId;
 
@@ -11,6 +12,7 @@ use super::turn::{Checked, Stop, Turn, TurnExt};
 use super::wire::{Sent, Traffic};
 use super::words;
 use super::znodes::{Znodes, fire, watch_of};
+use crate::describe::resolution_text;
 use crate::protocol::{
     Call, Change, ClientPacket, Error, Reason, Reply, Resolution, SessionId, Txn, WATCHES_MAX, Watch, Zxid,
 };
@@ -197,7 +199,7 @@ impl Connections {
                 return Err(Stop::from(evidence!(
                     "{node} does not pass “{}” on to {client}",
                     "{node} 没有把“{}”转告 {client}",
-                    words::resolution(*resolution)
+                    resolution_text(resolution, language())
                 )));
             }
         }

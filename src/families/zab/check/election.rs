@@ -9,6 +9,7 @@ use lamplight_protocol::{EffectBody, Input, NodeId};
 use super::disks::Image;
 use super::turn::{Checked, Turn, TurnExt};
 use super::words;
+use crate::describe::state_text;
 use crate::protocol::{Message, Notification, State, Timer, Vote, Zxid};
 
 /// A vote, in the order of preference: currentEpoch, last zxid, server ID.
@@ -87,7 +88,7 @@ impl Election {
             is_allowed,
             "{node} is {}, although its election has {} for {leader}",
             "{node} 处于 {} 状态，而它的选举{}选定 {leader}",
-            words::state(after),
+            state_text(after),
             if has_decided || !was_looking {
                 evidence_word!("decided", "已经")
             } else {
@@ -161,7 +162,7 @@ impl Election {
                 "{node} sends {}, but it is {}, and the best vote of round {round} is for {leader} (epoch {epoch}, zxid {zxid})",
                 "{node} 发送了 {}，但它处于 {} 状态，且第 {round} 轮的最优选票投给 {leader}（纪元 {epoch}，zxid {zxid}）",
                 words::notification(sent),
-                words::state(state)
+                state_text(state)
             );
         }
         let peers = (0..turn.options.servers).map(NodeId).filter(|peer| *peer != node);

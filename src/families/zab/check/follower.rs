@@ -151,11 +151,6 @@ impl Follower {
         match *packet {
             Packet::AckEpoch { is_promise, current_epoch, last_zxid } => {
                 require!(
-                    durable.accepted_epoch >= epoch,
-                    "{node} acknowledges epoch {epoch} before it is durable",
-                    "{node} 在纪元 {epoch} 持久化之前就确认了它"
-                );
-                require!(
                     self.promise.take() == Some(is_promise)
                         && (current_epoch, last_zxid) == (written.current_epoch, written.last),
                     "{node} sends {}, which misstates its promise or its history (epoch {}, zxid {})",

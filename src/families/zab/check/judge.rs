@@ -130,7 +130,7 @@ impl Replay {
                 "{node} 交付了 {zxid}，但它只持久化到 {holders} 块磁盘"
             ))
         })?;
-        // Trees share their memory, so they store the states. The checker's own znodes vouch for each one.
+        // States are stored as `Tree`s, which share memory. The independent `Znodes` verifies each one.
         let (mut tree, mut znodes) = (last.clone(), Znodes::load(last));
         tree.apply(txn);
         drop(znodes.apply(txn));

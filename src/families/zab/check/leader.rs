@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::evidence::language;
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::{Input, NodeId};
 
@@ -11,6 +12,7 @@ use super::synchronization::check_history;
 use super::turn::{Checked, Turn, TurnExt};
 use super::wire::Traffic;
 use super::words;
+use crate::describe::phase_text;
 use crate::protocol::{Message, Packet, Phase, Server, State, Timer, Zxid};
 
 /// What has passed between the leader and one follower on their connection.
@@ -277,15 +279,15 @@ impl Leader {
             actual == phase,
             "{node} is in the {} phase, but the acknowledgements put it in the {} phase",
             "{node} 处于{}阶段，但按收到的确认应处于{}阶段",
-            words::phase(actual),
-            words::phase(phase)
+            phase_text(actual, language()),
+            phase_text(phase, language())
         );
         let current = if phase == Phase::Discovery { disk.before.current_epoch } else { epoch };
         require!(
             written.current_epoch == current,
             "{node} has currentEpoch {1} instead of {current} in the {0} phase",
             "{node} 在{0}阶段的 currentEpoch 是 {1}，应为 {current}",
-            words::phase(phase),
+            phase_text(phase, language()),
             written.current_epoch
         );
         let delivered = server.tree().map_or(Zxid::ZERO, |tree| tree.last_zxid());

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lamplight_check::evidence::language;
 use lamplight_check::node_step::Under;
 use lamplight_check::{evidence_word, require};
 use lamplight_protocol::channel::Segment;
@@ -19,7 +20,8 @@ use super::turn::{Checked, Turn};
 use super::wire::{Header, Traffic, Wire};
 use super::words;
 use super::znodes::Znodes;
-use crate::protocol::{Call, ClientPacket, Message, Packet, Reason, Resolution, Server, State, Timer, Tree};
+use crate::describe::resolution_text;
+use crate::protocol::{Call, ClientPacket, Message, Packet, Reason, Resolution, Server, State, Timer};
 
 /// What is known of one process of a server.
 pub(super) struct Member {
@@ -142,23 +144,17 @@ impl Member {
             self.disk.written.current_epoch,
             ledger,
         )?;
-        self.check_tree(turn, tree, delivered != self.connections.znodes.last)?;
-        if self.sessions.is_none() && self.leader.as_ref().is_some_and(Leader::is_established) {
-            self.sessions = Some(Sessions::new(&self.connections.znodes));
-        }
-        Ok(())
-    }
-
-    fn check_tree(&self, turn: &Turn<'_>, tree: &Tree, has_changed: bool) -> Checked {
-        let znodes = &self.connections.znodes;
-        let is_equal = if has_changed { znodes.equals(tree) } else { znodes.last == tree.last_zxid() };
+        // `zab/results` checks the tree's contents.
         require!(
-            is_equal,
+            self.connections.znodes.last == tree.last_zxid(),
             "{}'s tree is not the result of the transactions up to {}",
             "{} 的 znode 树不是截至 {} 的事务的执行结果",
             turn.id,
-            znodes.last
+            self.connections.znodes.last
         );
+        if self.sessions.is_none() && self.leader.as_ref().is_some_and(Leader::is_established) {
+            self.sessions = Some(Sessions::new(&self.connections.znodes));
+        }
         Ok(())
     }
 
@@ -354,7 +350,7 @@ impl Member {
                 position.map(|position| due.remove(position)).is_some(),
                 "{node} sends “{}” to {server}, which is wrong or must wait for earlier proposals to commit",
                 "{node} 向 {server} 发送了“{}”，但该结果有误，或必须等更早的提议提交",
-                words::resolution(resolution)
+                resolution_text(&resolution, language())
             );
         }
         for (caller, resolution) in &due {
@@ -363,7 +359,7 @@ impl Member {
                     !leader.serves(server),
                     "{node} does not send “{}” to {server}",
                     "{node} 没有向 {server} 发送“{}”",
-                    words::resolution(*resolution)
+                    resolution_text(resolution, language())
                 );
             }
         }

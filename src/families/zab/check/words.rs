@@ -1,10 +1,12 @@
-//! Packets, results and states as they appear in findings. ZooKeeper's own names are the same in both languages.
+//! Packets and results as they appear in findings. ZooKeeper's own names are the same in both languages.
 
-use lamplight_check::{evidence, evidence_word};
+use lamplight_check::evidence;
+use lamplight_check::evidence::language;
 
+use crate::describe::{result_text, state_text};
 use crate::protocol::{
-    ClientPacket, Error, EventKind, Label, Notification, Packet, Phase, Reply, Resolution, SessionId, State,
-    SyncKind, Timer, Vote, Watch, WatchEvent,
+    ClientPacket, Error, Label, Notification, Packet, Reply, SessionId, SyncKind, Timer, Vote, Watch,
+    WatchEvent,
 };
 
 /// A longer list ends in an ellipsis.
@@ -24,23 +26,6 @@ pub(super) fn watches<'a>(watches: impl IntoIterator<Item = &'a Watch>) -> Strin
     list(watches.into_iter().map(|watch| watch.path.to_string()))
 }
 
-pub(super) fn state(state: State) -> &'static str {
-    match state {
-        State::Looking => "LOOKING",
-        State::Following => "FOLLOWING",
-        State::Leading => "LEADING",
-    }
-}
-
-pub(super) fn phase(phase: Phase) -> &'static str {
-    match phase {
-        Phase::Election => evidence_word!("election", "选举"),
-        Phase::Discovery => evidence_word!("discovery", "发现"),
-        Phase::Synchronization => evidence_word!("synchronization", "同步"),
-        Phase::Broadcast => evidence_word!("broadcast", "广播"),
-    }
-}
-
 pub(super) fn timer(timer: Timer) -> &'static str {
     Timer::NAMES.get(usize::from(timer.index())).copied().unwrap_or_default()
 }
@@ -50,7 +35,7 @@ pub(super) fn notification(notification: Notification) -> String {
     evidence!(
         "a vote for {leader} ({}, round {round}, epoch {epoch}, zxid {zxid})",
         "投给 {leader} 的选票（{}，第 {round} 轮，纪元 {epoch}，zxid {zxid}）",
-        state(sender)
+        state_text(sender)
     )
 }
 
@@ -59,15 +44,6 @@ pub(super) fn sync_kind(kind: SyncKind) -> String {
         SyncKind::Diff => "DIFF".to_owned(),
         SyncKind::Trunc(zxid) => format!("TRUNC {zxid}"),
         SyncKind::Snap(zxid) => format!("SNAP {zxid}"),
-    }
-}
-
-pub(super) fn resolution(resolution: Resolution) -> &'static str {
-    match resolution {
-        Resolution::Resumed(_) => evidence_word!("session resumed", "会话已恢复"),
-        Resolution::Expired => evidence_word!("session expired", "会话已过期"),
-        Resolution::Synced => evidence_word!("synced", "已同步"),
-        Resolution::Refused => evidence_word!("refused", "已拒绝"),
     }
 }
 
@@ -122,41 +98,13 @@ pub(super) fn client_packet(packet: &ClientPacket) -> String {
 }
 
 pub(super) fn event(WatchEvent { kind, path }: &WatchEvent) -> String {
-    let kind = match kind {
-        EventKind::NodeCreated => "NodeCreated",
-        EventKind::NodeDeleted => "NodeDeleted",
-        EventKind::NodeDataChanged => "NodeDataChanged",
-        EventKind::NodeChildrenChanged => "NodeChildrenChanged",
-    };
-    evidence!("{kind} for {path}", "{path} 的 {kind} 事件")
+    evidence!("{kind:?} for {path}", "{path} 的 {kind:?} 事件")
 }
 
 pub(super) fn result(result: &Result<Reply, Error>) -> String {
+    let text = result_text(result, language());
     match result {
-        Ok(Reply::Created { path, .. }) => evidence!("“created {path}”", "“已创建 {path}”"),
-        Ok(Reply::Deleted) => evidence!("“deleted”", "“已删除”"),
-        Ok(Reply::Stat(stat)) => evidence!("version {}", "版本 {}", stat.version),
-        Ok(Reply::Absent) => evidence!("“absent”", "“不存在”"),
-        Ok(Reply::Data { data, stat }) => {
-            evidence!("“{data}” at version {}", "版本 {} 的“{data}”", stat.version)
-        }
-        Ok(Reply::Children(names)) => list(names.iter().map(ToString::to_string)),
-        Ok(Reply::Synced) => evidence!("“synced”", "“已同步”"),
-        Ok(Reply::Closed) => evidence!("“closed”", "“已关闭”"),
-        Err(failure) => error(*failure).to_owned(),
-    }
-}
-
-fn error(error: Error) -> &'static str {
-    match error {
-        Error::NoNode => "NoNode",
-        Error::NodeExists => "NodeExists",
-        Error::BadVersion => "BadVersion",
-        Error::NotEmpty => "NotEmpty",
-        Error::NoChildrenForEphemerals => "NoChildrenForEphemerals",
-        Error::BadArguments => "BadArguments",
-        Error::LimitExceeded => "LimitExceeded",
-        Error::ConnectionLoss => "ConnectionLoss",
-        Error::SessionExpired => "SessionExpired",
+        Ok(Reply::Stat(_) | Reply::Data { .. } | Reply::Children(_)) | Err(_) => text,
+        Ok(_) => format!("“{text}”"),
     }
 }

@@ -1,9 +1,9 @@
-//! Requests as a person types them, in the style of ZooKeeper's shell, and their results.
+//! Requests as a person types them, in the style of ZooKeeper's shell.
 
 use lamplight_scene::model::Prompt;
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{DATA_BYTES_MAX, Error, PATH_BYTES_MAX, Reply, Request};
+use crate::protocol::{DATA_BYTES_MAX, PATH_BYTES_MAX, Request};
 
 pub(super) fn text(request: &Request) -> String {
     let flag = |is_set: &bool, flag: &'static str| if *is_set { flag } else { "" };
@@ -98,21 +98,4 @@ pub(super) fn prompts(lang: Lang) -> Vec<Prompt> {
         (word!(lang, "close the session", "关闭会话"), "close"),
     ];
     prompts.map(|(label, example)| Prompt { label: label.to_owned(), example: example.to_owned() }).into()
-}
-
-/// Errors keep ZooKeeper's names in both languages.
-pub(super) fn result_text(result: &Result<Reply, Error>, lang: Lang) -> String {
-    match result {
-        Ok(Reply::Created { path, .. }) => say!(lang, "created {path}", "已创建 {path}"),
-        Ok(Reply::Deleted) => say!(lang, "deleted", "已删除"),
-        Ok(Reply::Stat(stat)) => say!(lang, "version {}", "版本 {}", stat.version),
-        Ok(Reply::Absent) => say!(lang, "absent", "不存在"),
-        Ok(Reply::Data { data, stat }) => {
-            say!(lang, "“{data}”, version {}", "“{data}”，版本 {}", stat.version)
-        }
-        Ok(Reply::Children(names)) => format!("[{}]", names.join(", ")),
-        Ok(Reply::Synced) => say!(lang, "synced", "已同步"),
-        Ok(Reply::Closed) => say!(lang, "closed", "已关闭"),
-        Err(error) => format!("{error:?}"),
-    }
 }

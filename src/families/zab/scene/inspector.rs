@@ -6,9 +6,9 @@ use lamplight_scene::model::{Cell, Field, Row, Table, Tone};
 use lamplight_scene::{Lang, meaning, say, word};
 use lamplight_sim::Address;
 
-use super::commands;
 use super::headline::servers;
-use crate::protocol::{Application, Label, Phase, Server, Txn, Watch, Zab, Zxid};
+use crate::describe::{phase_text, result_text};
+use crate::protocol::{Application, Label, Server, Txn, Watch, Zab, Zxid};
 
 /// The most columns of a table.
 const COLUMNS_MAX: usize = 12;
@@ -34,15 +34,9 @@ pub(super) fn server_fields(server: &Server, lang: Lang) -> Vec<Field> {
         let cause = word!(lang, "its disk was lost or damaged", "磁盘丢失或损坏");
         return vec![Field::new("quarantined", word!(lang, "quarantined", "已停用"), cause)];
     };
-    let phase = match phase {
-        Phase::Election => word!(lang, "election", "选举"),
-        Phase::Discovery => word!(lang, "discovery", "发现"),
-        Phase::Synchronization => word!(lang, "synchronization", "同步"),
-        Phase::Broadcast => word!(lang, "broadcast", "广播"),
-    };
     let followers = list(server.followers().iter().map(|id| id.to_string()));
     vec![
-        Field::new("phase", word!(lang, "phase", "阶段"), phase),
+        Field::new("phase", word!(lang, "phase", "阶段"), phase_text(phase, lang)),
         Field::new("round", word!(lang, "election round", "选举轮次"), round.to_string()),
         Field::new("vote", word!(lang, "vote", "选票"), vote.leader.to_string()),
         Field::new("accepted_epoch", "acceptedEpoch", server.accepted_epoch().to_string())
@@ -65,9 +59,10 @@ pub(super) fn server_fields(server: &Server, lang: Lang) -> Vec<Field> {
 
 pub(super) fn application_fields(application: &Application, lang: Lang) -> Vec<Field> {
     let session = application.session();
-    let result = application.completions().1.map(|done| {
-        format!("{} → {}", Label::from(&done.request), commands::result_text(&done.result, lang))
-    });
+    let result = application
+        .completions()
+        .1
+        .map(|done| format!("{} → {}", Label::from(&done.request), result_text(&done.result, lang)));
     let event = application.notifications().1.map(|event| format!("{:?} {}", event.kind, event.path));
     vec![
         Field::new("session", word!(lang, "session", "会话"), or_none(session.id()))

@@ -5,7 +5,8 @@ use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
 use super::commands;
-use crate::protocol::{Call, ClientPacket, Label, Message, Packet, Resolution, State, SyncMode};
+use crate::describe::{resolution_text, result_text, state_text};
+use crate::protocol::{Call, ClientPacket, Label, Message, Packet, SyncMode};
 
 /// The look of the kind of message at this position of [`Message::KINDS`].
 pub fn face(kind: u8) -> Face {
@@ -45,15 +46,6 @@ fn joined(items: impl ExactSizeIterator<Item = String>) -> String {
     let more = if items.len() > SHOWN_MAX { " …" } else { "" };
     let items: Vec<String> = items.take(SHOWN_MAX).collect();
     format!("[{}{more}]", items.join(" "))
-}
-
-pub(super) fn resolution_text(resolution: &Resolution, lang: Lang) -> &'static str {
-    match resolution {
-        Resolution::Resumed(_) => word!(lang, "session resumed", "会话已恢复"),
-        Resolution::Expired => word!(lang, "session expired", "会话已过期"),
-        Resolution::Synced => word!(lang, "synced", "已同步"),
-        Resolution::Refused => word!(lang, "refused", "已拒绝"),
-    }
 }
 
 fn quorum_pairs(packet: &Packet, lang: Lang) -> Pairs {
@@ -111,10 +103,7 @@ fn client_pairs(packet: &ClientPacket, lang: Lang) -> Pairs {
         }
         ClientPacket::Request(request) => vec![(word!(lang, "request", "请求"), commands::text(request))],
         ClientPacket::Response { zxid, result } => {
-            vec![
-                ("zxid", zxid.to_string()),
-                (word!(lang, "result", "结果"), commands::result_text(result, lang)),
-            ]
+            vec![("zxid", zxid.to_string()), (word!(lang, "result", "结果"), result_text(result, lang))]
         }
         ClientPacket::Event(event) => {
             vec![
@@ -129,13 +118,8 @@ fn client_pairs(packet: &ClientPacket, lang: Lang) -> Pairs {
 fn pairs(message: &Message, lang: Lang) -> Pairs {
     match message {
         Message::Notification(notification) => {
-            let state = match notification.state {
-                State::Looking => "LOOKING",
-                State::Following => "FOLLOWING",
-                State::Leading => "LEADING",
-            };
             vec![
-                (word!(lang, "state", "状态"), state.to_owned()),
+                (word!(lang, "state", "状态"), state_text(notification.state).to_owned()),
                 (word!(lang, "round", "轮次"), notification.round.to_string()),
                 (word!(lang, "vote", "选票"), notification.vote.leader.to_string()),
                 (word!(lang, "epoch", "纪元"), notification.vote.epoch.to_string()),

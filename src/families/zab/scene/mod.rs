@@ -288,7 +288,7 @@ impl Portray for Zab {
     fn named_answer(answer: &Answer, names: &dyn Names) -> String {
         let lang = names.lang();
         match answer {
-            Answer::Done(done) => commands::result_text(&done.result, lang),
+            Answer::Done(done) => crate::describe::result_text(&done.result, lang),
             Answer::Redirect(node) => say!(lang, "ask {}", "请改问 {}", names.of(*node)),
         }
     }

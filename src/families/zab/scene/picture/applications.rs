@@ -8,8 +8,8 @@ use lamplight_sim::Address;
 
 use super::ensemble::Ensemble;
 use super::servers::assignment;
+use crate::describe::result_text;
 use crate::protocol::{self, Application, EventKind, Reply, WatchEvent, Zab};
-use crate::scene::commands;
 
 /// With more applications, the last card stands for the rest.
 const CARDS_MAX: usize = 2;
@@ -69,7 +69,7 @@ fn request(ensemble: &Ensemble<'_>, id: NodeId, application: &Application) -> Op
     }
     let done = application.completions().1?;
     let command = protocol::Label::from(&done.request);
-    let result = commands::result_text(&done.result, ensemble.lang);
+    let result = result_text(&done.result, ensemble.lang);
     let (text, tone) = match (&done.result, done.request.path()) {
         (Ok(Reply::Data { data, .. }), Some(path)) => (assignment(path, data).into(), Tone::Plain),
         (Ok(_), _) => (Label::or(format!("{command} ✓"), "✓"), Tone::Plain),

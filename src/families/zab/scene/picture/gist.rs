@@ -4,9 +4,8 @@ use lamplight_scene::{Lang, say};
 
 use super::applications::event_text;
 use super::servers::assignment;
+use crate::describe::{resolution_text, result_text};
 use crate::protocol::{Call, ClientPacket, Label, Message, Packet, Request, SyncMode};
-use crate::scene::commands::result_text;
-use crate::scene::messages::resolution_text;
 use crate::scene::tree::shorten;
 
 pub(crate) fn gist(message: &Message, lang: Lang) -> String {
