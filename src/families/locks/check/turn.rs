@@ -2,12 +2,13 @@
 
 use std::ops::Range;
 
+use lamplight_check::evidence::language;
 use lamplight_check::node_step::NodeStep;
 use lamplight_check::require;
 use lamplight_protocol::NodeId;
 use lamplight_protocol::wal::Tail;
 
-use super::words;
+use crate::describe::timer_name;
 use crate::protocol::{Locks, Message, Reason, Record, Timer};
 
 /// An error is a finding.
@@ -49,12 +50,12 @@ pub(super) impl Turn<'_> {
     /// The timer must run exactly if it is needed. The step must then set it to `restart_us`, or leave it alone if that
     /// is `None`.
     fn check_timer(&self, timer: Timer, is_needed: bool, restart_us: Option<u64>) -> Checked {
-        let (node, name) = (self.id, words::timer(timer));
+        let (node, name) = (self.id, timer_name(timer, language()));
         if !is_needed {
             require!(
                 !self.is_running(timer),
                 "{node} leaves its {name} timer running, although it is obsolete",
-                "{node} 的{name}定时器已无用，却仍在运行"
+                "{node} 的“{name}”定时器已无用，却仍在运行"
             );
             return Ok(());
         }

@@ -1,12 +1,14 @@
-//! Messages, timers and states as they appear in findings. Commands have the same names in both languages.
+//! Messages and states as they appear in findings. Commands have the same names in both languages.
 
+use lamplight_check::evidence::language;
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::ClientId;
 
+use crate::describe::{outcome_text, reply_text};
 use crate::protocol::etcd::{Call, Status, Watch};
-use crate::protocol::redis::{Command, Key, Keyspace, Primary, Reply, Set};
+use crate::protocol::redis::{Command, Key, Keyspace, Primary, Set};
 use crate::protocol::worker::Phase;
-use crate::protocol::{Access, Answer, Message, Outcome, Owner, Timer};
+use crate::protocol::{Access, Answer, Message, Owner};
 
 /// A longer list ends in an ellipsis.
 const ITEMS_MAX: usize = 6;
@@ -15,23 +17,6 @@ pub(super) fn list(mut items: impl Iterator<Item = String>) -> String {
     let mut shown: Vec<String> = items.by_ref().take(ITEMS_MAX).collect();
     shown.extend(items.next().map(|_| "…".to_owned()));
     if shown.is_empty() { evidence!("none", "无") } else { shown.join(evidence_word!("; ", "；")) }
-}
-
-pub(super) fn timer(timer: Timer) -> &'static str {
-    match timer {
-        Timer::Validity => evidence_word!("validity", "有效期"),
-        Timer::Work => evidence_word!("work", "计算"),
-        Timer::Backoff => evidence_word!("backoff", "退避"),
-        Timer::LockRequest => evidence_word!("lock request", "加锁请求"),
-        Timer::StorageRequest => evidence_word!("storage request", "存储请求"),
-        Timer::KeepAlive => evidence_word!("keep-alive", "续租"),
-        Timer::Expiry => evidence_word!("expiry", "过期检查"),
-        Timer::Fsync => evidence_word!("fsync", "落盘"),
-        Timer::Ping => evidence_word!("replication", "复制"),
-        Timer::RestartDelay => evidence_word!("restart delay", "重启延迟"),
-        Timer::Raft(_) => "Raft",
-        Timer::Zab(_) => "ZooKeeper",
-    }
 }
 
 pub(super) fn phase(phase: Phase) -> String {
@@ -62,24 +47,11 @@ pub(super) fn access(Access { owner, token, write }: Access) -> String {
 pub(super) fn response(message: &Message) -> String {
     match *message {
         Message::Outcome(owner, outcome) => {
-            let outcome = match outcome {
-                Outcome::Value(value) => evidence!("the counter is {value}", "计数器为 {value}"),
-                Outcome::Written(value) => evidence!("wrote {value}", "已写入 {value}"),
-                Outcome::Rejected(highest) => {
-                    evidence!("rejected, the highest token is {highest}", "已拒绝，最大令牌为 {highest}")
-                }
-            };
+            let outcome = outcome_text(outcome, language());
             evidence!("“{outcome}” (attempt {owner})", "“{outcome}”（加锁尝试 {owner}）")
         }
         Message::RedisReply(request, reply) => {
-            let reply = match reply {
-                Reply::Nil => "nil".to_owned(),
-                Reply::Ok => "OK".to_owned(),
-                Reply::Value(owner) => owner.to_string(),
-                Reply::Integer(number) => number.to_string(),
-                Reply::ReadOnly(primary) => evidence!("the primary is {primary}", "主节点是 {primary}"),
-                Reply::Unavailable => evidence!("unavailable", "不可用"),
-            };
+            let reply = reply_text(reply, language(), |node| node.to_string());
             evidence!("“{reply}” (request {request})", "“{reply}”（请求 {request}）")
         }
         _ => evidence!("a message", "一条消息"),

@@ -1,4 +1,4 @@
-//! How messages, timers and records look and read.
+//! How messages and records look and read.
 
 use lamplight_protocol::Participant;
 use lamplight_raft::group;
@@ -10,8 +10,9 @@ use lamplight_scene::{Lang, say, word};
 
 use super::reasons::with_token;
 use super::roles;
+use crate::describe::{outcome_text, reply_text};
 use crate::protocol::message::FIRST_RAFT_KIND;
-use crate::protocol::{Access, Locks, Message, Outcome, Record, Timer, etcd, redis};
+use crate::protocol::{Access, Locks, Message, Outcome, Record, etcd, redis};
 
 fn kind_name(kind: u8) -> &'static str {
     Locks::MESSAGE_KINDS.get(usize::from(kind)).copied().unwrap_or_default()
@@ -50,13 +51,7 @@ fn content(message: &Message, names: &dyn Names) -> String {
         Message::Access(Access { token, .. }) => {
             say!(lang, "the counter{}", "计数器{}", with_token(token, lang))
         }
-        Message::Outcome(_, Outcome::Value(value)) => {
-            say!(lang, "the counter is {value}", "计数器为 {value}")
-        }
-        Message::Outcome(_, Outcome::Written(value)) => say!(lang, "wrote {value}", "已写入 {value}"),
-        Message::Outcome(_, Outcome::Rejected(highest)) => {
-            say!(lang, "rejected, the highest token is {highest}", "已拒绝，最大令牌为 {highest}")
-        }
+        Message::Outcome(_, outcome) => outcome_text(outcome, lang),
         Message::Redis(_, redis::Command::Set(set)) => {
             let px = set.px_ms.map(|ms| format!(" PX {ms}")).unwrap_or_default();
             let token = set.token_above.map_or("", |_| word!(lang, ", and issue a token", "，并签发令牌"));
@@ -64,16 +59,7 @@ fn content(message: &Message, names: &dyn Names) -> String {
         }
         Message::Redis(_, redis::Command::DelIfEqual(owner)) => format!("lock {owner}"),
         Message::Redis(..) => "lock".to_owned(),
-        Message::RedisReply(_, reply) => match reply {
-            redis::Reply::Nil => "nil".to_owned(),
-            redis::Reply::Ok => "OK".to_owned(),
-            redis::Reply::Value(owner) => owner.to_string(),
-            redis::Reply::Integer(number) => number.to_string(),
-            redis::Reply::ReadOnly(primary) => {
-                say!(lang, "the primary is {}", "主节点是 {}", names.of(primary))
-            }
-            redis::Reply::Unavailable => say!(lang, "unavailable", "不可用"),
-        },
+        Message::RedisReply(_, reply) => reply_text(reply, lang, |node| names.of(node)),
         Message::Follows(primary) => names.of(primary.node),
         Message::Replicate(update) => keys_text(&update.keys, lang),
         Message::Etcd(_, _, lease) | Message::Deleted(lease) => say!(lang, "lease {lease}", "租约 {lease}"),
@@ -136,23 +122,6 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
 
 pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
     vec![Field::shown(word!(lang, "content", "内容"), content(message, &lang))]
-}
-
-pub(super) fn timer_name(timer: Timer, lang: Lang) -> &'static str {
-    match timer {
-        Timer::Validity => word!(lang, "validity", "有效期"),
-        Timer::Work => word!(lang, "work", "计算"),
-        Timer::Backoff => word!(lang, "backoff", "退避"),
-        Timer::LockRequest => word!(lang, "lock request", "加锁请求"),
-        Timer::StorageRequest => word!(lang, "storage request", "存储请求"),
-        Timer::KeepAlive => word!(lang, "keep-alive", "续租"),
-        Timer::Expiry => word!(lang, "expiry", "过期检查"),
-        Timer::Fsync => "fsync",
-        Timer::Ping => word!(lang, "replication", "复制"),
-        Timer::RestartDelay => word!(lang, "restart delay", "重启延迟"),
-        Timer::Raft(_) => "Raft",
-        Timer::Zab(_) => "ZooKeeper",
-    }
 }
 
 /// When a Redis key expires, by the server's own clock.

@@ -262,7 +262,7 @@ impl Portray for Locks {
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
-        messages::timer_name(timer, lang).to_owned()
+        crate::describe::timer_name(timer, lang).to_owned()
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
