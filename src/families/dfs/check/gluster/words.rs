@@ -1,10 +1,12 @@
 //! GlusterFS's messages, records, responses and timers as they appear in findings.
 
-use lamplight_check::{evidence, evidence_word};
+use lamplight_check::evidence;
+use lamplight_check::evidence::language;
 
 use crate::check::words::{Worded, kind_name, list};
+use crate::describe::gluster as describe;
 use crate::protocol::gluster::message::Header;
-use crate::protocol::gluster::{Answer, Error, FileCopy, Fop, Gluster, Message, Record, Timer};
+use crate::protocol::gluster::{Answer, FileCopy, Fop, Gluster, Message, Record, Timer};
 
 fn header(Header { file, transaction, grant }: Header) -> String {
     evidence!(
@@ -57,23 +59,12 @@ impl Worded for Gluster {
 
     fn answer_words(answer: &Answer) -> String {
         match answer {
-            Answer::Written => evidence!("written", "已写入"),
-            Answer::Data(text) if text.bytes().is_empty() => evidence!("no such file", "文件不存在"),
-            Answer::Data(text) => evidence!("contents: {text}", "内容：{text}"),
-            Answer::Failed(Error::Invalid) => evidence!("invalid name or text", "文件名或文本无效"),
-            Answer::Failed(Error::NoQuorum) => evidence!("no quorum", "没有法定人数"),
-            Answer::Failed(Error::NoSource) => evidence!("no source", "没有源"),
-            Answer::Failed(Error::SplitBrain) => evidence!("split brain", "脑裂"),
-            Answer::Failed(Error::Refused) => evidence!("lock refused", "加锁被拒绝"),
-            Answer::Unavailable => evidence!("unavailable", "不可用"),
+            Answer::Data(text) if !text.bytes().is_empty() => evidence!("contents: {text}", "内容：{text}"),
+            _ => describe::answer_text(answer, language()),
         }
     }
 
     fn timer_words(timer: Timer) -> &'static str {
-        match timer {
-            Timer::Retry => evidence_word!("retry", "重试"),
-            Timer::Backoff => evidence_word!("backoff", "退避"),
-            Timer::Crawl => evidence_word!("crawl", "巡查"),
-        }
+        describe::timer_name(timer, language())
     }
 }

@@ -27,6 +27,7 @@ use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
 use super::{content_field, list, prompt, row, spread, trace_of};
+use crate::describe::gluster as describe;
 use crate::protocol::Word;
 use crate::protocol::gluster::{
     Answer, Command, Gluster, Message, Operation, Options, Reason, Record, Role, Rule, Timer, Violation,
@@ -252,12 +253,7 @@ impl Portray for Gluster {
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
-        match timer {
-            Timer::Retry => word!(lang, "retry", "重试"),
-            Timer::Backoff => word!(lang, "backoff", "退避"),
-            Timer::Crawl => word!(lang, "crawl", "巡查"),
-        }
-        .to_owned()
+        describe::timer_name(timer, lang).to_owned()
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
@@ -359,13 +355,7 @@ impl Portray for Gluster {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
-        match answer {
-            Answer::Written => say!(lang, "written", "已写入"),
-            Answer::Data(text) if text.bytes().is_empty() => say!(lang, "no such file", "文件不存在"),
-            Answer::Data(text) => format!("“{text}”"),
-            Answer::Failed(error) => reasons::error_text(*error, lang).to_owned(),
-            Answer::Unavailable => say!(lang, "unavailable", "不可用"),
-        }
+        describe::answer_text(answer, lang)
     }
 
     fn operation_text(Operation::Resolve { node }: &Operation) -> String {

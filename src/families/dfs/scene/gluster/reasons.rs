@@ -1,33 +1,11 @@
-//! A sentence for each reason and error.
+//! A sentence for each reason.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::names::Names;
-use lamplight_scene::{Lang, word};
 
+use crate::describe::gluster::error_text;
 use crate::protocol::gluster::{Error, Reason as R};
 use crate::scene::list;
-
-pub(super) fn error_text(error: Error, lang: Lang) -> &'static str {
-    match error {
-        Error::Invalid => word!(
-            lang,
-            "names and text must be 1 to 8 letters from a to z",
-            "文件名和文本必须是 1 到 8 个小写字母"
-        ),
-        Error::NoQuorum => {
-            word!(lang, "too few bricks took part (ENOTCONN)", "参与的 brick 太少（ENOTCONN）")
-        }
-        Error::NoSource => word!(lang, "no source is reachable (ENOTCONN)", "没有可达的源（ENOTCONN）"),
-        Error::SplitBrain => {
-            word!(
-                lang,
-                "split brain, every data brick is blamed (EIO)",
-                "脑裂，每个数据 brick 都被标记为待修复（EIO）"
-            )
-        }
-        Error::Refused => word!(lang, "a brick kept refusing the lock", "某个 brick 一直拒绝加锁"),
-    }
-}
 
 pub(super) fn text(why: &R, node: NodeId, names: &dyn Names) -> String {
     format!("{} {}", names.of(node), predicate(why, names))

@@ -4,7 +4,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactKind, FactOf, FactValue};
 use lamplight_scene::model::Field;
 use lamplight_scene::{Lang, meaning, say, word};
 
-use super::messages::{lease_text, replica_text};
+use crate::describe::hdfs::{lease_text, replica_text};
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::writer::Stream;
 use crate::protocol::hdfs::{Block, Hdfs, Options, ReplicaState, Role};
@@ -227,7 +227,7 @@ pub(super) fn fields(node: &Hdfs, options: &Options, lang: Lang) -> Vec<Field> {
                 fields.push(Field::new(
                     format!("file {name}"),
                     name.to_string(),
-                    lease_text(inode.lease, &lang),
+                    lease_text(inode.lease, lang, &|node| node.to_string()),
                 ));
             }
         }

@@ -7,7 +7,7 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
-use super::messages::replica_text;
+use crate::describe::hdfs::replica_text;
 use crate::protocol::hdfs::{BlockId, Chunk, Hdfs, NAME_NODE, Record, Replica, ReplicaState};
 use crate::scene::{cell, records};
 

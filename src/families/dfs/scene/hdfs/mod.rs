@@ -28,6 +28,7 @@ use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
 use super::{content_field, list, prompt, row, spread, trace_of};
+use crate::describe::hdfs as describe;
 use crate::protocol::Word;
 use crate::protocol::hdfs::{
     Answer, Command, Hdfs, Message, NAME_NODE, Operation, Options, Reason, Record, Role, Timer, Violation,
@@ -247,14 +248,7 @@ impl Portray for Hdfs {
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
-        match timer {
-            Timer::Check => word!(lang, "check", "检查"),
-            Timer::Heartbeat => word!(lang, "heartbeat", "心跳"),
-            Timer::Recovery => word!(lang, "block recovery", "块恢复"),
-            Timer::Retry => word!(lang, "retry", "重试"),
-            Timer::Renewal => word!(lang, "lease renewal", "续租"),
-        }
-        .to_owned()
+        describe::timer_name(timer, lang).to_owned()
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
@@ -296,7 +290,11 @@ impl Portray for Hdfs {
             for (name, inode) in node.files.iter() {
                 rows.push(row(
                     name.to_string(),
-                    &[String::new(), messages::lease_text(inode.lease, &names), String::new()],
+                    &[
+                        String::new(),
+                        describe::lease_text(inode.lease, lang, &|node| names.of(node)),
+                        String::new(),
+                    ],
                 ));
                 for block in &inode.blocks {
                     let (state, holders) = if inode.under_construction() == Some(*block) {
@@ -325,7 +323,7 @@ impl Portray for Hdfs {
     }
 
     fn record_text(record: &Record, lang: Lang) -> String {
-        messages::record_text(record, lang)
+        describe::record_text(record, lang)
     }
 
     fn command_text(command: &Command) -> String {
@@ -380,15 +378,7 @@ impl Portray for Hdfs {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
-        match answer {
-            Answer::Written { offset, .. } => {
-                say!(lang, "written at offset {offset}", "已写入偏移量 {offset} 处")
-            }
-            Answer::Data(_, text) => format!("“{text}”"),
-            Answer::Done => say!(lang, "done", "完成"),
-            Answer::Failed(error) => messages::error_text(*error, lang).to_owned(),
-            Answer::Unavailable => say!(lang, "unavailable", "不可用"),
-        }
+        describe::answer_text(answer, lang)
     }
 
     fn operation_text(operation: &Operation) -> String {

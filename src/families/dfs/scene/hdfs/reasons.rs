@@ -4,7 +4,7 @@ use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, word};
 
-use super::messages::{error_text, obstacle_text};
+use crate::describe::hdfs::{error_text, obstacle_text};
 use crate::protocol::hdfs::{Block, Hdfs, Reason as R, Surplus};
 use crate::scene::list;
 

@@ -8,8 +8,8 @@ use lamplight_sim::Address;
 
 use super::blocks::{Blocks, SHOWN_MAX, Shown, replica};
 use super::{Moment, data_nodes, stamped};
+use crate::describe::hdfs::replica_text;
 use crate::protocol::hdfs::{Chunk, Record, Replica, ReplicaState};
-use crate::scene::hdfs::messages::replica_text;
 use crate::scene::parts::{padded, slot, spaced};
 
 /// The width of a rack with one column of DataNodes.
