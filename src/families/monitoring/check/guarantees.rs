@@ -73,6 +73,7 @@ impl Guarantees {
         Ok(())
     }
 
+    /// The inner result is that of the model rule for notes and notifications.
     fn check_prometheus(&mut self, turn: &Turn<'_>, disks: &mut Disks) -> Result<Checked, Stop> {
         let Some(node) = turn.node.prometheus() else { return Ok(Ok(())) };
         if let Some((from, &Message::Metrics(at_ms, metrics))) = turn.message() {

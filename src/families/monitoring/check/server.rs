@@ -14,7 +14,6 @@ use crate::protocol::{Message, Metrics, Monitoring, Operation, Reason, Record, R
 /// More than a server's slots and queue can hold.
 const OPEN_MAX: usize = 4_096;
 
-#[derive(Clone, Copy)]
 struct Job {
     request: u64,
     arrived_us: u64,
@@ -23,8 +22,9 @@ struct Job {
 #[derive(Default)]
 pub(super) struct Server {
     slowdown_percent: u32,
-    in_service: BTreeMap<u16, Job>,
-    queue: VecDeque<Job>,
+    /// The request in each slot.
+    in_service: BTreeMap<u16, u64>,
+    queue: VecDeque<u64>,
     service_times: Exponential,
     tails: Share,
 }
@@ -73,24 +73,22 @@ impl Server {
                 }
                 _ => continue,
             };
-            let job = self.queue.pop_front().ok_or(evidence_word!(
+            let request = self.queue.pop_front().ok_or(evidence_word!(
                 "starts to serve a request although none is waiting",
                 "在没有请求等待时开始处理请求"
             ))?;
-            if slot >= slots || self.in_service.insert(slot, job).is_some() {
+            if slot >= slots || self.in_service.insert(slot, request).is_some() {
                 return Err(evidence!(
-                    "serves request {} in slot {slot}, which is not free",
-                    "在并不空闲的槽位 {slot} 处理请求 {}",
-                    job.request
+                    "serves request {request} in slot {slot}, which is not free",
+                    "在并不空闲的槽位 {slot} 处理请求 {request}"
                 ));
             }
             self.check_service_time(turn, after_us)?;
         }
         match self.queue.front().filter(|_| self.in_service.len() < usize::from(slots)) {
-            Some(job) => Err(evidence!(
-                "lets request {} wait although a slot is free",
-                "有空闲槽位，却让请求 {} 等待",
-                job.request
+            Some(request) => Err(evidence!(
+                "lets request {request} wait although a slot is free",
+                "有空闲槽位，却让请求 {request} 等待"
             )),
             None => Ok(()),
         }
@@ -124,14 +122,14 @@ impl Incarnation for Server {
             Input::Message { message: Message::Request(request), .. } => {
                 let capacity = usize::from(turn.options.slots) + turn.options.queue as usize;
                 if self.in_service.len() + self.queue.len() < capacity {
-                    self.queue.push_back(Job { request, arrived_us: turn.clock_us() });
+                    self.queue.push_back(request);
                     None
                 } else {
                     Some((SOURCE, Message::Response(request, 503)))
                 }
             }
             Input::Timer(Timer::Service(slot)) => {
-                self.in_service.remove(&slot).map(|job| (SOURCE, Message::Response(job.request, 200)))
+                self.in_service.remove(&slot).map(|request| (SOURCE, Message::Response(request, 200)))
             }
             Input::Message { from, message: Message::Scrape(at_ms) } => {
                 let Some((_, Message::Metrics(_, metrics))) = turn.sends().next() else {
