@@ -6,18 +6,15 @@ use lamplight_check::odds::Odds;
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::{EffectBody, Input, NodeId, NodeSet};
 
-use super::breaker::Circuit;
 use super::health::Health;
 use super::obligations::{Turn, Verdict, agree};
 use super::picks::{Pick, Picks};
 use super::words;
+use crate::protocol::monitor::ledger::{BUDGET_MAX, Circuit, TOKEN};
 use crate::protocol::{
     AttemptId, AttemptKind, Balancing, Command, Failure, Message, Outcome, Reason, Request, Timer,
 };
 
-/// The retry budget is kept in hundredths of a token.
-const TOKEN: u32 = 100;
-const BUDGET_MAX: u32 = 10 * TOKEN;
 const BACKOFF_US_MAX: u64 = 60_000_000;
 
 pub(super) struct BalancerRules {
@@ -54,7 +51,7 @@ impl BalancerRules {
             budget: BUDGET_MAX,
             picks: Picks::start(earlier.map(|rules| rules.picks), &health, turn),
             health,
-            circuit: Circuit::closed(),
+            circuit: Circuit::default(),
             full_backoffs: Odds::default(),
             short_backoffs: Odds::default(),
         })
@@ -91,7 +88,7 @@ impl BalancerRules {
             Input::Timer(Timer::Hedge(request)) => self.hedge(request, turn)?,
             Input::Timer(Timer::Check) => self.health.next_round(turn)?,
             Input::Timer(Timer::Ejection(server)) => self.health.of(server)?.readmit(turn),
-            Input::Timer(Timer::Breaker) => self.circuit = Circuit::AwaitsProbe,
+            Input::Timer(Timer::Breaker) => self.circuit = Circuit::HalfOpen,
             _ => {}
         }
         let balancer =
@@ -164,7 +161,7 @@ impl BalancerRules {
     }
 
     fn hedge(&mut self, request: Request, turn: &mut Turn<'_>) -> Verdict {
-        if self.circuit.is_closed()
+        if matches!(self.circuit, Circuit::Closed { .. })
             && self.has_token(turn)
             && self.attempt(request, AttemptKind::Hedge, turn)?
         {
@@ -247,7 +244,7 @@ impl BalancerRules {
             )?;
         }
         self.health.ended(attempt.server, failed, turn)?;
-        self.circuit.ended(attempt.id, failed, turn)?;
+        self.circuit.conclude(attempt.id, failed, turn)?;
         if failed {
             return self.retry_or_give_up(request, outcome, turn);
         }

@@ -1,20 +1,14 @@
 //! Messages, timers, reports and settings as they appear in findings.
 
+use lamplight_check::evidence::language;
 use lamplight_check::{evidence, evidence_word};
 use lamplight_protocol::EffectBody;
 
+use crate::describe;
+pub(super) use crate::describe::name as request;
 use crate::protocol::{
-    AttemptId, AttemptKind, Balancing, Failure, Message, Outcome, Policy, Reason, Request, Settings, Summary,
-    Timer,
+    AttemptId, AttemptKind, Balancing, Message, Outcome, Policy, Reason, Request, Settings, Summary, Timer,
 };
-
-/// `#17` for the source's, and `c1#3` for a client's.
-pub(super) fn request(request: Request) -> String {
-    match request {
-        Request::Generated(_, number) => format!("#{number}"),
-        Request::Client(client, number) => format!("{client}#{}", number.0),
-    }
-}
 
 pub(super) fn attempt(id: AttemptId) -> String {
     evidence!("attempt {0} of request {1}", "请求 {1} 的尝试 {0}", id.number, request(id.request))
@@ -29,63 +23,30 @@ pub(super) fn attempt_kind(kind: AttemptKind) -> &'static str {
 }
 
 pub(super) fn outcome(outcome: Outcome) -> String {
-    match outcome {
-        Outcome::Served(server, key) => evidence!("key {key} from {server}", "来自 {server} 的键 {key}"),
-        Outcome::Failed(Failure::Error) => evidence!("server error", "服务器错误"),
-        Outcome::Failed(Failure::QueueFull) => evidence!("queue full", "队列已满"),
-        Outcome::Failed(Failure::Shed) => evidence!("shed from the queue", "排队过久被丢弃"),
-        Outcome::Failed(Failure::Timeout) => evidence!("timeout", "超时"),
-        Outcome::Failed(Failure::NoServer) => evidence!("no eligible server", "没有可选的服务器"),
-        Outcome::Failed(Failure::BreakerOpen) => evidence!("circuit breaker tripped", "已熔断"),
-        Outcome::Failed(Failure::ConcurrencyLimit) => evidence!("concurrency limit reached", "已达并发上限"),
-        Outcome::Failed(Failure::NotBalancer) => evidence!("not a balancer", "不是负载均衡器"),
-        Outcome::Failed(Failure::ConnectionRefused) => evidence!("connection refused", "连接被拒绝"),
-        Outcome::Failed(Failure::ConnectionReset) => evidence!("connection reset", "连接被重置"),
-    }
+    describe::outcome(outcome, &|id| id.to_string(), language())
 }
 
-pub(super) fn message(message: Message) -> String {
+/// The narration leaves out the number of an attempt, which may be all that is wrong.
+fn message(message: Message) -> String {
+    let text = describe::message(&message, &|id| id.to_string(), language());
     match message {
-        Message::Request(id, key) => {
-            evidence!("request {} for key {key}", "请求 {}（键 {key}）", request(id))
+        Message::Attempt(id, ..) | Message::Result(id, _) | Message::Cancel(id) => {
+            evidence!("“{text}” (attempt {})", "“{text}”（尝试 {}）", id.number)
         }
-        Message::Response(id, result) => {
-            evidence!("the response to request {} ({})", "请求 {} 的响应（{}）", request(id), outcome(result))
-        }
-        Message::Attempt(id, key, kind) => {
-            evidence!("{} ({}, key {key})", "{}（{}，键 {key}）", attempt(id), attempt_kind(kind))
-        }
-        Message::Result(id, result) => {
-            evidence!("the result of {} ({})", "{} 的结果（{}）", attempt(id), outcome(result))
-        }
-        Message::Cancel(id) => evidence!("Cancel for {}", "针对{} 的 Cancel", attempt(id)),
-        Message::Check(round) => evidence!("health check {round}", "第 {round} 轮健康检查"),
-        Message::Health { round, is_ready, load } => {
-            let verdict =
-                if is_ready { evidence_word!("pass", "通过") } else { evidence_word!("fail", "未通过") };
-            evidence!(
-                "the result of health check {round} ({verdict}, load {load})",
-                "第 {round} 轮健康检查的结果（{verdict}，负载 {load}）"
-            )
-        }
+        _ => format!("“{text}”"),
     }
 }
 
 pub(super) fn timer(timer: Timer) -> String {
-    match timer {
-        Timer::Arrival => evidence!("the arrival timer", "请求到达定时器"),
-        Timer::Deadline => evidence!("the deadline timer", "截止时间定时器"),
-        Timer::Report => evidence!("the report timer", "统计定时器"),
-        Timer::Service(slot) => evidence!("the service timer of slot {slot}", "槽位 {slot} 的处理定时器"),
-        Timer::Timeout(id) => evidence!("the timeout of {}", "{} 的超时定时器", attempt(id)),
-        Timer::Backoff(id) => {
-            evidence!("the backoff timer of request {}", "请求 {} 的退避定时器", request(id))
-        }
-        Timer::Hedge(id) => evidence!("the hedge timer of request {}", "请求 {} 的对冲定时器", request(id)),
-        Timer::Check => evidence!("the health check timer", "健康检查定时器"),
-        Timer::Ejection(server) => evidence!("the ejection timer of {server}", "针对 {server} 的摘除定时器"),
-        Timer::Breaker => evidence!("the circuit breaker's timer", "熔断器的定时器"),
-    }
+    let name = describe::timer_name(timer, language());
+    let subject = match timer {
+        Timer::Service(slot) => evidence!("slot {slot}", "槽位 {slot}"),
+        Timer::Timeout(id) => attempt(id),
+        Timer::Backoff(id) | Timer::Hedge(id) => evidence!("request {}", "请求 {}", request(id)),
+        Timer::Ejection(server) => evidence!("{server}", "针对 {server}"),
+        _ => return evidence!("the {name} timer", "{name}定时器"),
+    };
+    evidence!("the {name} timer of {subject}", "{subject} 的{name}定时器")
 }
 
 pub(super) fn action(body: &EffectBody<Balancing>) -> String {
@@ -119,12 +80,9 @@ pub(super) fn report(report: Reason) -> String {
             "请求 {}（键 {key}）在 {latency_us} µs 后得到键 {served_key}",
             request(id)
         ),
-        Reason::Fails { request: id, failure } => evidence!(
-            "request {} failed ({})",
-            "请求 {} 失败（{}）",
-            request(id),
-            outcome(Outcome::Failed(failure))
-        ),
+        Reason::Fails { request: id, failure } => {
+            evidence!("request {} {}", "请求 {} {}", request(id), outcome(Outcome::Failed(failure)))
+        }
         Reason::Abandons(id) => evidence!("request {} was abandoned", "请求 {} 被放弃", request(id)),
         Reason::Discards { request: id, server, was_served: true } => evidence!(
             "{server}'s result for request {} was discarded",

@@ -1,6 +1,6 @@
 //! The invariants. The monitor follows each balancer through its inputs, and compares its effects with what it may do.
 
-mod ledger;
+pub(crate) mod ledger;
 
 use lamplight_protocol::sorted::SharedMap;
 use lamplight_protocol::{EffectBody, Input, Monitor, NodeId, Observation};

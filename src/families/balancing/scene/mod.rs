@@ -208,7 +208,7 @@ impl Portray for Balancing {
     }
 
     fn named_message(message: &Message, names: &dyn Names) -> String {
-        messages::text(message, names)
+        messages::message(message, &|id| names.of(id), names.lang())
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
@@ -268,7 +268,7 @@ impl Portray for Balancing {
     }
 
     fn named_answer(outcome: &Outcome, names: &dyn Names) -> String {
-        messages::outcome(*outcome, names)
+        messages::outcome(*outcome, &|id| names.of(id), names.lang())
     }
 
     fn operation_text(operation: &Operation) -> String {

@@ -61,7 +61,7 @@ fn the_source_must_watch_its_deadline() {
 
 #[test]
 fn a_balancer_must_cancel_the_loser_of_a_hedge() {
-    assert_found("hedging", "n2 does not send Cancel", |it| {
+    assert_found("hedging", "n2 does not send “Cancel #", |it| {
         !matches!(it.body, EffectBody::Send { message: Message::Cancel(_), .. })
     });
 }

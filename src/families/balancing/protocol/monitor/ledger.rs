@@ -9,8 +9,8 @@ use super::Violation;
 use crate::protocol::{AttemptId, AttemptKind, Balancing, Message, Options, Outcome, Policy, Request, Timer};
 
 /// The retry budget is kept in hundredths of a token.
-const TOKEN: u32 = 100;
-const BUDGET_MAX: u32 = 10 * TOKEN;
+pub(crate) const TOKEN: u32 = 100;
+pub(crate) const BUDGET_MAX: u32 = 10 * TOKEN;
 /// The circuit breaker looks at this many attempts.
 const WINDOW: u32 = 20;
 
@@ -21,8 +21,6 @@ pub(crate) struct Ledger {
     pub in_flight: SharedMap<(Request, u32), NodeId>,
     pub servers: Vec<Upstream>,
     circuit: Circuit,
-    /// A bit for each attempt since the breaker closed, set if it failed, and their number.
-    outcomes: (u32, u32),
     budget_spent: u32,
     /// Whether this step ends a backoff, for which the retry has paid already.
     ends_backoff: bool,
@@ -30,13 +28,51 @@ pub(crate) struct Ledger {
     is_disturbed: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
-enum Circuit {
-    #[default]
-    Closed,
+/// The circuit breaker opens when enough of the latest attempts have failed, and only its probe closes it again.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Circuit {
+    /// `failures` has a bit for each of the latest attempts, and `count` counts all since the breaker closed.
+    Closed {
+        failures: u32,
+        count: u32,
+    },
     Open,
     HalfOpen,
     Probing(AttemptId),
+}
+
+impl Default for Circuit {
+    fn default() -> Circuit {
+        Circuit::Closed { failures: 0, count: 0 }
+    }
+}
+
+impl Circuit {
+    pub(crate) fn admits(self) -> bool {
+        matches!(self, Circuit::Closed { .. } | Circuit::HalfOpen)
+    }
+
+    pub(crate) fn sent(&mut self, attempt: AttemptId) {
+        if *self == Circuit::HalfOpen {
+            *self = Circuit::Probing(attempt);
+        }
+    }
+
+    pub(crate) fn ended(&mut self, attempt: AttemptId, failed: bool, options: &Options) {
+        match self {
+            Circuit::Probing(probe) if *probe == attempt => {
+                *self = if failed { Circuit::Open } else { Circuit::default() };
+            }
+            Circuit::Closed { failures, count } if options.breaker_percent > 0 => {
+                *failures = (*failures << 1 | u32::from(failed)) % (1 << WINDOW);
+                *count = count.saturating_add(1);
+                if *count >= WINDOW && failures.count_ones() * 100 >= options.breaker_percent * WINDOW {
+                    *self = Circuit::Open;
+                }
+            }
+            _ => {}
+        }
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -83,7 +119,7 @@ impl Ledger {
     }
 
     pub(crate) fn admits_attempt(&self) -> bool {
-        matches!(self.circuit, Circuit::Closed | Circuit::HalfOpen)
+        self.circuit.admits()
     }
 
     /// Whether the server is available, or so few are that panic mode applies.
@@ -150,15 +186,7 @@ impl Ledger {
     fn conclude(&mut self, attempt: AttemptId, failed: bool, options: &Options) -> Option<()> {
         let id = self.in_flight.remove(&(attempt.request, attempt.number))?;
         self.is_disturbed |= failed;
-        if self.circuit == Circuit::Probing(attempt) {
-            (self.circuit, self.outcomes) = (if failed { Circuit::Open } else { Circuit::Closed }, (0, 0));
-        } else if self.circuit == Circuit::Closed && options.breaker_percent > 0 {
-            let (bits, count) = &mut self.outcomes;
-            (*bits, *count) = ((*bits << 1 | u32::from(failed)) % (1 << WINDOW), count.saturating_add(1));
-            if *count >= WINDOW && bits.count_ones() * 100 >= options.breaker_percent * WINDOW {
-                self.circuit = Circuit::Open;
-            }
-        }
+        self.circuit.ended(attempt, failed, options);
         let (ejected, allowed) = self.ejections(options);
         let server = self.server(id)?;
         server.failures_in_a_row = if failed { server.failures_in_a_row.saturating_add(1) } else { 0 };
@@ -236,11 +264,10 @@ impl Ledger {
         balancer: NodeId,
         options: &Options,
     ) -> Option<Violation> {
-        match self.circuit {
-            Circuit::Closed => {}
-            Circuit::HalfOpen => self.circuit = Circuit::Probing(id),
-            Circuit::Open | Circuit::Probing(_) => return Some(Violation::PastBreaker { balancer, server }),
+        if !self.admits_attempt() {
+            return Some(Violation::PastBreaker { balancer, server });
         }
+        self.circuit.sent(id);
         if !self.may_pick(server, options) {
             return Some(Violation::UnavailablePick { balancer, server });
         }
