@@ -236,7 +236,7 @@ fn check_responses(step: &NodeStep<'_, Swim>) -> Verdict {
 }
 
 impl NodeModel<Swim> for Guarantees {
-    /// With each node's durable entry.
+    /// How long the cluster has been free of faults, and each node's durable entry.
     type Shared = (Accuracy, BTreeMap<NodeId, Belief>);
     const RULE: CheckedRule = JUSTIFIED_LIST;
 

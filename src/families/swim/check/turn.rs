@@ -8,6 +8,7 @@ pub(super) use lamplight_check::node_step::Verdict;
 use lamplight_check::{evidence, require};
 use lamplight_protocol::{EffectBody, NodeId, NodeSet};
 
+use crate::describe;
 use crate::protocol::{Message, Swim, Timer};
 
 pub(super) struct Turn<'a> {
@@ -97,14 +98,5 @@ impl<'a> Turn<'a> {
 }
 
 fn name(timer: Timer) -> String {
-    match timer {
-        Timer::Period => evidence!("period timer", "周期定时器"),
-        Timer::Ack => evidence!("Ack timer", "等待 Ack 的定时器"),
-        Timer::Nack(origin) => evidence!("Nack timer for {origin}", "针对 {origin} 的 Nack 定时器"),
-        Timer::Suspicion(suspect) => {
-            evidence!("suspicion timer for {suspect}", "针对 {suspect} 的怀疑定时器")
-        }
-        Timer::Silence(peer) => evidence!("silence timer for {peer}", "针对 {peer} 的静默定时器"),
-        Timer::Stall => evidence!("stall timer", "停滞定时器"),
-    }
+    evidence!("{} timer", "“{}”定时器", describe::timer_name(timer, evidence::language()))
 }

@@ -1,17 +1,12 @@
 //! Entries, messages and responses as they appear in findings.
 
-use lamplight_check::{evidence, evidence_word};
+use lamplight_check::evidence;
 
-use crate::protocol::{Answer, Belief, Kind, State};
+use crate::describe;
+use crate::protocol::{Answer, Belief, Kind};
 
-pub(super) fn belief(Belief { incarnation, state }: Belief) -> String {
-    let state = match state {
-        State::Alive => evidence_word!("alive", "存活"),
-        State::Suspect => evidence_word!("suspect", "可疑"),
-        State::Dead => evidence_word!("dead", "死亡"),
-        State::Left => evidence_word!("left", "已退出"),
-    };
-    evidence!("{state} in incarnation {incarnation}", "{state}（incarnation {incarnation}）")
+pub(super) fn belief(belief: Belief) -> String {
+    describe::belief(belief, evidence::language())
 }
 
 pub(super) fn kind(kind: Kind) -> String {

@@ -1,11 +1,11 @@
-//! Messages and timers in words.
+//! Messages in words.
 
 use lamplight_scene::model::{Field, Tone};
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
 use super::words;
-use crate::protocol::{Kind, Message, State, Timer};
+use crate::protocol::{Kind, Message, State};
 
 pub(super) fn face(kind: u8) -> Face {
     let (letter, tone, answer) = match kind {
@@ -72,15 +72,4 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
         fields.push(Field::shown(update.node.to_string(), value));
     }
     fields
-}
-
-pub(super) fn timer_name(timer: Timer, lang: Lang) -> String {
-    match timer {
-        Timer::Period => say!(lang, "period", "周期"),
-        Timer::Ack => say!(lang, "Ack", "Ack"),
-        Timer::Nack(origin) => say!(lang, "Nack ({origin})", "Nack（{origin}）"),
-        Timer::Suspicion(node) => say!(lang, "suspicion ({node})", "怀疑（{node}）"),
-        Timer::Silence(node) => say!(lang, "silence ({node})", "静默（{node}）"),
-        Timer::Stall => say!(lang, "stall", "停滞"),
-    }
 }

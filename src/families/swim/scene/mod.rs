@@ -205,7 +205,7 @@ impl Portray for Swim {
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {
-        messages::timer_name(timer, lang)
+        crate::describe::timer_name(timer, lang)
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {

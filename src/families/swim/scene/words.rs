@@ -3,21 +3,7 @@
 use lamplight_protocol::NodeSet;
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{Belief, State};
-
-pub(super) fn state(state: State, lang: Lang) -> &'static str {
-    match state {
-        State::Alive => word!(lang, "alive", "存活"),
-        State::Suspect => word!(lang, "suspect", "可疑"),
-        State::Dead => word!(lang, "dead", "死亡"),
-        State::Left => word!(lang, "left", "已退出"),
-    }
-}
-
-pub(super) fn belief(belief: Belief, lang: Lang) -> String {
-    let (state, incarnation) = (state(belief.state, lang), belief.incarnation);
-    say!(lang, "{state} (incarnation {incarnation})", "{state}（incarnation {incarnation}）")
-}
+pub(super) use crate::describe::{belief, state};
 
 /// The first few names, and how many follow.
 pub(super) fn names(nodes: NodeSet, lang: Lang) -> String {

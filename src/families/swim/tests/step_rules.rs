@@ -26,12 +26,12 @@ fn every_mechanism_notices_a_missing_effect() {
         (
             "phi",
             |effect| matches!(effect.body, EffectBody::SetTimer { timer: Timer::Silence(_), .. }),
-            "silence timer",
+            "did not set its silence (n",
         ),
         (
             "swim",
             |effect| matches!(effect.body, EffectBody::SetTimer { timer: Timer::Suspicion(_), .. }),
-            "suspicion timer",
+            "did not set its suspicion (n",
         ),
         ("swim", |effect| matches!(effect.body, EffectBody::Sync { .. }), "did not sync"),
         ("swim", |effect| matches!(effect.body, EffectBody::Rewrite { .. }), "did not write"),
