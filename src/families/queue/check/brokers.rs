@@ -44,7 +44,7 @@ impl NodeModel<Queue> for BrokerChecker {
     const RULE: CheckedRule = BROKERS;
     const CHECKS_DISKS: bool = false;
 
-    /// The disk checker verifies the recovered logs.
+    /// `queue/recovery` verifies the recovered logs, and `queue/disks` their high watermarks.
     fn start(step: &mut ProcessStep, previous: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
         let Some(broker) = step.node.broker() else { return Ok(None) };
         let mut identity = previous.map(|it| it.identity.successor()).unwrap_or_default();

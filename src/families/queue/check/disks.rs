@@ -1,11 +1,11 @@
 //! What the disks must hold. A broker acknowledges records before it flushes them, but it must flush in time, and
-//! recover exactly what its disk holds.
+//! resume from the checkpoints on its disk.
 
 use lamplight_check::Replacement;
 use lamplight_check::require;
 use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
-use lamplight_protocol::wal::{self, Tail};
+use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{EffectBody, Input, NodeId};
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
@@ -32,6 +32,15 @@ impl File {
         File(vec![Segment::default(); partitions.into()])
     }
 
+    /// A damaged file counts as empty.
+    fn recover(disk: &Recovered<Record>, partitions: u8) -> File {
+        let mut file = File::new(partitions);
+        for record in disk.records.iter().filter(|_| !matches!(disk.tail, Tail::Damaged { .. })) {
+            file.apply(record);
+        }
+        file
+    }
+
     fn apply(&mut self, record: &Record) -> Option<()> {
         match *record {
             Record::Append(partition, entry) => self.0.get_mut(usize::from(partition))?.entries.push(entry),
@@ -51,13 +60,9 @@ impl File {
     }
 }
 
-/// The log of each partition on a starting broker's disk. A damaged file has none.
-pub(super) fn stored_logs(step: &ProcessStep) -> Vec<Vec<Entry>> {
-    let (disk, mut file) = (step.disk(), File::new(step.options.partitions));
-    for record in disk.records.iter().filter(|_| !matches!(disk.tail, Tail::Damaged { .. })) {
-        file.apply(record);
-    }
-    file.0.into_iter().map(|segment| segment.entries).collect()
+/// The log of each partition on a starting broker's disk.
+pub(super) fn stored_logs(step: &ProcessStep) -> impl Iterator<Item = Vec<Entry>> {
+    File::recover(&step.disk(), step.options.partitions).0.into_iter().map(|segment| segment.entries)
 }
 
 #[derive(Clone, Default)]
@@ -175,13 +180,11 @@ impl BrokerDisk {
     }
 
     fn check_recovery(&mut self, broker: &Broker, step: &ProcessStep) -> Verdict {
-        let disk = wal::recover::<Record>(&step.host.disk.bytes());
+        let disk = step.disk();
         let is_damaged = matches!(disk.tail, Tail::Damaged { .. });
         let durable = std::mem::take(&mut self.durable);
-        *self = BrokerDisk { written: File::new(step.options.partitions), durable, ..BrokerDisk::default() };
-        for record in disk.records.iter().filter(|_| !is_damaged) {
-            self.written.apply(record);
-        }
+        let written = File::recover(&disk, step.options.partitions);
+        *self = BrokerDisk { written, durable, ..BrokerDisk::default() };
         let bodies = || step.effects.iter().map(|effect| &effect.body);
         let discards = bodies().any(|body| matches!(body, EffectBody::Rewrite { .. }));
         require!(discards || !is_damaged, "keeps writing to a damaged file", "继续写入已损坏的文件");
@@ -201,12 +204,10 @@ impl BrokerDisk {
             let partition = replica.partition;
             let Some(segment) = self.written.0.get(usize::from(partition)) else { continue };
             require!(
-                replica.log.iter_from(0).eq(&segment.entries) && replica.high_watermark == segment.checkpoint,
-                "recovers p{partition} with {} records and high watermark {}, which differs from the {} records and the checkpoint {} on its disk",
-                "恢复出的 p{partition} 有 {} 条记录、高水位为 {}，与磁盘上的 {} 条记录和检查点 {} 不同",
-                replica.log.end(),
+                replica.high_watermark == segment.checkpoint,
+                "recovers p{partition} with high watermark {}, but the checkpoint on its disk is {}",
+                "恢复出的 p{partition} 高水位为 {}，但磁盘上的检查点是 {}",
                 replica.high_watermark,
-                segment.entries.len(),
                 segment.checkpoint
             );
         }
