@@ -1,5 +1,5 @@
-//! Every hit comes from a valid fill that has neither expired nor been deleted. Only messages and clocks show that here,
-//! whereas the monitor takes the TTL and the age from the cache node.
+//! Every hit comes from a valid fill that has neither expired nor been deleted. This rule uses only messages and
+//! clocks, whereas the monitor takes the TTL and the age from the cache node.
 
 use std::collections::{BTreeMap, VecDeque};
 
