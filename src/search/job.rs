@@ -358,7 +358,7 @@ impl Shared {
             self.improve(&mut shrinker, steps_max / 3).await;
         }
         while let Some(run) = shrinker.take_best().await {
-            let plain = space.is_for_story.then(|| with_plain_values(self.subject, &run)).flatten();
+            let plain = with_plain_values(self.subject, &run);
             for run in plain.iter().chain([&run]) {
                 if let Some((found, link, script)) = self.confirm(space, run, &original).await {
                     let fails_intact = shrinker.has_another_cause(&found.trace).await;

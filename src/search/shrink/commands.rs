@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::plan::Plan;
 use crate::draw::{below, one_in};
+use crate::protocol::key_value::TEXT_BYTES_MAX;
 use crate::sim::random::Stream;
 use crate::subject::{Act, COMMANDS_MAX, Run, Setup, Subject};
 use crate::trial::Trace;
@@ -37,22 +38,35 @@ pub(super) fn remove(setup: &mut Setup, stream: &mut Stream) -> bool {
     setup.script.len() < count
 }
 
-/// The run with words in place of generated values such as `c1.1203`. `None` if it has none, or too many.
-pub(crate) fn with_plain_values(subject: &dyn Subject, run: &Run) -> Option<Run> {
+/// The run with words in place of generated values such as `c1.1203`, plainest first. The later ones keep the empty and then all
+/// unusual texts, in case the failure needs them.
+pub(crate) fn with_plain_values(subject: &dyn Subject, run: &Run) -> Vec<Run> {
+    let tests: [fn(&str) -> bool; 3] = [
+        |text| is_generated(text) || is_unusual(text) || text.is_empty(),
+        |text| is_generated(text) || is_unusual(text),
+        is_generated,
+    ];
+    let mut runs = Vec::from_iter(tests.into_iter().filter_map(|test| renamed(subject, run, test)));
+    runs.dedup_by_key(|(count, _)| *count);
+    runs.into_iter().map(|(_, run)| run).collect()
+}
+
+/// Also counts the values that are replaced. `None` if there are none, or too many.
+fn renamed(subject: &dyn Subject, run: &Run, is_replaced: fn(&str) -> bool) -> Option<(usize, Run)> {
     let (mut plain, mut known) = (run.clone(), Vec::new());
     let scripted = plain.setup.script.iter_mut().map(|line| &mut line.act);
     for act in scripted.chain(plain.interventions.iter_mut().map(|(_, act)| act)) {
         if let Act::Command { command, .. } = act {
-            *command = subject.edit_command(command, &mut |value| rename(value, &mut known))?;
+            *command = subject.edit_command(command, &mut |value| rename(value, is_replaced, &mut known))?;
         }
     }
-    (1..=VALUES.len()).contains(&known.len()).then_some(plain)
+    (1..=VALUES.len()).contains(&known.len()).then_some((known.len(), plain))
 }
 
 /// `known` has the generated values so far, in the order of [`VALUES`].
-fn rename(value: &mut Value, known: &mut Vec<String>) {
+fn rename(value: &mut Value, is_replaced: fn(&str) -> bool, known: &mut Vec<String>) {
     match value {
-        Value::String(text) if is_generated(text) => {
+        Value::String(text) if is_replaced(text) => {
             let at = known.iter().position(|other| other == text).unwrap_or_else(|| {
                 known.push(text.clone());
                 known.len() - 1
@@ -61,10 +75,15 @@ fn rename(value: &mut Value, known: &mut Vec<String>) {
                 *text = (*word).to_owned();
             }
         }
-        Value::Array(items) => items.iter_mut().for_each(|item| rename(item, known)),
-        Value::Object(fields) => fields.values_mut().for_each(|field| rename(field, known)),
+        Value::Array(items) => items.iter_mut().for_each(|item| rename(item, is_replaced, known)),
+        Value::Object(fields) => fields.values_mut().for_each(|field| rename(field, is_replaced, known)),
         _ => {}
     }
+}
+
+/// The checker draws such texts to test encodings and limits.
+fn is_unusual(text: &str) -> bool {
+    !text.is_ascii() && text.contains('"') || text.len() == TEXT_BYTES_MAX
 }
 
 /// Workloads make a value unique by writing a number after the client's name.
