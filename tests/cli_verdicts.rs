@@ -109,6 +109,8 @@ fn a_failed_expectation_is_told() {
         0,
         "“expect never any node leads” fails.",
     );
+    let text = lamplight("explain - --lang zh", "protocol raft\nexpect never any node leads", 0);
+    assert!(text.lines().nth(1).is_some_and(|explanation| explanation.contains("第 2 行")), "{text}");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use super::notices::notice;
-use super::{CliError, Ending, file_of, language_of, open_scenario, seek, values, write_file};
+use super::{CliError, Ending, file_of, language_of, open_with_expectations, seek, values, write_file};
 use crate::scenario::json::text_of;
 use crate::scene::draw::svg::Theme;
 use crate::scene::export::{story_mermaid, story_text};
@@ -31,7 +31,7 @@ pub(super) struct ExplainArgs {
     /// Explain this step instead of the run's failure
     #[arg(long, value_name = "N", value_parser = values::step, allow_negative_numbers = true)]
     step: Option<u32>,
-    /// Also show the messages that do not matter
+    /// Also show the messages that do not matter, and the full narration
     #[arg(long)]
     all: bool,
     /// Output format
@@ -46,7 +46,8 @@ pub(super) struct ExplainArgs {
 }
 
 pub(super) fn run(args: &ExplainArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
-    let (mut bench, lang) = (open_scenario(&args.scenario, None)?, language_of(&args.lang));
+    let lang = language_of(&args.lang);
+    let (mut bench, _) = open_with_expectations(&args.scenario, None, lang)?;
     if let Some(step) = args.step {
         seek(bench.as_mut(), step)?;
     }

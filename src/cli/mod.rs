@@ -452,26 +452,27 @@ fn open_source(source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, 
 fn show_source(argument: &str) -> Result<Result<Box<dyn Workbench>, Rejected>, CliError> {
     let source = source_of(argument)?;
     Ok(match script::text_of(argument, &source) {
-        Some(text) => Ok(script::run(argument, &text, None)?.0),
+        Some(text) => Ok(script::run(argument, &text, None, Lang::En)?.0),
         None => open_source(source, None),
     })
 }
 
 /// Opens what an argument stands for.
 fn open_scenario(argument: &str, seed: Option<u64>) -> Result<Box<dyn Workbench>, CliError> {
-    open_with_expectations(argument, seed).map(|(bench, _)| bench)
+    open_with_expectations(argument, seed, Lang::En).map(|(bench, _)| bench)
 }
 
 /// The same, with the results of a script's `expect` lines. Those that failed have been printed as warnings.
 fn open_with_expectations(
     argument: &str,
     seed: Option<u64>,
+    lang: Lang,
 ) -> Result<(Box<dyn Workbench>, Expectations), CliError> {
     let source = source_of(argument)?;
     let Some(text) = script::text_of(argument, &source) else {
         return Ok((open_saved(argument, source, seed)?, None));
     };
-    let (bench, expectations) = script::run(argument, &text, seed)?;
+    let (bench, expectations) = script::run(argument, &text, seed, lang)?;
     notices::warn_about(bench.as_ref());
     Ok((bench, Some(expectations)))
 }

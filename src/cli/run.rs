@@ -70,7 +70,7 @@ pub(super) fn run_narrated(
         let most = limits::STEPS_MAX;
         return Err(CliError::Input(format!("--steps: a run has at most {most} steps, not {steps}")));
     }
-    let (mut bench, expectations) = open_with_expectations(&args.scenario, args.seed)?;
+    let (mut bench, expectations) = open_with_expectations(&args.scenario, args.seed, Lang::En)?;
     let end = if expectations.is_some() { "the script ends here" } else { "the run was saved at this step" };
     let bench = bench.as_mut();
     let stop = match (&args.until, args.steps, args.until_us) {

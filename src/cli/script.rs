@@ -19,7 +19,7 @@ pub(super) fn open_for_seeds(argument: &str) -> Result<(Box<dyn Workbench>, Opti
     let Some(text) = text_of(argument, &source) else {
         return Ok((open_saved(argument, source, None)?, None));
     };
-    let (bench, _) = run(argument, &text, None)?;
+    let (bench, _) = run(argument, &text, None, Lang::En)?;
     warn_about(bench.as_ref());
     // A header alone takes no step, and its setup says everything.
     let script = (bench.cursor() > 0).then_some(text);
@@ -31,8 +31,9 @@ pub(super) fn run(
     argument: &str,
     text: &str,
     seed: Option<u64>,
+    lang: Lang,
 ) -> Result<(Box<dyn Workbench>, Vec<Expectation>), CliError> {
-    let report = run_script(PROTOCOLS, text, seed, Lang::En);
+    let report = run_script(PROTOCOLS, text, seed, lang);
     warn_all(&report.hints);
     match (report.run, report.error) {
         (Some(bench), None) => Ok((bench, report.expectations)),
