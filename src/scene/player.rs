@@ -117,6 +117,8 @@ pub struct Player {
     routine: Routine,
     /// The step at which the scenario shows what it is there for.
     point: Option<u32>,
+    /// See [`Player::stop_at`].
+    end: Option<crate::playback::Goal>,
     /// For how long that moment is still shown, in µs of real time.
     lingers_us: u64,
     reading: Reading,
@@ -199,6 +201,7 @@ impl Player {
             rest: Rest::default(),
             routine: Routine::default(),
             point: None,
+            end: None,
             lingers_us: 0,
             reading: Reading::default(),
             beats: None,
@@ -712,6 +715,7 @@ impl Player {
         self.rest.was_said = changes_load;
         self.reading.tell(self.bench.cursor());
         // What comes now is another run.
+        self.end = None;
         self.point = self.point.filter(|point| *point <= self.bench.cursor());
         self.time_us = self.time_us.max(self.bench.now_us());
         let mut change = Change { cursor: true, recorded: true, ..Change::default() };

@@ -41,6 +41,8 @@ pub(crate) enum Call {
         forward: bool,
         glides: bool,
     },
+    /// See [`Remote::stop_at`](super::Remote::stop_at).
+    StopAt(u32),
     /// The reply is the list of the options that format 2 changes.
     RealDefaults,
     /// The reply is the list of the setup dialog's headings.

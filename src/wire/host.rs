@@ -119,6 +119,10 @@ impl Host {
                 let change = player.step_beat(forward);
                 Ok(self.reply(&change))
             }
+            Call::StopAt(step) => {
+                self.player()?.stop_at(step);
+                Ok(self.reply(&()))
+            }
             Call::Story(request, lang) => {
                 let story = self.player()?.bench_mut().story(request, lang);
                 Ok(self.reply(&story))

@@ -318,6 +318,12 @@ impl Remote {
         self.call(Call::StepBeat { forward, glides }).await.unwrap_or_default()
     }
 
+    /// Makes the beats lead from the cursor to this step, and stop there.
+    #[doc(hidden)]
+    pub async fn stop_at(&self, step: u32) {
+        self.call::<()>(Call::StopAt(step)).await;
+    }
+
     /// The beats' clock after the last tick.
     #[doc(hidden)]
     pub fn screen_us(&self) -> u64 {

@@ -16,6 +16,12 @@ impl Player {
         }
     }
 
+    /// Makes the beats lead from the cursor to this step, and stop there. A seek or an intervention cancels that.
+    #[doc(hidden)]
+    pub fn stop_at(&mut self, step: u32) {
+        self.end = Some(Goal::End { from: self.bench.cursor(), to: step });
+    }
+
     /// The frame at the cursor, with the current beat's tokens and caption.
     #[doc(hidden)]
     pub fn frame(&self, layouts: Layouts, lang: Lang) -> Frame {
@@ -66,7 +72,7 @@ impl Player {
 
     pub(super) fn manner(&self) -> Manner {
         Manner {
-            goal: self.point.map(Goal::Point),
+            goal: self.end.or(self.point.map(Goal::Point)),
             is_still: !self.glides,
             shows_every_step: false,
             lang: self.beats.unwrap_or_default(),
@@ -76,6 +82,7 @@ impl Player {
     /// Returns to the still picture of the step at the cursor.
     pub(super) fn leave_beat(&mut self) -> Change {
         let was_in_beat = self.playback.virtual_us().is_some();
+        self.end = None;
         self.playback.reset();
         if self.motion == Motion::OneBeat {
             self.motion = Motion::Still;
@@ -95,7 +102,7 @@ impl Player {
             let advance = player.playback.advance(player.bench.as_mut(), screen_us);
             if player.is_playing() { advance } else { player.end_single_beat(advance) }
         });
-        if self.is_playing() && self.playback.is_idle() {
+        if self.is_playing() && self.playback.is_idle() && self.end.is_none() {
             self.rest_where_nothing_comes(&mut change, before, elapsed_us);
             if !self.is_playing() {
                 change.merge(self.leave_beat());
@@ -126,8 +133,10 @@ impl Player {
         if advance == Advance::Over {
             self.playback.reset();
             self.motion = Motion::Still;
-            change.notice =
-                Some(Notice::Stopped(self.bench.record(u64::MAX, 1).err().unwrap_or(Problem::AtRest)));
+            if self.end.take().is_none() {
+                change.notice =
+                    Some(Notice::Stopped(self.bench.record(u64::MAX, 1).err().unwrap_or(Problem::AtRest)));
+            }
         }
         self.time_us = self.playback.virtual_us().unwrap_or(self.bench.now_us());
         change.recorded = self.bench.recorded() != recorded;
