@@ -56,10 +56,10 @@ fn a_narrated_request_is_drawn_and_a_violation_is_told_apart_from_the_intact_rul
     let (_, text, _) = lamplight(&["explain", ACCEPT_BELOW_PROMISE]);
     let passage = text.lines().find(|line| line.contains("The broken rule acts.")).unwrap();
     assert!(
-        passage.contains("With the rule intact: n2 rejects") && !passage.contains("is violated"),
+        passage.contains("With the rule intact: n2 rejects") && !passage.contains("went back"),
         "{passage}"
     );
-    assert!(text.contains("An invariant breaks. “Accepted ballot never goes back” is violated"), "{text}");
+    assert!(text.contains("An invariant breaks. n2's accepted ballot went back"), "{text}");
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn any_step_is_explained_but_a_healthy_run_has_no_failure_to_tell() {
 
 #[test]
 fn a_story_is_exported_in_both_languages() {
-    for (lang, label) in [("en", "The broken rule acts."), ("zh", "被破坏的规则起作用。")] {
+    for (lang, label) in [("en", "The broken rule acts."), ("zh", "缺陷在此触发。")] {
         for (format, start) in [("svg", "<svg"), ("mermaid", "sequenceDiagram")] {
             let (status, output, _) = lamplight(&["explain", FIGURE_8, "--format", format, "--lang", lang]);
             assert!(status == 0 && output.contains(start) && output.contains(label), "{output}");
@@ -112,7 +112,7 @@ fn a_long_violation_is_shrunk_and_then_continued_to_harm() {
 #[test]
 fn the_rule_passage_tells_what_only_the_bug_does_and_what_the_intact_rule_does() {
     let (_, text, _) = lamplight(&["explain", ACCEPT_ANY_ACK]);
-    assert!(text.starts_with("Any Ack completes the current probe"), "{text}");
+    assert!(text.contains("\nThe cause: Any Ack completes the current probe"), "{text}");
     assert!(
         text.contains("so the probe succeeds. With the rule intact: n1's response matches no probe"),
         "{text}"
@@ -122,14 +122,14 @@ fn the_rule_passage_tells_what_only_the_bug_does_and_what_the_intact_rule_does()
 }
 
 #[test]
-fn the_headline_does_not_blame_a_rule_if_the_restored_run_fails_too() {
+fn a_story_does_not_blame_a_rule_if_the_restored_run_fails_too() {
     let mut file = json(&["show", "locks/gc-pause"]);
     file["setup"]["options"]["break_rules"] = serde_json::json!({ "ignore_tokens": true });
     let path = format!("{}/innocent-rule.json", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, file.to_string()).unwrap();
     let story = json(&["explain", &path, "--format", "json"]);
     assert!(story["restored"]["outcome"].as_str().unwrap().contains("still violate"), "{story}");
-    assert_eq!(story["headline"], "How “No Lost Update” is violated");
+    assert!(story["cause"].as_str().unwrap().starts_with("Without fencing tokens"), "{story}");
 }
 
 #[test]
@@ -156,6 +156,7 @@ fn an_arrow_says_so_if_it_was_overtaken_or_outlived_its_sender() {
     );
     let (_, text, _) = lamplight(&["explain", EARLY_COMMIT]);
     assert!(text.contains("decision commit t1.1 (sent before the crash)"), "{text}");
+    let (_, text, _) = lamplight(&["explain", EARLY_COMMIT, "--all"]);
     assert!(text.contains("unsynced writes. The last of them is “"), "{text}");
 }
 

@@ -45,6 +45,7 @@ mod protocol_aliases;
 mod scripts_under_seeds;
 mod shared;
 mod sharing;
+mod stories;
 mod structure;
 mod traces;
 mod user_text;

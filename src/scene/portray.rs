@@ -107,6 +107,10 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     const CHECKER: Option<lamplight_check::replay::RunChecker<Self>> = None;
 
+    /// The topics by which a story finds its steps, and the clients' terms for its harm.
+    #[doc(hidden)]
+    const STORY: super::story::Hints<Self> = super::story::Hints::NONE;
+
     /// The timer at which a node generates a request of its own, if it is a load generator.
     #[doc(hidden)]
     const ARRIVAL_TIMER: Option<Self::Timer> = None;
@@ -153,7 +157,7 @@ pub trait Portray: Presets {
         ""
     }
 
-    /// How it works with every rule intact, in two or three sentences. A story opens with this.
+    /// How it works with every rule intact, in two or three sentences. A story that is told in full has it as its setup.
     fn primer(lang: Lang) -> &'static str {
         Self::summary(lang)
     }

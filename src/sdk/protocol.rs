@@ -23,7 +23,7 @@ pub trait Protocol: State {
     const NAME: &'static str;
     /// The name in the workbench's picker.
     const TITLE: &'static str = Self::NAME;
-    /// How it works, in a sentence or two. A story opens with this.
+    /// How it works, in a sentence or two. A story's first passage has this.
     const SUMMARY: &'static str = "";
     /// What it guarantees. That no node panics and that clients are served after all faults end is always checked.
     const PROPERTIES: &'static [Property<Self>] = &[];

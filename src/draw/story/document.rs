@@ -13,6 +13,7 @@ const TEXT_LEFT: f64 = 60.0;
 const DIAGRAM_LEFT: f64 = 530.0;
 const TEXT_WIDTH: f64 = DIAGRAM_LEFT - TEXT_LEFT - 10.0;
 const HEADLINE: Font = Font::bold(19.0);
+const CAUSE: Font = Font::regular(16.0);
 const BODY: Font = Font::regular(14.0);
 const LABEL: Font = Font::bold(14.0);
 const SMALL: Font = Font::regular(13.0);
@@ -70,6 +71,7 @@ pub(super) fn picture(story: &Story, lang: Lang) -> DisplayList {
 
     let mut page = Text { items: Vec::new(), left: MARGIN, width: width - 2.0 * MARGIN, bottom: 14.0 };
     page.write(&story.headline, HEADLINE, Paint::Ink);
+    page.write(&story.cause, CAUSE, Paint::Ink);
     page.write(&story.summary, SMALL, Paint::Muted);
     let mut y = page.bottom + 8.0 + layout.header.height;
     let mut items = vec![embedded(layout.header, DIAGRAM_LEFT, page.bottom + 8.0)];

@@ -10,14 +10,18 @@ use crate::sim::Address;
 pub struct Story {
     /// What went wrong, or which step is explained.
     pub headline: String,
+    /// The broken rule that is to blame, or else what is known about why it can happen. It may be empty.
+    pub cause: String,
     /// The cluster, its options and its faults, in one line.
     pub summary: String,
     /// The parties that appear, from left to right.
     pub lanes: Vec<Lane>,
     /// In the order of their steps.
     pub passages: Vec<Passage>,
-    /// The violated properties, if there are any, and how many of the messages are shown.
+    /// The violated properties, how many of the messages are shown, and the broken rules.
     pub footer: String,
+    /// The cursor position before its first step.
+    pub start_step: u32,
     /// The step at which it ends, counted from 1.
     pub step: u32,
     /// Whether it ends in a failure that a client sees.

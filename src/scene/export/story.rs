@@ -17,7 +17,10 @@ pub fn story_mermaid(story: &Story, lang: Lang) -> String {
         [only] => only.address.to_string(),
         [first, .., last] => format!("{},{}", first.address, last.address),
     };
-    text += &note(&all, &[story.headline.as_str(), &story.summary].join(" "));
+    text += &note(
+        &all,
+        &format!("{} {}", [story.headline.as_str(), &story.cause].join(" ").trim_end(), story.summary),
+    );
     for (passage, number) in story.passages.iter().zip(1..) {
         let (start, end) = tint(passage);
         let words = [passage.label.as_str(), &passage.text].join(" ");

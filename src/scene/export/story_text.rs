@@ -5,10 +5,11 @@ use crate::story::{EventKind, Row, Story};
 
 /// The passages, each followed by its messages and events.
 pub fn story_text(story: &Story, lang: Lang) -> String {
-    let mut lines = vec![story.headline.clone(), story.summary.clone()];
+    let mut lines = vec![story.headline.clone(), story.cause.clone(), story.summary.clone()];
+    lines.retain(|line| !line.is_empty());
     for (number, passage) in (1..).zip(&story.passages) {
         let text = [passage.label.as_str(), &passage.text].join(" ");
-        lines.extend([String::new(), format!("{number}. {}", text.trim_start())]);
+        lines.extend([String::new(), format!("{number}. {}", text.trim())]);
         lines.extend(
             passage.rows.iter().filter_map(|row| line(story, row, lang)).map(|it| format!("     {it}")),
         );

@@ -46,7 +46,7 @@ pub struct Parties {
 }
 
 impl Parties {
-    pub(super) fn new(mut all: Vec<Address>, names: &dyn Names) -> Parties {
+    pub(crate) fn new(mut all: Vec<Address>, names: &dyn Names) -> Parties {
         all.sort();
         all.dedup();
         let lang = names.lang();

@@ -14,7 +14,7 @@ use crate::sorted::SortedMap;
 const FAULTS_MAX: usize = 10;
 const RESPONSES_MAX: usize = 3;
 const LANDMARKS_MAX: usize = 3;
-const TOPIC_STEPS_MAX: usize = 7;
+const TOPIC_STEPS_MAX: usize = 20;
 const STATE_CHANGES_MAX: usize = 12;
 /// How many earlier steps of its node a turning point is taken to rely on.
 const PREMISES_MAX: usize = 3;
@@ -45,13 +45,7 @@ pub(super) struct Anchor {
 }
 
 /// Also adds to `selection` the messages that a fault drops.
-pub(super) fn find(
-    log: &Log,
-    goals: &Goals,
-    topic: &[u32],
-    background: &dyn Fn(u32) -> Vec<u32>,
-    selection: &mut Selection,
-) -> Vec<Anchor> {
+pub(super) fn find(log: &Log, goals: &Goals, topic: &[u32], selection: &mut Selection) -> Vec<Anchor> {
     let mut anchors = Vec::new();
     let mut add = |index, need, rank, messages_max| anchors.push(Anchor { index, need, rank, messages_max });
     if goals.is_deadline {
@@ -67,7 +61,6 @@ pub(super) fn find(
         add(*index, Need::Always, 0, 4);
         predecessor(log, *index).into_iter().for_each(|earlier| add(earlier, Need::Client, 1, 2));
         overtaking(log, *index).for_each(|later| add(later, Need::Landmark, 2, 1));
-        background(*index).into_iter().for_each(|other| add(other, Need::Client, 2, 1));
         // A rule that acts twice in a row may need both, as when it counts one vote twice.
         let recent = log.get(*index).into_iter().flat_map(|step| log.own_before(step).take(PREMISES_MAX));
         recent.filter(|it| it.broken.0 != 0).take(1).for_each(|it| add(it.index, Need::Client, 1, 1));
@@ -83,7 +76,7 @@ pub(super) fn find(
         .for_each(|it| add(it.index, Need::Client, 1, 2));
     goals.failures.iter().for_each(|index| add(*index, Need::Always, 1, 3));
     goals.related.iter().for_each(|index| add(*index, Need::Client, 1, 4));
-    topic.iter().take(TOPIC_STEPS_MAX).for_each(|index| add(*index, Need::Landmark, 2, 1));
+    topic.iter().take(TOPIC_STEPS_MAX).for_each(|index| add(*index, Need::Landmark, 3, 1));
     let end = (!goals.is_deadline).then_some(&goals.end);
     let turns = selection.rule_steps.iter().chain(&goals.failures).chain(&goals.related).chain(end);
     // A response shows what its sender decided.
@@ -107,10 +100,7 @@ pub(super) fn find(
     let client_need = if log.has_groups() { Need::Always } else { Need::Client };
     let sends = latest(|record| record.trigger == Trigger::Send).filter(|_| log.has_groups());
     sends.take(RESPONSES_MAX + 1).for_each(|send| add(send.index, client_need, 2, 0));
-    let is_fault = |record: &Record| {
-        matches!(record.trigger, Trigger::Fault(_) | Trigger::Operation) || record.is_forced
-    };
-    for fault in latest(is_fault).take(FAULTS_MAX) {
+    for fault in latest(Record::is_intervention).take(FAULTS_MAX) {
         add(fault.index, Need::Always, 0, 0);
         match fault.trigger {
             Trigger::Fault(Fault::Drop(event) | Fault::Disturb(event)) => {
@@ -197,6 +187,8 @@ pub(super) fn rule_steps(log: &Log, goals: &Goals, topic: &[u32]) -> Vec<u32> {
     let earlier = || log.records.iter().rev().filter(|record| record.index <= first_failure);
     let crashes = earlier().filter(|record| record.trigger == Trigger::Fault(Fault::Crash));
     let before_crash = crashes.take(FAULTS_MAX).find_map(|crash| steps_before(log, crash).find(acts));
+    // A rule about restarts also acts at the first start, where it does no harm.
+    let before_crash = before_crash.filter(|it| it.trigger != Trigger::Other);
     // A chain that passes a timer may lead to unrelated work.
     let among_causes = || causes(log, first_failure).take_while(|it| it.trigger != Trigger::Timer).find(acts);
     let last = || earlier().find(acts).or_else(|| log.records.iter().rev().find(acts));

@@ -5,7 +5,7 @@ use crate::detail::Detail;
 use crate::model::Field;
 use crate::names::{self, Names};
 use crate::protocol::{EffectBody, NodeId};
-use crate::{Portray, say, telling, word};
+use crate::{Portray, say, telling};
 
 /// A field with a longer value is not quoted.
 const VALUE_CHARS_MAX: usize = 48;
@@ -58,7 +58,7 @@ impl Account {
     }
 
     /// What only this step does, and what only the intact one does. `None` if they do not differ.
-    pub(super) fn against(&self, intact: &Account, names: &dyn Names) -> Option<String> {
+    pub(super) fn against(&self, intact: &Account, is_brief: bool, names: &dyn Names) -> Option<[String; 2]> {
         let lang = names.lang();
         let about =
             |text: &dyn Fn(&str) -> String| names::sentence(names, &|names| text(&names.of(self.node)));
@@ -69,6 +69,8 @@ impl Account {
         reworded.dedup();
         reworded.truncate(REWORDED_MAX);
         let wrong = match first_missing(&self.reasons, &intact.reasons) {
+            // In a brief story, it replaces the step's own sentence.
+            Some(reason) if is_brief => Some(reason.clone()),
             _ if !reworded.is_empty() => Some(join(reworded.iter().map(|(it, _)| it.as_str()), lang)),
             // The step's own sentence already says it.
             Some(reason) => (Some(reason) != self.reasons.first()).then(|| reason.clone()),
@@ -93,8 +95,7 @@ impl Account {
                 Some(about(&|node| say!(lang, "{node} {output}.", "{node} {output}。")))
             })
             .map(|text| say!(lang, "With the rule intact: {text}", "规则完好时：{text}"));
-        let sentences: Vec<String> = wrong.into_iter().chain(right).collect();
-        (!sentences.is_empty()).then(|| sentences.join(word!(lang, " ", "")))
+        (wrong.is_some() || right.is_some()).then(|| [wrong, right].map(Option::unwrap_or_default))
     }
 
     /// The first field that has another value after the intact step.

@@ -1,5 +1,6 @@
 //! The steps of a run as plain records, from which a story selects.
 
+use super::hints::{Clue, Operation, Topic};
 use crate::Portray;
 use crate::flow::heartbeats::Heartbeats;
 use crate::protocol::{Disposition, EffectBody, Lane, NodeId, RuleSet, Standing};
@@ -10,6 +11,10 @@ use crate::telling::leading_effect;
 
 /// A story looks at most this many steps back.
 const STEPS_MAX: u32 = 60_000;
+/// Only this many of the last steps have topics, besides the violations.
+const TOPIC_STEPS: u32 = 5_000;
+/// How many different reasons are remembered for [`Record::first_alike`].
+const REASONS_MAX: usize = 64;
 /// A step of this weight is not told, unless a broken rule acts in it.
 const BOOKKEEPING_WEIGHT: u8 = 2;
 
@@ -67,6 +72,10 @@ pub(super) struct Record {
     /// See [`Portray::reason_weight`].
     pub weight: u8,
     pub is_milestone: bool,
+    /// The first of the recent steps with the same leading reason. It may be this one.
+    pub first_alike: u32,
+    /// Whether a client repeats a request in it.
+    pub is_retry: bool,
     /// Whether an intervention made it happen early.
     pub is_forced: bool,
     /// The node's standing, if the step changed it.
@@ -74,6 +83,14 @@ pub(super) struct Record {
 }
 
 impl Record {
+    pub(super) fn is_client(&self) -> bool {
+        matches!(self.party, Some(Address::Client(_)))
+    }
+
+    pub(super) fn is_intervention(&self) -> bool {
+        matches!(self.trigger, Trigger::Fault(_) | Trigger::Operation) || self.is_forced
+    }
+
     pub(super) fn is_arrival(&self) -> bool {
         matches!(self.trigger, Trigger::Message { .. } | Trigger::Request | Trigger::Response { .. })
     }
@@ -100,6 +117,8 @@ pub(super) struct Log {
     pub sent: Vec<Sent>,
     /// The lost messages, each with whether it is routine: a heartbeat, or one inside a replica group.
     pub losses: Vec<(Loss, bool)>,
+    /// What the steps concern, by step index.
+    pub topics: Vec<(u32, Topic)>,
     /// See [`Portray::RUNS_PROGRAM`].
     pub is_program: bool,
     /// Whether a program runs under a steady workload. Such a run was not shrunk, so most of its steps are unrelated.
@@ -109,17 +128,29 @@ pub(super) struct Log {
 }
 
 impl Log {
-    /// The last steps before the cursor position `end`.
-    pub(super) fn of<P: Portray>(recording: &Recording<P>, end: u32, broken: RuleSet) -> Log {
+    /// The last steps before the cursor position `end`, and the clients' operations in them.
+    pub(super) fn of<P: Portray>(
+        recording: &Recording<P>,
+        end: u32,
+        broken: RuleSet,
+    ) -> (Log, Vec<Operation<P>>) {
         let mut cluster = recording.at(end.saturating_sub(STEPS_MAX));
         let lanes = cluster.nodes().iter().map(|node| node.as_ref().map(P::lane)).collect();
         let is_busy = P::RUNS_PROGRAM && cluster.setup().workload.is_some();
         let (nodes, options) = (cluster.setup().nodes, &cluster.setup().options);
         let groups = (0..nodes).map(|node| P::replica_group(NodeId(node), nodes, options)).collect();
         let log = Log { is_program: P::RUNS_PROGRAM, is_busy, groups, ..Log::default() };
-        let mut logger = Logger { log, broken, lanes, heartbeats: Heartbeats::of(recording) };
+        let mut logger = Logger {
+            log,
+            broken,
+            lanes,
+            heartbeats: Heartbeats::of(recording),
+            end,
+            reasons: Vec::new(),
+            history: Vec::new(),
+        };
         recording.run_on(&mut cluster, end, &mut logger);
-        logger.log
+        (logger.log, logger.history)
     }
 
     pub(super) fn get(&self, index: u32) -> Option<&Record> {
@@ -134,6 +165,11 @@ impl Log {
     /// The earlier steps of this step's party, latest first.
     pub(super) fn own_before<'a>(&'a self, step: &'a Record) -> impl Iterator<Item = &'a Record> {
         self.records.iter().rev().skip_while(|it| it.index >= step.index).filter(|it| it.party == step.party)
+    }
+
+    /// The step at which the client of a response first sent its command.
+    pub(super) fn first_attempt(&self, response: &Record) -> Option<u32> {
+        self.own_before(response).find(|it| it.trigger == Trigger::Send && !it.is_retry).map(|it| it.index)
     }
 
     pub(super) fn sent(&self, event: EventId) -> Option<&Sent> {
@@ -162,14 +198,62 @@ impl Log {
     }
 }
 
-struct Logger {
+struct Logger<P: Portray> {
     log: Log,
     broken: RuleSet,
     lanes: Vec<Option<Lane>>,
     heartbeats: Heartbeats,
+    end: u32,
+    reasons: Vec<(P::Reason, u32)>,
+    history: Vec<Operation<P>>,
 }
 
-impl<P: Portray> Watcher<P> for Logger {
+impl<P: Portray> Logger<P> {
+    fn note_topics(&mut self, step: &Step<'_, P>) {
+        // A violation names its own subject, whatever else its step does.
+        let mut topics = step.violation.map(|it| (P::STORY.topics)(Clue::Violation(it))).unwrap_or_default();
+        if topics.is_empty() && step.index >= self.end.saturating_sub(TOPIC_STEPS) {
+            if let Happening::Ask { command, retries: 0, .. } | Happening::Answered { command, .. } =
+                step.happening
+            {
+                topics = (P::STORY.topics)(Clue::Command(command));
+            }
+            for effect in step.effects {
+                topics.append(&mut (P::STORY.topics)(Clue::Reason(effect.why)));
+            }
+        }
+        self.log.topics.extend(topics.into_iter().map(|topic| (step.index, topic)));
+    }
+
+    fn note_operation(&mut self, step: &Step<'_, P>) {
+        let Some(client) = step.party else { return };
+        match step.happening {
+            Happening::Ask { command, retries: 0, .. } => self.history.push(Operation {
+                client,
+                command: command.clone(),
+                sent: step.index,
+                response: None,
+            }),
+            // Without a cause, it is the client's own timeout, and the outcome is unknown.
+            Happening::Answered { answer, .. }
+                if step.cause.is_some() && P::disposition(answer) == Disposition::Done =>
+            {
+                if let Some(operation) = self.history.iter_mut().rfind(|it| it.client == client) {
+                    operation.response = Some((step.index, answer.clone()));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn first_alike(&mut self, why: P::Reason, index: u32) -> u32 {
+        let known = self.reasons.iter().rev().take(REASONS_MAX).find(|(it, _)| *it == why).map(|(_, at)| *at);
+        self.reasons.extend(known.is_none().then_some((why, index)));
+        known.unwrap_or(index)
+    }
+}
+
+impl<P: Portray> Watcher<P> for Logger<P> {
     fn step(&mut self, cluster: &Cluster<P>, step: &Step<'_, P>) {
         let new_standing = step.party.and_then(Address::node).and_then(|node| {
             let now = cluster.node(node).map(P::lane);
@@ -185,7 +269,11 @@ impl<P: Portray> Watcher<P> for Logger {
         });
         // A group first replicates a request. The step that responds tells what became of it.
         let is_preliminary = is_message && !is_internal && !responds && self.log.group(step.party).is_some();
-        let weight = leading_effect(step.effects).map_or(0, |effect| P::reason_weight(&effect.why));
+        let why = leading_effect(step.effects).map(|effect| effect.why);
+        let weight = why.as_ref().map_or(0, P::reason_weight);
+        let first_alike = why.map_or(step.index, |why| self.first_alike(why, step.index));
+        self.note_topics(step);
+        self.note_operation(step);
         self.log.records.push(Record {
             index: step.index,
             time_us: step.time_us,
@@ -201,6 +289,8 @@ impl<P: Portray> Watcher<P> for Logger {
             broken: RuleSet(step.rules.0 & self.broken.0),
             weight: if is_preliminary { weight.min(BOOKKEEPING_WEIGHT) } else { weight },
             is_milestone: step.effects.iter().any(|effect| P::is_milestone(&effect.why)),
+            first_alike,
+            is_retry: matches!(step.happening, Happening::Ask { retries: 1.., .. }),
             is_forced: step.chosen && matches!(trigger, Trigger::Timer),
             new_standing,
         });

@@ -1,10 +1,14 @@
 //! Tells how a run came to a failure or to a step (`docs/guides/STORIES.md`).
 //!
-//! `log` records the steps, `anchors`, `topic` and `select` choose those that matter, `narrate` words them, and `passages` groups them around
-//! the turning points from `plot`. Nothing here knows a protocol.
+//! `log` records the steps, `anchors`, `topic`, `select` and `condense` choose those that matter, `narrate` words them, and
+//! `passages` groups them around the turning points from `plot`. `headline` states the harm. Nothing here knows a protocol.
 
 mod anchors;
+mod condense;
 mod contrast;
+mod headline;
+#[allow(missing_docs, reason = "the undocumented items are what their names say")]
+mod hints;
 mod log;
 mod narrate;
 mod passages;
@@ -21,9 +25,11 @@ pub use lamplight_draw::story::*;
 use serde::{Deserialize, Serialize};
 
 use self::anchors::Goals;
+pub use self::headline::missed_write;
+pub use self::hints::{Clue, Harm, Hints, Kind, Topic, WrongResponse};
 use self::log::Log;
 use self::narrate::Narrator;
-use self::passages::Turn;
+use self::passages::{Turn, first_sentence};
 use self::plot::Failures;
 use self::restored::Intact;
 use self::select::Selection;
@@ -34,18 +40,20 @@ use crate::protocol::{NodeId, RuleName};
 use crate::scenario::Scenario;
 use crate::sim::{Address, Recording};
 use crate::telling::listed;
-use crate::verdict::{review, verdicts};
+use crate::verdict::{Verdict, review, verdicts};
 use crate::{Lang, Portray, say, word};
 
 /// How far beyond the recorded steps a failure is looked for, if they have none.
 const STEPS_AHEAD: u32 = 10_000;
+/// A program's cluster up to this size has a lane for every node.
+const IDLE_LANES_MAX: u16 = 5;
 
 /// What to tell.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct StoryRequest {
     /// The step to explain, counted from 1. Without one, the run's failure.
     pub step: Option<u32>,
-    /// Whether the diagram also has the messages that do not matter.
+    /// Whether the diagram also has the messages that do not matter, and the passages have the full narration.
     pub shows_all: bool,
 }
 
@@ -101,69 +109,108 @@ fn compose<P: Portray>(
     lang: Lang,
 ) -> Story {
     let up_to = |step: u32| Goals { end: step.saturating_sub(1), ..Goals::default() };
-    let (failures, goals, subject) = match ending {
-        Ending::Violation(failures) => (Some(&**failures), &failures.goals(), Some(failures.text())),
-        Ending::Setback(setback) => (None, &up_to(setback.step), Some(setback.text(lang))),
-        Ending::Step(step) => (None, &up_to(*step), None),
+    let (failures, goals) = match ending {
+        Ending::Violation(failures) => (Some(&**failures), &failures.goals()),
+        Ending::Setback(Setback { step, .. }) | Ending::Step(step) => (None, &up_to(*step)),
     };
     let (setup, step) = (Setup::of(&scenario.setup, lang), goals.end + 1);
-    let log = Log::of(recording, step, setup.broken_set());
-    let topic = subject.as_ref().map(|text| topic::steps(recording, &log, text, lang)).unwrap_or_default();
-    let meanings = Vec::from_iter(setup.broken.iter().map(|rule| main_clause(rule.meaning))).join(" ");
-    let background = |index| {
-        [topic::background(recording, &log, index, &meanings), topic::aftermath(recording, &log, index)]
-            .concat()
-    };
-    // A group replicates requests in batches, so a chain of causes through it may lead to another request.
-    let antecedents =
-        if log.has_groups() { topic::antecedents(recording, &log, goals.end) } else { Vec::new() };
-    let rule_steps = anchors::rule_steps(&log, goals, &[topic.as_slice(), &antecedents].concat());
-    let selection = select::select(&log, goals, rule_steps, &topic, &background, shows_all);
-    let start = recording.at(selection.picks.iter().next().map_or(0, |(index, _)| *index));
-    let mut narrator = Narrator::new(recording, &log, lang);
+    let (log, history) = Log::of(recording, step, setup.broken_set());
+    // Any step of a user's program may hold the mistake.
+    let is_brief = !shows_all && !P::RUNS_PROGRAM;
+    let mut topic = topic::of_failure(&log, goals);
+    let rule_steps = anchors::rule_steps(&log, goals, &topic);
+    for index in &rule_steps {
+        topic.extend(topic::steps(&log, &topic::of_step(&log, *index)));
+    }
+    let mut selection = select::select(&log, goals, rule_steps, &topic, shows_all);
+    if is_brief {
+        condense::condense(&log, goals, &topic, &mut selection);
+    }
+    let start_step = selection.picks.iter().next().map_or(0, |(index, _)| *index);
+    let start = recording.at(start_step);
+    let mut narrator = Narrator::new(recording, &log, is_brief, lang);
     let in_flight: Vec<_> =
         selection.rule_steps.iter().flat_map(|index| narrator.in_flight(*index)).collect();
     let names = Roles::in_cluster(&scenario.setup, lang);
-    let named = subject.map(|text| named_nodes(&text, scenario.setup.nodes, &names)).unwrap_or_default();
-    let parties = parties(&log, &selection, &in_flight, named);
+    // A program may fail by leaving a node out.
+    let nodes = Some(scenario.setup.nodes).filter(|nodes| P::RUNS_PROGRAM && *nodes <= IDLE_LANES_MAX);
+    let parties = parties(&log, &selection, &in_flight, nodes.unwrap_or(0));
     let opening = narrator.opening(&start, &parties.iter().filter_map(|it| it.node()).collect::<Vec<_>>());
     let mut beats = narrator.beats(&selection, start);
-    failures.into_iter().for_each(|failures| failures.number_cited_steps(&mut beats, lang));
 
     let rule_text = |rule: &RuleName| P::rule_text(rule.name, lang).unwrap_or(rule.meaning).trim();
     let mut turns = rule_turns(&log, &selection, &setup, &rule_text, lang);
     let intact = failures.and_then(|_| Intact::of(scenario, recording, &setup, step, lang));
-    match ending {
-        Ending::Setback(setback) => turns.push(setback.turn(lang)),
-        Ending::Violation(failures) => {
-            failures.add_turns(&mut turns, &P::properties(&scenario.setup, lang), lang)
+    let (headline, background) = match ending {
+        Ending::Setback(setback) => {
+            turns.push(setback.turn(lang));
+            (setback.headline.clone(), Some(setback.detail.as_str()).filter(|it| *it != P::primer(lang)))
         }
-        Ending::Step(_) if turns.iter().any(|turn| turn.index == goals.end) => {}
-        Ending::Step(_) => turns.push(Turn {
-            index: goals.end,
-            kind: PassageKind::Subject,
-            label: word!(lang, "This step.", "这一步。"),
-            before: String::new(),
-            after: String::new(),
-            warning: None,
-            is_deadline: false,
-        }),
-    }
-    for turn in turns.iter_mut().filter(|turn| turn.kind == PassageKind::Rule) {
-        let contrast = intact.as_ref().and_then(|it| it.contrast(recording, turn.index, lang));
-        let sentences = [contrast, elsewhere(&log, turn.index, &names)];
-        turn.after = passages::join(sentences.iter().flatten().map(String::as_str), lang);
-    }
+        Ending::Violation(failures) => {
+            let (headline, is_complete) = headline::of(recording, &failures.last, &history, &names);
+            let properties = P::properties(&scenario.setup, lang);
+            let property = properties.iter().find(|it| it.name == failures.last.property);
+            let is_explained = is_brief && is_complete;
+            if !is_explained {
+                failures.number_cited_steps(&mut beats, lang);
+            }
+            let brief = |verdict: &Verdict| {
+                let facts = headline::facts(recording, verdict, &names).filter(|_| is_brief);
+                let is_said = is_explained && *verdict == failures.last || facts.as_ref() == Some(&headline);
+                is_said
+                    .then(|| say!(lang, "This violates “{}”.", "这违反了“{}”。", verdict.property))
+                    .or(facts)
+            };
+            failures.add_turns(&mut turns, property.filter(|_| !is_brief), &brief, lang);
+            (headline, property.and_then(|it| it.not_guaranteed))
+        }
+        Ending::Step(_) => {
+            turns.extend(turns.iter().all(|turn| turn.index != goals.end).then(|| Turn {
+                index: goals.end,
+                kind: PassageKind::Subject,
+                label: word!(lang, "This step.", "这一步。"),
+                before: String::new(),
+                after: String::new(),
+                warning: None,
+                is_deadline: false,
+            }));
+            (say!(lang, "How the run came to step {step}", "运行如何到达第 {step} 步"), None)
+        }
+    };
     let is_to_blame = failures.zip(intact.as_ref()).is_some_and(|(all, it)| !it.violates(&all.last.property));
     // With several broken rules, the restored run does not show which of them matters.
-    let bug =
-        setup.broken.first().filter(|_| is_to_blame && setup.broken.len() == 1).map(|rule| rule_text(rule));
-    let introduction = passages::join([P::primer(lang), &setup.many_options(lang)], lang);
+    let bug = setup.broken.first().filter(|_| is_to_blame && setup.broken.len() == 1);
+    let cause = bug.map(|rule| say!(lang, "The cause: {}.", "原因：{}。", main_clause(rule_text(rule))));
+    for turn in turns.iter_mut().filter(|turn| turn.kind == PassageKind::Rule) {
+        let [wrong, right] = intact
+            .as_ref()
+            .and_then(|it| it.contrast(recording, turn.index, is_brief, lang))
+            .unwrap_or_default();
+        if !is_brief {
+            let elsewhere = elsewhere(&log, turn.index, &names).unwrap_or_default();
+            turn.after = passages::join([wrong.as_str(), &right, &elsewhere], lang);
+            continue;
+        }
+        turn.after = right;
+        if cause.is_some() {
+            turn.before.clear();
+        }
+        if let Some(beat) = beats.iter_mut().find(|it| it.record.index == turn.index)
+            && !wrong.is_empty()
+            && !beat.record.is_intervention()
+        {
+            beat.sentence = first_sentence(&wrong).into();
+        }
+    }
+    // Unless a rule is to blame, an option may be.
+    let options = if is_brief && cause.is_some() { String::new() } else { setup.many_options(lang) };
+    let introduction = passages::join([if is_brief { "" } else { P::primer(lang) }, &options], lang);
     let passages = passages::passages(beats, &turns, &introduction, opening, log.detail(), lang);
     // A program's messages use its own names for the nodes, which are not our addresses.
     let prose = if P::RUNS_PROGRAM { &[] } else { passages.as_slice() };
     Story {
-        headline: headline(ending, bug, lang),
+        headline,
+        cause: cause.unwrap_or_else(|| background.unwrap_or_default().into()),
         summary: say!(lang, "{}: {}", "{}：{}", P::title(lang), setup.summary(&log, lang)),
         lanes: parties.iter().map(|&address| lane(address, prose, &names)).collect(),
         passages,
@@ -172,7 +219,8 @@ fn compose<P: Portray>(
             selection.messages() + in_flight.len(),
             log.sent.len().max(log.messages() + in_flight.len()),
             lang,
-        ),
+        ) + &setup.rule_names(lang),
+        start_step,
         step,
         ends_in_harm: failures.is_some_and(|failures| failures.last.is_harm),
         omits_messages: !shows_all && selection.messages() < log.messages(),
@@ -180,24 +228,10 @@ fn compose<P: Portray>(
     }
 }
 
-/// The nodes that a text names.
-fn named_nodes(text: &str, nodes: u16, names: &dyn Names) -> Vec<Address> {
-    let is_named = |party: &Address| {
-        text.split(&names.party(*party))
-            .skip(1)
-            .any(|rest| !rest.starts_with(|c: char| c.is_ascii_alphanumeric()))
-    };
-    (0..nodes).map(|node| Address::Node(NodeId(node))).filter(is_named).collect()
-}
-
-/// Adds the parties of the selected steps and messages, and puts the clients first.
-fn parties(
-    log: &Log,
-    selection: &Selection,
-    in_flight: &[StoryMessage],
-    mut parties: Vec<Address>,
-) -> Vec<Address> {
-    parties.extend(selection.losses.iter().flat_map(|(_, it)| [it.from, it.to]));
+/// The parties of the selected steps and messages, and the first `nodes` nodes. Clients come first.
+fn parties(log: &Log, selection: &Selection, in_flight: &[StoryMessage], nodes: u16) -> Vec<Address> {
+    let mut parties = Vec::from_iter(selection.losses.iter().flat_map(|(_, it)| [it.from, it.to]));
+    parties.extend((0..nodes).map(|node| Address::Node(NodeId(node))));
     parties.extend(in_flight.iter().map(|message| message.to));
     for (record, pick) in selection.picks.iter().filter_map(|(index, pick)| Some((log.get(*index)?, pick))) {
         let sender = record.cause.filter(|_| pick.has_arrow).and_then(|cause| log.get(cause)?.party);
@@ -230,10 +264,10 @@ fn rule_turns(
         Some(Turn {
             index: *index,
             kind: PassageKind::Rule,
-            label: word!(lang, "The broken rule acts.", "被破坏的规则起作用。"),
+            label: word!(lang, "The broken rule acts.", "缺陷在此触发。"),
             before: say!(lang, "The bug: {rules}", "缺陷：{rules}"),
             after: String::new(),
-            warning: Some(word!(lang, "the broken rule acts", "被破坏的规则起作用").into()),
+            warning: Some(word!(lang, "the broken rule acts", "缺陷在此触发").into()),
             is_deadline: false,
         })
     };
@@ -252,35 +286,15 @@ fn elsewhere(log: &Log, index: u32, names: &dyn Names) -> Option<String> {
         say!(
             names.lang(),
             "In this run, the bug also acts at {all}.",
-            "本次运行中，该缺陷也在 {all} 上起作用。"
+            "本次运行中，该缺陷也在 {all} 上触发。"
         )
     };
     (!parties.is_empty()).then(|| crate::names::sentence(names, &write))
 }
 
-/// `bug` describes the broken rule that is to blame, if one is.
-fn headline(ending: &Ending, bug: Option<&str>, lang: Lang) -> String {
-    let property = match ending {
-        Ending::Step(step) => {
-            return say!(lang, "How the run came to step {step}", "运行如何到达第 {step} 步");
-        }
-        Ending::Setback(setback) => return setback.headline.clone(),
-        Ending::Violation(failures) => &failures.last.property,
-    };
-    match bug.map(main_clause) {
-        None => say!(lang, "How “{property}” is violated", "“{property}”是如何被违反的"),
-        Some(bug) => say!(lang, "{bug}. This violates “{property}”.", "{bug}，结果违反了“{property}”。"),
-    }
-}
-
 /// The first sentence of a rule's description, without the citation at its end.
 fn main_clause(text: &str) -> &str {
-    let mut depth = 0_u32;
-    let end = text.char_indices().find(|&(at, c)| {
-        depth = (depth + u32::from("(（".contains(c))).saturating_sub(")）".contains(c).into());
-        depth == 0 && (c == '。' || text.get(at..).is_some_and(|rest| rest.starts_with(". ")))
-    });
-    let sentence = end.and_then(|(at, _)| text.get(..at)).unwrap_or(text).trim_end_matches('.');
+    let sentence = first_sentence(text).trim_end_matches(['.', '。']);
     let uncited = sentence.strip_suffix([')', '）']).and_then(|rest| rest.rsplit_once(['(', '（']));
     uncited.map_or(sentence, |(clause, _)| clause.trim_end())
 }
@@ -297,7 +311,7 @@ mod tests {
     use super::main_clause;
 
     #[test]
-    fn a_headline_has_the_first_sentence_of_a_rule_without_its_citation() {
+    fn a_cause_has_the_first_sentence_of_a_rule_without_its_citation() {
         assert_eq!(main_clause("It votes (violates Mohan et al. 1986). More."), "It votes");
         assert_eq!(main_clause("A quorum (W) of 2.5 nodes."), "A quorum (W) of 2.5 nodes");
         assert_eq!(main_clause("重复投票（违反 Raft §5.2）。其他。"), "重复投票");

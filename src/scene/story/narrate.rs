@@ -1,5 +1,6 @@
 //! Replays the selected steps, and turns each into a sentence and rows of the diagram.
 
+mod brief;
 mod sentences;
 
 use super::log::{Fault, Log, Record, Trigger};
@@ -41,15 +42,17 @@ pub(super) struct Narrator<'a, P: Portray> {
     log: &'a Log,
     names: Roles<'a, P>,
     looks: SortedMap<NodeId, Look>,
+    is_brief: bool,
 }
 
 impl<'a, P: Portray> Narrator<'a, P> {
-    pub(super) fn new(recording: &'a Recording<P>, log: &'a Log, lang: Lang) -> Self {
+    pub(super) fn new(recording: &'a Recording<P>, log: &'a Log, is_brief: bool, lang: Lang) -> Self {
         Narrator {
             recording,
             log,
             names: Roles::in_cluster(recording.head().setup(), lang),
             looks: SortedMap::new(),
+            is_brief,
         }
     }
 
@@ -94,7 +97,8 @@ impl<'a, P: Portray> Narrator<'a, P> {
                 );
                 rows.push(Row::Message(StoryMessage { note: note.unwrap_or_default(), ..message }));
             }
-            let mut sentence = self.sentence(record, &detail, has_unsynced);
+            let brief = self.is_brief.then(|| self.brief(record, &detail, selection)).flatten();
+            let mut sentence = brief.unwrap_or_else(|| self.sentence(record, &detail, has_unsynced));
             if record.trigger == Trigger::Timer && pick.need == Need::Landmark {
                 self.add_send(&mut sentence, &detail);
             }
@@ -151,10 +155,19 @@ impl<'a, P: Portray> Narrator<'a, P> {
                     "在当前状态下，它忽略了这条消息。"
                 );
             }
+            // After an fsync, a node often gives the reason of the step that asked for it.
+            let is_echo = record.trigger == Trigger::Synced
+                && !P::RUNS_PROGRAM
+                && pick.need < Need::Always
+                && record.cause.is_some_and(|cause| {
+                    selection.rule_steps.contains(&cause)
+                        || cause == record.first_alike
+                            && selection.picks.get(&cause).is_some_and(|it| it.need >= pick.need)
+                });
             beats.push(Beat {
                 record: *record,
                 // The arrow says all that there is to say about a message without effects.
-                need: if is_silent && !is_ignored { Need::None } else { pick.need },
+                need: if is_echo || is_silent && !is_ignored { Need::None } else { pick.need },
                 sentence,
                 headline_before: names::sentence(&self.names, &|names| P::named_headline(&headline, names)),
                 rows,

@@ -35,6 +35,16 @@ pub(super) fn join<'a>(sentences: impl IntoIterator<Item = &'a str>, lang: Lang)
     sentences.join(word!(lang, " ", ""))
 }
 
+/// A full stop in parentheses or in a quoted value does not end it.
+pub(super) fn first_sentence(text: &str) -> &str {
+    let mut depth = 0_u32;
+    let end = text.char_indices().find(|&(at, c)| {
+        depth = (depth + u32::from("(（“".contains(c))).saturating_sub(")）”".contains(c).into());
+        depth == 0 && (c == '。' || text.get(at..).is_some_and(|rest| rest.starts_with(". ")))
+    });
+    end.and_then(|(at, c)| text.get(..at + c.len_utf8())).unwrap_or(text)
+}
+
 /// Each turn has its own passage. Those of one step are told in their order in `turns`.
 pub(super) fn passages(
     mut beats: Vec<Beat>,
@@ -68,15 +78,25 @@ pub(super) fn passages(
         rest = later;
         let mut passage = match turn_of(first) {
             Some(turn) => turning_point(first, turn, lang),
-            None => plain(group, passages.last().map_or("", |previous| &previous.text), lang),
+            None => plain(group, lang),
         };
         // Messages of which there is nothing to say belong to what they follow.
-        match passages.last_mut().filter(|_| passage.text.is_empty()) {
+        let is_silent = turn_of(first).is_none() && group.iter().all(|beat| beat.need == Need::None);
+        match passages.last_mut().filter(|_| is_silent) {
             Some(previous) => previous.rows.append(&mut passage.rows),
             None => passages.push(passage),
         }
         let further = turns.iter().filter(|turn| turn.index == first.record.index).skip(1);
         passages.extend(further.map(|turn| of_turn(turn, first, "", Vec::new(), lang)));
+    }
+    if introduction.is_empty()
+        && let [setup, next, ..] = passages.as_mut_slice()
+        && setup.step <= BOOT_STEPS_MAX
+    {
+        // There is nothing to say about it.
+        setup.rows.append(&mut next.rows);
+        next.rows = std::mem::take(&mut setup.rows);
+        passages.remove(0);
     }
     passages
 }
@@ -130,17 +150,14 @@ fn best_break(stretch: &[Beat]) -> Option<(usize, u32)> {
     (told(stretch) >= SENTENCES).then(|| (1..stretch.len()).filter_map(score).max()).flatten()
 }
 
-/// `previous` is the text of the passage before it.
-fn plain(group: &[Beat], previous: &str, lang: Lang) -> Passage {
+fn plain(group: &[Beat], lang: Lang) -> Passage {
     let mut by_need: Vec<&Beat> = group.iter().rev().filter(|beat| beat.need > Need::None).collect();
     by_need.sort_by_key(|beat| std::cmp::Reverse(beat.need));
     let mut told: Vec<&Beat> = Vec::new();
     for beat in by_need {
         let has_room = told.len() + usize::from(beat.need == Need::Link)
             < SENTENCES + usize::from(beat.need >= Need::Client);
-        // After an fsync, a node's sentence is often that of the step that asked for it.
-        let is_echo = beat.record.trigger == Trigger::Synced && previous.contains(&beat.sentence);
-        let is_new = !is_echo && told.iter().all(|other| other.sentence != beat.sentence);
+        let is_new = told.iter().all(|other| other.sentence != beat.sentence);
         told.extend((beat.need == Need::Always || has_room && is_new).then_some(beat));
     }
     told.sort_by_key(|beat| beat.record.index);

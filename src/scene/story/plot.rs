@@ -53,58 +53,49 @@ impl Failures {
         [&self.last].into_iter().chain(&self.invariant).map(|verdict| verdict.property.as_str())
     }
 
-    /// What the checkers say about them, without the properties' names.
-    pub(super) fn text(&self) -> String {
-        let verdicts = [&self.last].into_iter().chain(&self.invariant);
-        let texts = verdicts.flat_map(|it| {
-            [it.explanation.replace(&it.property, ""), it.evidence.clone().unwrap_or_default()]
-        });
-        texts.collect::<Vec<_>>().join(" ")
-    }
-
     /// The evidence of a history cites steps of the run, which a reader would otherwise not find among the passages.
     pub(super) fn number_cited_steps(&self, beats: &mut [Beat], lang: Lang) {
-        let Some(evidence) = self.last.evidence.as_ref().filter(|it| it.contains(word!(lang, "step", "步")))
-        else {
-            return;
-        };
-        for beat in beats.iter_mut().filter(|beat| beat.record.party.is_some_and(|it| it.node().is_none())) {
+        for beat in beats.iter_mut().filter(|_| self.last.kind == VerdictKind::History) {
             let step = beat.record.index + 1;
-            if evidence.split(|c: char| !c.is_ascii_digit()).any(|number| number.parse() == Ok(step)) {
-                beat.sentence =
-                    say!(lang, "Step {step} of the run: {}", "运行的第 {step} 步：{}", beat.sentence);
+            if step == self.last.step || self.last.related_steps.contains(&step) {
+                beat.sentence = say!(lang, "Step {step}: {}", "第 {step} 步：{}", beat.sentence);
             }
         }
     }
 
-    /// Adds the failures to the turns of the broken rules.
-    pub(super) fn add_turns(&self, turns: &mut Vec<Turn>, properties: &[Property], lang: Lang) {
+    /// Adds the failures to the turns of the broken rules. `brief` may replace a verdict's explanation and evidence.
+    pub(super) fn add_turns(
+        &self,
+        turns: &mut Vec<Turn>,
+        property: Option<&Property>,
+        brief: &dyn Fn(&Verdict) -> Option<String>,
+        lang: Lang,
+    ) {
         if let Some(verdict) = &self.invariant {
             add(
                 turns,
                 verdict,
                 word!(lang, "An invariant breaks.", "不变式被违反。"),
-                explanation(verdict, lang),
+                brief(verdict).unwrap_or_else(|| explanation(verdict, lang)),
                 lang,
             );
         }
-        let text = explanation(&self.last, lang);
+        let text = brief(&self.last).unwrap_or_else(|| explanation(&self.last, lang));
         if self.last.is_harm {
-            return add(turns, &self.last, word!(lang, "The harm.", "危害。"), text, lang);
+            return add(turns, &self.last, word!(lang, "The harm.", "后果。"), text, lang);
         }
-        let property = properties.iter().find(|property| property.name == self.last.property);
         let statement = property.map(|it| say!(lang, "The guarantee: {}", "该保证是：{}", it.statement));
         let caveat = word!(
             lang,
             "No harm to a client is found up to this step.",
-            "到这一步为止，未发现客户端受到危害。"
+            "到这一步为止，未发现客户端受到影响。"
         );
         // A cluster that does not settle may leave a client waiting.
         let caveat = if self.last.kind == VerdictKind::Liveness { "" } else { caveat };
         add(
             turns,
             &self.last,
-            word!(lang, "The violation.", "违反。"),
+            word!(lang, "The violation.", "性质被违反。"),
             join([text.as_str(), statement.as_deref().unwrap_or_default(), caveat], lang),
             lang,
         );

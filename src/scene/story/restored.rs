@@ -68,7 +68,13 @@ impl<P: Portray> Intact<P> {
     }
 
     /// How the original's step with this index differs from what the intact rules do in the same state.
-    pub(super) fn contrast(&self, original: &Recording<P>, index: u32, lang: Lang) -> Option<String> {
+    pub(super) fn contrast(
+        &self,
+        original: &Recording<P>,
+        index: u32,
+        is_brief: bool,
+        lang: Lang,
+    ) -> Option<[String; 2]> {
         // Sentences depend on the options, so each side is worded with its own.
         let [names, intact_names] =
             [original.head().setup(), &self.scenario.setup].map(|it| Roles::in_cluster(it, lang));
@@ -80,11 +86,11 @@ impl<P: Portray> Intact<P> {
         )?;
         let account = |detail: Option<Detail<P>>| Account::of(&detail?, options, [&intact_names; 2]);
         let repeated = Detail::next(original, &mut original.at(index).with_options(options.clone()));
-        broken.against(&account(repeated)?, &names).or_else(|| {
+        broken.against(&account(repeated)?, is_brief, &names).or_else(|| {
             // A node may have copied its options when it started. Then only a run that was intact throughout differs.
             let agrees =
                 (0..=index).all(|index| identity(original, index) == identity(&self.recording, index));
-            broken.against(&account(Detail::of(&self.recording, index).filter(|_| agrees))?, &names)
+            broken.against(&account(Detail::of(&self.recording, index).filter(|_| agrees))?, is_brief, &names)
         })
     }
 

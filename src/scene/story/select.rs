@@ -52,20 +52,18 @@ impl Selection {
     }
 }
 
-/// `topic` has the steps that concern the same things as the failure. `background` gives the other steps that concern the
-/// same things as a step's broken rule.
+/// `topic` has the steps that concern the same things as the failure or the broken rule.
 pub(super) fn select(
     log: &Log,
     goals: &Goals,
     rule_steps: Vec<u32>,
     topic: &[u32],
-    background: &dyn Fn(u32) -> Vec<u32>,
     shows_all: bool,
 ) -> Selection {
     let mut selection = Selection { rule_steps, ..Selection::default() };
     let anchors = match log.is_busy {
         true => anchors::under_load(log, goals),
-        false => anchors::find(log, goals, topic, background, &mut selection),
+        false => anchors::find(log, goals, topic, &mut selection),
     };
     follow_causes(log, &anchors, &mut selection);
     add_requests(log, &mut selection);

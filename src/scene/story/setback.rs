@@ -19,17 +19,13 @@ impl Setback {
         Setback { step, headline: say!(lang, "Hazard: {text}.", "后果：{text}。"), detail: String::new() }
     }
 
-    pub(super) fn text(&self, lang: Lang) -> String {
-        super::passages::join([self.headline.as_str(), &self.detail], lang)
-    }
-
     pub(super) fn turn(&self, lang: Lang) -> Turn {
         Turn {
             index: self.step.saturating_sub(1),
             kind: PassageKind::Failure,
             label: word!(lang, "The result.", "结果。"),
             before: String::new(),
-            after: self.text(lang),
+            after: self.headline.clone(),
             warning: None,
             is_deadline: false,
         }

@@ -45,31 +45,28 @@ impl Setup {
         say!(lang, "Changed options: {}.", "改动的选项：{}。", self.changed.join(word!(lang, "; ", "；")))
     }
 
-    /// Such as "3 nodes; default options; 1 crash, 1 lost message."
+    /// Such as "3 nodes; 1 crash, 1 lost message."
     pub(super) fn summary(&self, log: &Log, lang: Lang) -> String {
         let (nodes, s) = (self.nodes, plural(self.nodes));
         let comma = word!(lang, ", ", "，");
         let options = match self.changed.len() {
-            0 => word!(lang, "default options", "默认选项").to_owned(),
-            1..=OPTIONS_MAX => self.changed.join(comma),
-            count => say!(lang, "{count} changed options", "{count} 个改动的选项"),
+            0 => String::new(),
+            1..=OPTIONS_MAX => self.changed.join(comma) + word!(lang, "; ", "；"),
+            count => say!(lang, "{count} changed options; ", "{count} 个改动的选项；"),
         };
         let faults = match faults(log, lang).join(comma) {
             faults if faults.is_empty() => word!(lang, "no injected faults", "未注入故障").to_owned(),
             faults => faults,
         };
-        if log.is_program {
-            return say!(lang, "{nodes} node{s}; {faults}.", "{nodes} 个节点；{faults}。");
-        }
-        let rules = match Vec::from_iter(self.broken.iter().map(|rule| rule.name)).join(comma) {
+        say!(lang, "{nodes} node{s}; {options}{faults}.", "{nodes} 个节点；{options}{faults}。")
+    }
+
+    /// The end of the footer, with the names that scripts use for the broken rules.
+    pub(super) fn rule_names(&self, lang: Lang) -> String {
+        match Vec::from_iter(self.broken.iter().map(|rule| rule.name)).join(word!(lang, ", ", "，")) {
             rules if rules.is_empty() => rules,
-            rules => say!(lang, " Broken on purpose: {rules}.", "故意破坏的规则：{rules}。"),
-        };
-        say!(
-            lang,
-            "{nodes} node{s}; {options}; {faults}.{rules}",
-            "{nodes} 个节点；{options}；{faults}。{rules}"
-        )
+            rules => say!(lang, " · Broken on purpose: {rules}", " · 故意破坏的规则：{rules}"),
+        }
     }
 }
 

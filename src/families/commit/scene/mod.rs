@@ -17,6 +17,7 @@ mod properties;
 mod reasons;
 mod records;
 mod roles;
+mod story;
 mod tables;
 mod trace;
 mod view;
@@ -35,6 +36,7 @@ use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
+use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
@@ -268,6 +270,7 @@ impl<V: Staged> Portray for Node<V> {
     const FACTS: &'static [FactOf<Self>] = FactsOf::<V>::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = V::CHECKER;
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
     const NAMED_NODES: &'static [(&'static str, NodeId)] = facts::NAMED_NODES;
 
     fn title(lang: Lang) -> &'static str {

@@ -12,6 +12,7 @@ mod option_labels;
 mod picture;
 mod properties;
 mod reasons;
+mod story;
 mod tables;
 
 use lamplight_check::replay::{RunChecker, findings};
@@ -30,6 +31,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
+use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Value, json};
@@ -109,6 +111,7 @@ impl Portray for Dynamo {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
 
     fn counts_requests(fact: &str) -> bool {

@@ -8,6 +8,7 @@ mod picture;
 mod properties;
 mod reasons;
 mod roles;
+mod story;
 mod timeline;
 
 use lamplight_check::replay::{RunChecker, findings};
@@ -20,6 +21,7 @@ use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
+use lamplight_scene::story::Hints;
 use lamplight_scene::timeline::Timeline;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
@@ -58,6 +60,7 @@ impl Portray for Locks {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Distributed locks", "分布式锁")

@@ -9,6 +9,7 @@ mod picture;
 mod properties;
 mod reasons;
 mod roles;
+mod story;
 mod tables;
 mod violations;
 
@@ -25,6 +26,7 @@ use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
 use lamplight_scene::slider::Slider;
+use lamplight_scene::story::Hints;
 use lamplight_scene::tiers::{Queue, Tier};
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
@@ -71,6 +73,7 @@ impl Portray for Monitoring {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
     const SHOWS_LOAD: bool = true;
     const ARRIVAL_TIMER: Option<Timer> = Some(Timer::Arrival);
 

@@ -13,6 +13,7 @@ mod picture;
 mod properties;
 mod reasons;
 mod rule_groups;
+mod story;
 mod tables;
 pub(crate) mod trace;
 mod warnings;
@@ -33,6 +34,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
+use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, key_value};
 use lamplight_scene::{meaning, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
@@ -104,6 +106,7 @@ impl Portray for Server {
     const FACTS: &'static [FactOf<Self>] = Self::NODE_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
 
     fn title(_: Lang) -> &'static str {
         "Raft"

@@ -8,6 +8,7 @@ mod messages;
 mod picture;
 mod properties;
 mod reasons;
+mod story;
 mod words;
 
 use lamplight_check::replay::{RunChecker, findings};
@@ -23,6 +24,7 @@ use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
 use lamplight_scene::slider::Slider;
+use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
@@ -53,6 +55,7 @@ impl Portray for Swim {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, ..Hints::NONE };
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Failure detection", "故障检测")

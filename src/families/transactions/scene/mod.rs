@@ -11,6 +11,7 @@ mod names;
 mod picture;
 mod properties;
 mod reasons;
+mod story;
 
 pub use headline::{Headline, LockHolder};
 use lamplight_check::replay::{RunChecker, findings};
@@ -24,6 +25,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
+use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
@@ -38,6 +40,7 @@ impl Portray for Transactions {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Distributed transactions", "分布式事务")

@@ -9,6 +9,7 @@ mod messages;
 mod picture;
 mod properties;
 mod reasons;
+mod story;
 mod tree;
 mod violations;
 
@@ -23,6 +24,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
+use lamplight_scene::story::Hints;
 use lamplight_scene::tree::TreeView;
 use lamplight_scene::{Lang, Topic, say, turn, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
@@ -83,6 +85,7 @@ impl Portray for Zab {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
 
     fn title(_: Lang) -> &'static str {
         "Zab (ZooKeeper)"

@@ -32,6 +32,7 @@ impl<P: Portray> Narrator<'_, P> {
             } if has_unsynced => {
                 let last = self
                     .last_write(record)
+                    .filter(|_| !self.is_brief)
                     .map(|it| say!(lang, " The last of them is “{it}”.", "其中最后一条是“{it}”。"));
                 let loss = word!(lang, " It loses its unsynced writes.", "未持久化的写入全部丢失。");
                 self.intervention(act) + if *unsent > 0 { loss } else { "" } + &last.unwrap_or_default()

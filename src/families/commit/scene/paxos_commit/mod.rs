@@ -9,6 +9,7 @@ mod picture;
 mod properties;
 mod reasons;
 mod roles;
+mod story;
 mod votes;
 
 use lamplight_check::replay::{RunChecker, findings};
@@ -22,6 +23,7 @@ use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray};
 use lamplight_scene::property::Property;
+use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
@@ -41,6 +43,7 @@ impl Portray for PaxosCommit {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = super::facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: super::story::harm };
 
     fn title(_: Lang) -> &'static str {
         "Paxos Commit"

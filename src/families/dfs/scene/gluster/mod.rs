@@ -7,6 +7,7 @@ mod messages;
 mod picture;
 mod reasons;
 mod roles;
+mod story;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::sorted::SortedSet;
@@ -21,6 +22,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
+use lamplight_scene::story::Hints;
 use lamplight_scene::zone::Zone;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
@@ -67,6 +69,7 @@ impl Portray for Gluster {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, ..Hints::NONE };
 
     fn title(_: Lang) -> &'static str {
         "Gluster"

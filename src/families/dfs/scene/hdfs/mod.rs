@@ -8,6 +8,7 @@ mod messages;
 mod picture;
 mod reasons;
 mod roles;
+mod story;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
@@ -22,6 +23,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
+use lamplight_scene::story::Hints;
 use lamplight_scene::zone::Zone;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
@@ -57,6 +59,7 @@ impl Portray for Hdfs {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = &[];
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
     const ROUTINE_KINDS: &'static [&'static str] = &["RenewLease"];
     const NAMED_NODES: &'static [(&'static str, NodeId)] = &[("namenode", NAME_NODE)];
 

@@ -9,6 +9,7 @@ mod option_labels;
 mod picture;
 mod reasons;
 mod slots;
+mod story;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
@@ -21,6 +22,7 @@ use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
+use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, key_value, trace};
 use lamplight_scene::{meaning, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
@@ -70,6 +72,7 @@ impl Portray for MultiPaxos {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
 
     fn title(_: Lang) -> &'static str {
         "Multi-Paxos"

@@ -8,6 +8,7 @@ mod messages;
 mod option_labels;
 mod picture;
 mod reasons;
+mod story;
 mod tables;
 
 use lamplight_check::replay::{RunChecker, findings};
@@ -23,6 +24,7 @@ use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
+use lamplight_scene::story::Hints;
 use lamplight_scene::trace;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
@@ -115,6 +117,7 @@ impl Portray for Synod {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
 
     fn title(lang: Lang) -> &'static str {
         word!(lang, "Single-decree Paxos", "Paxos（单次决议）")
