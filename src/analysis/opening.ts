@@ -10,7 +10,7 @@ export function openControls(link: string, hasFailure = false) {
     "div",
     { className: "analysis-opening" },
     row(
-      ...(hasFailure ? [button(say("Read the story", "阅读故事"), () => openStory(link), "strong")] : []),
+      ...(hasFailure ? [button(say("Read the story", "查看复盘"), () => openStory(link), "strong")] : []),
       button(say("Open in the workbench", "在工作台中打开"), () => openRun(link), hasFailure ? "boxed" : "strong"),
       html("a", { className: "boxed", href: urlOf(link), target: "_blank" }, say("Open in a new tab", "在新标签页中打开")),
     ),

@@ -44,7 +44,7 @@ export function showProperties(host: HTMLElement): View {
     history = new HistoryView();
     drawn = note.textContent = "";
     Object.assign(shrink, { textContent: say("Shrink this run", "缩减这次运行"), hidden: true });
-    Object.assign(story, { textContent: say("Read the story", "阅读故事"), hidden: true });
+    Object.assign(story, { textContent: say("Read the story", "查看复盘"), hidden: true });
     actions.replaceChildren(button(say("Find a counterexample", "寻找反例"), () => openSearch(false)), shrink, story);
     message.replaceChildren(html("p", { role: "status" }, say("Checking the run…", "正在检查这次运行…")));
     list.replaceChildren();

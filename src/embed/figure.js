@@ -96,6 +96,8 @@ export class Figure {
   #isBeatDrawn = false;
   #isAsking = false;
   #endStep;
+  /** The steps of a story that is being played. */
+  #storySpan;
   #startStep = 0;
   #violation;
   /** The step up to which the condition of the challenge has been looked for, and the one at which it came true. */
@@ -207,6 +209,7 @@ export class Figure {
     this.featured = undefined;
     this.#chosen = undefined;
     this.#violation = undefined;
+    this.#storySpan = undefined;
     this.#story?.invalidate();
     this.#hasSliders = (await slidersOf(this.cluster)).length > 0;
     const { start, end } = this.#asked;
@@ -397,6 +400,7 @@ export class Figure {
 
   #wish(what) {
     this.pause();
+    this.#storySpan = undefined;
     const done = this.#wishes
       .then(() => this.#beats.leave())
       .then(what)
@@ -461,8 +465,9 @@ export class Figure {
       this.#wishes = done.catch(() => {});
       return done;
     };
+    const span = () => this.#storySpan ?? { from: this.#startStep, to: this.#endStep };
     const manner = () => ({
-      goal: this.#endStep === undefined ? undefined : { end: { from: this.#startStep, to: this.#endStep } },
+      goal: span().to === undefined ? undefined : { end: span() },
       is_still: prefersStill(),
       // A host may wait for the `step` event of any step. A run with sliders has too many for that.
       shows_every_step: !this.#hasSliders,
@@ -470,7 +475,9 @@ export class Figure {
     this.#isAsking = true;
     try {
       if ((await inTurn(() => this.#advance(manner()))) || this.#pauses !== pauses) return;
-      if (!this.#asked.loop) return this.pause();
+      const loops = this.#asked.loop && !this.#storySpan;
+      this.#storySpan = undefined;
+      if (!loops) return this.pause();
       await new Promise((done) => setTimeout(done, LOOP_MS));
       await inTurn(() => this.#moveTo(this.#startStep));
     } catch (error) {
@@ -722,7 +729,19 @@ export class Figure {
     if (!this.#story.element.parentNode) this.#parts.more.after(this.#story.element);
     const hasControls = controls !== "none";
     const seek = hasControls && views.length > 1 ? (step) => void this.seek(step) : undefined;
-    this.#story.configure({ view, hasControls, seek });
+    const play = hasControls && views.includes("stage") ? (from, to) => void this.#playStory(from, to) : undefined;
+    this.#story.configure({ view, hasControls, seek, play });
+  }
+
+  async #playStory(from, to) {
+    const arrived = this.seek(from);
+    const pauses = this.#pauses;
+    const step = await arrived;
+    // The reader may have asked for something else meanwhile.
+    if (this.#pauses !== pauses) return;
+    this.#storySpan = { from: step, to: Math.min(to, this.#endStep ?? to) };
+    this.#parts.stage.scrollIntoView({ block: "nearest" });
+    this.play();
   }
 
   /** Parties and messages can be selected where the fault buttons or the inspector use the selection. A group can always be opened and closed. */

@@ -114,13 +114,16 @@ export interface Review {
 export interface StoryOptions {
   /** The step to explain, counted from 1. Without one, the run's failure. */
   step?: number;
-  /** Whether the diagram also has the messages that do not matter. */
+  /** Whether the diagram also has the messages that do not matter, and the passages have the full narration. */
   all?: boolean;
 }
 
 /** How a run came to a failure or to a step. */
 export interface Story {
+  /** What went wrong, or which step is explained. */
   headline: string;
+  /** The broken rule that is to blame, or else what is known about why it can happen. It may be empty. */
+  cause?: string;
   /** The cluster, its options and its faults, in one line. */
   summary: string;
   /** The parties that appear, from left to right. */
@@ -128,6 +131,8 @@ export interface Story {
   passages: StoryPassage[];
   /** The violated properties, and how many of the messages are shown. */
   footer: string;
+  /** The cursor position before its first step. */
+  start_step?: number;
   /** The step at which it ends. */
   step: number;
   /** Whether it ends in a failure that a client sees. */

@@ -24,6 +24,8 @@ interface Options {
   hasControls: boolean;
   /** Goes to a passage's step. Undefined if no other view would show it. */
   seek?: (step: number) => void;
+  /** Plays from one step to another. Undefined without a stage. */
+  play?: (from: number, to: number) => void;
 }
 
 export const STORY_STYLE = `
@@ -44,7 +46,7 @@ figure > .story { position: static; flex: 0 1 auto; block-size: auto; min-block-
 .passage:is(.is-rule, .is-failure) .number { border-color: var(--bad); background: var(--bad); color: var(--on-bad); }
 .passage.is-subject { background: var(--marker); }
 @container (inline-size < 620px) { .story-lanes, .passage { grid-template-columns: minmax(0, 1fr); } }
-@media print { .story-foot button { display: none; } }
+@media print { :is(.story-head, .story-foot) button { display: none; } }
 `;
 
 function picture(className: string, list: Picture | undefined): HTMLElement {
@@ -54,7 +56,9 @@ function picture(className: string, list: Picture | undefined): HTMLElement {
 
 export class StoryView {
   readonly element = html("div", { className: "story palette", role: "group", tabIndex: 0 });
-  readonly #head = html("div", { className: "story-head" });
+  readonly #lead = html("div");
+  readonly #watch = html("button", { type: "button" });
+  readonly #head = html("div", { className: "story-head" }, this.#lead);
   /** It has the diagram's width and no height, so drawing the diagram does not resize it. */
   readonly #ruler = html("div", { className: "story-ruler" });
   readonly #header = html("div", { className: "strip" });
@@ -116,14 +120,19 @@ export class StoryView {
   #write(drawn: Drawn | null, otherwise: string, lang: string): void {
     const [story, layout] = [drawn?.story, drawn?.layout];
     const small = (text?: string) => (text ? [html("p", {}, html("small", {}, text))] : []);
-    this.#head.replaceChildren(html("strong", {}, story?.headline ?? otherwise), ...small(story?.summary));
+    const cause = story?.cause ? [html("p", {}, story.cause)] : [];
+    this.#lead.replaceChildren(html("strong", {}, story?.headline ?? otherwise), ...cause, ...small(story?.summary));
     this.#header.replaceChildren(picture("", layout?.header));
     this.#passages.replaceChildren(...(story?.passages ?? []).map((passage, index) => this.#passage(passage, index + 1, layout?.strips[index], lang)));
     this.#notes.replaceChildren(picture("", layout?.key), ...small(story?.footer), ...small(story?.restored?.outcome));
     Object.assign(this.#showAll, { textContent: say(lang, "show_all"), ariaPressed: String(this.#showsAll) });
     // A button that stays keeps the focus.
-    if (!this.#options.hasControls || !(story?.omits_messages || this.#showsAll)) this.#showAll.remove();
+    if (!this.#options.hasControls || !story) this.#showAll.remove();
     else if (!this.#showAll.parentNode) this.#foot.append(this.#showAll);
+    const { play } = this.#options;
+    if (!play || !story) return this.#watch.remove();
+    Object.assign(this.#watch, { textContent: say(lang, "watch_run"), onclick: () => play(story.start_step ?? 0, story.step) });
+    if (!this.#watch.parentNode) this.#head.append(this.#watch);
   }
 
   #passage({ kind, label, text, step }: StoryPassage, number: number, strip: Picture | undefined, lang: string): HTMLElement {

@@ -27,7 +27,7 @@ const say = speaker({
   order: ["Suggested order of the courses", "建议的学习顺序"],
   orderText: ["Start with the foundations. After the first five courses, take the others in any order.", "从基础课程开始。学完前五门之后，其余课程可以按任意顺序学习。"],
   labs: ["Write your own node", "编写你自己的节点"],
-  labsText: ["Implement a protocol in JavaScript, in the browser. When a check fails, you get the story of that run.", "在浏览器中用 JavaScript 实现一个协议。检查失败时，你会看到那次运行的故事。"],
+  labsText: ["Implement a protocol in JavaScript, in the browser. When a check fails, you get the story of that run.", "在浏览器中用 JavaScript 实现一个协议。检查失败时，你会看到那次运行的复盘。"],
   lessons: ["{0} lessons", "{0} 节课"],
   lesson: ["1 lesson", "1 节课"],
 });

@@ -135,7 +135,7 @@ fn more_items(lang: Lang) -> Vec<Item> {
         dialog(word!(lang, "Analyze …", "分析……"), Dialog::Analysis),
         dialog(word!(lang, "Chaos experiment …", "混沌实验……"), Dialog::Experiment),
         dialog(word!(lang, "Check a Jepsen history …", "检查 Jepsen 历史记录……"), Dialog::History),
-        Item::new(word!(lang, "Story of this run", "这次运行的故事"), Ask::Story(StoryRequest::default())),
+        Item::new(word!(lang, "Story of this run", "这次运行的复盘"), Ask::Story(StoryRequest::default())),
         dialog(word!(lang, "Break a rule …", "破坏规则……"), Dialog::Rules),
         dialog(word!(lang, "Cluster setup …", "集群配置……"), Dialog::Setup).apart(),
         dialog(word!(lang, "Conditions …", "环境……"), Dialog::Conditions),

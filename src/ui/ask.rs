@@ -70,8 +70,8 @@ pub enum Ask {
     Story(StoryRequest),
     /// Opens a link, and shows the story of its failure.
     OpenStory(String),
-    /// Leaves the story, and plays the run in Watch from its start.
-    WatchRun,
+    /// Leaves the story, and plays the run in Watch from one cursor position to another.
+    WatchRun(u32, u32),
     /// Plays the story's faults with its broken rules restored.
     ReplayRestored,
     /// Saves the story.

@@ -90,15 +90,18 @@ pub(crate) fn StoryView(props: &StoryViewProps) -> Html {
     let passages = story.map(|story| story.passages.as_slice()).unwrap_or_default();
     html! {
         <div class="story-view">
-            <section class="story-scroller" ref={scroller} tabindex="0" aria-label={word!(lang, "Story", "故事")}>
+            <section class="story-scroller" ref={scroller} tabindex="0" aria-label={word!(lang, "Story", "复盘")}>
                 <div class="story-head">
                     <div>
                         <h2>{ story.map_or(no_story, |story| story.headline.as_str()).to_owned() }</h2>
+                        if let Some(story) = story.filter(|story| !story.cause.is_empty()) {
+                            <p class="story-cause">{ story.cause.clone() }</p>
+                        }
                         if let Some(story) = story { <p>{ story.summary.clone() }</p> }
                         if telling.found_no_failure {
                             <p>{ word!(lang,
                                 "No failure was found in this run, so the story is about the current step.",
-                                "这次运行中未发现失败，因此故事讲述的是当前这一步。") }</p>
+                                "这次运行中未发现失败，因此复盘的是当前这一步。") }</p>
                         }
                     </div>
                     { picture("story-key", pictures.key.as_ref()) }
@@ -163,9 +166,11 @@ fn actions(ui: &Ui, telling: &Telling) -> Html {
     html! {
         <div class="story-actions">
             <div>
-                <button type="button" class="boxed story-watch" onclick={ui.on(Ask::WatchRun)}>
-                    { icon(Icon::Play) }{ word!(lang, "Watch this run", "观看这次运行") }
-                </button>
+                if let Some(story) = story {
+                    <button type="button" class="boxed story-watch" onclick={ui.on(Ask::WatchRun(story.start_step, story.step))}>
+                        { icon(Icon::Play) }{ word!(lang, "Watch this run", "演示这次运行") }
+                    </button>
+                }
                 if story.is_some_and(|story| story.restored.is_some()) {
                     <button type="button" class="boxed" onclick={ui.on(Ask::ReplayRestored)}>
                         { word!(lang, "Replay with the rule restored", "恢复规则后重放") }
@@ -180,11 +185,9 @@ fn actions(ui: &Ui, telling: &Telling) -> Html {
             if let Some(story) = story {
                 <div>
                     <p role="status">{ story.footer.clone() }</p>
-                    if story.omits_messages || request.shows_all {
-                        <button type="button" class="boxed" aria-pressed={request.shows_all.to_string()} onclick={ui.on(Ask::Story(toggled))}>
-                            { word!(lang, "Show all", "显示全部") }
-                        </button>
-                    }
+                    <button type="button" class="boxed" aria-pressed={request.shows_all.to_string()} onclick={ui.on(Ask::Story(toggled))}>
+                        { word!(lang, "Show all", "显示全部") }
+                    </button>
                     <button type="button" class="boxed" aria-label={word!(lang, "Export as SVG", "导出为 SVG")}
                         title={word!(lang, "Export as SVG", "导出为 SVG")} onclick={ui.on(Ask::ExportStory(StoryFormat::Svg))}>{ "SVG" }</button>
                     <button type="button" class="boxed" aria-label={word!(lang, "Export as Mermaid", "导出为 Mermaid")}

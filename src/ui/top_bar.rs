@@ -139,7 +139,7 @@ fn mode_switch(props: &TopBarProps) -> Html {
             onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
             if props.shows_story || props.has_failure {
                 <button type="button" aria-pressed={props.shows_story.to_string()} title={word!(lang, "How the run came to its failure", "这次运行如何走向失败")}
-                    onclick={(!props.shows_story).then(|| ui.on::<MouseEvent>(Ask::Story(StoryRequest::default())))}>{ word!(lang, "Story", "故事") }</button>
+                    onclick={(!props.shows_story).then(|| ui.on::<MouseEvent>(Ask::Story(StoryRequest::default())))}>{ word!(lang, "Story", "复盘") }</button>
             }
             { button(Mode::Watch, watch, word!(lang, "A large stage and one sentence", "大舞台和一句解说")) }
             { button(Mode::Inspect, word!(lang, "Inspect", "检查"), word!(lang, "Add the message diagram, tables and other panels", "同时显示时空图、表格和其他面板")) }

@@ -61,7 +61,7 @@ export class TapePanel {
         open(original);
       };
       status.textContent = failure ? say(`“${failure.property}” is violated at step ${count(failure.step)}.`, `第 ${count(failure.step)} 步违反了“${failure.property}”。`) : (undecided ?? say("Every property holds in this run.", "这次运行中所有性质都成立。"));
-      const buttons = html("p", { className: "button-row" }, button(say("Show the story", "查看经过"), reveal(openStory), "strong"), button(say("Go to that step", "跳到该步"), reveal(openRun)));
+      const buttons = html("p", { className: "button-row" }, button(say("Show the story", "查看复盘"), reveal(openStory), "strong"), button(say("Go to that step", "跳到该步"), reveal(openRun)));
       this.#text.append(...(failure ? [html("p", { className: "lab-reason" }, failure.text), buttons] : []), propertyList(report), ...description(tape, report));
     } catch (error) {
       [this.#shown, status.textContent] = ["", (error as Error).message];

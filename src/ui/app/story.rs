@@ -34,7 +34,7 @@ pub(super) fn leaves_story(ask: &Ask) -> bool {
     needs_inspect(ask)
         || matches!(
             ask,
-            Ask::Player(_) | Ask::Next { .. } | Ask::Again | Ask::Mode(_) | Ask::Present | Ask::WatchRun
+            Ask::Player(_) | Ask::Next { .. } | Ask::Again | Ask::Mode(_) | Ask::Present | Ask::WatchRun(..)
         )
 }
 
@@ -97,7 +97,7 @@ impl Page {
             let step = run.state().cursor;
             let text =
                 say!(lang, "“{property}” is violated at step {step}.", "第 {step} 步违反了“{property}”。");
-            let offer = (word!(lang, "Read the story", "阅读故事"), Ask::Story(StoryRequest::default()));
+            let offer = (word!(lang, "Read the story", "查看复盘"), Ask::Story(StoryRequest::default()));
             self.toast_with(text, vec![offer]);
         }
     }
@@ -107,12 +107,15 @@ impl Page {
         self.opened_at_failure || self.shot.tape.marks.iter().any(|mark| mark.kind == MarkKind::Violation)
     }
 
-    /// Plays the run in Watch from its start.
-    pub(super) async fn watch_run(&mut self) {
+    /// Plays the run in Watch, and stops at `to`.
+    pub(super) async fn watch_run(&mut self, from: u32, to: u32) {
         self.set_mode(Mode::Watch).await;
-        self.command(Command::First).await;
+        self.command(Command::SeekTo(from)).await;
         // The URL is not written during playback.
         self.save().await;
+        if let Some(run) = self.run.clone() {
+            run.stop_at(to).await;
+        }
         self.command(Command::Play).await;
     }
 

@@ -210,8 +210,8 @@ impl Page {
             Ask::OpenStory(link) => {
                 self.open_with(Wanted::text(link), Entry::New, Sequel::Story(StoryRequest::default())).await
             }
-            Ask::WatchRun => {
-                self.watch_run().await;
+            Ask::WatchRun(from, to) => {
+                self.watch_run(from, to).await;
                 true
             }
             Ask::ReplayRestored => self.replay_restored().await,

@@ -49,6 +49,34 @@ test("a story shows the rule and the failure, is exported, and leads to its step
   await expect(page).toHaveURL(/\?view=story#/);
 });
 
+const lastStep = async (root) => Number((await root.locator(".passage button").last().getAttribute("title")).replace(/\D/g, ""));
+
+test("the harm and its cause are on the first screen, and the story plays up to the harm", async ({ page }) => {
+  await openPage(page, `./?view=story#${FAILING}`);
+  await expect(page.getByRole("heading", { name: /was committed, but/ })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText("The cause: A leader commits")).toBeInViewport({ ratio: 1 });
+  const step = await lastStep(page);
+  await press(button(page, "Watch this run"), "key");
+  await expect.poll(() => stepNow(page), { timeout: 100_000 }).toBe(step);
+  await expect(page.locator(".play")).toHaveAccessibleName("Play");
+  expect(await stepNow(page)).toBe(step);
+});
+
+test("the element plays a story on its stage, and stops at its end", async ({ page, site }) => {
+  const body = `<lamplight-cluster scenario="${FAILING}" views="stage story:20" speed="4"></lamplight-cluster>`;
+  const docs = await serveDocs({ body, script: `${site.url}embed/lamplight.js` });
+  try {
+    await page.goto(docs.url);
+    const widget = page.locator("lamplight-cluster");
+    await expect(button(widget, "Watch this run")).toBeVisible();
+    const paused = widget.evaluate((element) => new Promise((done) => element.addEventListener("pause", () => done(element.state().place.step))));
+    await button(widget, "Watch this run").press("Enter");
+    expect(await paused).toBe(20);
+  } finally {
+    await docs.close();
+  }
+});
+
 test("the run is replayed with its rule restored, and Back returns to the story", async ({ page }) => {
   await openPage(page, `./?view=story#${FAILING}`);
   await expect(page.locator(".story-outcome")).toContainText("violate no property");
@@ -110,7 +138,7 @@ test.describe("on a phone, in Chinese and dark", () => {
 
   test("each passage is above its strip, and nothing is wider than the window", async ({ page }) => {
     await openPage(page, `./?view=story#${FAILING}`);
-    await expect(page.locator(".passage.is-rule").first()).toContainText("规则");
+    await expect(page.locator(".passage.is-rule").first()).toContainText("缺陷在此触发");
     const [text, strip] = await lastPassage(page);
     expect(strip.y).toBeGreaterThanOrEqual(text.y + text.height - 1);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(375);
