@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lamplight::registry::{PROTOCOLS, catalogue, open};
+use lamplight::scene::registry::{PROTOCOLS, catalogue, open};
 use lamplight_scene::player::Player;
 use lamplight_scene::story::{Row, Story, StoryRequest};
 use lamplight_scene::{Command, Lang};
@@ -13,6 +13,7 @@ fn found_runs() -> impl Iterator<Item = (&'static str, &'static str)> {
 
 fn story(source: &str, lang: Lang) -> Story {
     open(source)
+        .ok()
         .unwrap()
         .story(StoryRequest::default(), lang)
         .unwrap_or_else(|| panic!("{source} has no story"))
@@ -36,7 +37,7 @@ fn words(story: &Story) -> usize {
 
 #[test]
 fn the_median_story_has_at_most_150_words() {
-    let protocols = BTreeSet::from_iter(sources().iter().map(|source| open(source).unwrap().protocol()));
+    let protocols = BTreeSet::from_iter(sources().iter().map(|source| open(source).ok().unwrap().protocol()));
     assert_eq!(protocols.len(), PROTOCOLS.len());
     let mut counts = Vec::from_iter(sources().iter().map(|source| words(&story(source, Lang::En))));
     counts.sort_unstable();
@@ -89,7 +90,7 @@ fn a_story_opens_with_the_harm_and_its_cause() {
 #[test]
 fn a_story_plays_up_to_its_harm_and_the_run_can_go_on() {
     for (name, link) in found_runs() {
-        let (story, mut player) = (story(link, Lang::En), Player::new(open(link).unwrap()));
+        let (story, mut player) = (story(link, Lang::En), Player::new(open(link).ok().unwrap()));
         player.set_beats(Some(Lang::En));
         player.apply(Command::SeekTo(story.start_step), Lang::En).unwrap();
         player.stop_at(story.step);
@@ -105,12 +106,12 @@ fn a_story_plays_up_to_its_harm_and_the_run_can_go_on() {
 
 #[test]
 fn a_shrunk_run_has_plain_values() {
-    let file = open("paxos/forgotten?step=200").unwrap().json();
+    let file = open("paxos/forgotten?step=200").ok().unwrap().json();
     let file = file.replace(r#""coffee""#, r#""灯 \"v\"""#).replace(r#""tea""#, r#""""#);
     assert!(story(&file, Lang::En).headline.contains('灯'));
     let mut job = lamplight_search::Job::shrink::<lamplight_paxos::Synod>(&file, 5_000, Lang::En).unwrap();
     while !job.advance(50_000) {}
     let progress = serde_json::to_value(job.progress(Lang::En)).unwrap();
-    let shrunk = open(&format!("#{}", progress["result"]["link"].as_str().unwrap())).unwrap().json();
+    let shrunk = open(&format!("#{}", progress["result"]["link"].as_str().unwrap())).ok().unwrap().json();
     assert!(shrunk.contains("coffee") && !shrunk.contains('灯') && !shrunk.contains(r#""""#), "{shrunk}");
 }

@@ -68,7 +68,7 @@ fn finding(history: &[StoreOperation], step: u32) -> Option<Finding> {
     evidence.extend(operations.iter().map(line));
     let ends = operations.iter().flat_map(|it| [Some(it.asked), it.answered.as_ref().map(|it| it.0)]);
     let related_steps = ends.flatten().filter(|related| *related < step).collect();
-    Some(Finding { checker: Checker::History, step, evidence, related_steps })
+    Some(Finding { checker: Checker::History, rule: None, step, evidence, related_steps })
 }
 
 fn shown(json: Option<&str>) -> String {

@@ -50,6 +50,11 @@ impl<P: Portray> Names for Roles<'_, P> {
     }
 }
 
+/// True for `clients`, but not for `Redis`.
+pub(crate) fn is_plural(role: &str) -> bool {
+    role.ends_with('s') && role.starts_with(char::is_lowercase)
+}
+
 /// The role names of a cluster of `nodes` nodes. A [`Portray::name_of`] that is not the address counts as one.
 pub fn role_names<P: Portray>(nodes: u16, options: &P::Options) -> RoleNames {
     let own_name =

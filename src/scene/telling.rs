@@ -3,6 +3,8 @@
 use lamplight_scenario::problems::refusal::named_hindrance;
 pub use lamplight_scenario::problems::refusal::problem_text;
 
+use lamplight_scenario::names::as_name;
+
 use super::Lang;
 use super::detail::Detail;
 use super::model::{Sentence, SourceSpot};
@@ -228,6 +230,14 @@ pub fn named_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> Stri
     names::sentence(names, &|names| plain_act::<P>(act, names))
 }
 
+/// A node as the subject of a fault. One node can stand for many, as `clients` does, and then its machine fails.
+pub(crate) fn machine(node: NodeId, names: &dyn Names) -> String {
+    match names.role(node).filter(|role| names::is_plural(role)) {
+        Some(role) => as_name(&say!(names.lang(), "the {role}' machine", "{role}")),
+        None => names.of(node),
+    }
+}
+
 fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
     use Intervention as I;
     let lang = names.lang();
@@ -235,7 +245,7 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
     let party = |address: &Address| names.party(*address);
     match act {
         I::Crash { node, unsent: unsent @ 1.., .. } => {
-            let node = name(node);
+            let node = machine(*node, names);
             let s = plural(*unsent);
             say!(
                 lang,
@@ -244,7 +254,7 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
             )
         }
         I::Crash { node, unsynced, .. } => {
-            let node = name(node);
+            let node = machine(*node, names);
             match unsynced {
                 Unsynced::Torn => say!(lang, "{node} crashes.", "{node} 崩溃。"),
                 Unsynced::Lost => {
@@ -264,15 +274,15 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
             }
         }
         I::Restart { node } => {
-            let node = name(node);
+            let node = machine(*node, names);
             say!(lang, "{node} restarts from its disk.", "{node} 重启，从磁盘恢复状态。")
         }
         I::Pause { node } => {
-            let node = name(node);
+            let node = machine(*node, names);
             say!(lang, "{node} is paused.", "{node} 被暂停。")
         }
         I::Resume { node } => {
-            let node = name(node);
+            let node = machine(*node, names);
             say!(lang, "{node} resumes.", "{node} 恢复运行。")
         }
         I::Cut { from, to, both_ways } => {

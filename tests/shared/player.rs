@@ -584,11 +584,11 @@ fn a_restart_does_not_revive_a_message_that_was_shown_to_die() {
     let mut player = player();
     player.set_glides(true);
     player.set_beats(Some(Lang::En));
-    run_to_its_end(&mut player, Command::Seek(60));
+    run_to_its_end(&mut player, Command::SeekTo(60));
     run(&mut player, crash());
     let lost = (0..2_000).find_map(|_| {
         player.tick(FRAME_US);
-        let traffic = player.frame(Layouts::Both, Lang::En).traffic;
+        let traffic = player.frame(Layouts::Both, Lang::En).annotations.traffic;
         let pending = player.bench().traffic();
         let mut dead =
             traffic.tokens.iter().filter(|token| token.state == TokenState::Lost).map(|token| token.id);

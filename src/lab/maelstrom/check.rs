@@ -36,7 +36,7 @@ impl Call {
     fn contradicts(&self, earlier: Option<&Call>, evidence: String) -> Option<Finding> {
         let steps = earlier.into_iter().flat_map(|it| [it.asked, it.ended]).chain([self.asked]);
         let related_steps = steps.filter(|step| *step < self.ended).collect();
-        Some(Finding { checker: Checker::History, step: self.ended, evidence, related_steps })
+        Some(Finding { checker: Checker::History, rule: None, step: self.ended, evidence, related_steps })
     }
 
     /// Whether a read can have seen this update.
@@ -226,7 +226,7 @@ fn store(log: &OperationLog<Foreign>, steps: u32, lang: Lang) -> Findings {
     let ends = cited.iter().flat_map(|it| [Some(it.asked), it.answered.as_ref().map(|it| it.0)]);
     let related_steps = ends.flatten().filter(|related| *related < step).collect();
     Findings {
-        found: vec![Finding { checker: Checker::History, step, evidence, related_steps }],
+        found: vec![Finding { checker: Checker::History, rule: None, step, evidence, related_steps }],
         gaps: Vec::new(),
     }
 }

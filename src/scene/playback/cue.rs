@@ -63,7 +63,7 @@ impl Parties {
         };
         // One node can stand for many, as `clients` does.
         let role = all.first().and_then(|party| names.role(party.node()?));
-        let is_plural = role.is_some_and(|role| role.ends_with('s') && role.starts_with(char::is_lowercase));
+        let is_plural = role.is_some_and(|role| crate::names::is_plural(&role));
         Parties { text, is_one: count == 1 && !is_plural }
     }
 

@@ -105,7 +105,7 @@ impl Failures {
 /// Failures in the same step share a turn.
 fn add(turns: &mut Vec<Turn>, verdict: &Verdict, label: &'static str, text: String, lang: Lang) {
     let index = verdict.step.saturating_sub(1);
-    let warning = Some(say!(lang, "violates {}", "违反{}", verdict.property));
+    let warning = Some(say!(lang, "violates “{}”", "违反“{}”", verdict.property));
     match turns.iter_mut().find(|turn| turn.index == index && turn.kind == PassageKind::Failure) {
         Some(turn) => {
             (turn.label, turn.after, turn.warning) =

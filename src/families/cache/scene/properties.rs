@@ -74,18 +74,18 @@ pub(super) fn violation_text(violation: &Violation, lang: Lang) -> (String, Stri
                 // The monitor sees the database's mark, not the acknowledgments that should back it.
                 Guarantee::ReadAfterInvalidation => say!(
                     lang,
-                    "{read}, but the database had marked the invalidation for v{required} as complete before it began.",
+                    "{read}, but the database had marked the invalidation for v{required} as complete before the read began.",
                     "{read}，但在它开始之前，数据库已把 v{required} 的失效通知标记为完成。"
                 ),
                 // The acknowledgment may not have reached the writer yet.
                 Guarantee::ReadAfterWriteUnlessLost => say!(
                     lang,
-                    "{read}, but a cache node had acknowledged v{required} before it began.",
+                    "{read}, but a cache node had acknowledged v{required} before the read began.",
                     "{read}，但在它开始之前，缓存节点已确认 v{required}。"
                 ),
                 Guarantee::ReadAfterWrite | Guarantee::Expiry => say!(
                     lang,
-                    "{read}, but v{required} was acknowledged before it began.",
+                    "{read}, but v{required} was acknowledged before the read began.",
                     "{read}，但在它开始之前 v{required} 已被确认。"
                 ),
             };

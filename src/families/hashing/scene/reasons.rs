@@ -637,7 +637,7 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             word!(lang, "No acknowledged write is lost", "已确认的写入不丢失").to_owned(),
             say!(
                 lang,
-                "The initial value at {} is gone. Lost disks do not explain it: {lost} of its disks were lost, and W = {needed}.",
+                "The initial value at {} is gone, although W = {needed} disks should have held it and only {lost} failed.",
                 "{} 处的初始值丢失，而存有它的磁盘只丢失了 {lost} 块（W = {needed}）。",
                 at(position)
             ),
@@ -646,7 +646,7 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             word!(lang, "No acknowledged write is lost", "已确认的写入不丢失").to_owned(),
             say!(
                 lang,
-                "An acknowledged write at {} is gone. Lost disks do not explain it: {lost} of its disks were lost, and W = {needed}.",
+                "An acknowledged write at {} is gone, although W = {needed} disks should have held it and only {lost} failed.",
                 "{} 处已确认的写入丢失，而存有它的磁盘只丢失了 {lost} 块（W = {needed}）。",
                 at(position)
             ),

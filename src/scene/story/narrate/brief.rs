@@ -31,7 +31,7 @@ impl<P: Portray> Narrator<'_, P> {
                 })
             }
             Happening::Intervention { act: Intervention::Restart { node }, .. } if !is_rule_step => {
-                Some(say!(lang, "{} restarts.", "{} 重启。", names.of(*node)))
+                Some(say!(lang, "{} restarts.", "{} 重启。", crate::telling::machine(*node, names)))
             }
             Happening::Input { .. } if !record.is_intervention() => {
                 let leading = telling::leading_effect(&detail.effects)?;

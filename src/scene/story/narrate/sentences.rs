@@ -24,7 +24,9 @@ impl<P: Portray> Narrator<'_, P> {
             Happening::Intervention { act: Intervention::Crash { node, unsent: 0, .. }, .. }
                 if !has_unsynced =>
             {
-                names::sentence(&self.names, &|names| say!(lang, "{} crashes.", "{} 崩溃。", names.of(*node)))
+                names::sentence(&self.names, &|names| {
+                    say!(lang, "{} crashes.", "{} 崩溃。", telling::machine(*node, names))
+                })
             }
             Happening::Intervention {
                 act: act @ Intervention::Crash { unsynced: Unsynced::Lost, unsent, .. },
@@ -42,7 +44,7 @@ impl<P: Portray> Narrator<'_, P> {
                 let reason = telling::leading_effect(&detail.effects)
                     .map(|it| names::sentence(&self.names, &|names| P::named_reason(&it.why, *node, names)));
                 let restart = names::sentence(&self.names, &|names| {
-                    say!(lang, "{} restarts.", "{} 重启。", names.of(*node))
+                    say!(lang, "{} restarts.", "{} 重启。", telling::machine(*node, names))
                 });
                 join([restart.as_str(), &reason.unwrap_or_default()], lang)
             }
