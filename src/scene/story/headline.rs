@@ -1,5 +1,7 @@
 //! The sentence that opens the story of a failure: what went wrong, in the clients' terms if they saw it.
 
+use lamplight_check::rule::RuleKind;
+
 use super::hints::{Harm, Operation, WrongResponse};
 use crate::model::Tone;
 use crate::names::{self, Names};
@@ -56,6 +58,13 @@ pub(super) fn of<P: Portray>(
             "The cluster does not settle, although no fault remains.",
             "故障已全部消除，集群却没有收敛。"
         ))),
+        (VerdictKind::Durability, _) if verdict.rule.is_some_and(|rule| rule.kind == RuleKind::Model) => {
+            Some(partial(say!(
+                lang,
+                "A node departs from the protocol's reference model.",
+                "有节点的行为偏离了协议的参考模型。"
+            )))
+        }
         (VerdictKind::Durability, _) => Some(partial(say!(
             lang,
             "A node takes a step that the protocol forbids.",
