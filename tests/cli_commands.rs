@@ -255,8 +255,8 @@ fn a_check_that_finds_something_exits_with_1_and_prints_a_link_that_shows_it() {
     let report = text(&done.stdout);
     let at = report.lines().position(|line| line.trim_start().starts_with("seed ")).unwrap();
     let (what, link) = (report.lines().nth(at).unwrap(), report.lines().nth(at + 1).unwrap().trim());
-    // A second vote is seen on the disk before it elects anybody.
-    assert!(what.contains("guarantee raft/") && what.contains("vote"), "{what}");
+    // The model sees a second vote before it reaches the disk.
+    assert!(what.contains("model rule raft/elections") && what.contains("vote"), "{what}");
     let at_step = what.split_once("step ").and_then(|(_, rest)| rest.split_once(':')).unwrap().0;
     assert_eq!(field(&output(&["run", link]), "steps"), at_step);
     let lines = trace(&[link]);

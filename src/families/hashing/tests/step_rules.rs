@@ -71,6 +71,8 @@ fn expect_violation(text: &str, options: Options, doctor: Doctor<Dynamo>) {
     let workload = Some(Workload { keys: 1, think_us_mean: 1_000, ..Workload::default() });
     let mut setup = ClusterSetup { nodes: 3, clients: 3, options, workload, ..ClusterSetup::default() };
     setup.network.loss_ppm = 200_000;
+    // Otherwise the clients mostly wait for lost messages, while anti-entropy repairs the replicas.
+    setup.client.timeout_us = 20_000;
     let mut cluster = Cluster::new(setup.into(), 0);
     let mut watcher = Doctored::new(&cluster, doctor);
     (0..6_000).for_each(|_| drop(cluster.step(&mut Scratch::default(), &mut watcher)));
