@@ -523,7 +523,7 @@ impl Page {
                     Sequel::Nothing => {}
                     Sequel::Story(request) => self.open_story(*request).await,
                     Sequel::Play(remark) => {
-                        self.watch_run().await;
+                        self.watch_run(0, None).await;
                         self.toast(remark.clone());
                     }
                 }

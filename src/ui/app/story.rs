@@ -108,12 +108,12 @@ impl Page {
     }
 
     /// Plays the run in Watch, and stops at `to`.
-    pub(super) async fn watch_run(&mut self, from: u32, to: u32) {
+    pub(super) async fn watch_run(&mut self, from: u32, to: Option<u32>) {
         self.set_mode(Mode::Watch).await;
         self.command(Command::SeekTo(from)).await;
         // The URL is not written during playback.
         self.save().await;
-        if let Some(run) = self.run.clone() {
+        if let Some((run, to)) = self.run.clone().zip(to) {
             run.stop_at(to).await;
         }
         self.command(Command::Play).await;

@@ -211,7 +211,7 @@ impl Page {
                 self.open_with(Wanted::text(link), Entry::New, Sequel::Story(StoryRequest::default())).await
             }
             Ask::WatchRun(from, to) => {
-                self.watch_run(from, to).await;
+                self.watch_run(from, Some(to)).await;
                 true
             }
             Ask::ReplayRestored => self.replay_restored().await,
