@@ -25,6 +25,11 @@ export function openStageMenu(parent: Element, { x, y }: DOMPoint, buttons: HTML
     return html("button", { type: "button", role: "menuitem", onclick }, button.textContent);
   });
   menu.append(...items);
+  // A popover does not return the focus to an element in a shadow tree by itself.
+  const opener = parent.querySelector<SVGElement>(":focus");
+  menu.onbeforetoggle = () => {
+    if (menu.matches(":focus-within")) opener?.focus({ preventScroll: true });
+  };
   menu.ontoggle = ({ newState }) => {
     if (newState === "closed") menu.remove();
   };

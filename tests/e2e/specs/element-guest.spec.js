@@ -32,8 +32,11 @@ test("keys that operate the figure do not reach the document, and others do", as
   await press(undefined, "ArrowRight", 3);
   await press(figure.getByRole("button", { name: /^n2,/ }), "ArrowLeft", 2);
   await press(undefined, "Space", 2);
-  await expect(figure.getByRole("button", { name: "Crash n2" })).toBeVisible();
-  await press(undefined, "Escape", 2);
+  await expect(figure.getByRole("menuitem", { name: "Crash n2" })).toBeFocused();
+  await press(undefined, "ArrowDown", 2);
+  await figure.locator("figcaption").click();
+  await expect(figure.getByRole("menu")).toHaveCount(0);
+  await press(figure.getByRole("button", { name: "Crash n2" }), "Escape", 2);
   expect(await page.evaluate(() => window.keys)).toEqual(["Escape", "Escape"]);
 });
 
