@@ -54,12 +54,15 @@ fn a_merge_names_what_is_missing_or_does_not_belong() {
     fs::write(folder.join("cut.json"), &whole[..whole.len() / 2]).unwrap();
     fs::write(folder.join("newer.json"), whole.replace("\"check_report\":1", "\"check_report\":2")).unwrap();
     fs::write(folder.join("edited.json"), whole.replace("\"runs\":3", "\"runs\":4")).unwrap();
+    fs::write(folder.join("narrow.json"), whole.replace("\"job\":{", "\"job\":{\"guarantees_only\":true,"))
+        .unwrap();
     for (files, error) in [
         ("0.json empty.json 2.json 3.json", "no report covers seeds 5..8 (shard 1/4)"),
         ("1.json", "no report covers seeds 3..5 (shard 0/4), 8..14 (shards 2/4 to 3/4)"),
         ("1.json half.json", "half.json (shard 0/2) and 1.json (shard 1/4) both ran seeds 5..8"),
         ("0.json 0.json", "both ran seeds 3..5"),
         ("0.json other.json", "belong to different checks: they differ in nodes"),
+        ("0.json narrow.json", "they differ in guarantees_only"),
         ("cut.json", "cut.json: not a report"),
         ("newer.json", "needs a newer version"),
         ("edited.json", "the report is damaged"),

@@ -1,5 +1,6 @@
 //! `lamplight merge`: adds up the JSON reports of `check --shard`, and finds missing and overlapping shards.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, Read, Write};
 use std::ops::Range;
@@ -112,9 +113,11 @@ fn merge(parts: Vec<Part>) -> Result<(Summary, Option<String>), String> {
 fn differing_fields(first: &Summary, second: &Summary) -> String {
     let [first, second] =
         [first, second].map(|summary| serde_json::to_value(&summary.job).unwrap_or_default());
-    let fields =
-        first.as_object().into_iter().flatten().filter(|(name, value)| second.get(name) != Some(value));
-    let names: Vec<&str> = fields.map(|(name, _)| name.as_str()).collect();
+    // Either report may leave out a field that has its default.
+    let fields: BTreeSet<&String> =
+        [&first, &second].into_iter().filter_map(Value::as_object).flat_map(|job| job.keys()).collect();
+    let names: Vec<&str> =
+        fields.into_iter().map(String::as_str).filter(|name| first.get(name) != second.get(name)).collect();
     format!("they differ in {}", names.join(", "))
 }
 
