@@ -154,9 +154,9 @@ pub fn percent_text(part: usize, whole: usize) -> String {
     format!("{}.{} %", thousandths / 10, thousandths % 10)
 }
 
-/// A multiple of the mean with two digits, computed in integers.
+/// A multiple of the mean with two digits, rounded in integers.
 pub fn ratio_text(load: usize, total: usize, members: usize) -> String {
-    let hundredths = (load * members * 100).checked_div(total).unwrap_or(0);
+    let hundredths = (load * members * 200 + total).checked_div(2 * total).unwrap_or(0);
     format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }
 
