@@ -23,6 +23,7 @@ export class DiagramFilters {
 
   /** `step` returns the cursor, and `changed` is called after each press. */
   constructor(step: () => number, changed: () => void) {
+    this.element.setAttribute("part", "filters");
     const toggle = (button: HTMLElement, flip: () => void) => {
       button.setAttribute("part", "button");
       button.addEventListener("click", () => {
