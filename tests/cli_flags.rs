@@ -120,6 +120,62 @@ fn an_experiment_takes_a_seed_settings_and_a_language() {
 }
 
 #[test]
+fn settings_replace_those_of_an_experiments_script() {
+    let printed = |latency: &str, flags: &str| {
+        let script = format!(
+            "# A comment\r\nprotocol raft\r\nset network.latency_us_min = {latency}\r\n\r\nwait 10ms"
+        );
+        let file = json!({
+            "format": 1, "scenario": script, "steady_state": {"condition": "any node leads"},
+            "faults": [{"kind": "crash", "duration": "100ms"}],
+        });
+        write("flags-scripted.json", &file.to_string());
+        let done = lamplight(&format!("experiment flags-scripted.json --seed 5 --json {flags}"));
+        let report: Value = serde_json::from_slice(&done.stdout).unwrap();
+        ["step", "time_us"].map(|field| report["runs"][0][field].as_u64().unwrap())
+    };
+    assert_ne!(printed("1ms", ""), printed("20ms", ""));
+    assert_eq!(printed("1ms", "--set network.latency_us_min=20ms"), printed("20ms", ""));
+    assert!(refusal("experiment flags-scripted.json --break vote_twise").contains("vote_twice"));
+}
+
+#[test]
+fn check_finds_the_same_violations_in_chinese() {
+    let [mut english, mut chinese] = ["en", "zh"].map(|lang| {
+        let done = lamplight(&format!("check raft --break vote_before_sync --seeds 3 --json --lang {lang}"));
+        serde_json::from_slice::<Value>(&done.stdout).unwrap()
+    });
+    for (report, is_chinese) in [(&mut english, false), (&mut chinese, true)] {
+        let violations = report["totals"]["violations"].as_array_mut().unwrap();
+        assert!(!violations.is_empty());
+        for violation in violations {
+            let text = violation["text"].take().to_string();
+            assert_eq!(text.contains(|letter| ('一'..='龥').contains(&letter)), is_chinese, "{text}");
+        }
+    }
+    assert_eq!(english, chinese);
+}
+
+#[test]
+fn grades_and_facts_are_available_as_json() {
+    assert_eq!(json("grade --json").as_array().unwrap().len(), stdout("grade").lines().count());
+    write("flags-class.csv", &format!("name,link\n=007,{}absent,\n", stdout("link raft/calm")));
+    let [one, class] = ["raft/calm", "--class flags-class.csv"].map(|input| {
+        let done = lamplight(&format!("grade raft/1-an-election {input} --json"));
+        assert_eq!(done.status.code(), Some(1));
+        serde_json::from_slice::<Value>(&done.stdout).unwrap()
+    });
+    assert_eq!(one[0]["verdict"], "not solved");
+    assert_eq!(class[0]["reason"], one[0]["reason"]);
+    assert_eq!(class[0]["cells"][0], "=007");
+    assert_eq!(class[1]["verdict"], "missing");
+
+    let facts = json("facts raft --json");
+    let term = facts[0]["node_facts"].as_array().unwrap().iter().find(|fact| fact["name"] == "term");
+    assert_eq!(term.unwrap()["type"], "number");
+}
+
+#[test]
 fn run_prints_its_verdicts_as_json_and_in_chinese() {
     let summary = json("run queue/acks-1 --json");
     assert_eq!(summary["violations"], 0);
@@ -163,11 +219,13 @@ fn every_listed_option_has_its_true_default() {
 #[test]
 fn both_kinds_of_transaction_read_both_forms_of_a_transfer() {
     for protocol in ["two-phase-commit", "transactions"] {
-        let [first, second] = ["transfer alice bob 30", "transfer 30 from alice to bob"].map(|command| {
+        let forms =
+            ["transfer alice bob 30", "transfer 30 from alice to bob", "transfer 30 from alice@n2 to bob@n3"];
+        let [first, second, third] = forms.map(|command| {
             write("flags-transfer.lamp", &format!("protocol {protocol}\nformat 2\nc1 {command}\n"));
             stdout("show flags-transfer.lamp")
         });
-        assert!(first == second && first.contains("transfer"), "{first}");
+        assert!(first == second && first == third && first.contains("transfer"), "{first}");
     }
 }
 

@@ -18,9 +18,10 @@ use self::summary::{Job, Summary, Totals, ViolatedRule, Violation, counts};
 use super::input::{self, Changes};
 use super::notices::warn_all;
 use super::progress::{Progress, interrupted};
-use super::{CliError, Ending, values};
+use super::{CliError, Ending, language_of, values};
 use crate::check::Checkable;
 use crate::check::audit::Audit;
+use crate::check::evidence::in_language;
 use crate::check::range::{Report, check_each};
 use crate::check::rule::CheckedRule;
 use crate::check::run::{Failure, Finding, Plan, Scope, Subject, run_audited};
@@ -31,7 +32,7 @@ use crate::scene::model::MarkKind;
 use crate::scene::open_run::OpenRun;
 use crate::scene::problems::errors_text;
 use crate::scene::verdict::wording::rule_name;
-use crate::scene::{Portray, Workbench};
+use crate::scene::{Portray, Workbench, say};
 use crate::sim::ClusterSetup;
 use crate::sim::digest::Digest;
 use crate::sim::random::Stream;
@@ -84,6 +85,9 @@ pub(super) struct ReportArgs {
     /// Change a setting, such as options.pre_vote=off; can be repeated. A protocol then keeps its defaults instead of drawing a setup for each seed
     #[arg(long, value_name = "PATH=VALUE", conflicts_with = "each_rule", value_parser = values::assignment)]
     set: Vec<(String, String)>,
+    /// Language of the violations and of the shrunk run: en or zh [default: en]
+    #[arg(long, value_name = "TAG")]
+    lang: Option<String>,
 }
 
 impl ReportArgs {
@@ -123,7 +127,7 @@ struct Line {
     check: Check,
 }
 
-type Check = fn(&CheckArgs, &ReportArgs, Option<Input<'_>>, &mut dyn Write) -> Result<Ending, CliError>;
+type Check = fn(&CheckArgs, &ReportArgs, Option<Input<'_>>, Lang, &mut dyn Write) -> Result<Ending, CliError>;
 
 /// A scenario to check.
 #[derive(Clone, Copy)]
@@ -159,9 +163,10 @@ pub(super) fn run_with(
     wanted: &ReportArgs,
     output: &mut dyn Write,
 ) -> Result<Ending, CliError> {
+    let lang = wanted.lang.as_deref().map_or(Lang::En, language_of);
     let changes = Changes { set: wanted.set.clone(), ..Changes::default() };
     let opened = match PROTOCOLS.iter().find(|line| line.name == args.subject) {
-        Some(line) if wanted.set.is_empty() => return (line.check)(args, wanted, None, output),
+        Some(line) if wanted.set.is_empty() => return (line.check)(args, wanted, None, lang, output),
         Some(line) => changes.default_cluster(line.name).map(|bench| (bench, None)),
         None => input::Input { scenario: args.subject.clone(), seed: None, changes: changes.clone() }
             .open_for_seeds(),
@@ -177,10 +182,10 @@ pub(super) fn run_with(
     let line = line.ok_or_else(|| CliError::Input(format!("{} cannot be checked", scenario.protocol())))?;
     let file = scenario.json();
     let input = Input { file: &file, script: script.as_deref(), changes: &changes.overrides() };
-    let ending = (line.check)(args, wanted, Some(input), output)?;
+    let ending = (line.check)(args, wanted, Some(input), lang, output)?;
     if ending == Ending::Violation
         && !wanted.json
-        && let Some(told) = shown_by_itself(scenario.as_mut())
+        && let Some(told) = shown_by_itself(scenario.as_mut(), lang)
     {
         writeln!(output, "the scenario also violates an invariant without random faults: {told}")?;
     }
@@ -188,11 +193,11 @@ pub(super) fn run_with(
 }
 
 /// The first violation that a scenario shows when nothing happens to it but what it does itself.
-fn shown_by_itself(scenario: &mut dyn Workbench) -> Option<String> {
+fn shown_by_itself(scenario: &mut dyn Workbench, lang: Lang) -> Option<String> {
     scenario.seek(scenario.cursor().max(STEPS_BY_ITSELF));
     let marks = scenario.tape(Lang::En).marks;
     let step = marks.iter().find(|mark| mark.kind == MarkKind::Violation)?.step;
-    let sentence = scenario.sentence(step, Lang::En)?;
+    let sentence = scenario.sentence(step, lang)?;
     Some(format!("step {}, {}", sentence.step, sentence.text))
 }
 
@@ -200,6 +205,7 @@ fn check_one<P: Portray + Checkable>(
     args: &CheckArgs,
     wanted: &ReportArgs,
     scenario: Option<Input<'_>>,
+    lang: Lang,
     output: &mut dyn Write,
 ) -> Result<Ending, CliError>
 where
@@ -246,41 +252,28 @@ where
     };
     let seeds = wanted.shard.map_or(job.seeds.clone(), |shard| shard.of(&job.seeds));
     let progress = Progress::start(seeds.end.saturating_sub(seeds.start), "seeds");
-    let (report, audit) =
-        check_with_progress(&subject, script.as_ref(), &seeds, plan, wanted.scope(), FAILURES_MAX, &progress);
+    let (report, audit) = check_each(seeds.clone(), FAILURES_MAX, &|| proceed(&progress), &|seed| {
+        in_language(lang, || match (&script, &subject) {
+            (Some(script), Subject::Setup(setup)) => script.check(setup, seed, plan, wanted.scope()),
+            _ => run_audited(&subject, seed, plan, wanted.scope()),
+        })
+    });
     drop(progress);
     warn_all(&script.map(Script::warnings).unwrap_or_default());
     let covered = std::iter::once(seeds.start..seeds.start + report.runs).collect();
-    let totals = totals(&report, &audit);
+    let totals = totals(&report, &audit, lang);
     print(
         &Summary { check_report: summary::FORMAT, job, shard: wanted.shard, covered, totals },
         wanted.json,
+        lang,
         output,
     )
 }
 
-/// Checks the seeds until they are done or the user presses Ctrl-C.
-fn check_with_progress<P: Portray + Checkable>(
-    subject: &Subject<P>,
-    script: Option<&Script<'_>>,
-    seeds: &Range<u64>,
-    plan: Plan,
-    scope: Scope,
-    failures_max: u64,
-    progress: &Progress,
-) -> (Report<P>, Audit)
-where
-    Subject<P>: Sync,
-    Report<P>: Send,
-{
-    let proceed = || {
-        progress.advance(1);
-        !interrupted()
-    };
-    check_each(seeds.clone(), failures_max, &proceed, &|seed| match (script, subject) {
-        (Some(script), Subject::Setup(setup)) => script.check(setup, seed, plan, scope),
-        _ => run_audited(subject, seed, plan, scope),
-    })
+/// Counts a seed, and says whether to go on: not after Ctrl-C.
+fn proceed(progress: &Progress) -> bool {
+    progress.advance(1);
+    !interrupted()
 }
 
 fn rule_named<P: Checkable>(name: &str) -> Result<u8, CliError> {
@@ -318,7 +311,9 @@ where
     for rule in P::RULES {
         let subject = Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: Some(rule.index) };
         let started = std::time::Instant::now();
-        let (report, _) = check_with_progress(&subject, None, seeds, plan, scope, u64::MAX, &progress);
+        let (report, _) = check_each(seeds.clone(), u64::MAX, &|| proceed(&progress), &|seed| {
+            run_audited(&subject, seed, plan, scope)
+        });
         let ms = started.elapsed().as_millis();
         let first = report.failures.first().map_or("-".to_owned(), |(seed, _)| seed.to_string());
         let found = report.failures.len();
@@ -357,11 +352,11 @@ fn valid_setup<P: Checkable>(subject: &Subject<P>) -> Result<ClusterSetup<P>, Cl
     Ok(setup)
 }
 
-fn totals<P: Portray + Checkable>(report: &Report<P>, audit: &Audit) -> Totals {
+fn totals<P: Portray + Checkable>(report: &Report<P>, audit: &Audit, lang: Lang) -> Totals {
     let violation = |(seed, failure): &(u64, Failure<P>)| Violation {
         seed: *seed,
         step: failure.steps,
-        text: text(&failure.finding, audit.violated_rule(*seed)),
+        text: text(&failure.finding, audit.violated_rule(*seed), lang),
         rule: audit
             .violated_rule(*seed)
             .map(|rule| ViolatedRule { name: rule.name.to_owned(), kind: rule.kind }),
@@ -379,12 +374,12 @@ fn totals<P: Portray + Checkable>(report: &Report<P>, audit: &Audit) -> Totals {
     }
 }
 
-fn print(summary: &Summary, as_json: bool, output: &mut dyn Write) -> Result<Ending, CliError> {
+fn print(summary: &Summary, as_json: bool, lang: Lang, output: &mut dyn Write) -> Result<Ending, CliError> {
     let (seeds, Totals { runs, violations, .. }) = (summary.planned(), &summary.totals);
     if as_json {
         summary.print_json(output)?;
     } else {
-        summary.print(output)?;
+        summary.print(lang, output)?;
         if interrupted() {
             writeln!(
                 output,
@@ -409,24 +404,34 @@ fn digest_of(input: &Input<'_>) -> String {
     format!("{:016x}", digest.finish())
 }
 
-fn text<P: Portray + Checkable>(finding: &Finding<P>, rule: Option<CheckedRule>) -> String {
+fn text<P: Portray + Checkable>(finding: &Finding<P>, rule: Option<CheckedRule>, lang: Lang) -> String {
     match finding {
         Finding::Invariant(violation) => {
-            let (name, facts) = P::violation_text(violation, Lang::En);
+            let (name, facts) = P::violation_text(violation, lang);
             format!("{name}: {facts}")
         }
         Finding::Clients(why) => why.replace('\n', "\n    "),
         Finding::NoProgress { client, answered } => {
-            format!("no progress: {client} received only {answered} responses after the faults were repaired")
+            say!(
+                lang,
+                "no progress: {client} received only {answered} responses after the faults were repaired",
+                "没有进展：故障修复后，{client} 只收到 {answered} 个响应"
+            )
         }
         Finding::Disk(what) => {
-            rule.map_or_else(|| what.clone(), |rule| format!("{}: {what}", rule_name(rule, Lang::En)))
+            rule.map_or_else(|| what.clone(), |rule| format!("{}: {what}", rule_name(rule, lang)))
         }
         Finding::Undecided(part) => {
-            format!("undecided: the history checker reached its work limit on {part}")
+            say!(
+                lang,
+                "undecided: the history checker reached its work limit on {part}",
+                "无法判定：历史检查器在检查 {part} 时达到了计算量上限"
+            )
         }
-        Finding::Unsettled(what) => format!("the cluster did not converge: {what}"),
-        Finding::Stopped(problem) => format!("the run stopped early: {problem}"),
+        Finding::Unsettled(what) => say!(lang, "the cluster did not converge: {what}", "集群未收敛：{what}"),
+        Finding::Stopped(problem) => {
+            say!(lang, "the run stopped early: {problem}", "运行提前终止：{problem}")
+        }
     }
 }
 

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use lamplight_scenario::form_error::FormError;
 use lamplight_scenario::json::FileError;
+use lamplight_scenario::script::extend_header;
 use lamplight_scene::source::{self, Rejected, SourceError};
 use lamplight_scene::{say, word};
 
@@ -18,7 +19,7 @@ use super::check::Seeds;
 use super::input::{Changes, Input};
 use super::notices::{notice, warn_about, warn_all};
 use super::progress::{Progress, interrupted};
-use super::{CliError, Ending, language_of};
+use super::{CliError, Ending, language_of, script};
 use crate::lang::Lang;
 use crate::scene::FILE_BYTES_READ;
 use crate::scene::registry::PROTOCOLS;
@@ -122,8 +123,12 @@ fn scenario_file(scenario: &str, experiment: &Path) -> Result<String, CliError> 
 
 fn changed(scenario: &str, changes: &Changes) -> Result<String, CliError> {
     if protocol_of(scenario).is_some() {
-        let remedy = "this experiment's scenario is a script; add `set` or `break` to its header instead";
-        return Err(CliError::Input(format!("--set and --break: {remedy}")));
+        // A wrong setting is reported as a flag, not as a line that the user did not write.
+        script::run("scenario", scenario, None, &changes.overrides(), Lang::En)?;
+        let lines = changes
+            .settings()
+            .map(|(path, value)| format!("set {path} = {value}").replace(['\r', '\n'], " "));
+        return Ok(extend_header(scenario, &Vec::from_iter(lines)));
     }
     Ok(changes.apply(scenario)?.json())
 }

@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use serde_json::{Value, json};
 
 use super::listing::protocols_named;
 use super::{CliError, language_of};
@@ -21,10 +22,46 @@ pub(super) struct FactsArgs {
     /// Language of the meanings: en or zh
     #[arg(long, value_name = "TAG", default_value = "en")]
     lang: String,
+    /// Print one JSON object for each protocol, which includes the facts that all protocols share
+    #[arg(long)]
+    json: bool,
 }
 
 pub(super) fn run(args: &FactsArgs, output: &mut dyn Write) -> Result<(), CliError> {
-    Ok(write_tables(protocols_named(args.protocol.as_deref())?, language_of(&args.lang), output)?)
+    let protocols = protocols_named(args.protocol.as_deref())?;
+    let lang = language_of(&args.lang);
+    if args.json {
+        let list = Value::from_iter(protocols.iter().map(|protocol| to_json(protocol, lang)));
+        return Ok(writeln!(output, "{list:#}")?);
+    }
+    Ok(write_tables(protocols, lang, output)?)
+}
+
+fn to_json(protocol: &Protocol, lang: Lang) -> Value {
+    let fact = |fact: &FactName| {
+        let (kind, words): (&str, &[&str]) = match fact.kind {
+            FactKind::Word(words) => ("word", words),
+            FactKind::Flag => ("flag", &[]),
+            FactKind::Number => ("number", &[]),
+            FactKind::Node => ("node", &[]),
+            FactKind::Ballot => ("ballot", &[]),
+            FactKind::Nodes => ("nodes", &[]),
+            FactKind::Names => ("names", &[]),
+            FactKind::Text => ("text", &[]),
+        };
+        json!({ "name": fact.key, "type": kind, "words": words, "description": fact.says.text(lang) })
+    };
+    let verb = |verb: &Verb| json!({ "singular": verb.one, "plural": verb.many, "fact": verb.fact });
+    let own = protocol.vocabulary();
+    json!({
+        "protocol": protocol.name,
+        "node_facts": Value::from_iter(OF_EVERY_NODE.iter().chain(own.facts.iter()).map(fact)),
+        "node_verbs": Value::from_iter(VERBS_OF_EVERY_NODE.iter().chain(own.verbs).map(verb)),
+        "client_facts": Value::from_iter(OF_EVERY_CLIENT.iter().map(fact)),
+        "client_verbs": Value::from_iter(VERBS_OF_EVERY_CLIENT.iter().map(verb)),
+        "cluster_facts": Value::from_iter(OF_EVERY_CLUSTER.iter().chain(own.cluster.iter()).map(fact)),
+        "messages": own.kinds,
+    })
 }
 
 /// Writes the tables, as Markdown.

@@ -20,6 +20,7 @@ use serde_json::Value;
 
 use self::controls::Controls;
 use super::input::Input;
+use super::listing::print_rows;
 use super::{CliError, Ending, Source, open_saved};
 use crate::scene::registry::PROTOCOLS;
 use crate::scene::{Lang, Workbench};
@@ -177,10 +178,13 @@ impl Verdict {
 /// # Errors
 /// There is no such challenge; or, after all other runs were graded, that some could not be read.
 pub fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+    run_with(args, false, output)
+}
+
+fn run_with(args: &GradeArgs, as_json: bool, output: &mut dyn Write) -> Result<Ending, CliError> {
     let Some(name) = &args.challenge else {
-        for challenge in Challenge::all()? {
-            writeln!(output, "{}\t{}\t{}", challenge.name(), challenge.scenario, challenge.goal)?;
-        }
+        let rows = Challenge::all()?.into_iter().map(|it| [it.name(), it.scenario, it.goal].map(Value::from));
+        print_rows(["name", "scenario", "goal"], rows.collect(), as_json, output)?;
         return Ok(Ending::Well);
     };
     let challenge = Challenge::named(name)?;
@@ -190,11 +194,12 @@ pub fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError>
         ));
     }
     let (mut ending, mut unreadable) = (Ending::Well, Vec::new());
+    let mut rows = Vec::new();
     for argument in &args.runs {
         let mut run = match Input::plain(argument).open(Lang::En) {
             Ok((run, _)) => run,
             Err(error) => {
-                writeln!(output, "unreadable\t{}", one_line(&error.to_string()))?;
+                rows.push([Verdict::Unreadable.word().into(), one_line(&error.to_string()).into()]);
                 unreadable.push(error);
                 continue;
             }
@@ -203,8 +208,9 @@ pub fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError>
         if verdict != Verdict::Solved {
             ending = Ending::Never;
         }
-        writeln!(output, "{}\t{reason}", verdict.word())?;
+        rows.push([verdict.word().into(), reason.into()]);
     }
+    print_rows(["verdict", "reason"], rows, as_json, output)?;
     output.flush()?;
     match unreadable.len() {
         0 | 1 => unreadable.pop().map_or(Ok(ending), Err),

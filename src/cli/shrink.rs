@@ -103,12 +103,13 @@ pub(super) fn print_for_check(
     seed: u64,
     link: &str,
     guarantees_only: bool,
+    lang: Lang,
     output: &mut dyn Write,
 ) -> Result<(), CliError> {
     // The report so far is worth reading while this runs.
     output.flush()?;
     // A link that cannot be read back, because it is too long, must not change the exit status of the check.
-    let Some(result) = shrink(protocol, link, CHECK_STEPS, Lang::En).ok().and_then(|done| done.result) else {
+    let Some(result) = shrink(protocol, link, CHECK_STEPS, lang).ok().and_then(|done| done.result) else {
         return Ok(());
     };
     // Shrinking keeps the run's first violation, which may be one that this check leaves out.

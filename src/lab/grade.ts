@@ -57,15 +57,18 @@ export async function grade([name = "", ...submissions]: string[], options: Opti
   if (options.class) return gradeClass(assignment, options.class, options);
   if (options.links !== undefined) return say("--links needs --class.", "--links 需要与 --class 一起使用。");
 
-  const print = (...fields: string[]) => console.log(fields.map(oneLine).join("\t"));
+  const print = (...fields: string[]) => options.json || console.log(fields.map(oneLine).join("\t"));
+  const results = [];
   let status = 0;
   for (const submission of submissions) {
     const { verdict, reason, checks, warnings } = await markOf(hasLink(submission) ? openLink(assignment, submission) : openPath(assignment, submission, encoding));
+    results.push({ verdict, reason: oneLine(reason), checks: checks?.map(([status, id, ...details]) => ({ status, id, details: details.map(oneLine) })) });
     if (name.startsWith("lab/")) print(verdict, submission, checks ? `${checks.filter(([it]) => it === "passed").length}/${checks.length}` : reason);
     else print(verdict, reason);
     for (const check of checks ?? []) print("", ...check);
     for (const text of warnings ?? []) console.error(oneLine(say(`warning: ${text}`, `警告：${text}`)));
     status = Math.max(status, EXIT_STATUS[verdict]);
   }
+  if (options.json) console.log(JSON.stringify(results, null, 2));
   return status;
 }

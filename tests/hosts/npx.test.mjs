@@ -69,7 +69,7 @@ test("npx explains wrong arguments, in English and Chinese", () => {
   assertFails(["site"], 2, /Invalid arguments[^]*lamplight site DIR/);
   assertFails(["serve", "--prot", "1"], 2, /Invalid arguments: serve --prot 1/);
   assertFails(["serve", "--port", "99999"], 2, /Invalid port "99999"/);
-  assertFails(["mdbook"], 2, /cargo install/);
+  for (const command of ["mdbook", "rules", "options"]) assertFails([command], 2, /cargo install/);
   assertFails(["check", "raft", "--json"], 2, /"check".*native CLI[^]*manual\/reference\/cli\.html#installing/);
   assert.match(lamplight(["mdbook"], "zh_CN.UTF-8").stderr, /未知命令/);
   assert.match(lamplight(["--version"]).stdout, /^lamplight \d+\.\d+\.\d+/);

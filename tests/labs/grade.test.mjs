@@ -34,6 +34,16 @@ test("each submission gets its own verdict, and a failure's link can be graded",
   assert.deepEqual([link.status, link.verdicts], [1, ["failed"]]);
 });
 
+test("--json has the verdicts of submissions and of a class", () => {
+  const [unreadable, failed] = JSON.parse(grade("lab/echo", "missing.js", "wrong.js", "--json").stdout);
+  assert.deepEqual([unreadable.verdict, failed.verdict], ["unreadable", "failed"]);
+  const link = failed.checks.find(({ id }) => id === "lost-request").details.at(-1);
+  writeFileSync(join(cwd, "json.csv"), `name,link\n=007,${link}\nabsent,\n`);
+  const { status, stdout } = grade("lab/echo", "--class", "json.csv", "--json");
+  assert.deepEqual(JSON.parse(stdout).map(({ cells, verdict }) => [cells[0], verdict]), [["=007", "failed"], ["absent", "missing"]]);
+  assert.equal(status, 1);
+});
+
 test("wrong arguments say what is valid", () => {
   assert.match(grade("lab/ecko", "right.js").stderr, /lab\/echo, lab\/unique-ids/);
   assert.match(grade("lab/echo", "right.js", "--seeds", "9..1").stderr, /like 7,100..150/);

@@ -13,6 +13,7 @@ use serde_json::Value;
 use super::summary::{FORMAT, Summary};
 use crate::cli::notices::notice;
 use crate::cli::{CliError, Ending};
+use crate::lang::Lang;
 
 /// The largest file of reports, in bytes.
 const FILE_BYTES_MAX: u64 = 256 << 20;
@@ -42,7 +43,7 @@ pub(in crate::cli) fn run(args: &MergeArgs, output: &mut dyn Write) -> Result<En
     if args.json {
         merged.print_json(output)?
     } else {
-        merged.print(output)?
+        merged.print(Lang::En, output)?
     }
     output.flush()?;
     if !merged.totals.passes() {

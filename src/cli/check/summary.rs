@@ -11,6 +11,7 @@ use crate::check::audit::{Audit, report_order};
 use crate::check::rule::RuleKind;
 use crate::cli::progress::interrupted;
 use crate::cli::{CliError, shrink};
+use crate::lang::Lang;
 
 /// The version of the JSON form (docs/internals/CHECKING.md).
 pub(super) const FORMAT: u32 = 1;
@@ -207,7 +208,7 @@ impl Summary {
     }
 
     /// Prints the report as text, and shrinks its first violation.
-    pub(super) fn print(&self, output: &mut dyn Write) -> Result<(), CliError> {
+    pub(super) fn print(&self, lang: Lang, output: &mut dyn Write) -> Result<(), CliError> {
         let (job, totals, seeds) = (&self.job, &self.totals, self.planned());
         writeln!(output, "subject: {}", job.subject)?;
         writeln!(output, "nodes: {}", job.nodes)?;
@@ -247,9 +248,14 @@ impl Summary {
             )?;
         }
         match totals.violations.first().filter(|_| !interrupted()) {
-            Some(first) => {
-                shrink::print_for_check(&job.protocol, first.seed, &first.link, job.guarantees_only, output)
-            }
+            Some(first) => shrink::print_for_check(
+                &job.protocol,
+                first.seed,
+                &first.link,
+                job.guarantees_only,
+                lang,
+                output,
+            ),
             None => Ok(()),
         }
     }

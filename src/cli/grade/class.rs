@@ -8,6 +8,7 @@ use clap::Args;
 
 use super::sheet::{self, Row};
 use super::{Challenge, GradeArgs, Verdict, one_line, verdict};
+use crate::cli::listing::print_rows;
 use crate::cli::{CliError, Ending, Source, open_source};
 use crate::scenario::link;
 
@@ -28,6 +29,9 @@ pub(in crate::cli) struct ClassArgs {
     /// The file's encoding, such as gbk or windows-1252 [default: detected]
     #[arg(long, value_name = "NAME", requires = "class", conflicts_with = "runs")]
     encoding: Option<String>,
+    /// Print the verdicts, or the list of challenges, as JSON
+    #[arg(long)]
+    json: bool,
 }
 
 /// A sheet, and the meaning of its rows and columns.
@@ -130,31 +134,36 @@ pub(in crate::cli) fn run(
     options: &ClassArgs,
     output: &mut dyn Write,
 ) -> Result<Ending, CliError> {
-    let (Some(name), Some(path)) = (&args.challenge, &options.class) else { return super::run(args, output) };
+    let (Some(name), Some(path)) = (&args.challenge, &options.class) else {
+        return super::run_with(args, options.json, output);
+    };
     let challenge = Challenge::named(name)?;
     let bytes = read(path).map_err(|error| CliError::File { path: path.clone(), error })?;
     let class = sheet::read(&bytes, options.encoding.as_deref()).and_then(|rows| Class::of(rows, options));
     let class = class.map_err(|why| CliError::Input(format!("{}: {why}", path.display())))?;
-    // Excel needs the byte order mark to read UTF-8.
-    write!(output, "\u{feff}")?;
-    let mut verdicts = Vec::new();
-    for (at, row) in class.rows.iter().enumerate() {
-        if Some(at) <= class.header {
-            class.write(
-                row,
-                if Some(at) == class.header { ["verdict", "reason"] } else { ["", ""] },
-                output,
-            )?;
-        } else {
-            let (verdict, reason) = class.grade(&challenge, row)?;
-            class.write(row, [verdict.word(), &reason], output)?;
-            verdicts.push(verdict);
+    let (headings, submissions) = class.rows.split_at(class.header.map_or(0, |at| at + 1));
+    let grades = submissions.iter().map(|row| class.grade(&challenge, row)).collect::<Result<Vec<_>, _>>()?;
+    let graded = submissions.iter().zip(&grades);
+    if options.json {
+        let rows = graded.map(|(row, (verdict, reason))| {
+            [row.clone().into(), verdict.word().into(), reason.clone().into()]
+        });
+        print_rows(["cells", "verdict", "reason"], rows.collect(), true, output)?;
+    } else {
+        // Excel needs the byte order mark to read UTF-8.
+        write!(output, "\u{feff}")?;
+        for (at, row) in headings.iter().enumerate() {
+            let added = if Some(at) == class.header { ["verdict", "reason"] } else { ["", ""] };
+            class.write(row, added, output)?;
+        }
+        for (row, (verdict, reason)) in graded {
+            class.write(row, [verdict.word(), reason], output)?;
         }
     }
     output.flush()?;
-    match verdicts.iter().filter(|it| **it == Verdict::Unreadable).count() {
-        0 if verdicts.iter().all(|it| *it == Verdict::Solved) => Ok(Ending::Well),
+    match grades.iter().filter(|(verdict, _)| *verdict == Verdict::Unreadable).count() {
+        0 if grades.iter().all(|(verdict, _)| *verdict == Verdict::Solved) => Ok(Ending::Well),
         0 => Ok(Ending::Never),
-        count => Err(CliError::Input(format!("{count} of {} submissions could not be read", verdicts.len()))),
+        count => Err(CliError::Input(format!("{count} of {} submissions could not be read", grades.len()))),
     }
 }

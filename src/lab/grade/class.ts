@@ -10,6 +10,7 @@ import { oneLine, readText, say } from "./text.ts";
 export interface ClassOptions {
   links?: string;
   encoding?: string;
+  json?: boolean;
 }
 
 interface Class extends Sheet {
@@ -39,7 +40,8 @@ export async function gradeClass(assignment: Assignment, path: string, options: 
   const read = path !== "-" && statSync(path, { throwIfNoEntry: false })?.isDirectory() ? ofFolder : ofSheet;
   const { rows, width, header, links, mark } = await read(assignment, path, options).catch((error: Error) => Promise.reject(new Error(`${path}: ${error.message}`)));
   // Excel needs the byte order mark to read UTF-8.
-  process.stdout.write("\ufeff");
+  if (!options.json) process.stdout.write("\ufeff");
+  const results = [];
   let [status, unreadable] = [0, 0];
   for (const [at, row] of rows.entries()) {
     const cells = Array.from({ length: width }, (_, column) => row[column] ?? "");
@@ -47,11 +49,13 @@ export async function gradeClass(assignment: Assignment, path: string, options: 
     if (at > header) {
       const { verdict, reason } = await mark(cells[links]);
       added = [verdict, oneLine(reason)];
+      results.push({ cells, verdict, reason: oneLine(reason) });
       status = Math.max(status, EXIT_STATUS[verdict]);
       if (verdict === "unreadable") unreadable += 1;
     }
-    console.log(csvLine([...cells, ...added]));
+    if (!options.json) console.log(csvLine([...cells, ...added]));
   }
+  if (options.json) console.log(JSON.stringify(results, null, 2));
   const count = rows.length - header - 1;
   if (unreadable) console.error(say(`${unreadable} of ${count} submissions could not be read.`, `${count} 份提交中有 ${unreadable} 份无法读取。`));
   return status;

@@ -56,6 +56,14 @@ fn parse_key(word: &str, lang: Lang) -> Result<Key, String> {
     })
 }
 
+/// Two-phase commit writes an account as `alice@n2`. Here a key's hash decides where it is stored.
+fn without_node(account: &str) -> &str {
+    account
+        .split_once("@n")
+        .filter(|(_, number)| number.parse::<u16>().is_ok())
+        .map_or(account, |(key, _)| key)
+}
+
 fn parse_amount(word: &str, lang: Lang) -> Result<u32, String> {
     word.parse().map_err(|_| {
         say!(
@@ -105,9 +113,11 @@ pub(super) fn parse(text: &str, lang: Lang) -> Result<Command, String> {
     let (key, amount) = (|word: &str| parse_key(word, lang), |word: &str| parse_amount(word, lang));
     Ok(match (verb.as_str(), words.as_slice()) {
         // The second form is that of two-phase commit.
-        ("transfer", [from, to, sum] | [sum, "from", from, "to", to]) => {
-            Command::Transfer { from: key(from)?, to: key(to)?, amount: amount(sum)? }
-        }
+        ("transfer", [from, to, sum] | [sum, "from", from, "to", to]) => Command::Transfer {
+            from: key(without_node(from))?,
+            to: key(without_node(to))?,
+            amount: amount(sum)?,
+        },
         ("withdraw", [from, other, sum]) => {
             Command::Withdraw { from: key(from)?, backed_by: key(other)?, amount: amount(sum)? }
         }

@@ -25,11 +25,11 @@ const COMMANDS = new Map([
   ["figures", ["out"]],
   ["render", ["animate", "width", "height", "step", "until", "poster", "lang", "output"]],
   ["build", ["out", "dev", "no-source"]],
-  ["grade", ["seeds", "script", "class", "links", "encoding", "variants"]],
+  ["grade", ["seeds", "script", "class", "links", "encoding", "variants", "json"]],
 ]);
 const NATIVE_COMMANDS = `
   run check merge search shrink explain experiment distribution lab test history export link show list facts schema hash mdbook
-  completions manifest sentences
+  rules options completions manifest sentences
 `.trim().split(/\s+/);
 
 const bin = fileURLToPath(new URL(".", import.meta.url));
@@ -70,6 +70,7 @@ function parse() {
         links: { type: "string" },
         encoding: { type: "string" },
         variants: { type: "string" },
+        json: { type: "boolean" },
         students: { type: "boolean" },
         engine: { type: "string", multiple: true },
         out: { type: "string" },

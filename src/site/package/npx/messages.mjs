@@ -24,7 +24,7 @@ Grade a class (manual/guides/teaching.html):
                                Run a lab's checks on source files, saved runs or links, with further seeds and scripts of your own
   lamplight grade foundations/LESSON#NUMBER LINK...
                                Grade solutions to a challenge of the foundations course
-  lamplight grade NAME --class SHEET|FOLDER [--links COLUMN] [--encoding NAME]
+  lamplight grade NAME --class SHEET|FOLDER [--links COLUMN] [--encoding NAME] [--json]
                                Grade either of those for a whole class, and print CSV
   Example: npx lamplight grade lab/broadcast --class submissions/ > grades.csv
 
@@ -121,7 +121,7 @@ const CHINESE = {
                                对源文件、保存的运行或链接执行实验的检查，可另加你自己的种子和脚本
   lamplight grade foundations/LESSON#NUMBER LINK...
                                为基础课程的挑战评分
-  lamplight grade NAME --class SHEET|FOLDER [--links COLUMN] [--encoding NAME]
+  lamplight grade NAME --class SHEET|FOLDER [--links COLUMN] [--encoding NAME] [--json]
                                为全班的实验或挑战评分，并输出 CSV
   示例：npx lamplight grade lab/broadcast --class submissions/ > grades.csv
 
