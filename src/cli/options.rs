@@ -42,12 +42,12 @@ pub(super) fn run(args: &OptionsArgs, output: &mut dyn Write) -> Result<(), CliE
         settings.add("", setup, file.get("setup"));
     }
     settings.rows.sort_by_key(|[path, ..]| !path.as_str().is_some_and(|path| path.starts_with("options.")));
-    print_rows(["path", "default", "description"], settings.rows, args.json, output)
+    print_rows(["path", "default", "values", "description"], settings.rows, args.json, output)
 }
 
 struct Settings<'a> {
     schema: &'a Value,
-    rows: Vec<[Value; 3]>,
+    rows: Vec<[Value; 4]>,
 }
 
 impl<'a> Settings<'a> {
@@ -73,15 +73,21 @@ impl<'a> Settings<'a> {
             return;
         }
         let description = field.get("description").and_then(Value::as_str).unwrap_or_default();
-        let mut description = description.replace('\n', " ");
-        let alternatives = kind.get("oneOf").and_then(Value::as_array).into_iter().flatten();
-        let words = Vec::from_iter(alternatives.filter_map(|it| it.get("const")?.as_str()));
-        if !words.is_empty() {
-            description += &format!(" Values: {}.", words.join(", "));
-        }
+        let description = Vec::from_iter(description.split_whitespace()).join(" ");
         // Files leave out the newer fields while they have their defaults, which for a switch is always off.
         let is_switch = kind.get("type").is_some_and(|kind| kind == "boolean");
         let default = value.cloned().unwrap_or(if is_switch { false.into() } else { Value::Null });
-        self.rows.push([path.into(), default, description.into()]);
+        self.rows.push([path.into(), default, values(field, kind).into(), description.into()]);
+    }
+}
+
+/// The choices of a field, or the range of a number. A range that is only that of the integer type is left out.
+fn values(field: &Value, kind: &Value) -> String {
+    let alternatives = kind.get("oneOf").and_then(Value::as_array).into_iter().flatten();
+    let words = Vec::from_iter(alternatives.filter_map(|it| it.get("const")?.as_str()));
+    let type_limits = [u8::MAX.into(), u16::MAX.into(), u32::MAX.into(), i64::MAX];
+    match ["minimum", "maximum"].map(|bound| field.get(bound).and_then(Value::as_i64)) {
+        [Some(min), Some(max)] if min > 0 || !type_limits.contains(&max) => format!("{min} to {max}"),
+        _ => words.join(", "),
     }
 }

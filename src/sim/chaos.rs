@@ -68,13 +68,16 @@ pub struct Chaos {
     /// Maximum number of nodes quarantined at the same time after a lost or corrupted disk; 0 applies only the
     /// limit for the whole run.
     #[serde(skip_serializing_if = "is_default_out")]
+    #[cfg_attr(feature = "schema", schemars(extend("default" = Chaos::default().disks_out_max)))]
     pub disks_out_max: u16,
     /// Maximum delay of a message, in µs. A duplicate is delayed by at most half of this.
     #[serde(skip_serializing_if = "is_default_delay")]
+    #[cfg_attr(feature = "schema", schemars(extend("default" = Chaos::default().delay_us_max)))]
     #[cfg_attr(feature = "schema", schemars(range(min = 2_000, max = 60_000_000)))]
     pub delay_us_max: u64,
     /// Probability that a held message is released at a draw that affects messages, in parts per million.
     #[serde(skip_serializing_if = "is_default_release")]
+    #[cfg_attr(feature = "schema", schemars(extend("default" = Chaos::default().release_ppm)))]
     #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub release_ppm: PartsPerMillion,
     /// The network's message loss during fault injection, in parts per million.

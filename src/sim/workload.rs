@@ -21,7 +21,7 @@ pub struct Workload {
     pub commands_per_client: u32,
     /// When the clients start, in µs from the start of the run. Use it to wait for the first election.
     #[serde(skip_serializing_if = "is_from_the_start")]
-    #[cfg_attr(feature = "schema", schemars(range(max = limits::TIME_US_MAX)))]
+    #[cfg_attr(feature = "schema", schemars(range(max = limits::TIME_US_MAX), extend("default" = 0)))]
     pub begins_at_us: u64,
 }
 

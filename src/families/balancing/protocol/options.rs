@@ -76,10 +76,11 @@ options! {
     balancers: u16 = 1, 1..=16;
     /// How a balancer picks a server.
     policy: Policy = Policy::RoundRobin;
-    /// The servers' weights, in order: 1 to 255. A server without an entry has weight 1.
+    /// The servers' weights, in order: 1 to 255. A server without an entry has weight 1. With `consistent_hash`, they add up to
+    /// at most 3,200.
     weights: Vec<u8> = Vec::new();
     /// Whether a server's load is what it reported in its last health check, instead of the balancer's own count of
-    /// attempts in flight.
+    /// attempts in flight. It needs `check_us`.
     load_reports: bool = false;
     /// The time constant of peak EWMA's latency estimate, in µs.
     ewma_decay_us: u64 = 10_000_000, 1_000..=DURATION_US_MAX;
@@ -93,16 +94,16 @@ options! {
     /// Whether keys follow Zipf's law instead of being uniform: key k is drawn in proportion to 1 / (k + 1).
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     zipf_keys: bool = false;
-    /// How long the source waits for a response, in µs.
+    /// How long the source waits for a response, in µs. Beyond 16,384 open requests, it abandons the oldest early.
     deadline_us: u64 = 10_000_000, 1_000..=DURATION_US_MAX;
 
     /// The mean service time, in µs.
     service_us: u64 = 100_000, 1..=DURATION_US_MAX;
-    /// The distribution of service times.
+    /// The distribution of service times. `log_normal` has σ = 1, so its p99 is ten times its median.
     service: Distribution = Distribution::Exponential;
     /// How many requests a server executes at once.
     slots: u16 = 1, 1..=64;
-    /// How many more can wait. A server rejects the rest.
+    /// How many requests can wait at a server. It rejects the rest.
     queue_capacity: u32 = 20, 0..=10_000;
     /// Which waiting request a server takes next.
     discipline: Discipline = Discipline::Fifo;
@@ -111,7 +112,7 @@ options! {
     /// After a restart, service times fall linearly from five times normal over this period, in µs.
     warmup_us: u64 = 0, 0..=DURATION_US_MAX;
 
-    /// How long a balancer waits for each attempt, in µs.
+    /// How long a balancer waits for each attempt, in µs. The server is not told, and executes the attempt anyway.
     timeout_us: u64 = 2_000_000, 1_000..=DURATION_US_MAX;
     /// The maximum number of retries per request.
     retries: u32 = 0, 0..=RETRIES_MAX;
@@ -121,7 +122,8 @@ options! {
     backoff_jitter: bool = true;
     /// Retries and hedges are limited to this percentage of requests, plus a burst of 10. 0 turns the limit off.
     retry_budget_percent: u32 = 0, 0..=100;
-    /// A balancer sends a second attempt if the first takes longer than this, in µs. 0 turns this off.
+    /// A balancer sends a second attempt if the first takes longer than this, in µs. 0 turns this off. The slower attempt is
+    /// canceled if it is still queued.
     hedge_us: u64 = 0, 0..=DURATION_US_MAX;
     /// A balancer sheds new requests while it has this many in progress.
     concurrency_max: u32 = 1_000, 1..=10_000;
@@ -134,22 +136,24 @@ options! {
     check_us: u64 = 0, 0..=DURATION_US_MAX;
     /// How many consecutive failed checks mark a server unhealthy.
     check_fall: u32 = 2, 1..=100;
-    /// How many consecutive passed checks mark it healthy again.
+    /// How many consecutive passed checks mark a server healthy again.
     check_rise: u32 = 2, 1..=100;
     /// As in nginx: after this many failed attempts, a server is skipped for `fail_timeout_us`. 0 turns this off.
     max_fails: u32 = 0, 0..=100;
-    /// The `fail_timeout` of nginx, in µs.
+    /// The `fail_timeout` of nginx, in µs. A skipped server gets one trial per timeout.
     fail_timeout_us: u64 = 10_000_000, 1_000..=DURATION_US_MAX;
     /// How many consecutive failed attempts eject a server as an outlier. 0 turns this off.
     eject_after: u32 = 0, 0..=100;
     /// The length of a first ejection, in µs. Repeated ejections last up to ten times as long.
     ejection_us: u64 = 5_000_000, 1_000..=DURATION_US_MAX;
-    /// A server is not ejected if more than this percentage of the servers would then be ejected.
+    /// A server is not ejected if more than this percentage of the servers would then be ejected. As in Envoy, 50 allows one of
+    /// three, and 10 allows none of nine.
     ejected_percent_max: u32 = 50, 0..=100;
     /// Whether a passed health check ends the ejection of a healthy server, as it does by default in Envoy.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     check_ends_ejection: bool = false;
-    /// A balancer ignores health checks and ejections while fewer than this percentage of servers are available.
+    /// A balancer ignores health checks and ejections while fewer than this percentage of servers are available. `max_fails`
+    /// still applies.
     panic_percent: u32 = 50, 0..=100;
     /// The period over which a recovered server's traffic ramps up, in µs. 0 turns this off.
     slow_start_us: u64 = 0, 0..=DURATION_US_MAX;

@@ -94,7 +94,7 @@ pub struct Options {
     /// The number of application servers.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = APPS_MAX)))]
     pub apps: u16,
-    /// The number of entries in a cache node. It buffers at most as many dirty rows.
+    /// The number of entries in a cache node. It buffers at most as many dirty rows. Eviction is LRU.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = CAPACITY_MAX)))]
     pub capacity: u16,
     /// The time to live of an entry, in µs. With 0, entries do not expire.
@@ -121,10 +121,11 @@ pub struct Options {
     /// Whether the keys of arrivals follow Zipf's law instead of being uniform: key k is drawn in proportion to 1 / k.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub zipf_keys: bool,
-    /// Open-loop arrivals per second at each application server.
+    /// Open-loop arrivals per second at each application server. While one is down or paused, `success_percent` counts them as
+    /// failed.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = RATE_MAX)))]
     pub rate: u16,
-    /// The percentage of arrivals that are writes.
+    /// The percentage of arrivals that are writes. They write the value 0.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = 100)))]
     pub write_percent: u16,
     /// The percentage of arriving reads that ask for k201 to k204, which have no row at the start.
@@ -139,8 +140,9 @@ pub struct Options {
     /// The mean service time of a database read, in µs. A write takes twice as long.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub query_us: u64,
-    /// The distribution of the database's service times. The default is `constant`.
+    /// The distribution of the database's service times. `log_normal` has σ = 1.
     #[serde(skip_serializing_if = "is_constant")]
+    #[cfg_attr(feature = "schema", schemars(extend("default" = Options::default().service)))]
     pub service: Distribution,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,

@@ -77,14 +77,16 @@ pub struct Options {
     /// How many requests can wait at a server. It rejects further ones with status 503.
     #[cfg_attr(feature = "schema", schemars(range(max = QUEUE_MAX)))]
     pub queue: u32,
-    /// The interval between scrapes and between rule evaluations, in µs. A scrape times out after half of it.
+    /// The interval between scrapes and between rule evaluations, in µs. A scrape times out after half of it. It is a whole
+    /// number of milliseconds.
     #[cfg_attr(feature = "schema", schemars(range(min = INTERVAL_US_MIN, max = DURATION_US_MAX)))]
     pub scrape_interval_us: u64,
     /// The PromQL expression of the traffic chart, in requests per second. The chart shows its largest element.
     pub traffic_query: String,
     /// The PromQL expression of the latency chart, in seconds. The chart shows its largest element.
     pub latency_query: String,
-    /// The alerting rules.
+    /// The alerting rules. There are at most 16, and each of their durations is at most five minutes. A rule of the form `QUERY >
+    /// NUMBER` adds its threshold to the chart of that query.
     #[cfg_attr(feature = "schema", schemars(length(max = ALERTS_MAX)))]
     pub alerts: Vec<AlertRule>,
     /// Whether the pager pages when it has heard nothing from Prometheus for four scrape intervals.

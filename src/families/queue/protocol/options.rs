@@ -72,18 +72,19 @@ pub struct Options {
     /// The number of consumers. They form one group.
     #[cfg_attr(feature = "schema", schemars(range(max = CONSUMERS_MAX)))]
     pub consumers: u16,
-    /// The number of partitions of the topic.
+    /// The number of partitions of the topic. Partition 0 starts with leader n1, partition 1 with n2, and so on in turn.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = PARTITIONS_MAX)))]
     pub partitions: u8,
     /// The number of replicas of each partition, at most `brokers`.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = BROKERS_MAX)))]
     pub replication_factor: u16,
-    /// The smallest ISR with which a leader commits records, at most `replication_factor`.
+    /// The smallest ISR with which a leader commits records, at most `replication_factor`. With a smaller ISR, it refuses
+    /// `acks=all`.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = BROKERS_MAX)))]
     pub min_insync_replicas: u16,
     /// Whether a replica that may lack committed records can be elected when no other is available.
     pub unclean_election: bool,
-    /// What a producer waits for.
+    /// What a producer waits for. With `zero`, it never retries.
     pub acks: Acks,
     /// Whether leaders check the producers' sequence numbers. This needs `acks` to be `all`.
     pub idempotent: bool,
@@ -113,7 +114,8 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub work_us: u64,
     /// Where a consumer starts without a committed offset. If it is set, consumers also detect that the log was
-    /// truncated below their position (KIP-320). Otherwise they start at offset 0 and never rewind.
+    /// truncated below their position (KIP-320). Otherwise they start at offset 0 and never rewind. `manual` is Kafka's `none`,
+    /// because `none` unsets an option.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub auto_offset_reset: Option<OffsetReset>,
     /// Whether the controller elects the last leader once every eligible replica has restarted, as Kafka does. That

@@ -22,11 +22,12 @@ const DRIFT_PPM_MAX: u32 = 900_000;
 #[non_exhaustive]
 pub struct Options {
     /// Minimum election timeout, in µs (Raft §5.2 suggests 150 ms). With `check_quorum`, a follower also
-    /// ignores vote requests for this long after hearing from its leader.
+    /// ignores vote requests for this long after hearing from its leader. It is at least twice the heartbeat interval.
     #[cfg_attr(feature = "schema", schemars(range(min = 200, max = DURATION_US_MAX)))]
     pub election_timeout_us_min: u64,
     /// Maximum election timeout, in µs (Raft §5.2 suggests 300 ms). Each timeout is drawn at random from the
-    /// range, which makes split votes rare.
+    /// range, which makes split votes rare. It is also the CheckQuorum interval, and exceeds the minimum unless there is only one
+    /// node.
     #[cfg_attr(feature = "schema", schemars(range(min = 200, max = DURATION_US_MAX)))]
     pub election_timeout_us_max: u64,
     /// Interval between the leader's heartbeats, in µs (Raft §5.2).
@@ -64,7 +65,7 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(range(min = 16, max = 1_048_576)))]
     pub snapshot_chunk_bytes_max: u32,
     /// Each node's initial log, as a list of entry terms. Use it to reproduce a figure from the paper. Nodes
-    /// without a list start with an empty log.
+    /// without a list start with an empty log. Each has at most 1,000 entries, and they must satisfy Log Matching.
     #[cfg_attr(feature = "schema", schemars(inner(length(max = INITIAL_ENTRIES_MAX))))]
     pub initial_logs: Vec<Vec<Term>>,
     /// Rules to break on purpose, to show why each is needed.
@@ -80,7 +81,7 @@ pub struct Options {
     /// For lease reads: the most that any clock runs fast or slow, in parts per million. The lease is shortened to allow
     /// for it. A clock that drifts further can cause a stale read (thesis §6.4.1).
     #[serde(skip_serializing_if = "is_default_drift")]
-    #[cfg_attr(feature = "schema", schemars(range(max = DRIFT_PPM_MAX)))]
+    #[cfg_attr(feature = "schema", schemars(range(max = DRIFT_PPM_MAX), extend("default" = DEFAULT_DRIFT_PPM)))]
     pub clock_drift_ppm_max: u32,
 }
 

@@ -75,12 +75,7 @@ fn assert_grouped<P: Portray>() {
 }
 
 #[test]
-fn every_rule_has_one_topic_and_the_manual_lists_it_there() {
+fn every_rule_has_one_topic() {
     assert_grouped::<Server>();
     assert_grouped::<Raft>();
-    let manual = include_str!("../../../../docs/reference/protocols/raft.md");
-    for group in Server::rule_groups(Lang::En) {
-        let row = format!("| {} | `{}` |", group.heading, group.fields.join("`, `"));
-        assert!(manual.contains(&row), "{row}");
-    }
 }

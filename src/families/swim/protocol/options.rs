@@ -46,7 +46,7 @@ pub struct Options {
     /// The heartbeat interval, or SWIM's protocol period, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = PERIOD_US_MIN, max = DURATION_US_MAX)))]
     pub period_us: u64,
-    /// The silence after which the `heartbeat` detector marks a node dead, in µs.
+    /// The silence after which the `heartbeat` detector marks a node dead, in µs. It is more than `period_us`.
     #[cfg_attr(feature = "schema", schemars(range(min = PERIOD_US_MIN, max = DURATION_US_MAX)))]
     pub timeout_us: u64,
     /// The value of φ at which the `phi` detector marks a node dead.
@@ -55,22 +55,25 @@ pub struct Options {
     /// How many inter-arrival times φ is computed from.
     #[cfg_attr(feature = "schema", schemars(range(min = 2, max = WINDOW_MAX)))]
     pub phi_window: u16,
-    /// The least standard deviation that φ assumes, in µs.
+    /// The least standard deviation that φ assumes, in µs. Near 0, slight jitter after a steady period crosses the threshold.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = DURATION_US_MAX)))]
     pub phi_deviation_us_min: u64,
     /// A margin that φ adds to the mean inter-arrival time, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = DURATION_US_MAX)))]
     pub phi_pause_us: u64,
-    /// How long a node waits for an Ack before it probes indirectly, in µs.
+    /// How long a node waits for an Ack before it probes indirectly, in µs. It is less than `period_us`. Above half of that, the
+    /// Nacks of Lifeguard's helpers come too late to count.
     #[cfg_attr(feature = "schema", schemars(range(min = ACK_TIMEOUT_US_MIN, max = DURATION_US_MAX)))]
     pub ack_timeout_us: u64,
     /// How many members a node asks to probe for it: SWIM's k.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = COUNT_MAX)))]
     pub indirect_probes: u16,
-    /// The suspicion timeout in periods, for up to ten members. With 0, a failed probe marks its target dead.
+    /// The suspicion timeout in periods, for up to ten members. With 0, a failed probe marks its target dead. It is multiplied by
+    /// max(1, log₁₀ members), and is Lifeguard's minimum.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = COUNT_MAX)))]
     pub suspicion_periods: u16,
-    /// How many independent confirmations reduce Lifeguard's suspicion timeout to its minimum.
+    /// How many independent confirmations reduce Lifeguard's suspicion timeout to its minimum. With fewer members than this plus
+    /// two, the timeout is the minimum.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = COUNT_MAX)))]
     pub confirmations: u16,
     /// How many members get a node's pending updates once per period, besides piggybacking.

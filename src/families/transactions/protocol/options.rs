@@ -48,16 +48,18 @@ pub struct Options {
     /// How many of the keys alice, bob, carol, dave, erin, frank, grace and heidi exist at first.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = ACCOUNTS.len())))]
     pub accounts: u8,
-    /// The initial value of those keys.
+    /// The initial value of each account.
     pub balance: u32,
-    /// How long after its prewrite a lock may be rolled back by another transaction, in µs.
+    /// How long after its prewrite a lock may be rolled back by another transaction, in µs. A client waits that long for a
+    /// crashed gateway's lock, so `client.timeout_us` should be longer.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub lock_ttl_us: u64,
     /// How long old versions are kept at least, in µs. A transaction that runs for longer may be aborted, unless
     /// `hold_safe_point` is set.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub gc_lifetime_us: u64,
-    /// How long a node waits for the first response of a Raft group before it tries another replica, in µs.
+    /// How long a node waits for the first response of a Raft group before it tries another replica, in µs. It doubles up to
+    /// three times.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub rpc_timeout_us: u64,
     /// The number of applied entries between two Raft snapshots.

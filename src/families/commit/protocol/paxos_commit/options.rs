@@ -45,13 +45,14 @@ rules! {
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct PaxosCommitOptions {
-    /// F, the number of acceptor failures to tolerate. The 2F + 1 acceptors are n1 and the last 2F nodes.
+    /// F, the number of acceptor failures to tolerate. The 2F + 1 acceptors are n1 and the last 2F nodes. The cluster needs at
+    /// least that many nodes, and at least two.
     #[cfg_attr(feature = "schema", schemars(range(max = FAULTS_MAX)))]
     pub faults: u16,
     /// How long a leader waits for execution, and then for the votes, before it starts a new ballot, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub vote_timeout_us: u64,
-    /// How long an in-doubt participant waits before it asks the next acceptor to take over, in µs.
+    /// How long an in-doubt participant waits before it asks the next acceptor to take over, in µs. It doubles up to three times.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub decision_timeout_us: u64,
     /// How long a participant waits for locks and for Prepare before it votes Aborted, in µs.

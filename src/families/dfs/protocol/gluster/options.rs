@@ -26,7 +26,7 @@ pub struct Options {
     /// The number of bricks in each replica set, including an arbiter.
     #[cfg_attr(feature = "schema", schemars(range(min = 2, max = REPLICA_MAX)))]
     pub replica: u16,
-    /// Whether the third brick of each set stores only changelogs.
+    /// Whether the third brick of each set stores only changelogs. It needs `replica` 3 and `quorum`.
     pub arbiter: bool,
     /// Whether an operation needs two of three bricks, or the first of two (`cluster.quorum-type auto`).
     pub quorum: bool,

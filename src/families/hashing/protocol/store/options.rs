@@ -73,7 +73,7 @@ pub struct Options {
     /// How long a node goes without news of a peer before it suspects that the peer has failed, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = 1_000, max = DURATION_US_MAX)))]
     pub suspect_after_us: u64,
-    /// How long a coordinator waits for a replica before it retries, in µs.
+    /// How long a coordinator waits for a replica before it retries, in µs. It gives up after three timeouts.
     #[cfg_attr(feature = "schema", schemars(range(min = 1_000, max = DURATION_US_MAX)))]
     pub replica_timeout_us: u64,
     /// The interval between a node's anti-entropy rounds, which compare Merkle trees, in µs (Dynamo §4.7). 0

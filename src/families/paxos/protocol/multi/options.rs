@@ -32,7 +32,7 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub election_timeout_us_max: u64,
     /// Interval between the leader's heartbeats, in µs. Also the interval at which Prepare and Accept are
-    /// resent to acceptors that have not responded.
+    /// resent to acceptors that have not responded. It must be below the minimum election timeout.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub heartbeat_interval_us: u64,
     /// Whether a node that times out first checks that a quorum would promise its ballot, like Raft's
