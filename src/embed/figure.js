@@ -324,7 +324,7 @@ export class Figure {
     let pauses;
     const done = this.#wish(async () => {
       const isInterrupted = () => this.#pauses !== pauses || document.hidden;
-      const manner = { goal: { paragraph: { from: this.#shown, to: step } } };
+      const manner = { goal: { [this.#asked.views.includes("sentence") ? "paragraph" : "stop"]: { from: this.#shown, to: step } } };
       while (this.#shown < step && !isInterrupted() && !prefersStill()) {
         if (this.#beats.isDue && !(await this.#advance(manner))) break;
         this.#move(await new Promise(requestAnimationFrame));

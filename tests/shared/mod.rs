@@ -10,6 +10,7 @@ mod inspect;
 mod link;
 mod open_run;
 mod plan;
+mod playback;
 mod player;
 mod rendering;
 mod replay;

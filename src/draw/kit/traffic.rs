@@ -19,19 +19,17 @@ pub(crate) fn fraction(progress: Progress) -> f64 {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Traffic {
     pub tokens: Vec<Token>,
-    /// A fast-forward has these in place of tokens.
+    /// A fast-forward has these in place of the tokens that would be too fast to see.
     pub streams: Vec<Stream>,
     /// `None` in a still picture of one step.
     pub shot: Option<Shot>,
 }
 
 impl Traffic {
-    /// Whether a cross is drawn. Only a still picture shows a loss before it happens.
+    /// Whether a cross is drawn.
     pub fn shows_loss(&self) -> bool {
-        let is_crossed = |token: &Token| {
-            token.obstacle.is_some() && (self.shot.is_none() || token.state == TokenState::Lost)
-        };
-        self.tokens.iter().any(is_crossed) || self.streams.iter().any(|stream| stream.obstacle.is_some())
+        self.tokens.iter().any(Token::is_crossed)
+            || self.streams.iter().any(|stream| stream.obstacle.is_some())
     }
 }
 
@@ -46,8 +44,16 @@ pub struct Token {
     pub label: Option<TokenLabel>,
     pub travel: Travel,
     pub state: TokenState,
-    /// What stops it. During a beat, it is set only if that happens within the beat.
+    /// What stops it. During a beat, it is set only if that happens within the beat, or is shown in advance.
     pub obstacle: Option<Obstacle>,
+    /// A still picture shows a loss in advance. A beat does so only for a message that such a picture has shown.
+    pub shows_loss_in_advance: bool,
+}
+
+impl Token {
+    pub fn is_crossed(&self) -> bool {
+        self.obstacle.is_some() && (self.shows_loss_in_advance || self.state == TokenState::Lost)
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -112,6 +118,7 @@ impl Travel {
 pub struct Stream {
     pub from: Address,
     pub to: Address,
+    pub messages: u8,
     /// What has stopped the latest of them.
     pub obstacle: Option<Obstacle>,
     /// Under load, its recent requests per virtual second.

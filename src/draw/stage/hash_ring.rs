@@ -150,7 +150,7 @@ impl HashRing {
         items
     }
 
-    /// The keys that get a new primary, or the others. A key in transit is hollow.
+    /// The keys that get a new primary, or the others. A key in transit is a hollow square, because a hollow circle is a node.
     fn keys(self, circle: &Circle, moved: bool) -> Vec<Item> {
         let placed = &circle.placed;
         let is_crowded = placed.keys.len() > LARGE_KEYS_MAX;
@@ -159,7 +159,7 @@ impl HashRing {
         let [mut solid, mut hollow]: [Batches; 2] = Default::default();
         for (index, key) in placed.keys.iter().enumerate().filter(|(_, key)| key.owners.moves() == moved) {
             let batches = if circle.is_on_its_way(index) { &mut hollow } else { &mut solid };
-            batches.add(placed, key.owners.then, |path| match is_crowded {
+            batches.add(placed, key.owners.then, |path| match is_crowded || circle.is_on_its_way(index) {
                 true => path.push(Segment::Square(self.key_position(key), size)),
                 false => path.arc(self.key_position(key), size, 0.0, 1.0),
             });

@@ -22,8 +22,9 @@ use self::plan::{Plan, Topic};
 use self::schedule::{Schedule, Start};
 use self::traffic::Progress;
 use self::waves::Rank;
+use crate::model::Fate;
 use crate::sim::EventId;
-use crate::sorted::SortedMap;
+use crate::sorted::{SortedMap, SortedSet};
 use crate::{Lang, Workbench};
 
 /// How many steps are planned at a time, without a goal and with one.
@@ -49,11 +50,16 @@ pub enum Goal {
     End { from: u32, to: u32 },
     /// A lesson's next paragraph, which must not keep its reader waiting.
     Paragraph { from: u32, to: u32 },
-    /// A guided figure's next stop. Its caption replaces those of the beats, so they need no reading time.
+    /// A guided figure's next stop, or the next paragraph of a lesson without captions. Its beats need no reading time.
     Stop { from: u32, to: u32 },
 }
 
 impl Goal {
+    /// Whether the reader has studied a still picture of its start, and waits to read on.
+    fn is_next_passage(self) -> bool {
+        matches!(self, Goal::Paragraph { .. } | Goal::Stop { .. })
+    }
+
     fn steps(self) -> Range<u32> {
         match self {
             Goal::Point(to) => 0..to,
@@ -102,6 +108,8 @@ pub struct Playback {
     beats_played: u32,
     /// Where the tokens were when the reader intervened.
     interrupted: Option<SortedMap<EventId, Progress>>,
+    /// The messages whose loss was shown in advance by the still picture at which playback began.
+    crossed: SortedSet<EventId>,
 }
 
 impl Playback {
@@ -198,7 +206,11 @@ impl Playback {
         let is_interrupted = interrupted.is_some();
         let mut positions = interrupted.unwrap_or_else(|| self.positions());
         if self.schedule.is_none() {
-            for message in bench.traffic() {
+            let messages = bench.traffic();
+            if !is_interrupted {
+                self.crossed = messages.iter().filter(|it| it.fate == Fate::Lost).map(|it| it.id).collect();
+            }
+            for message in messages {
                 positions.entry(message.id).or_insert(still::position(
                     message.sent_us,
                     message.due_us,

@@ -12,7 +12,7 @@ const GAP_MAX: usize = 12;
 const STRAGGLER_US: u64 = 25_000;
 /// How long the way to a scenario's point or a figure's end may take, and that to a lesson's next paragraph.
 const STORY_US: u64 = 54_000_000;
-const PARAGRAPH_US: u64 = 10_000_000;
+const PARAGRAPH_US: u64 = 12_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Topic {
@@ -45,17 +45,10 @@ impl Plan {
     pub(super) fn new(log: Log, goal: Option<Goal>) -> Plan {
         let opening = if matches!(goal, Some(Goal::Point(_))) { opening(&log) } else { 0 };
         let opening = log.events.iter().take(opening).position(|event| event.breaks_rule).unwrap_or(opening);
-        let mut plan = Plan { waves: Waves::of(&log, goal.is_some(), opening), log, beats: Vec::new() };
+        let mut plan = Plan { waves: Waves::of(&log, goal, opening), log, beats: Vec::new() };
         let mut told = plan.told_beats();
         if let Some(goal) = goal {
-            plan.shorten(
-                &mut told,
-                if matches!(goal, Goal::Paragraph { .. } | Goal::Stop { .. }) {
-                    PARAGRAPH_US
-                } else {
-                    STORY_US
-                },
-            );
+            plan.shorten(&mut told, goal);
         }
         let fast_forward = |first, end| Beat { topic: Topic::FastForward, first, end, rank: Rank::Untold };
         let mut start = 0;
@@ -139,13 +132,16 @@ impl Plan {
     }
 
     /// Leaves out the least important beats until the rest fit into the time.
-    fn shorten(&self, beats: &mut Vec<Beat>, budget_us: u64) {
+    fn shorten(&self, beats: &mut Vec<Beat>, goal: Goal) {
+        let budget_us = if goal.is_next_passage() { PARAGRAPH_US } else { STORY_US };
         // Wording a beat replays a step, so those that cannot fit are ruled out before that.
         while beats.len() as u64 * schedule::HOP_US > budget_us {
             beats.remove(least_important(beats));
         }
-        let duration_us =
-            |beat: &Beat| Schedule::new(self, *beat, &Start { event: beat.first, ..Start::default() }).end_us;
+        let duration_us = |beat: &Beat| {
+            let schedule = Schedule::new(self, *beat, &Start { event: beat.first, ..Start::default() });
+            if matches!(goal, Goal::Stop { .. }) { schedule.settled_us } else { schedule.end_us }
+        };
         let mut durations_us: Vec<u64> = beats.iter().map(duration_us).collect();
         while beats.len() > 1 {
             let starts = std::iter::once(0).chain(beats.iter().map(|beat| beat.end));

@@ -30,6 +30,7 @@ pub(super) const TYPICAL_UNTOLD_US: u64 = 170_000;
 /// Where a message waits for its beat, and where a fault or the end of its own beat catches it.
 const NEAR_SENDER: Progress = 120;
 const MIDAIR: Progress = 350;
+const FAST_FORWARD_TOKENS_MAX: usize = 24;
 
 /// The situation in which a beat starts.
 #[derive(Default)]
@@ -98,10 +99,13 @@ impl Schedule {
         };
         if beat.topic == Topic::FastForward {
             schedule.time_fast_forward(log);
-            return schedule;
+        } else {
+            schedule.time_events(log, &told, start.is_late);
         }
-        schedule.time_events(log, &told, start.is_late);
         for (at, flight) in alive() {
+            if beat.topic == Topic::FastForward && !schedule.stays_token(log, flight) {
+                continue;
+            }
             let Flight { id, from, to, is_response, .. } = *flight;
             // A delayed message that will matter stays named while others overtake it.
             let is_awaited = log.is_slow(flight)
@@ -112,11 +116,28 @@ impl Schedule {
             let position = start.positions.get(&id).copied().unwrap_or(flight.start);
             let travel = schedule.travel(log, flight, position, label.is_some());
             let obstacle = flight.obstacle.filter(|_| flight.ends_before(beat.end));
-            let token =
-                Token { id, from, to, is_response, label, travel, state: TokenState::Flying, obstacle };
+            let token = Token {
+                id,
+                from,
+                to,
+                is_response,
+                label,
+                travel,
+                state: TokenState::Flying,
+                obstacle,
+                shows_loss_in_advance: false,
+            };
             schedule.tokens.push((*flight, token));
         }
         schedule
+    }
+
+    /// Whether a message of a fast-forward is slow enough to be followed. As a stream, it would seem to arrive again and again.
+    fn stays_token(&self, log: &Log, flight: &Flight) -> bool {
+        let end_us = flight.end.map_or(self.end_us, |end| self.time_after(end + 1));
+        !log.shows_load
+            && self.tokens.len() < FAST_FORWARD_TOKENS_MAX
+            && end_us >= self.ready_us(flight, false) + UNTOLD_HOP_US
     }
 
     /// The screen time at which this many of the log's events have happened.

@@ -6,6 +6,7 @@ use super::Playback;
 use super::captions::Line;
 use super::log::{EventKind, Flight, Log};
 use super::plan::Topic;
+use super::schedule::Schedule;
 use super::traffic::{Caption, Instant, Shot, Stream, Token, TokenState, Traffic};
 use crate::draw::Frame;
 use crate::model::Fate;
@@ -57,10 +58,13 @@ impl Playback {
     pub fn traffic(&self) -> Option<Traffic> {
         let (plan, schedule) = self.current()?;
         let has_struck = schedule.beat.topic == Topic::Faults && self.done > schedule.beat.first;
+        let recent =
+            schedule.events_by(schedule.time_after(self.done).saturating_sub(STREAM_US)).min(self.done);
         let token = |(flight, token): &(Flight, Token)| {
             let state = match token.obstacle {
                 _ if !flight.is_sent_before(self.done) => return None,
                 _ if !flight.ends_before(self.done) => TokenState::Flying,
+                _ if self.is_fast_forward() && flight.ends_before(recent) => return None,
                 // The fault may have removed the wall at which it died.
                 Some(_) if has_struck && flight.ends_before(schedule.beat.first) => return None,
                 Some(_) => TokenState::Lost,
@@ -68,9 +72,8 @@ impl Playback {
             };
             Some(Token { state, ..token.clone() })
         };
-        let recent =
-            schedule.events_by(schedule.time_after(self.done).saturating_sub(STREAM_US)).min(self.done);
-        let streams = if self.is_fast_forward() { streams(&plan.log, recent, self.done) } else { Vec::new() };
+        let streams =
+            if self.is_fast_forward() { streams(&plan.log, schedule, recent, self.done) } else { Vec::new() };
         Some(Traffic {
             tokens: schedule.tokens.iter().filter_map(token).collect(),
             streams,
@@ -90,6 +93,19 @@ impl Playback {
                 .iter_mut()
                 .filter(|token| token.id == held.id)
                 .for_each(|token| token.state = TokenState::Held);
+        }
+        // Without the cross that the reader has seen, a message would look like a retry.
+        for still in frame
+            .annotations
+            .traffic
+            .tokens
+            .iter()
+            .filter(|it| it.is_crossed() && self.crossed.contains(&it.id))
+        {
+            if let Some(token) = traffic.tokens.iter_mut().find(|token| token.id == still.id) {
+                token.obstacle = token.obstacle.or(still.obstacle);
+                token.shows_loss_in_advance = true;
+            }
         }
         frame.annotations.traffic = Arc::new(traffic);
     }
@@ -114,18 +130,23 @@ fn rates(log: &Log, done: usize) -> SortedMap<(Address, Address), u32> {
     counts
 }
 
-fn streams(log: &Log, recent: usize, done: usize) -> Vec<Stream> {
+fn streams(log: &Log, schedule: &Schedule, recent: usize, done: usize) -> Vec<Stream> {
     let rates = rates(log, done);
     let mut links = SortedMap::new();
     for flight in
         log.flights.iter().take_while(|it| it.is_sent_before(done)).filter(|it| !it.ends_before(recent))
     {
+        if schedule.tokens.iter().any(|(_, token)| token.id == flight.id) {
+            continue;
+        }
         let stream = links.entry((flight.from, flight.to)).or_insert(Stream {
             from: flight.from,
             to: flight.to,
+            messages: 0,
             obstacle: None,
             per_second: rates.get(&(flight.from, flight.to)).copied(),
         });
+        stream.messages = stream.messages.saturating_add(1);
         if flight.ends_before(done) {
             stream.obstacle = flight.obstacle;
         }

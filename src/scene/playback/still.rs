@@ -41,6 +41,7 @@ pub(crate) fn traffic<P: Portray>(
             state: if entry.held { TokenState::Held } else { TokenState::Flying },
             obstacle: (!entry.held && cluster.would_lose(entry.id, envelope))
                 .then(|| obstacle(cluster, envelope)),
+            shows_loss_in_advance: true,
         })
     };
     let mut tokens: Vec<Token> = cluster.queue().iter().filter_map(token).collect();

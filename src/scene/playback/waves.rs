@@ -2,6 +2,7 @@
 //!
 //! A wave is all messages of one kind that one step, one wave, or overlapping timers of one name have caused.
 
+use super::Goal;
 use super::log::{Event, EventKind, Log};
 use super::traffic::Obstacle;
 use crate::portray::STATE_CHANGE_WEIGHT;
@@ -60,14 +61,17 @@ pub(super) struct Waves {
 }
 
 impl Waves {
-    /// With `has_goal`, the log's last event is the one to arrive at. Kinds count as new from the event `opening`.
-    pub(super) fn of(log: &Log, has_goal: bool, opening: usize) -> Waves {
+    /// With a goal, the log's last event is the one to arrive at. Kinds count as new from the event `opening`.
+    pub(super) fn of(log: &Log, goal: Option<Goal>, opening: usize) -> Waves {
         let mut waves =
             Waves { all: Vec::new(), of_flight: Vec::new(), ranks: vec![Rank::Untold; log.events.len()] };
         waves.group(log);
         waves.rank_milestones(log, opening);
         waves.rank_events(log, opening);
-        if let Some(goal) = log.events.len().checked_sub(1).filter(|_| has_goal) {
+        if goal.is_some_and(Goal::is_next_passage) && !log.shows_load {
+            waves.rank_pending(log);
+        }
+        if let Some(goal) = log.events.len().checked_sub(1).filter(|_| goal.is_some()) {
             waves.rank_chain(log, goal, Rank::LeadsToGoal);
             waves.raise_event(goal, Rank::Goal);
         }
@@ -116,6 +120,15 @@ impl Waves {
                 wave.last = wave.last.max(flight.end.or(flight.sent.map(|sent| sent + 1)).unwrap_or(0));
             }
             self.of_flight.push(at);
+        }
+    }
+
+    /// The reader has just seen these messages named, so another wave must not take the credit for what they change.
+    fn rank_pending(&mut self, log: &Log) {
+        let pending =
+            log.flights.iter().filter(|it| it.sent.is_none() && !it.is_routine && it.obstacle.is_none());
+        for end in pending.filter_map(|flight| flight.end) {
+            self.raise_wave(log, end, Rank::Milestone);
         }
     }
 

@@ -13,7 +13,7 @@ use crate::stage::glyphs::ORIGIN;
 /// More changes than this mean that the tiles have scrolled.
 const MARKS_MAX: usize = 10;
 const TILES_MAX: usize = 400;
-/// How long a mark takes from the end of a message's path to its tile. It arrives before the beat settles.
+/// How long a dot takes from the end of a message's path to its tile. It arrives before the beat settles.
 const GLIDE_US: u64 = 280_000;
 
 /// Where and when a told message has reached a card or a row.
@@ -57,18 +57,14 @@ impl Changes {
         };
         let mark = |(rect, _): &(Rect, Tile)| {
             let area = rect.inset(-1.5, -1.0).area(5.0);
-            let outline = Area { centre: ORIGIN, ..area }.item().stroke(Paint::Amber, 2.0);
-            let mark = Item::group(vec![outline]).class("changed");
             let own = landings.iter().filter(|it| it.receiver.gap(Area::circle(area.centre, 0.0)) <= 0.0);
-            match own.min_by_key(|it| it.screen_us) {
-                Some(Landing { point, screen_us, .. }) => mark.motion(Motion::new(
-                    Effect::Travel,
-                    &[*point, area.centre],
-                    *screen_us,
-                    screen_us + GLIDE_US,
-                )),
-                None => mark.at(area.centre),
-            }
+            let dot = own.min_by_key(|it| it.screen_us).map(|Landing { point, screen_us, .. }| {
+                let path = [*point, (rect.x, rect.y)];
+                let glide = Motion::new(Effect::Travel, &path, *screen_us, screen_us + GLIDE_US);
+                Item::circle(ORIGIN, 3.5).fill(Paint::Amber).motion(glide)
+            });
+            Item::group([area.item().stroke(Paint::Amber, 2.0)].into_iter().chain(dot).collect())
+                .class("changed")
         };
         let marks: Vec<Item> = self.now.iter().filter(is_new).map(mark).collect();
         if marks.len() > MARKS_MAX { Vec::new() } else { marks }

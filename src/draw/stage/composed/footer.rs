@@ -4,7 +4,7 @@
 
 use super::Composed;
 use super::key::{self, Entry, ROW, SYMBOL};
-use super::messages::OFFSTAGE_WIDTH;
+use super::messages::{OFFSTAGE_WIDTH, stream_dot};
 use super::partition::side_box;
 use super::rect::Rect;
 use super::sheet::{Sheet, TEXT, fit, line};
@@ -83,6 +83,7 @@ impl Composed {
         }
         items.extend(self.picture.bug.as_ref().map(|bug| bug_line(bug, &mut strips.own_line)));
         items.extend(self.entries_of_faults(sheet).into_iter().filter_map(|entry| strips.needed(entry)));
+        items.extend(stream_entry(sheet, &mut strips));
         Footer { items, height: strips.bottom() + 3.0 }
     }
 
@@ -111,6 +112,17 @@ impl Composed {
         entries.extend(sheet.frame.annotations.traffic.shows_loss().then(|| key::lost(lang)));
         entries
     }
+}
+
+/// A lesson has no caption to say why messages have become streams. The entry is too brief to be worth a new row.
+fn stream_entry(sheet: &Sheet<'_>, strips: &mut Strips) -> Option<Item> {
+    sheet.frame.annotations.traffic.shot.as_ref().filter(|shot| shot.is_fast_forward)?;
+    let long = word!(sheet.view.lang, "messages, fast-forward", "消息（快进）");
+    let short = word!(sheet.view.lang, "fast-forward", "快进");
+    let dots = [-6.5, 0.0, 6.5].map(|x| stream_dot().at((x, 0.0)));
+    let entry = Entry::new("fast-forward", Item::group(dots.into()), SYMBOL + 2.0, long);
+    let (text, place) = strips.first_of(&[long, short], |text| entry.width_with(text))?;
+    Some(entry.item(text.to_owned(), (place.x, place.center().1)))
 }
 
 fn bug_line(bug: &Label, strip: &mut Rect) -> Item {

@@ -140,8 +140,10 @@ pub(super) fn row(sheet: &mut Sheet<'_>, lane: &Lane, area: Area, contents: impl
         || sheet.machines.iter().any(|machine| machine.addresses == [address]);
     let outline = if is_outlined { area.item().stroke(Paint::Ink, 2.0) } else { area.item() };
     if !lane.is_selectable || has_target || sheet.is_inside {
-        contents(sheet);
-        return sheet.items.extend(is_outlined.then(|| outline.class("outline")));
+        // A dark outline would look like the lines that mark what a row has on disk.
+        let band = area.item().fill(Paint::Soft).stroke(Paint::Edge, 1.0).class("outline");
+        sheet.items.extend(is_outlined.then_some(band));
+        return contents(sheet);
     }
     let outside = std::mem::take(&mut sheet.items);
     sheet.push(area.item().key("body").class("body"));

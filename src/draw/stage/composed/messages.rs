@@ -9,7 +9,7 @@ use super::routes::{Route, SIDES};
 use super::sheet::{TEXT, line};
 use super::tokens::{HIT_RADIUS, Placed, described, dot, is_selected, pill_body};
 use crate::area::Area;
-use crate::kit::traffic::{Stream, TokenState, Traffic};
+use crate::kit::traffic::{ARRIVED, Obstacle, Stream, Token, TokenState, Traffic};
 use crate::list::{Anchor, Item, Layer, Shape};
 use crate::model::{Cut, Stage};
 use crate::motion::{Effect, Motion};
@@ -29,8 +29,11 @@ pub(super) const OFFSTAGE_WIDTH: f64 = 70.0;
 const STILL_PILLS_MAX: usize = 4;
 /// How far from its path a still dot is tried, if it would cover text everywhere on it.
 const NUDGES: [f64; 5] = [0.0, 6.0, 12.0, 20.0, 30.0];
-/// The distance between a stream's dots, and their speed in units per second.
-const STREAM_PITCH: f64 = 46.0;
+const MESSAGES_PER_DOT: u8 = 3;
+/// Each further dot of a stream fills a gap, so that the others stay where they are.
+const STREAM_PHASES: [f64; 6] = [0.0, 0.5, 0.25, 0.75, 0.125, 0.625];
+/// The speed of a stream's dots, in units per second. They are slower on a path below the minimum length.
+const STREAM_LENGTH_MIN: f64 = 92.0;
 const STREAM_SPEED: f64 = 240.0;
 const RATES_MAX: usize = 6;
 
@@ -200,7 +203,7 @@ impl Composed {
         Item::group(vec![it.carry(pill_body(it, pill, view), &path, it.span(pill.area()))])
     }
 
-    /// A pill is on its arrow, or beside it if it would hide the head or the tail, which show the direction.
+    /// A pill is on its arrow, or beside it if it would hide the head or the tail, which show the direction, or a machine.
     fn still_spot(&self, it: &Placed<'_>, pill: Pill<'_>, is_free: impl Fn(&Area) -> bool) -> Option<Area> {
         let shape = pill.area();
         let shifts = [0.0, 7.0]
@@ -214,7 +217,8 @@ impl Composed {
         });
         let head = Area::circle(midway(&it.route, 1.0 - 5.0 / it.length), 6.0);
         let tail = Area::circle(midway(&it.route, 0.0), 4.0);
-        spots.filter(is_free).min_by_key(|area| [head, tail].map(|end| end.gap(*area) < 0.0))
+        let covered = |area: &Area| self.routes.obstacles().iter().filter(|it| it.gap(*area) < -2.0).count();
+        spots.filter(is_free).min_by_key(|area| ([head, tail].map(|end| end.gap(*area) < 0.0), covered(area)))
     }
 
     /// Each message is a dot on an arrow. One of each kind becomes a pill, where that hides nothing.
@@ -269,13 +273,18 @@ impl Composed {
             let taken = || pills.iter().chain(&contents).chain(others().map(|(_, dot)| dot));
             let is_free = |area: &Area| taken().all(|other| other.gap(*area) >= 2.0);
             let [long, name] = Pill::named(label);
-            // The selected message shows at least its content.
-            let face =
-                (is_selected(it.token, view) && !long.face.is_empty()).then_some(Pill { name: "", ..long });
-            let free = [long, name]
-                .into_iter()
-                .chain(face)
-                .find_map(|pill| Some((pill, self.still_spot(it, pill, is_free)?)));
+            let face = (!long.face.is_empty()).then_some(Pill { name: "", ..long });
+            // A client's message is known by its content, and the selected message shows at least that.
+            let has_client = it.token.from.node().and(it.token.to.node()).is_none();
+            let free = [
+                Some(long),
+                face.filter(|_| has_client),
+                Some(name),
+                face.filter(|_| is_selected(it.token, view)),
+            ]
+            .into_iter()
+            .flatten()
+            .find_map(|pill| Some((pill, self.still_spot(it, pill, is_free)?)));
             let Some((pill, area)) = free else { continue };
             let item = described(
                 Item::group(vec![pill_body(it, pill, view).at(area.centre)]),
@@ -291,23 +300,27 @@ impl Composed {
     }
 }
 
+pub(super) fn stream_dot() -> Item {
+    Item::circle(ORIGIN, 2.6).fill(Paint::Member)
+}
+
 fn stream_item(stream: &Stream, route: &[Point], wall: Option<f64>, dense: bool) -> Item {
     let way =
         (length(route) * wall.unwrap_or(1.0) - if stream.obstacle.is_some() { 10.0 } else { 0.0 }).max(1.0);
     let route = prefix(route, way);
-    let count = if dense { 1 } else { ((way / STREAM_PITCH) as u8).clamp(1, 6) };
-    let period_us = (way.max(2.0 * STREAM_PITCH) / STREAM_SPEED * 1e6) as u64;
-    let dots = (0..count).map(|at| {
-        let motion =
-            Motion::new(Effect::Travel, &route, 0, period_us).looping(f64::from(at) / f64::from(count));
-        Item::circle(ORIGIN, 2.6).fill(Paint::Member).motion(motion)
+    // A busier link has more dots, however long it is.
+    let count = if dense { 1 } else { stream.messages.div_ceil(MESSAGES_PER_DOT) };
+    let period_us = (way.max(STREAM_LENGTH_MIN) / STREAM_SPEED * 1e6) as u64;
+    let dots = STREAM_PHASES.into_iter().take(count.into()).map(|phase| {
+        let motion = Motion::new(Effect::Travel, &route, 0, period_us).looping(phase);
+        stream_dot().motion(motion)
     });
     let cross = stream.obstacle.and(route.last()).filter(|_| !dense).map(|end| glyphs::cross(4.0).at(*end));
     Item::group(dots.chain(cross).collect()).key(format!("s{}-{}", stream.from, stream.to)).class("stream")
 }
 
-/// The pills of the told wave. The first names it: the one with the longest way, unless that would hide another
-/// message. The others show what has room.
+/// The pills of the told wave. The first names it: of those that end in this beat, the one with the longest way,
+/// unless that would hide another message. The others show what has room.
 fn wave_pills<'a>(placed: &[Placed<'a>], obstacles: &[Area]) -> Vec<(EventId, Pill<'a>)> {
     let way = |it: &Placed<'_>| it.length * it.wall.unwrap_or(1.0);
     let labeled = || placed.iter().filter_map(|it| Some((it, it.token.label.as_ref()?)));
@@ -319,7 +332,10 @@ fn wave_pills<'a>(placed: &[Placed<'a>], obstacles: &[Area]) -> Vec<(EventId, Pi
     };
     let Some(named) = labeled().max_by_key(|(it, label)| {
         let [_, name] = Pill::named(label);
-        (it.token.travel.to > it.token.travel.from, !hides_others(it, name), way(it) as u32)
+        let Token { travel, obstacle, .. } = it.token;
+        let has_effect =
+            obstacle.map_or(travel.to == ARRIVED, |obstacle| obstacle != Obstacle::CrashedReceiver);
+        (travel.to > travel.from, has_effect, !hides_others(it, name), way(it) as u32)
     }) else {
         return Vec::new();
     };

@@ -95,10 +95,9 @@ impl Placed<'_> {
         if span.0 == span.1 { item.at(motion.position(0)) } else { item.motion(motion) }
     }
 
-    /// A still picture shows a loss in advance. During a beat, nothing gives it away.
     pub(super) fn arrow(&self, is_still: bool) -> Option<Item> {
         let Token { id, state, label, .. } = self.token;
-        let parts = match self.grave().filter(|_| is_still || *state == TokenState::Lost) {
+        let parts = match self.grave().filter(|_| self.token.is_crossed()) {
             Some(grave) if !is_still && label.is_none() => {
                 let way = prefix(&self.route, grave * self.length - 6.0);
                 vec![
