@@ -27,6 +27,7 @@ export class Comparison {
   #followed = Promise.resolve();
   #isQueued = false;
   #hasSwitched = false;
+  #isJustOpened = false;
   /** The figures whose charts share their scales. */
   #linked: Figure[] = [];
   #rescaled = Promise.resolve();
@@ -39,8 +40,14 @@ export class Comparison {
     for (const figure of [main, this.#second]) figure.addEventListener("step", () => figure === this.#leader && this.#follow());
   }
 
+  /** Whether this is a second run that is not shown yet. */
+  isNew(beside: Beside | undefined): boolean {
+    return beside !== undefined && (["scenario", "seed", "settings"] as const).some((key) => beside[key] !== this.#beside?.[key]);
+  }
+
   /** Shows or removes the second run. */
   async open(beside: Beside | undefined, parts: string | undefined): Promise<void> {
+    this.#isJustOpened = this.isNew(beside);
     [this.#beside, this.#leader] = [beside, undefined];
     await this.#followed;
     await this.#unlinkScales();
@@ -90,7 +97,8 @@ export class Comparison {
     if (!beside) return void (await go(this.#main, step));
     await this.#linkScales();
     this.#leader = this.#main;
-    await this.#follow();
+    // A run that has led is later than the first run's last step, and must not go back to that time.
+    if (this.#isJustOpened) await this.#follow();
     this.#leader = beside.leads ? this.#second : this.#main;
     await go(this.#leader, beside.leads ? beside.step : step);
     this.#leader = undefined;

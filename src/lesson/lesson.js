@@ -77,8 +77,9 @@ function lesson() {
         (await leader.ready()).featured = place.dataset.message && { step, message: Number(place.dataset.message) };
         const before = place.dataset.change ? undefined : places[at - 1]?.dataset;
         const leadIn = Math.min(step, Math.max(Number(place.dataset.start ?? 0), step - LEAD_IN_STEPS));
-        const from = (leader === figure ? before : JSON.parse(before?.beside ?? "null"))?.step ?? leadIn;
-        if (isReplay || (isNext && !before)) await leader.seek(Math.min(step, Number(from)));
+        const from = place.dataset.from ?? (leader === figure ? before : JSON.parse(before?.beside ?? "null"))?.step ?? leadIn;
+        if (isReplay || (isNext && (!before || place.dataset.from))) await leader.seek(Math.min(step, Number(from)));
+        if (isNext) aside.classList.remove("switching");
         await (isNext && current === at ? (await leader.ready()).playTo(step) : leader.seek(step));
       });
     });
@@ -92,7 +93,11 @@ function lesson() {
     const moved = wishes
       .then(change)
       .catch(() => {})
-      .then(() => wishes === moved && delete aside.dataset.moving);
+      .then(() => {
+        if (wishes !== moved) return;
+        aside.classList.remove("switching");
+        delete aside.dataset.moving;
+      });
     wishes = moved;
   }
 
@@ -123,6 +128,9 @@ function lesson() {
     const isChallenge = Boolean(data.goals);
     const run = runOf(data);
     const offers = isChallenge ? JSON.parse(data.goals).controls : data.offers && JSON.parse(data.offers);
+    // Until the run is at its place, the figure would show the old run or a wrong step under the new text.
+    const beside = data.beside && JSON.parse(data.beside);
+    if (run !== shown || data.change || isChallenge || comparison.isNew(beside)) aside.classList.add("switching");
     chooseParts(figure, data.parts);
     await figure.ready();
     aside.classList.toggle("solving", isChallenge);
@@ -133,7 +141,7 @@ function lesson() {
     figure.setAttribute("controls", data.beside ? "transport" : "faults");
     showViews(data.views, isChallenge || (captions !== "off" && !data.beside));
     aside.querySelector(".changed").textContent = data.change ?? "";
-    await comparison.open(data.beside && JSON.parse(data.beside), data.parts);
+    await comparison.open(beside, data.parts);
     if (run !== shown) loadRun(figure, data);
     else if (isTouched || isChallenge) await figure.reset();
     await (await figure.ready()).restrict(offers);

@@ -46,3 +46,9 @@ test("a step can name a message only while it is in flight", needs("raft"), asyn
   assert.equal((await step("RequestVote n1 n3")).featured, (await step("RequestVote n1 n2")).featured + 1);
   await assert.rejects(step("RequestVote n2 n1"), /In flight: RequestVote n1 n2/);
 });
+
+test("playback toward a step cannot start after it", needs("raft"), async () => {
+  const step = (from) => played("raft/first-election", "@at step 12", `@from ${from}`);
+  assert.equal((await step("step 9")).fromStep, 9);
+  for (const wrong of ["step 13", "soon"]) await assert.rejects(step(wrong), /N at most 12/);
+});

@@ -236,6 +236,7 @@ export function lessonPage({ map, course, lesson, lang, glossary, render }) {
       const data = [runData(part, lang), `data-step="${step}"`];
       if (point.length) data.push(`data-point="${escape(point.join(" "))}"`);
       if (change) data.push(`data-change="${change}" data-start="${part.start}"`);
+      if (part.fromStep !== undefined) data.push(`data-from="${part.fromStep}"`);
       if (part.featured !== undefined) data.push(`data-message="${part.featured}"`);
       if (beside) data.push(`data-beside="${escape(JSON.stringify({ ...beside, ...runOf(beside.scenario), labels }))}"`);
       text += `<section class="place" id="p${places}" ${data.filter(Boolean).join(" ")}>\n`;

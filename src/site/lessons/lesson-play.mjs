@@ -18,7 +18,7 @@ import { timedFile } from "./lesson-timed.mjs";
 /**
  * @typedef {{ id: string, script?: string, seed?: string, setup: object, isAnnounced?: boolean }} Scenario
  * @typedef {{ scenario: Scenario, cluster: Drawable, start: number }} Run
- * @typedef {{ is: "place", step?: number, condition?: string, isBeside: boolean, point: string[], show?: string[], message?: string[], controls?: string[] }} Place
+ * @typedef {{ is: "place", step?: number, condition?: string, isBeside: boolean, point: string[], show?: string[], message?: string[], controls?: string[], from?: string[] }} Place
  * @typedef {{ is: "challenge", allow: string[], show?: string[] } & Challenge} ChallengePart
  * @typedef {{ line: number, found?: object, parts?: string[] } & (Place | ChallengePart | ({ is: "scenario" | "beside" } & Scenario)
  *   | { is: "claim", condition: string, isBeside: boolean } | { is: "prose" })} Part
@@ -139,7 +139,7 @@ class Player {
   }
 
   /** @param {Place} place */
-  async visit({ step: wanted, condition, isBeside, point, show, message, controls }) {
+  async visit({ step: wanted, condition, isBeside, point, show, message, controls, from }) {
     const [main, leader, { beside }, previous] = [this.run(), this.run(isBeside), this, this.#visited.at(-1)];
     if (condition) await goTo(leader.cluster, { condition });
     else if ((await leader.cluster.seek((wanted ??= leader.start))) !== wanted) throw new Error(`the run comes to rest at step ${placeOf(leader).step}, before step ${wanted}`);
@@ -154,7 +154,9 @@ class Player {
     const views = await viewsOf(cluster, beside ? this.#panels.slice(0, 1) : this.#panels);
     if (controls) this.#offers = controls[0] === "none" ? undefined : (await resolveControls(controls, cluster)).controls;
     const second = beside && { scenario: beside.scenario, step: placeOf(beside).step, leads: isBeside };
-    return { step, start, scenario, isChange, beside: second, featured: message && findMessage(leader.cluster, message), views, offers: beside ? undefined : this.#offers, point: await addressesOf(cluster, point), tones: await partyTones(cluster) };
+    const fromStep = from && Number(/^step (\d+)$/.exec(from.join(" "))?.[1]);
+    if (fromStep !== undefined && !(fromStep <= placeOf(leader).step)) throw new Error(`Write "@from step N", with N at most ${placeOf(leader).step}`);
+    return { step, start, fromStep, scenario, isChange, beside: second, featured: message && findMessage(leader.cluster, message), views, offers: beside ? undefined : this.#offers, point: await addressesOf(cluster, point), tones: await partyTones(cluster) };
   }
 
   /**

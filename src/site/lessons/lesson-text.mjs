@@ -117,7 +117,7 @@ export function readLesson(file, text) {
     const [isBeside, unprefixed] = [value.startsWith("beside "), value.replace(/^beside /, "")];
     const [subject, ...words] = value.split("|").map((piece) => piece.trim());
     if (word === "at") parts.push({ is: "place", line, ...readPlace(file, line, unprefixed), isBeside, point: [] });
-    else if (["point", "show", "message", "parts", "controls"].includes(word)) {
+    else if (["point", "show", "message", "parts", "controls", "from"].includes(word)) {
       if (last?.is !== "place" && last?.is !== "term") throw new LessonError(file, line, `@${word} must follow an @at`);
       parts.findLast(({ is }) => is === "place")[word] = value.split(/\s+/);
     } else if (word === "claim") parts.push({ is: "claim", line, condition: unprefixed, isBeside });
@@ -219,7 +219,7 @@ export function readMove(file, line, place, action) {
 export function skeleton({ head, parts }) {
   const same = {
     head: ["scenario", "order", "captions", "covers"],
-    place: ["step", "condition", "point", "show", "parts", "controls", "message", "isBeside"],
+    place: ["step", "condition", "point", "show", "parts", "controls", "message", "from", "isBeside"],
     claim: ["condition", "isBeside"],
     term: ["id", "from"],
     scenario: ["id", "seed", "setup", "isAnnounced"],

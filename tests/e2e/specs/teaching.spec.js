@@ -42,6 +42,32 @@ test("a change of run is announced and played, and two runs share one cursor", {
   await expect(button(page, "Partition…")).toBeVisible();
 });
 
+test("a replay skips what its lesson leaves out, and a second run never steps back", { tag: "@cache" }, async ({ page }) => {
+  await openPage(page, "./learn/cache/5-invalidation.html#p12");
+  await expect(page.locator("aside.comparing:not([data-moving])")).toBeVisible();
+  const record = (selector) =>
+    page.locator(selector).evaluate((one) => {
+      const steps = (window.steps = [one.state().place.step]);
+      one.addEventListener("step", ({ detail }) => steps.push(detail.step));
+    });
+  await record(".beside");
+  await page.evaluate(() => (location.hash = "p13"));
+  await expect(page.locator(".place.current")).toHaveId("p13");
+  await still(page);
+  const steps = await page.evaluate(() => window.steps);
+  expect(steps.length).toBeGreaterThan(1);
+  expect(steps).toEqual(steps.toSorted((a, b) => a - b));
+
+  await page.evaluate(() => (location.hash = "p9"));
+  await expect(page.locator(".place.current")).toHaveId("p9");
+  await still(page);
+  await record(".main");
+  await page.locator('[data-walk="replay"]').click();
+  await still(page);
+  expect(await page.evaluate(() => Math.min(...window.steps))).toBe(9);
+  await expect(page.locator(".main")).toHaveCSS("opacity", "1");
+});
+
 test("the charts of two runs side by side have one vertical scale", { tag: "@balancing" }, async ({ page }) => {
   await openPage(page, "./learn/balancing/4-round-robin.html");
   await button(page, "Show the whole lesson").first().dispatchEvent("click");
