@@ -145,7 +145,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
                     [first, .., last] => say!(lang, "records {}…{}", "记录 {}…{}", first.item, last.item),
                 },
                 Fetched::Diverged(Some(epoch), end) => {
-                    say!(lang, "epoch {epoch} ends at {end}", "纪元 {epoch} 结束于 {end}")
+                    say!(lang, "epoch {epoch} ends before {end}", "纪元 {epoch} 止于位移 {end} 前")
                 }
                 Fetched::Latest(_, offset) => say!(lang, "offset {offset}", "位移 {offset}"),
                 _ => say!(lang, "logs diverge", "日志有分歧"),

@@ -54,7 +54,7 @@ pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: 
         }
         MessageOf::AppendEntriesResponse { result: Matched { match_index: index @ 1.. }, .. } => {
             Cue::new(say!(lang, "{from} acknowledge{s} entry {index}.", "{from} 确认已有条目 {index}。"))
-                .face(say!(lang, "has #{index}", "已有 #{index}"))
+                .face(say!(lang, "has entry {index}", "已有条目 {index}"))
                 .tone(Tone::Good)
         }
         MessageOf::AppendEntriesResponse { result: OldTerm, .. } => Cue::new(say!(

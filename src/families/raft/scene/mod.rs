@@ -30,6 +30,7 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
@@ -37,6 +38,7 @@ use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, key_value};
 use lamplight_scene::{meaning, say, word};
+use lamplight_sim::step::Body;
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::Value;
 
@@ -152,6 +154,17 @@ impl Portray for Server {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::of(moment))
+    }
+
+    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, lang: Lang) -> Option<TokenLabel> {
+        // The whole text of a refusal is too long for a token.
+        let Body::Answer { answer, .. } = body else { return None };
+        let name = match answer {
+            Answer::NotLeader { hint: None } => say!(lang, "not leader", "不是领导者"),
+            Answer::OutcomeUnknown { .. } => say!(lang, "no longer leader", "已卸任"),
+            _ => return None,
+        };
+        Some(TokenLabel { name, face: String::new(), tone: Tone::Plain })
     }
 
     fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {

@@ -21,12 +21,14 @@ use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
+use lamplight_sim::step::Body;
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
@@ -202,6 +204,15 @@ impl Portray for Transactions {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, lang: Lang) -> Option<TokenLabel> {
+        // With the values that a transaction has read, its outcome is too long for a token.
+        let Body::Answer { answer: Answer::Committed { start_ts, commit_ts: Some(_), .. }, .. } = body else {
+            return None;
+        };
+        let name = say!(lang, "T{start_ts} committed", "T{start_ts} 已提交");
+        Some(TokenLabel { name, face: String::new(), tone: Tone::Plain })
     }
 
     fn cue(message: &Message, from: &Parties, _to: &Parties, lang: Lang) -> Option<Cue> {

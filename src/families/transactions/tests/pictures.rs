@@ -69,7 +69,7 @@ fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
     assert_tells(
         "crash-after-commit",
         &[
-            &["still locks bob", "gateway 1\ncrashed"],
+            &["bob is still locked", "gateway 1\ncrashed"],
             &["130 @2", "T1's lock on bob was committed by gateway 2"],
         ],
     );

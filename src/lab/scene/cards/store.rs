@@ -57,12 +57,12 @@ impl Store {
         Block::row(vec![
             verdict(
                 word!(scene.lang, "consistent", "线性一致"),
-                word!(scene.lang, "was inconsistent", "曾不一致"),
+                word!(scene.lang, "was inconsistent", "违反一致性"),
                 is_consistent,
             ),
             verdict(
                 word!(scene.lang, "available", "可用"),
-                word!(scene.lang, "was unavailable", "曾不可用"),
+                word!(scene.lang, "was unavailable", "违反可用性"),
                 is_available,
             ),
         ])

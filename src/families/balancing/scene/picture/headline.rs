@@ -59,7 +59,11 @@ fn outage(view: &View) -> Option<Line> {
             "高峰已过，服务器却仍因重试而做无用功。"
         )
     } else if is_wasted {
-        say!(lang, "Results come too late, so most work is wasted.", "结果来得太晚，大部分工作白费。")
+        say!(
+            lang,
+            "Results came too late, so most recent work was wasted.",
+            "结果来得太晚，最近的工作大多白费。"
+        )
     } else if is_open {
         say!(lang, "The open breaker refuses requests.", "熔断器已打开，请求被拒绝。")
     } else if view.cluster.now_us() == 0 {

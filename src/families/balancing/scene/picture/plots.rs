@@ -96,7 +96,7 @@ fn rates(view: &View, moment: &Moment) -> Plot {
     }
     let label = say!(lang, "capacity", "容量");
     let capacity = Threshold { value: servers::capacity(view) as i64, label, tone: Tone::Plain };
-    plot(view, word!(lang, "Per second", "每秒数量"), series, capacity)
+    plot(view, word!(lang, "Per second", "速率（个/秒）"), series, capacity)
 }
 
 fn latency(view: &View, moment: &Moment) -> Plot {

@@ -33,7 +33,7 @@ fn harm(moment: &Moment) -> Option<String> {
         (_, 1, _) if is_late_fill(moment) => {
             say!(lang, "A slow reader has cached a stale value.", "较慢的读取方把旧值写入了缓存。")
         }
-        (_, 1, _) => say!(lang, "The cache holds a stale value.", "缓存中有一个陈旧的值。"),
+        (_, 1, _) => say!(lang, "The cache holds a stale value.", "缓存里有一个值已过时。"),
         (_, stale @ 2.., _) => {
             say!(lang, "The cache holds {stale} stale values.", "缓存中有 {stale} 个陈旧的值。")
         }

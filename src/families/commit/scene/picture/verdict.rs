@@ -27,7 +27,7 @@ impl Verdict {
     }
 
     pub(crate) fn idle(lang: Lang) -> Verdict {
-        Verdict::new(say!(lang, "No transaction has started yet.", "还没有事务开始。"), Tone::Plain)
+        Verdict::new(say!(lang, "No transaction has started yet.", "事务尚未开始。"), Tone::Plain)
     }
 
     pub(crate) fn split(t: TransactionId, lang: Lang) -> Verdict {

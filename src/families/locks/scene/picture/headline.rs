@@ -33,7 +33,7 @@ pub(super) fn headline(moment: &Moment) -> (String, Tone) {
             true => say!(
                 lang,
                 "Fencing stopped worker {n}: token {token} is older than {highest}.",
-                "工作节点 {n} 被拦下：令牌 {token} 比 {highest} 旧。"
+                "工作节点 {n} 被拦下：令牌 {token} 小于 {highest}。"
             ),
             false => say!(
                 lang,

@@ -44,7 +44,7 @@ pub(super) fn producer(shown: &Shown<'_>, width: Width) -> Block {
         Acks::One => "acks=1",
         Acks::All => "acks=all",
     };
-    let count = if width == Width::Wide { 5 } else { 3 };
+    let count = if width == Width::Wide { 5 } else { 4 };
     let row = |node| slots(count as usize, records(shown, NodeId(node), count)).titled(acks);
     nodes.clone().map(row).fold(card(shown, nodes), Card::with).block()
 }

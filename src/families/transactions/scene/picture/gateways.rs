@@ -78,7 +78,7 @@ fn status(transaction: &Transaction, is_blocked: bool, lang: Lang) -> (&'static 
     let is_payment = matches!(transaction.command, Command::Transfer { .. } | Command::Withdraw { .. });
     match transaction.phase {
         _ if is_blocked => (word!(lang, "blocked", "被阻塞"), Tone::Contender),
-        Phase::Starting => (word!(lang, "starting", "正在开启"), Tone::Member),
+        Phase::Starting => (word!(lang, "starting", "开启事务"), Tone::Member),
         Phase::Reading => (word!(lang, "reading", "正在读取"), Tone::Member),
         Phase::Open => (word!(lang, "open", "进行中"), Tone::Member),
         Phase::Prewriting => (word!(lang, "prewriting", "正在预写"), Tone::Member),

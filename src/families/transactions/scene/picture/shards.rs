@@ -114,7 +114,7 @@ fn key_row(store: &Store<'_>, id: ShardId, key: Key, room: Room) -> Block {
         let role = if key == lock.primary {
             say!(lang, "primary", "主键")
         } else {
-            say!(lang, "see {}", "见 {}", lock.primary)
+            say!(lang, "see {}", "指向 {}", lock.primary)
         };
         let expired = word!(lang, "expired", "已过期");
         let header = if store.has_expired(lock) {

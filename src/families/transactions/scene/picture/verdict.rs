@@ -62,7 +62,7 @@ fn of_lock(store: &Store<'_>, key: Key, lock: Lock) -> Verdict {
     let is_coordinated = store.is_coordinated(ts);
     let text = match store.fate(lock) {
         Fate::Committed => {
-            say!(lang, "T{ts} is committed, but still locks {key}.", "T{ts} 已提交，但仍锁着 {key}。")
+            say!(lang, "T{ts} is committed, but {key} is still locked.", "T{ts} 已提交，但仍锁着 {key}。")
         }
         // Only a broken rule commits a secondary key first.
         _ if store.rows().filter_map(|(_, row)| latest_version(row)).any(|write| write.start_ts() == ts) => {
@@ -76,7 +76,7 @@ fn of_lock(store: &Store<'_>, key: Key, lock: Lock) -> Verdict {
             );
         }
         Fate::RolledBack => {
-            say!(lang, "T{ts} is rolled back, but still locks {key}.", "T{ts} 已回滚，但仍锁着 {key}。")
+            say!(lang, "T{ts} is rolled back, but {key} is still locked.", "T{ts} 已回滚，但仍锁着 {key}。")
         }
         // Once a majority has that entry, “undecided” would be untrue.
         Fate::Locked if let Some(shard) = store.logged_commit(lock) => {

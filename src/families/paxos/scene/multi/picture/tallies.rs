@@ -40,7 +40,12 @@ fn phase_1(log: &Log) -> Slots {
         Some(Role::Leading(_)) => needed,
         _ => 0,
     };
-    tally(log, count, needed, Tone::Contender).titled(say!(lang, "{}: promises", "{}：承诺", ballot.node))
+    tally(log, count, needed, Tone::Contender).titled(say!(
+        lang,
+        "{}: promises",
+        "{} 收到的承诺",
+        ballot.node
+    ))
 }
 
 /// The leader's oldest open slot, or else its last one.

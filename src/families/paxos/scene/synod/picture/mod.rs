@@ -153,7 +153,7 @@ fn narrow(decree: &Decree) -> Block {
 pub(super) fn gist(message: &Message, lang: Lang) -> String {
     match message {
         Message::Prepare { ballot } => say!(lang, "ballot {ballot}", "编号 {ballot}"),
-        Message::Promise { accepted: None, .. } => say!(lang, "nothing accepted", "未接受过提案"),
+        Message::Promise { accepted: None, .. } => say!(lang, "no value yet", "未接受过值"),
         Message::Promise { accepted: Some(accepted), .. } => {
             say!(lang, "reports {}", "报告 {}", quoted(&accepted.value))
         }
