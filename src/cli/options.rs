@@ -87,7 +87,13 @@ fn values(field: &Value, kind: &Value) -> String {
     let words = Vec::from_iter(alternatives.filter_map(|it| it.get("const")?.as_str()));
     let type_limits = [u8::MAX.into(), u16::MAX.into(), u32::MAX.into(), i64::MAX];
     match ["minimum", "maximum"].map(|bound| field.get(bound).and_then(Value::as_i64)) {
-        [Some(min), Some(max)] if min > 0 || !type_limits.contains(&max) => format!("{min} to {max}"),
+        [Some(min), Some(max)] if min > 0 || !type_limits.contains(&max) => {
+            format!("{} to {}", with_separators(min), with_separators(max))
+        }
         _ => words.join(", "),
     }
+}
+
+fn with_separators(number: i64) -> String {
+    format!("{}{}", if number < 0 { "-" } else { "" }, indicatif::HumanCount(number.unsigned_abs()))
 }
