@@ -23,7 +23,12 @@ pub fn are_described<P: Portray>() {
     for preset in P::presets() {
         let [english, chinese] = Lang::ALL.map(|lang| P::properties(&(preset.setup)(), lang));
         let histories = english.iter().filter(|property| property.kind == PropertyKind::ClientHistory);
-        assert_eq!(histories.count(), 1, "{}: one judge decides one client history property", P::NAME);
+        assert_eq!(
+            histories.count(),
+            1,
+            "{}: declare exactly one `Property::client_history`, which `judge` decides",
+            P::NAME
+        );
         assert_eq!(english.len(), chinese.len());
         for (english, chinese) in english.iter().zip(&chinese) {
             let mut texts = chinese.not_guaranteed.into_iter().chain([chinese.statement]);
