@@ -12,7 +12,7 @@ const WORDS = {
   unread: ["Each operation takes effect at one instant.", "每个操作都在某一瞬间生效。"],
   linearizable: ["Linearizable: every read matches the one copy.", "线性一致：每次读取都与单一副本相符。"],
   misplaced: ["These instants do not work, but others do.", "这样选生效点不行，换个位置就可以。"],
-  impossible: ["Not linearizable: no choice of instants satisfies every read.", "不满足线性一致：生效点怎么选，都有读取对不上。"],
+  impossible: ["Not linearizable: no choice of instants satisfies every read.", "不满足线性一致性：无论怎么选生效点，总有读取对不上。"],
   undecided: ["Undecided: there are too many orders to try.", "无法判定：可能的顺序太多。"],
   drag: ["Drag a dot along its bar to choose its instant.", "沿横条拖动圆点，选择操作的生效点。"],
   wrongRead: ["{0} read {1}, but the one copy has {2} at that instant.", "{0} 读到 {1}，但那一刻单一副本的值是 {2}。"],

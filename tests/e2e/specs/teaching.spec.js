@@ -43,7 +43,7 @@ test("a change of run is announced and played, and two runs share one cursor", {
 });
 
 test("a replay skips what its lesson leaves out, and a second run never steps back", { tag: "@cache" }, async ({ page }) => {
-  await openPage(page, "./learn/cache/5-invalidation.html#p12");
+  await openPage(page, "./learn/cache/5-invalidation.html#p13");
   await expect(page.locator("aside.comparing:not([data-moving])")).toBeVisible();
   const record = (selector) =>
     page.locator(selector).evaluate((one) => {
@@ -51,15 +51,15 @@ test("a replay skips what its lesson leaves out, and a second run never steps ba
       one.addEventListener("step", ({ detail }) => steps.push(detail.step));
     });
   await record(".beside");
-  await page.evaluate(() => (location.hash = "p13"));
-  await expect(page.locator(".place.current")).toHaveId("p13");
+  await page.evaluate(() => (location.hash = "p14"));
+  await expect(page.locator(".place.current")).toHaveId("p14");
   await still(page);
   const steps = await page.evaluate(() => window.steps);
   expect(steps.length).toBeGreaterThan(1);
   expect(steps).toEqual(steps.toSorted((a, b) => a - b));
 
-  await page.evaluate(() => (location.hash = "p9"));
-  await expect(page.locator(".place.current")).toHaveId("p9");
+  await page.evaluate(() => (location.hash = "p10"));
+  await expect(page.locator(".place.current")).toHaveId("p10");
   await still(page);
   await record(".main");
   await page.locator('[data-walk="replay"]').click();

@@ -70,7 +70,7 @@ fn a_reader_finishes_the_locks_of_a_crashed_gateway() {
         "crash-after-commit",
         &[
             &["bob is still locked", "gateway 1\ncrashed"],
-            &["130 @2", "T1's lock on bob was committed by gateway 2"],
+            &["130 @2", "On T1's behalf, gateway 2 committed bob"],
         ],
     );
     assert_tells(

@@ -74,7 +74,7 @@ fn of_request(
             say!(lang, "T{ts}'s commit found no lock on {key}.", "T{ts} 提交时，{key} 上的锁已不在。")
         }
         (_, KeyResponse::Status(TxnStatus::Committed { .. })) => {
-            say!(lang, "T{ts}'s lock on {key} was committed by {caller}.", "{caller} 替 T{ts} 提交了 {key}。")
+            say!(lang, "On T{ts}'s behalf, {caller} committed {key}.", "{caller} 替 T{ts} 提交了 {key}。")
         }
         (Action::CheckTxnStatus { .. }, _) => {
             say!(lang, "T{ts} expired, so {caller} rolled it back.", "T{ts} 已超时，{caller} 将它回滚。")

@@ -161,7 +161,7 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         | Message::WouldPromise { ballot } => say!(lang, "ballot {ballot}", "编号 {ballot}"),
         Message::Promise { reports, trimmed, .. } => match &**reports {
             [] if *trimmed > 0 => say!(lang, "chosen to slot {trimmed}", "已选定至槽位 {trimmed}"),
-            [] => say!(lang, "no report", "无可报告"),
+            [] => say!(lang, "reports no value", "无值可报告"),
             [report] => say!(lang, "reports slot {}", "报告槽位 {}", report.slot),
             reports => say!(lang, "reports {} slots", "报告 {} 个槽位", reports.len()),
         },
