@@ -23,6 +23,7 @@ export interface Manner {
   goal?: { end: Steps } | { paragraph: Steps } | { stop: Steps };
   is_still?: boolean;
   shows_every_step?: boolean;
+  omits_streams?: boolean;
 }
 
 /** A symbol keeps the method out of the public API of `Cluster`. */

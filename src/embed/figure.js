@@ -320,11 +320,11 @@ export class Figure {
   }
 
   /** @internal Like `seek`, but plays the steps on the way. Anything else that is asked for meanwhile cuts it short. */
-  playTo(step) {
+  playTo(step, isCompared = false) {
     let pauses;
     const done = this.#wish(async () => {
       const isInterrupted = () => this.#pauses !== pauses || document.hidden;
-      const manner = { goal: { [this.#asked.views.includes("sentence") ? "paragraph" : "stop"]: { from: this.#shown, to: step } } };
+      const manner = { goal: { [this.#asked.views.includes("sentence") ? "paragraph" : "stop"]: { from: this.#shown, to: step } }, omits_streams: isCompared };
       while (this.#shown < step && !isInterrupted() && !prefersStill()) {
         if (this.#beats.isDue && !(await this.#advance(manner))) break;
         this.#move(await new Promise(requestAnimationFrame));

@@ -86,6 +86,11 @@ export class Comparison {
     await Promise.all(linked.map((figure) => figure.shareScales([])));
   }
 
+  /** Resolves once both runs show the same time. */
+  caughtUp(): Promise<void> {
+    return this.#followed;
+  }
+
   /** Cuts a replay short. */
   pause(): void {
     if (this.#beside) this.#second.pause().catch(() => {});

@@ -79,8 +79,9 @@ function lesson() {
         const leadIn = Math.min(step, Math.max(Number(place.dataset.start ?? 0), step - LEAD_IN_STEPS));
         const from = place.dataset.from ?? (leader === figure ? before : JSON.parse(before?.beside ?? "null"))?.step ?? leadIn;
         if (isReplay || (isNext && (!before || place.dataset.from))) await leader.seek(Math.min(step, Number(from)));
+        await comparison.caughtUp();
         if (isNext) aside.classList.remove("switching");
-        await (isNext && current === at ? (await leader.ready()).playTo(step) : leader.seek(step));
+        await (isNext && current === at ? (await leader.ready()).playTo(step, Boolean(place.dataset.beside)) : leader.seek(step));
       });
     });
   }

@@ -13,7 +13,8 @@ fn play_on(script: &str, steps: u32) -> (Traffic, Vec<Traffic>) {
     let still = Traffic::clone(&bench.frame(Lang::En).annotations.traffic);
     let from = bench.cursor();
     let mut playback = Playback::default();
-    playback.set_manner(Manner { goal: Some(Goal::Stop { from, to: from + steps }), ..Manner::default() });
+    // As the widget starts.
+    playback.interrupt(Manner { goal: Some(Goal::Stop { from, to: from + steps }), ..Manner::default() });
     let mut shots = Vec::new();
     loop {
         let wait_us = playback.next_shot_us().saturating_sub(playback.screen_us());

@@ -78,6 +78,8 @@ pub struct Manner {
     pub is_still: bool,
     /// Moves the cursor by at most one step at a time, even if that takes longer than planned.
     pub shows_every_step: bool,
+    /// Shows the messages of each step in a fast-forward. Streams would make a run look busier than one that follows it step by step.
+    pub omits_streams: bool,
     /// The language of the captions.
     #[serde(skip)]
     pub lang: Lang,
@@ -207,7 +209,8 @@ impl Playback {
         let mut positions = interrupted.unwrap_or_else(|| self.positions());
         if self.schedule.is_none() {
             let messages = bench.traffic();
-            if !is_interrupted {
+            let was_still = positions.is_empty();
+            if was_still {
                 self.crossed = messages.iter().filter(|it| it.fate == Fate::Lost).map(|it| it.id).collect();
             }
             for message in messages {

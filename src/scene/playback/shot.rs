@@ -84,7 +84,7 @@ impl Playback {
     /// Replaces the still tokens in the frame of a cursor position with those of the current beat.
     pub fn animate(&self, frame: &mut Frame, cursor: u32) {
         let Some(mut traffic) = self.traffic().filter(|_| self.is_at(cursor)) else { return };
-        if self.manner.is_still && self.is_fast_forward() {
+        if (self.manner.is_still || self.manner.omits_streams) && self.is_fast_forward() {
             traffic = Traffic { shot: traffic.shot, ..Traffic::clone(&frame.annotations.traffic) };
         }
         for held in frame.stage.messages.iter().filter(|message| message.fate == Fate::Held) {

@@ -14,6 +14,8 @@ use crate::{Lang, Portray, word};
 
 /// With more messages in flight than this, none has a label.
 const LABELS_MAX: usize = 60;
+/// How many consecutive drops stay in view. Each costs a replay.
+const DROPS_MAX: usize = 4;
 
 /// Where a message rests: clear of its sender, and on that side of any wall.
 pub(super) fn position(sent_us: u64, due_us: u64, now_us: u64) -> Progress {
@@ -46,8 +48,9 @@ pub(crate) fn traffic<P: Portray>(
     };
     let mut tokens: Vec<Token> = cluster.queue().iter().filter_map(token).collect();
     sort(&mut tokens);
-    // It is no longer in flight, but the reader must see which one it was.
-    let dropped = recording.and_then(|recording| token(&dropped(recording, cluster.steps())?));
+    // They are no longer in flight, but the reader must see which ones they were.
+    let cursors = (1..=cluster.steps()).rev().take(DROPS_MAX);
+    let dropped = cursors.map_while(|cursor| token(&dropped(recording?, cursor)?));
     tokens.extend(dropped.map(|token| Token {
         state: TokenState::Lost,
         obstacle: Some(Obstacle::Network),

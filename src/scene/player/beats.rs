@@ -75,6 +75,7 @@ impl Player {
             goal: self.end.or(self.point.map(Goal::Point)),
             is_still: !self.glides,
             shows_every_step: false,
+            omits_streams: false,
             lang: self.beats.unwrap_or_default(),
         }
     }

@@ -7,7 +7,7 @@ use super::polyline::{direction, length, midway, moved, prefix};
 use super::rect::within;
 use super::routes::{Route, SIDES};
 use super::sheet::{TEXT, line};
-use super::tokens::{HIT_RADIUS, Placed, described, dot, is_selected, pill_body};
+use super::tokens::{CROSS_LEAD, HIT_RADIUS, Placed, described, dot, is_selected, pill_body};
 use crate::area::Area;
 use crate::kit::traffic::{ARRIVED, Obstacle, Stream, Token, TokenState, Traffic};
 use crate::list::{Anchor, Item, Layer, Shape};
@@ -60,7 +60,17 @@ impl Composed {
         let mut placed: Vec<Placed<'_>> = Vec::new();
         for token in traffic.tokens.iter().filter(|it| !is_drawn(it.from, it.to)) {
             let (route, wall) = self.path(token.from, token.to, &stage.cuts);
-            placed.push(Placed { token, length: length(&route).max(1.0), route, wall });
+            placed.push(Placed {
+                token,
+                length: length(&route).max(1.0),
+                route,
+                wall,
+                cross_lead: CROSS_LEAD,
+            });
+        }
+        if traffic.shot.is_none() && placed.len() <= PILLS_MAX {
+            let leads: Vec<f64> = placed.iter().map(|it| it.clear_cross_lead(&placed)).collect();
+            placed.iter_mut().zip(leads).for_each(|(it, lead)| it.cross_lead = lead);
         }
         // Labels are on top, and a canvas paints consecutive dots of one style as a single path.
         placed.sort_by_key(|it| (it.token.label.is_some(), dense && it.token.is_response));
@@ -89,7 +99,7 @@ impl Composed {
             .arrows
             .extend(placed.iter().filter(|it| it.wall.is_none()).filter_map(|it| self.gate_on(&it.route)));
         if traffic.shot.is_some() {
-            self.draw_beat(&placed, &mut drawn, stage, view);
+            self.draw_beat(&placed, &traffic.streams, &mut drawn, stage, view);
         } else {
             self.draw_still(&placed, &mut drawn, stage, view);
         }
@@ -133,11 +143,23 @@ impl Composed {
         (route, wall)
     }
 
-    fn draw_beat(&self, placed: &[Placed<'_>], drawn: &mut Messages, stage: &Stage, view: &View) {
+    fn draw_beat(
+        &self,
+        placed: &[Placed<'_>],
+        streams: &[Stream],
+        drawn: &mut Messages,
+        stage: &Stage,
+        view: &View,
+    ) {
         let dense = drawn.layer.dense;
         let pills = wave_pills(placed, &self.obstacles);
         let told = placed.iter().filter(|it| pills.iter().any(|(id, _)| *id == it.token.id));
-        drawn.layer.items.extend(self.offstage_names(told, &[], view).into_iter().map(|(_, name)| name));
+        // An unnamed client's dot would seem to come from the nearest machine.
+        let link = |it: &Placed<'_>| (it.token.from, it.token.to);
+        let all = placed.iter().map(link).chain(streams.iter().map(|it| (it.from, it.to)));
+        let named =
+            told.map(link).chain(all.filter(|(from, to)| !dense && from.node().and(to.node()).is_none()));
+        drawn.layer.items.extend(self.offstage_names(named, &[], view).into_iter().map(|(_, name)| name));
         let mut in_front = Vec::new();
         for it in placed {
             let pill = pills.iter().find(|(id, _)| *id == it.token.id).map(|(_, pill)| *pill);
@@ -203,8 +225,15 @@ impl Composed {
         Item::group(vec![it.carry(pill_body(it, pill, view), &path, it.span(pill.area()))])
     }
 
-    /// A pill is on its arrow, or beside it if it would hide the head or the tail, which show the direction, or a machine.
-    fn still_spot(&self, it: &Placed<'_>, pill: Pill<'_>, is_free: impl Fn(&Area) -> bool) -> Option<Area> {
+    /// A pill is on its arrow, or beside it if it would hide the head or the tail, which show the direction.
+    /// It covers as few of the `avoided` areas as it can.
+    fn still_spot(
+        &self,
+        it: &Placed<'_>,
+        pill: Pill<'_>,
+        avoided: &[Area],
+        is_free: impl Fn(&Area) -> bool,
+    ) -> Option<Area> {
         let shape = pill.area();
         let shifts = [0.0, 7.0]
             .into_iter()
@@ -215,9 +244,9 @@ impl Composed {
                 ..shape
             })
         });
-        let head = Area::circle(midway(&it.route, 1.0 - 5.0 / it.length), 6.0);
+        let head = it.arrowhead();
         let tail = Area::circle(midway(&it.route, 0.0), 4.0);
-        let covered = |area: &Area| self.routes.obstacles().iter().filter(|it| it.gap(*area) < -2.0).count();
+        let covered = |area: &Area| avoided.iter().filter(|it| it.gap(*area) < -2.0).count();
         spots.filter(is_free).min_by_key(|area| ([head, tail].map(|end| end.gap(*area) < 0.0), covered(area)))
     }
 
@@ -232,7 +261,9 @@ impl Composed {
             contents.extend(self.keys.map(|keys| Area::circle(keys.centre, keys.radius + 34.0)));
             arrows.extend(placed.iter().filter_map(|it| it.arrow(true)));
             contents.extend(pills.iter());
-            for (area, name) in self.offstage_names(placed.iter(), &contents, view) {
+            for (area, name) in
+                self.offstage_names(placed.iter().map(|it| (it.token.from, it.token.to)), &contents, view)
+            {
                 items.push(name);
                 pills.push(area);
                 contents.push(area);
@@ -259,6 +290,8 @@ impl Composed {
         }
         contents
             .extend(placed.iter().filter_map(|it| Some(Area::circle(midway(&it.route, it.grave()?), 10.0))));
+        let heads = placed.iter().take(SPARSE_MAX).map(Placed::arrowhead);
+        let avoided: Vec<Area> = heads.chain(self.routes.obstacles().iter().copied()).collect();
         let mut named = Vec::new();
         let selected = placed.iter().filter(|it| is_selected(it.token, view));
         // What happens inside a folded group is a detail.
@@ -274,17 +307,19 @@ impl Composed {
             let is_free = |area: &Area| taken().all(|other| other.gap(*area) >= 2.0);
             let [long, name] = Pill::named(label);
             let face = (!long.face.is_empty()).then_some(Pill { name: "", ..long });
+            // A lost message's content matters less than the arrows that a wide pill would seem to belong to.
+            let whole = (it.token.state != TokenState::Lost || placed.len() == 1).then_some(long);
             // A client's message is known by its content, and the selected message shows at least that.
             let has_client = it.token.from.node().and(it.token.to.node()).is_none();
             let free = [
-                Some(long),
+                whole,
                 face.filter(|_| has_client),
                 Some(name),
                 face.filter(|_| is_selected(it.token, view)),
             ]
             .into_iter()
             .flatten()
-            .find_map(|pill| Some((pill, self.still_spot(it, pill, is_free)?)));
+            .find_map(|pill| Some((pill, self.still_spot(it, pill, &avoided, is_free)?)));
             let Some((pill, area)) = free else { continue };
             let item = described(
                 Item::group(vec![pill_body(it, pill, view).at(area.centre)]),

@@ -4,7 +4,6 @@ use super::Composed;
 use super::polyline::{direction, midway};
 use super::routes::NAME_SIZE;
 use super::sheet::{BOLD, line};
-use super::tokens::Placed;
 use crate::area::Area;
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
@@ -36,14 +35,14 @@ impl End {
 
 impl Composed {
     /// A small card at each free end, where it hides none of `contents`.
-    pub(super) fn offstage_names<'a>(
+    pub(super) fn offstage_names(
         &self,
-        placed: impl Iterator<Item = &'a Placed<'a>>,
+        links: impl Iterator<Item = (Address, Address)>,
         contents: &[Area],
         view: &View,
     ) -> Vec<(Area, Item)> {
         let mut cards: Vec<(Area, Item)> = Vec::new();
-        for end in self.free_ends(placed) {
+        for end in self.free_ends(links) {
             let forms = end.names(view).into_iter().map(|name| {
                 let area = Area::rect(end.point, BOLD.width(&name) + 10.0, NAME_SIZE.1);
                 let beyond =
@@ -68,15 +67,17 @@ impl Composed {
         cards
     }
 
-    fn free_ends<'a>(&self, placed: impl Iterator<Item = &'a Placed<'a>>) -> Vec<End> {
+    fn free_ends(&self, links: impl Iterator<Item = (Address, Address)>) -> Vec<End> {
         let mut ends: Vec<End> = Vec::new();
-        for Placed { token, route, .. } in placed {
-            let (machine, party, point) = match (self.card_or_row(token.from), self.card_or_row(token.to)) {
-                (None, Some(machine)) => (machine, token.from, midway(route, 0.0)),
-                (Some(machine), None) => (machine, token.to, midway(route, 1.0)),
+        for (from, to) in links {
+            let (machine, party, end) = match (self.card_or_row(from), self.card_or_row(to)) {
+                (None, Some(machine)) => (machine, from, 0.0),
+                (Some(machine), None) => (machine, to, 1.0),
                 _ => continue,
             };
-            let outward = direction(midway(route, 0.5), point);
+            let Some(route) = self.route(from, to) else { continue };
+            let point = midway(&route, end);
+            let outward = direction(midway(&route, 0.5), point);
             match ends.iter_mut().find(|end| end.machine == machine) {
                 Some(end) if end.parties.contains(&party) => {}
                 Some(end) => end.parties.push(party),

@@ -13,13 +13,14 @@ use crate::list::Item;
 use crate::model::{Stage, Tone};
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
-use crate::path::{Path, Point};
+use crate::path::{Path, Point, distance};
 use crate::stage::glyphs::{self, ORIGIN};
 use crate::stage::marks;
 use crate::view::View;
 
 /// Where a token of a still picture is tried, if it would hide something at its own place.
 const PLACES: [f64; 5] = [0.5, 0.35, 0.65, 0.2, 0.8];
+pub(super) const CROSS_LEAD: f64 = 24.0;
 pub(super) const HIT_RADIUS: f64 = 10.5;
 
 /// A token on its path.
@@ -29,6 +30,8 @@ pub(super) struct Placed<'a> {
     pub length: f64,
     /// The fraction of the path at which a wall is.
     pub wall: Option<f64>,
+    /// How far ahead of it the cross is, if the network loses it.
+    pub cross_lead: f64,
 }
 
 impl Placed<'_> {
@@ -46,8 +49,26 @@ impl Placed<'_> {
         Some(match (self.token.obstacle?, self.wall) {
             (Obstacle::Wall, Some(wall)) if travel.from <= HALFWAY => wall - 5.0 / self.length,
             (Obstacle::CrashedReceiver, _) => 1.0,
-            _ => (fraction(travel.to) + 24.0 / self.length).min(1.0),
+            _ => (fraction(travel.to) + self.cross_lead / self.length).min(1.0),
         })
+    }
+
+    /// A lead that keeps its cross off the other links' arrows, which would seem to be the lost ones.
+    pub(super) fn clear_cross_lead(&self, all: &[Placed<'_>]) -> f64 {
+        let Token { from, to, travel, obstacle, .. } = *self.token;
+        let is_clear = |lead: &f64| {
+            let cross = midway(&self.route, (fraction(travel.to) + lead / self.length).min(1.0));
+            let mut others =
+                all.iter().filter(|it| ![(from, to), (to, from)].contains(&(it.token.from, it.token.to)));
+            others
+                .all(|it| (0..=32).all(|at| distance(midway(&it.route, f64::from(at) / 32.0), cross) > 14.0))
+        };
+        let leads = [1.0, 1.4, 1.8, 2.4].map(|times| times * CROSS_LEAD);
+        leads.into_iter().filter(|_| obstacle == Some(Obstacle::Network)).find(is_clear).unwrap_or(CROSS_LEAD)
+    }
+
+    pub(super) fn arrowhead(&self) -> Area {
+        Area::circle(midway(&self.route, 1.0 - 5.0 / self.length), 6.0)
     }
 
     /// The fractions of the path between which a token of this shape moves. It stays clear of a wall and of its cross.
