@@ -18,8 +18,6 @@ const PROTOCOL_ALARM = isPreview ? 1_990_000 : 1_050_000;
 const MONITORING_ALARM = isPreview ? 2_450_000 : 1_250_000;
 /** The lab engine also contains QuickJS, a JavaScript parser, the grader's search, and the checkers of Maelstrom's workloads. */
 const LAB_ALARM = isPreview ? 2_300_000 : 1_450_000;
-/** Room for the script that shares a module's alarm. */
-const GLUE_BYTES = 10_000;
 
 const isQuick = process.argv.includes("--quick");
 const dist = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "dist";
@@ -30,9 +28,12 @@ const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : pr
 /** With `--quick`, a module that fits even with fast compression is reported at that size, which is an upper bound. */
 function compressedSize(name, content) {
   if (isQuick && /^(engine|checker)-.*\.wasm$/.test(name)) {
+    // Its script shares the alarm.
+    const script = join(dist, name.replace(/_bg\.wasm$/, ".js"));
+    const scriptBytes = existsSync(script) ? brotliCompressSync(readFileSync(script)).length : 0;
     for (const quality of [4, 9]) {
       const { length } = brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
-      if (length < alarmOf(engineOf(name) ?? checkerOf(name)) - GLUE_BYTES) return length;
+      if (length < alarmOf(engineOf(name) ?? checkerOf(name)) - scriptBytes) return length;
     }
   }
   return brotliCompressSync(content).length;
