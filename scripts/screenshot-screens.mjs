@@ -15,6 +15,7 @@ import { drop } from "../tests/e2e/support/drop.js";
  * @property {string} [address] Where it starts, relative to the site.
  * @property {{ width: number, height: number }} [viewport]
  * @property {(page: Page) => Promise<unknown>} reach
+ * @property {true} [hasExampleEngine] Whether the site has the engine of docs/examples/register.
  * @property {string} [crop] A selector for the only element to show.
  */
 
@@ -83,6 +84,7 @@ export const SCREENS = {
     },
   },
   inspect: { ...scenarioScreen({ id: "raft/leader-crash", point: 183 }, "?view=inspect"), viewport: TALL },
+  "own-engine": { ...scenarioScreen({ id: "register/missed-write", point: 21 }), hasExampleEngine: true },
   story: {
     address: "#raft/calm",
     viewport: TALL,

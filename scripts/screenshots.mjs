@@ -10,11 +10,14 @@
 //
 // With FILEs, such as `story.webp`, it makes only those. Without, it makes all, and deletes the files that no page displays.
 
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { engineVersion } from "../src/site/engine-version.mjs";
+import { followEngines } from "../src/site/package/npx/add-engines.mjs";
 import { serve } from "../src/site/serve.mjs";
+import { exampleEngine } from "../tests/sdk/example.mjs";
 import { SCREENS, scenarioScreen } from "./screenshot-screens.mjs";
 
 const TARGET = "docs/screenshots";
@@ -84,11 +87,13 @@ const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
   args: ["--no-sandbox", "--disable-dev-shm-usage", "--hide-scrollbars"],
 });
-const site = await serve({ folder });
+const siteFiles = new Map(readdirSync(folder, { recursive: true }).map((path) => [path, join(folder, path)]).filter(([, file]) => statSync(file).isFile()));
 try {
-  for (const [file, screen] of screens) save(file, await capture(browser, site.url, screen));
+  for (const [file, screen] of screens) {
+    const site = await serve({ folder, overlay: screen.hasExampleEngine && followEngines(siteFiles, [exampleEngine()], engineVersion()) });
+    save(file, await capture(browser, site.url, screen).finally(() => site.close()));
+  }
 } finally {
   await browser.close();
-  await site.close();
 }
 if (!chosen.length) for (const file of readdirSync(TARGET).filter((file) => !files.includes(file))) rmSync(join(TARGET, file));
