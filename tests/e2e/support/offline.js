@@ -16,7 +16,7 @@ export const BASE = "/some/sub-path/";
 export const LESSON = "learn/raft/1-an-election.html";
 
 export const filesIn = (site) => readdirSync(site, { recursive: true }).filter((name) => statSync(join(site, name)).isFile());
-export const engineIn = (site, protocol, ending = "_bg.wasm") => filesIn(site).find((name) => name.startsWith(`engine-${protocol}-`) && name.endsWith(ending));
+export const engineIn = (site, protocol, ending = "_bg.wasm") => filesIn(site).find((name) => /^engine-(.*)-[0-9a-f]{16}/.exec(name)?.[1] === protocol && name.endsWith(ending));
 
 /** Turns a copy of the site into another build: the engines and the element's chunks get new names, and `early.js` new content. */
 function alter(site, label) {
