@@ -32,9 +32,10 @@ const NUDGES: [f64; 5] = [0.0, 6.0, 12.0, 20.0, 30.0];
 const MESSAGES_PER_DOT: u8 = 3;
 /// Each further dot of a stream fills a gap, so that the others stay where they are.
 const STREAM_PHASES: [f64; 6] = [0.0, 0.5, 0.25, 0.75, 0.125, 0.625];
-/// The speed of a stream's dots, in units per second. They are slower on a path below the minimum length.
-const STREAM_LENGTH_MIN: f64 = 92.0;
+/// The speed of a stream's dots, in units per second.
 const STREAM_SPEED: f64 = 240.0;
+/// On a shorter path, the dots slow down and take as long as on one of this length.
+const STREAM_LENGTH_MIN: f64 = 92.0;
 const RATES_MAX: usize = 6;
 
 /// The drawn messages.
