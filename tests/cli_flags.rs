@@ -140,6 +140,19 @@ fn settings_replace_those_of_an_experiments_script() {
 }
 
 #[test]
+fn settings_keep_the_line_numbers_of_an_experiments_script() {
+    let file = json!({
+        "format": 1, "scenario": "protocol raft\nnodes 3\nat 1500ms: pause n1",
+        "steady_state": {"condition": "any node is up"}, "blast_radius": {"nodes": ["n1"]},
+        "faults": [{"kind": "crash", "duration": "1s"}],
+    });
+    write("flags-stopped.json", &file.to_string());
+    let done = lamplight("experiment flags-stopped.json --seed 0 --json --set nodes=5");
+    let report: Value = serde_json::from_slice(&done.stdout).unwrap();
+    assert!(report["runs"][0]["reason"].as_str().unwrap().contains("Line 3"), "{report}");
+}
+
+#[test]
 fn check_finds_the_same_violations_in_chinese() {
     let [mut english, mut chinese] = ["en", "zh"].map(|lang| {
         let done = lamplight(&format!("check raft --break vote_before_sync --seeds 3 --json --lang {lang}"));

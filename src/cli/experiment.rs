@@ -11,7 +11,6 @@ use serde_json::{Value, json};
 
 use lamplight_scenario::form_error::FormError;
 use lamplight_scenario::json::FileError;
-use lamplight_scenario::script::extend_header;
 use lamplight_scene::source::{self, Rejected, SourceError};
 use lamplight_scene::{say, word};
 
@@ -64,7 +63,7 @@ pub(super) fn run(args: &ExperimentArgs, output: &mut dyn Write) -> Result<Endin
     let scenario = scenario_file(&experiment.scenario, &args.file);
     experiment.scenario = scenario.map_err(|error| invalid(format!("scenario: {error}")))?;
     if !args.changes.is_empty() {
-        experiment.scenario = changed(&experiment.scenario, &args.changes)?;
+        change(&mut experiment, &args.changes)?;
     }
 
     let lang = language_of(&args.lang);
@@ -121,16 +120,15 @@ fn scenario_file(scenario: &str, experiment: &Path) -> Result<String, CliError> 
     Ok(script.unwrap_or_else(|| bench.json()))
 }
 
-fn changed(scenario: &str, changes: &Changes) -> Result<String, CliError> {
-    if protocol_of(scenario).is_some() {
-        // A wrong setting is reported as a flag, not as a line that the user did not write.
-        script::run("scenario", scenario, None, &changes.overrides(), Lang::En)?;
-        let lines = changes
-            .settings()
-            .map(|(path, value)| format!("set {path} = {value}").replace(['\r', '\n'], " "));
-        return Ok(extend_header(scenario, &Vec::from_iter(lines)));
+fn change(experiment: &mut Experiment, changes: &Changes) -> Result<(), CliError> {
+    if protocol_of(&experiment.scenario).is_some() {
+        // A wrong setting is reported as a flag, not as an error in the experiment's file.
+        script::run("scenario", &experiment.scenario, None, &changes.overrides(), Lang::En)?;
+        experiment.script_settings = changes.settings().map(|(path, text)| (path, text.to_owned())).collect();
+    } else {
+        experiment.scenario = changes.apply(&experiment.scenario)?.json();
     }
-    Ok(changes.apply(scenario)?.json())
+    Ok(())
 }
 
 fn execute(experiment: &Experiment, lang: Lang) -> Result<Report, String> {

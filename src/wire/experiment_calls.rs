@@ -1,6 +1,7 @@
 //! The calls that only a chaos experiment makes, at both ends of the wire.
 
 use lamplight_scenario::experiment::{Exposure, Injection, LinkChange};
+use lamplight_scenario::overrides::{Given, Override};
 use lamplight_scenario::script::Variation;
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +18,7 @@ use crate::sim::Scripted;
 pub(crate) enum ExperimentCall {
     Script,
     OpenScript {
-        text: String,
+        script: VariedScript,
         #[serde(with = "crate::scene::as_json")]
         timed: Vec<Scripted<Action>>,
         seed: u64,
@@ -32,6 +33,14 @@ pub(crate) enum ExperimentCall {
         sent_before_us: u64,
         at_us: u64,
     },
+}
+
+/// A script, and settings that replace those of its header.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct VariedScript {
+    pub text: String,
+    /// Each path in the setup, with its value as it was typed.
+    pub settings: Vec<(String, String)>,
 }
 
 /// Where a script ended.
@@ -56,9 +65,12 @@ impl Host {
         let log = || self.bench()?.log().ok_or(Wrong::NoRun);
         Ok(match call {
             ExperimentCall::Script => self.reply(&self.script),
-            ExperimentCall::OpenScript { text, timed, seed, cursor, lang } => {
-                let variation = Variation { seed: Some(seed), timed: &timed, ..Variation::default() };
-                let opened = self.open_varied(&text, variation, cursor, lang);
+            ExperimentCall::OpenScript { script, timed, seed, cursor, lang } => {
+                let typed = |(path, text)| Override { path, value: Given::Text(text) };
+                let changes = Vec::from_iter(script.settings.into_iter().map(typed));
+                let variation =
+                    Variation { seed: Some(seed), changes: &changes, timed: &timed, on_step: None };
+                let opened = self.open_varied(&script.text, variation, cursor, lang);
                 self.reply(&opened)
             }
             ExperimentCall::IsAboutRequests(text) => {
@@ -110,13 +122,13 @@ impl Remote {
     /// Runs a script together with timed actions, and opens the run at `cursor`, even if the script stops early.
     pub(crate) async fn open_script(
         &self,
-        text: String,
+        script: VariedScript,
         timed: Vec<Scripted<Action>>,
         seed: u64,
         cursor: u32,
         lang: Lang,
     ) -> Result<ScriptEnd, String> {
-        let call = Call::Experiment(ExperimentCall::OpenScript { text, timed, seed, cursor, lang });
+        let call = Call::Experiment(ExperimentCall::OpenScript { script, timed, seed, cursor, lang });
         let reply: Option<Result<(Opened, ScriptEnd), String>> = self.call(call).await;
         let (opened, end) = reply.unwrap_or_else(|| Err(say_stopped(lang)))?;
         self.opened(opened);

@@ -44,20 +44,6 @@ pub fn protocol_of(text: &str) -> Option<String> {
     None
 }
 
-/// The script with further lines at the end of its header, where their settings replace its own.
-#[doc(hidden)]
-pub fn extend_header(text: &str, lines: &[String]) -> String {
-    let is_header = |(number, raw): &(u32, &str)| {
-        let line = Line::new(*number, raw);
-        let mut words = line.words(Lang::En);
-        is_figure_line(words) || KEYWORDS.iter().any(|(keyword, _)| words.takes(keyword))
-    };
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let end = raw_lines(&text).take_while(is_header).last().map_or(0, |(number, _)| number as usize);
-    let all = text.lines().take(end).chain(lines.iter().map(String::as_str)).chain(text.lines().skip(end));
-    all.flat_map(|line| [line, "\n"]).collect()
-}
-
 /// What a header says, without its positions.
 pub struct Source<'a> {
     /// The built-in scenario to start from, such as `raft/calm`.

@@ -14,7 +14,7 @@ mod variation;
 mod words;
 
 pub use guide::{Guide, MachineName, Stop, StopParts};
-pub use header::{Source, Start, extend_header, protocol_of};
+pub use header::{Source, Start, protocol_of};
 pub use print::{lines, print};
 pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};

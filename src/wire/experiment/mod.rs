@@ -26,6 +26,9 @@ pub struct Experiment {
     pub scenario: String,
     /// The seeds, one run each.
     pub seeds: Range<u64>,
+    /// For a script: paths in the setup, with values that replace those of its header.
+    #[doc(hidden)]
+    pub script_settings: Vec<(String, String)>,
     definition: Definition,
 }
 
@@ -39,6 +42,6 @@ impl Experiment {
     }
 
     fn of(ExperimentFile { scenario, seeds, definition }: ExperimentFile) -> Experiment {
-        Experiment { scenario, seeds, definition }
+        Experiment { scenario, seeds, script_settings: Vec::new(), definition }
     }
 }

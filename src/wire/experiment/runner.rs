@@ -9,7 +9,7 @@ use super::probe::{Halt, Pace, Probe, Stop};
 use super::report::{Outcome, Report, Run};
 use super::{Experiment, ExperimentError};
 use crate::Remote;
-use crate::experiment_calls::{Safety, ScriptEnd};
+use crate::experiment_calls::{Safety, ScriptEnd, VariedScript};
 use crate::lang::Lang;
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::{Command, say, word};
@@ -20,7 +20,7 @@ struct Template {
     /// Its scenario file.
     file: String,
     /// Its script, if it is one. A file holds only what a script did under one seed.
-    script: Option<String>,
+    script: Option<VariedScript>,
     /// Whether the steady state or the abort condition measures requests.
     is_about_requests: bool,
     /// Whether it has saved interventions, which no run repeats.
@@ -77,7 +77,7 @@ impl Experiment {
     /// Checks everything that depends on the scenario, so that an error comes before the first run.
     async fn prepare(&self, probe: &Probe<'_>) -> Result<Template, Halt> {
         let (engine, lang) = (probe.engine, probe.lang);
-        probe.open("scenario", self.scenario.clone()).await?;
+        let script = self.open_scenario(probe).await?;
         probe.apply("", Command::First).await?;
         let facts = engine.facts();
         let nodes = facts.nodes;
@@ -85,7 +85,6 @@ impl Experiment {
         parties.extend((0..facts.clients).map(|client| Address::Client(ClientId(client))));
         let topology = Topology { parties, network: engine.conditions().await.network };
         let listed = self.listed_nodes(probe).await?;
-        let script = engine.script().await;
         let tape = engine.told(true, lang).await.and_then(|told| told.tape);
         let has_interventions = script.is_none() && tape.is_some_and(|(_, saved)| !saved.is_empty());
         let mut is_about_requests = false;
@@ -133,6 +132,18 @@ impl Experiment {
             }
         }
         Ok(template)
+    }
+
+    /// Opens the scenario without faults, and returns it if it is a script.
+    async fn open_scenario(&self, probe: &Probe<'_>) -> Result<Option<VariedScript>, Halt> {
+        if self.script_settings.is_empty() {
+            probe.open("scenario", self.scenario.clone()).await?;
+            return Ok(probe.engine.script().await.map(|text| VariedScript { text, settings: Vec::new() }));
+        }
+        let script = VariedScript { text: self.scenario.clone(), settings: self.script_settings.clone() };
+        let opened = probe.engine.open_script(script.clone(), Vec::new(), self.seeds.start, 0, probe.lang);
+        opened.await.map_err(|text| probe.error("scenario", &text))?;
+        Ok(Some(script))
     }
 
     /// The nodes that the blast radius lists, by address or by role.
