@@ -147,6 +147,14 @@ fn a_sheet_that_would_be_misread_is_refused() {
     assert_eq!(lamplight(&["grade", ELECTION, "--class", "-", "--links", "second"], two_columns).0, 0);
 }
 
+#[test]
+fn a_sheet_without_submissions_does_not_pass() {
+    let arguments = ["grade", ELECTION, "--class", "-", "--links", "Link"];
+    let (status, output, said) = lamplight(&arguments, "ID,Link\n");
+    assert!(status == 2 && output.is_empty() && said.contains("no submissions"), "{said}");
+    assert_eq!(lamplight(&arguments, "ID,Link\n42,\n").0, 1);
+}
+
 /// `tests/e2e/specs/teaching.spec.js` expects the same link from the teacher's page.
 #[test]
 fn a_variant_counts_only_for_its_student() {

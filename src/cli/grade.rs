@@ -194,23 +194,28 @@ fn run_with(args: &GradeArgs, as_json: bool, output: &mut dyn Write) -> Result<E
         ));
     }
     let (mut ending, mut unreadable) = (Ending::Well, Vec::new());
-    let mut rows = Vec::new();
+    let mut objects = Vec::new();
     for argument in &args.runs {
-        let mut run = match Input::plain(argument).open(Lang::En) {
-            Ok((run, _)) => run,
+        let (verdict, reason) = match Input::plain(argument).open(Lang::En) {
+            Ok((mut run, _)) => verdict(&challenge, run.as_mut(), None)?,
             Err(error) => {
-                rows.push([Verdict::Unreadable.word().into(), one_line(&error.to_string()).into()]);
+                let reason = one_line(&error.to_string());
                 unreadable.push(error);
-                continue;
+                (Verdict::Unreadable, reason)
             }
         };
-        let (verdict, reason) = verdict(&challenge, run.as_mut(), None)?;
         if verdict != Verdict::Solved {
             ending = Ending::Never;
         }
-        rows.push([verdict.word().into(), reason.into()]);
+        if as_json {
+            objects.push([verdict.word().into(), reason.into()]);
+        } else {
+            writeln!(output, "{}\t{reason}", verdict.word())?;
+        }
     }
-    print_rows(["verdict", "reason"], rows, as_json, output)?;
+    if as_json {
+        print_rows(["verdict", "reason"], objects, true, output)?;
+    }
     output.flush()?;
     match unreadable.len() {
         0 | 1 => unreadable.pop().map_or(Ok(ending), Err),

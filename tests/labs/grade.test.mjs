@@ -44,6 +44,13 @@ test("--json has the verdicts of submissions and of a class", () => {
   assert.equal(status, 1);
 });
 
+test("a sheet without submissions does not pass", () => {
+  writeFileSync(join(cwd, "empty.csv"), "name,link\n");
+  const { status, stdout, stderr } = grade("lab/echo", "--class", "empty.csv", "--links", "link");
+  assert.deepEqual([status, stdout], [2, ""]);
+  assert.match(stderr, /no submissions/);
+});
+
 test("wrong arguments say what is valid", () => {
   assert.match(grade("lab/ecko", "right.js").stderr, /lab\/echo, lab\/unique-ids/);
   assert.match(grade("lab/echo", "right.js", "--seeds", "9..1").stderr, /like 7,100..150/);

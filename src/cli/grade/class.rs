@@ -88,6 +88,9 @@ impl Class {
             }
         };
         let header = above_links().position(|row| !cell(row, links).is_empty());
+        if rows.len() == header.map_or(0, |at| at + 1) {
+            return Err("it has headings but no submissions".to_owned());
+        }
         let students = args.variants.as_ref().map(column).transpose()?;
         Ok(Class { rows, width, header, links, students })
     }
@@ -142,28 +145,32 @@ pub(in crate::cli) fn run(
     let class = sheet::read(&bytes, options.encoding.as_deref()).and_then(|rows| Class::of(rows, options));
     let class = class.map_err(|why| CliError::Input(format!("{}: {why}", path.display())))?;
     let (headings, submissions) = class.rows.split_at(class.header.map_or(0, |at| at + 1));
-    let grades = submissions.iter().map(|row| class.grade(&challenge, row)).collect::<Result<Vec<_>, _>>()?;
-    let graded = submissions.iter().zip(&grades);
-    if options.json {
-        let rows = graded.map(|(row, (verdict, reason))| {
-            [row.clone().into(), verdict.word().into(), reason.clone().into()]
-        });
-        print_rows(["cells", "verdict", "reason"], rows.collect(), true, output)?;
-    } else {
+    if !options.json {
         // Excel needs the byte order mark to read UTF-8.
         write!(output, "\u{feff}")?;
         for (at, row) in headings.iter().enumerate() {
             let added = if Some(at) == class.header { ["verdict", "reason"] } else { ["", ""] };
             class.write(row, added, output)?;
         }
-        for (row, (verdict, reason)) in graded {
-            class.write(row, [verdict.word(), reason], output)?;
+    }
+    let mut verdicts = Vec::new();
+    let mut objects = Vec::new();
+    for row in submissions {
+        let (verdict, reason) = class.grade(&challenge, row)?;
+        verdicts.push(verdict);
+        if options.json {
+            objects.push([row.clone().into(), verdict.word().into(), reason.into()]);
+        } else {
+            class.write(row, [verdict.word(), &reason], output)?;
         }
     }
+    if options.json {
+        print_rows(["cells", "verdict", "reason"], objects, true, output)?;
+    }
     output.flush()?;
-    match grades.iter().filter(|(verdict, _)| *verdict == Verdict::Unreadable).count() {
-        0 if grades.iter().all(|(verdict, _)| *verdict == Verdict::Solved) => Ok(Ending::Well),
+    match verdicts.iter().filter(|it| **it == Verdict::Unreadable).count() {
+        0 if verdicts.iter().all(|it| *it == Verdict::Solved) => Ok(Ending::Well),
         0 => Ok(Ending::Never),
-        count => Err(CliError::Input(format!("{count} of {} submissions could not be read", grades.len()))),
+        count => Err(CliError::Input(format!("{count} of {} submissions could not be read", verdicts.len()))),
     }
 }

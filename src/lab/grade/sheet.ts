@@ -63,7 +63,9 @@ export function readSheet(text: string, column?: string): Sheet {
   }
 
   const links = column === undefined ? detected() : named(column);
-  return { rows, width, links, header: aboveLinks.findIndex((row) => row[links]?.trim()) };
+  const header = aboveLinks.findIndex((row) => row[links]?.trim());
+  if (rows.length === header + 1) throw new Error(say("The sheet has headings but no submissions.", "表格只有列标题，没有任何提交。"));
+  return { rows, width, links, header };
 }
 
 /** Adds an apostrophe where a spreadsheet would run the cell as a formula (OWASP, "CSV Injection"), or lose digits of it. */
