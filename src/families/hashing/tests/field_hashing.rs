@@ -960,3 +960,16 @@ fn members_that_have_all_forgotten_a_join_get_its_keys_back_when_they_hear_of_it
     assert_eq!(run.node(0).ring().members(), [0, 1, 2].map(NodeId));
     assert!(!lacks_what_n3_has(&run));
 }
+
+/// With W = N = 3, the catch-up of a member of the initial ring needs no source. It used to recurse until the stack overflowed.
+#[test]
+fn a_member_that_returns_to_the_initial_ring_keeps_running() {
+    let mut run = Run::of(include_str!("field/back-to-the-initial-ring.json"), |_| {});
+    let mut has_returned = false;
+    for until_us in (0..10_000_000).step_by(1_000) {
+        run.step_until_us(until_us);
+        let mut members = run.cluster.nodes().iter().take(3).flatten();
+        has_returned |= members.any(|node| node.ring().members().len() == 3 && node.transfer().is_some());
+    }
+    assert!(has_returned);
+}

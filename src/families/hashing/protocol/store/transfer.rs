@@ -127,7 +127,12 @@ impl Dynamo {
         let ring = Seen { members: members.into(), leaving: leaving.into(), joining: joining.into() };
         self.transfer = Some(Transfer { number, ring, sources, keys: 0, lacked: SortedMap::new() });
         self.fetch_from_all(why, cx);
-        self.finish_transfer(cx);
+        // `older_ring_accepted` can take a member back to the initial ring, where no transfer ends its catch-up. If it needed
+        // no source, each transfer would finish and begin the next within this step.
+        let is_endless = own.owns() && self.has_initial_ring() && self.fence.is_behind();
+        if !is_endless {
+            self.finish_transfer(cx);
+        }
     }
 
     #[track_caller]
