@@ -22,6 +22,7 @@
 //! be safe, because nobody else knows what it had promised. A log could readmit it from a slot on that lies
 //! beyond everything it may have voted for, which takes a change of membership; these protocols have none.
 
+mod backlog;
 pub mod ballot;
 pub mod durable;
 pub mod invariant;

@@ -4,6 +4,7 @@ mod broken_rules;
 pub mod multi;
 mod picture;
 mod properties;
+mod released_reply;
 pub mod synod;
 
 use lamplight_protocol::{NodeId, NodeSet};

@@ -6,12 +6,13 @@ use crate::paxos_run::Run;
 use lamplight_paxos::protocol::multi::{BreakRules, Message, MultiPaxos, Reason, Role, Violation};
 use lamplight_paxos::protocol::synod::{Answer, Synod};
 use lamplight_protocol::NodeId;
-use lamplight_scene::Selection;
 use lamplight_scene::lang::Lang;
 use lamplight_scene::model::MarkKind;
 use lamplight_scene::scenario::{Presets, json};
+use lamplight_scene::{Selection, Workbench};
 use lamplight_sim::step::{Body, Event};
 use lamplight_sim::{Address, ClusterSetup, Intervention, Unsynced, Workload};
+use serde_json::Value;
 
 const SECOND_US: u64 = 1_000_000;
 
@@ -276,4 +277,57 @@ fn an_acceptor_that_is_very_far_behind_comes_to_count_again() {
     run.act(Intervention::Restart { node: NodeId(2) });
     run.until("more is chosen", 2 * SECOND_US, |run| applied(run) > Some(66_100));
     assert!(run.seen.violations.is_empty(), "{:?}", run.seen.violations);
+}
+
+/// Slow disks and a duel, with these rules broken and no crash.
+fn duel(protocol: &str, rules: &[&str], seed: u64) -> Box<dyn Workbench> {
+    let mut file: Value = include_str!("field/overtaken-replies.json").parse().unwrap();
+    file["protocol"] = protocol.into();
+    file["seed"] = seed.into();
+    let options = &mut file["setup"]["options"];
+    options["break_rules"] = rules.iter().map(|rule| (*rule, true)).collect();
+    if protocol == "multi-paxos" {
+        options["election_timeout_us_min"] = 60_000.into();
+        options["election_timeout_us_max"] = 80_000.into();
+        options["heartbeat_interval_us"] = 40_000.into();
+    }
+    let opened = lamplight_scene::registry::open_among(lamplight_paxos::PROTOCOLS, &file.to_string(), None);
+    opened.unwrap_or_else(|_| panic!("it cannot be opened"))
+}
+
+fn sentences(run: &mut dyn Workbench) -> Vec<String> {
+    let end = run.seek(800);
+    run.sentences(0, end, Lang::En).into_iter().map(|sentence| sentence.text).collect()
+}
+
+/// A reply that skips fsync overtakes those that wait for it. The acceptor decided on those first, so it keeps its promises.
+#[test]
+fn an_overtaken_reply_breaks_no_promise() {
+    for protocol in ["paxos", "multi-paxos"] {
+        for rule in ["promise_before_durable", "accept_before_durable"] {
+            let breaks_promise = |rules: &[&str], seed| {
+                sentences(duel(protocol, rules, seed).as_mut())
+                    .iter()
+                    .any(|text| text.contains("Promises kept"))
+            };
+            for seed in 0..20 {
+                assert!(!breaks_promise(&[rule], seed), "{protocol}, {rule}, seed {seed}");
+            }
+            assert!(
+                (0..20).any(|seed| breaks_promise(&[rule, "accept_below_promise"], seed)),
+                "{protocol}, {rule}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_reply_after_fsync_is_not_told_as_a_second_decision() {
+    for protocol in ["paxos", "multi-paxos"] {
+        let told = sentences(duel(protocol, &[], 0).as_mut());
+        for reply in ["Promise", "Accepted"] {
+            let released = format!("fsync finishes, so it now replies {reply}");
+            assert!(told.iter().any(|text| text.contains(&released)), "{protocol}: {told:#?}");
+        }
+    }
 }

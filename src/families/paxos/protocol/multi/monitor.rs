@@ -10,6 +10,7 @@ use lamplight_protocol::{ClientId, EffectBody, Monitor, NodeId, NodeSet, Observa
 use serde::Serialize;
 
 use super::{Message, MultiPaxos, Options, Reason, Report, Role, Slot, Value};
+use crate::protocol::backlog::Backlog;
 use crate::protocol::{Ballot, Invariant};
 
 /// For how many slots votes are remembered.
@@ -142,6 +143,7 @@ struct Said {
 struct Known {
     promised: Option<Ballot>,
     is_up: bool,
+    backlog: Backlog,
 }
 
 /// How many reads that wait are known at most.
@@ -211,6 +213,9 @@ impl MultiMonitor {
 
     fn on_promised(&mut self, node: NodeId, ballot: Ballot) -> Option<Violation> {
         let known = Arc::make_mut(&mut self.known).get_mut(node.index())?;
+        if known.promised > Some(ballot) && known.backlog.was_in_order(ballot) {
+            return None;
+        }
         let before = known.promised.replace(ballot);
         let promised = before.filter(|before| *before > ballot)?;
         Some(Violation::PromisesKept { node, promised, now: Some(ballot) })
@@ -224,14 +229,14 @@ impl MultiMonitor {
         slot: Slot,
         ballot: Ballot,
     ) -> Option<Violation> {
-        let promised = self.known.get(node.index())?.promised;
+        let Known { promised, backlog, .. } = *self.known.get(node.index())?;
         // Whoever has accepted a ballot has promised it: nothing below it may follow.
         if promised < Some(ballot)
             && let Some(known) = Arc::make_mut(&mut self.known).get_mut(node.index())
         {
             known.promised = Some(ballot);
         }
-        let broken = promised.filter(|promised| *promised > ballot);
+        let broken = promised.filter(|promised| *promised > ballot && !backlog.was_in_order(ballot));
         let voted = self.on_vote(node, subject, slot, ballot)?;
         voted.or_else(|| broken.map(|promised| Violation::PromisesKept { node, promised, now: Some(ballot) }))
     }
@@ -424,8 +429,18 @@ impl Monitor<MultiPaxos> for MultiMonitor {
         // A read that arrives in this step must not miss what clients had been told before it.
         let answered = self.answered;
         let mut has_arrived = false;
+        let broken = &step.options.break_rules;
+        let may_overtake = broken.promise_before_durable || broken.accept_before_durable;
         for effect in step.effects {
             let violation = match (&effect.body, effect.why) {
+                (
+                    EffectBody::Sync { .. },
+                    Reason::Promised { ballot, .. } | Reason::Accepted { ballot, .. },
+                ) if may_overtake => {
+                    let known = Arc::make_mut(&mut self.known).get_mut(node.index())?;
+                    known.backlog.decide(ballot, known.promised);
+                    None
+                }
                 (EffectBody::Send { message, .. }, why) => self.on_message(node, subject, message, why),
                 (EffectBody::Note, why) => {
                     has_arrived |= matches!(why, Reason::ReadWaits { .. });
@@ -450,6 +465,9 @@ impl Monitor<MultiPaxos> for MultiMonitor {
                 _ => None,
             };
             found = found.or(violation);
+        }
+        if may_overtake && subject.waiting.held().len() == 0 {
+            Arc::make_mut(&mut self.known).get_mut(node.index())?.backlog = Backlog::Empty;
         }
         if has_arrived {
             self.on_read_waits(node, subject, answered);

@@ -11,6 +11,7 @@ use lamplight_protocol::{EffectBody, Monitor, NodeId, NodeSet, Observation};
 use serde::Serialize;
 
 use super::{Message, Options, Phase, Proposal, Reason, Synod, Value};
+use crate::protocol::backlog::Backlog;
 use crate::protocol::{Ballot, Invariant};
 
 /// How many ballots with a proposal are remembered; the lowest are forgotten first. A duel without back-off
@@ -94,6 +95,8 @@ impl Violation {
 struct Told {
     promised: Option<Ballot>,
     accepted: Option<Ballot>,
+    #[serde(skip)]
+    backlog: Backlog,
 }
 
 /// A proposal and who says that it accepted it.
@@ -173,8 +176,11 @@ impl SynodMonitor {
     fn on_promised(&mut self, node: NodeId, ballot: Ballot, reported: Option<usize>) -> Option<Violation> {
         // The report is an acceptance too, perhaps the first that anybody hears of it.
         let voted = reported.and_then(|at| self.on_vote(node, at));
-        let told = Arc::make_mut(&mut self.told).get_mut(node.index())?;
+        let told = self.told_mut(node)?;
         let before = told.promised;
+        if before > Some(ballot) && told.backlog.was_in_order(ballot) {
+            return voted;
+        }
         told.promised = Some(ballot);
         voted.or_else(|| {
             let promised = before.filter(|before| *before > ballot)?;
@@ -192,9 +198,10 @@ impl SynodMonitor {
         if self.proposed.get(at)?.votes.contains(node) {
             return None;
         }
-        let told = Arc::make_mut(&mut self.told).get_mut(node.index())?;
+        let told = self.told_mut(node)?;
         told.accepted = told.accepted.max(Some(ballot));
-        let broken = told.promised.filter(|promised| *promised > ballot);
+        let broken =
+            told.promised.filter(|promised| *promised > ballot && !told.backlog.was_in_order(ballot));
         // Whoever has accepted a ballot has promised it: nothing below it may follow.
         told.promised = told.promised.max(Some(ballot));
         let voted = self.on_vote(node, at);
@@ -232,6 +239,10 @@ impl SynodMonitor {
         }
     }
 
+    fn told_mut(&mut self, node: NodeId) -> Option<&mut Told> {
+        Arc::make_mut(&mut self.told).get_mut(node.index())
+    }
+
     /// Whether the acceptor still knows what it has told others.
     fn on_state(&mut self, node: NodeId, subject: &Synod) -> Option<Violation> {
         let told = *self.told.get(node.index())?;
@@ -242,7 +253,7 @@ impl SynodMonitor {
             return None;
         }
         // Said once: from now on the acceptor is measured by what it knows now.
-        if let Some(told) = Arc::make_mut(&mut self.told).get_mut(node.index()) {
+        if let Some(told) = self.told_mut(node) {
             told.promised = told.promised.min(acceptor.promised);
             told.accepted = told.accepted.min(acceptor.accepted_ballot());
         }
@@ -277,9 +288,18 @@ impl Monitor<Synod> for SynodMonitor {
         let node = step.node;
         let subject = step.subject()?;
         let held = subject.acceptor().accepted.as_ref();
+        let broken = &step.options.break_rules;
+        let may_overtake = broken.promise_before_durable || broken.accept_before_durable;
         let mut found = None;
         for effect in step.effects {
             let violation = match (&effect.body, effect.why) {
+                (EffectBody::Sync { .. }, Reason::Promised { ballot, .. } | Reason::Accepted { ballot })
+                    if may_overtake =>
+                {
+                    let told = self.told_mut(node)?;
+                    told.backlog.decide(ballot, told.promised);
+                    None
+                }
                 (EffectBody::Send { message: Message::Promise { ballot, accepted }, .. }, _) => {
                     let reported = accepted.as_ref().and_then(|it| self.position(it.ballot, Some(it)));
                     self.on_promised(node, *ballot, reported)
@@ -318,6 +338,9 @@ impl Monitor<Synod> for SynodMonitor {
                 _ => None,
             };
             found = found.or(violation);
+        }
+        if may_overtake && subject.waiting_for_disk().len() == 0 {
+            self.told_mut(node)?.backlog = Backlog::Empty;
         }
         found.or_else(|| self.on_state(node, subject))
     }

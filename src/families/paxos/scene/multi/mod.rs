@@ -13,6 +13,7 @@ mod story;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
+use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Field, Quorum, Table, Tone};
@@ -29,7 +30,7 @@ use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value as Json, json};
 
 use self::headline::Headline;
-use super::{ballot_json, ballot_text, promised_field, quorum, set_text, tone_of};
+use super::{ballot_json, ballot_text, promised_field, quorum, released_reply, set_text, tone_of};
 use crate::describe::multi as describe;
 use crate::protocol::multi::{
     Answer, Leading, Message, MultiPaxos, Operation, Options, Preparing, Reason, Record, Role, Slot,
@@ -217,6 +218,17 @@ impl Portray for MultiPaxos {
         let lang = names.lang();
         broken_reasons::text(why, node, names.broken_rules(), lang)
             .unwrap_or_else(|| Self::reason_text(why, node, lang))
+    }
+
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        let (node, why) = released_reply::of(detail)?;
+        match why {
+            Reason::Promised { ballot, .. } => Some(released_reply::promise(node, ballot, names.lang())),
+            Reason::Accepted { slot, ballot } => {
+                Some(released_reply::accepted_in_slot(node, ballot, slot, names.lang()))
+            }
+            _ => None,
+        }
     }
 
     fn broken_rules(options: &Options) -> RuleSet {

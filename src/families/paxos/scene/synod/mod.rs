@@ -15,6 +15,7 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
 use lamplight_scene::Lang;
+use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
@@ -31,10 +32,11 @@ use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
 use self::headline::Headline;
-use super::{ballot_json, ballot_text, promised_field, quorum, set_text, tone_of};
+use super::{ballot_json, ballot_text, promised_field, quorum, released_reply, set_text, tone_of};
 use crate::describe::synod::{self as describe, proposal_text};
 use crate::protocol::synod::{
-    Answer, Command, Message, Operation, Options, Phase, Proposal, Reason, Record, Synod, Timer, Waiting,
+    Answer, Command, Message, Operation, Options, Phase, Proposal, Reason, Record, Rule, Synod, Timer,
+    Waiting,
 };
 
 /// The acceptors that hold this value under this ballot or a higher one.
@@ -257,6 +259,19 @@ impl Portray for Synod {
         let lang = names.lang();
         broken_reasons::text(why, node, names.broken_rules(), lang)
             .unwrap_or_else(|| Self::reason_text(why, node, lang))
+    }
+
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        let (node, why) = released_reply::of(detail)?;
+        let is_promise_dropped =
+            names.broken_rules().iter().any(|rule| rule == u8::from(Rule::ShortenPromise));
+        match why {
+            // The sentence for this broken rule is already in the past tense.
+            Reason::Promised { ballot, .. } if ballot.node == node && is_promise_dropped => None,
+            Reason::Promised { ballot, .. } => Some(released_reply::promise(node, ballot, names.lang())),
+            Reason::Accepted { ballot } => Some(released_reply::accepted(node, ballot, names.lang())),
+            _ => None,
+        }
     }
 
     fn broken_rules(options: &Options) -> RuleSet {
