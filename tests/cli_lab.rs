@@ -125,6 +125,15 @@ fn paced(name: &str, status: i32, cases: &[(&str, &str, &[&str])]) {
     }
 }
 
+#[test]
+fn a_story_joins_its_evidence_and_shows_the_narration_on_request() {
+    let folder = Folder::new("evidence");
+    folder.write("t.json", include_str!("programs/lost-in-two-steps.tape.json"));
+    let narration = "Node 3 receives c4's broadcast";
+    assert!(!folder.expect("explain t.json", 0, &["and never node 0. Step 74:"]).contains(narration));
+    folder.expect("explain t.json --all", 0, &["Step 71: The value 5 arrives", narration]);
+}
+
 /// `cli_lab_workloads.rs` has every workload's verdicts, in lock step.
 #[test]
 fn a_correct_unchanged_program_passes() {
@@ -370,7 +379,7 @@ fn no_process_outlives_the_command() {
     let words =
         |seconds| format!("lab echo --node-count 2 --time-limit {seconds} -- PYTHON node.py lin-kv fork");
     let folder = Folder::new("no-signal");
-    folder.expect_in_real_time(&words(1), 0, &["Saved the tape"]);
+    folder.expect_in_real_time(&words(1), 0, &["Saved the tape", "lamplight run --narrate"]);
     assert!(folder.read("pids").lines().count() >= 4);
     wait_until(&|| folder.read("pids").lines().all(is_gone));
     for (signal, status) in [("INT", Some(130)), ("KILL", None)] {

@@ -60,7 +60,7 @@ pub(super) fn test(flags: &Flags, stdout: &mut dyn Write) -> Result<Ending, CliE
         writeln!(output, "\n{}", part.trim_end())?;
     }
     output.flush()?;
-    store.save_tape(&bench.json(), output)?;
+    store.save_tape(&bench.json(), matches!(ending, Ending::Violation), output)?;
     if let Some(folder) = saved? {
         writeln!(output, "Saved results.json, history.edn and node-logs in {}.", folder.display())?;
     }

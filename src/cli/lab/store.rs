@@ -52,7 +52,12 @@ impl Store {
         Ok(Some(folder))
     }
 
-    pub(super) fn save_tape(&self, tape: &str, output: &mut dyn Write) -> Result<(), CliError> {
+    pub(super) fn save_tape(
+        &self,
+        tape: &str,
+        has_failed: bool,
+        output: &mut dyn Write,
+    ) -> Result<(), CliError> {
         if tape.len() > TAPE_BYTES_MAX {
             warn(format_args!(
                 "the tape was not saved: it has {} bytes, and the limit is {TAPE_BYTES_MAX}; lower --rate or --time-limit",
@@ -62,9 +67,10 @@ impl Store {
         }
         let path = self.tape.clone().unwrap_or_else(|| self.free_name());
         write_file(&path, |file| file.write_all(tape.as_bytes()))?;
+        let command = if has_failed { "explain --all" } else { "run --narrate" };
         Ok(writeln!(
             output,
-            "Saved the tape as {}. Drop it on the workbench to step through it, or pass it to `lamplight explain --all`.",
+            "Saved the tape as {}. Drop it on the workbench to step through it, or pass it to `lamplight {command}`.",
             path.display()
         )?)
     }

@@ -36,7 +36,7 @@ pub(super) fn set(history: &History, set: &Aggregate<Value, BTreeSet<Value>>, la
         Some(SetAnomaly::Lost { read, value, add, count }) => {
             let text = say!(
                 lang,
-                "The final read B lacks {}, although A added it before B began. Values lost: {count}.",
+                "The final read B lacks {}, although A added it before B began. Number of values lost: {count}.",
                 "A 在最终读取 B 开始之前已添加 {}，但 B 没有读到它。共丢失 {count} 个值。",
                 value.brief()
             );

@@ -5,7 +5,7 @@ use crate::story::{EventKind, Row, Story};
 
 /// The passages, each followed by its messages and events.
 pub fn story_text(story: &Story, lang: Lang) -> String {
-    let mut lines = vec![story.headline.clone(), story.cause.clone(), story.summary.clone()];
+    let mut lines = vec![story.headline.clone(), story.cause.replace('\n', " "), story.summary.clone()];
     lines.retain(|line| !line.is_empty());
     for (number, passage) in (1..).zip(&story.passages) {
         let text = [passage.label.as_str(), &passage.text].join(" ");

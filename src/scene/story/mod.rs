@@ -210,7 +210,7 @@ fn compose<P: Portray>(
             beat.sentence = first_sentence(&wrong).into();
         }
     }
-    plot::add_evidence(&evidence, &mut beats, &mut turns, lang);
+    plot::add_evidence(&evidence, &mut beats, &mut turns, shows_all, lang);
     let cause = cause.or_else(|| evidence::summary(&evidence));
     // Unless a rule is to blame, an option may be.
     let options = if is_brief && cause.is_some() { String::new() } else { setup.many_options(lang) };

@@ -125,11 +125,18 @@ fn add(turns: &mut Vec<Turn>, verdict: &Verdict, label: &'static str, text: Stri
     }
 }
 
-pub(super) fn add_evidence(all: &[Evidence], beats: &mut [Beat], turns: &mut Vec<Turn>, lang: Lang) {
+pub(super) fn add_evidence(
+    all: &[Evidence],
+    beats: &mut [Beat],
+    turns: &mut Vec<Turn>,
+    keeps_narration: bool,
+    lang: Lang,
+) {
     for evidence in all {
         let index = evidence.index();
         let Some(beat) = beats.iter_mut().find(|it| it.record.index == index) else { continue };
-        beat.sentence.clone_from(&evidence.text);
+        let narration = if keeps_narration { beat.sentence.as_str() } else { "" };
+        beat.sentence = join([evidence.text.as_str(), narration], lang);
         turns.extend(turns.iter().all(|it| it.index != index).then(|| Turn {
             index,
             kind: PassageKind::Rule,

@@ -61,7 +61,7 @@ pub(super) fn set(case: &Case) -> Checked {
             let add = add_calls[add];
             let evidence = say!(
                 lang,
-                "The final read at {} lacks {value}, which {} acknowledged at step {}. Values missing from it: {count}.",
+                "The final read at {} lacks {value}, which {} acknowledged at step {}. Number of missing values: {count}.",
                 "{} 上最后的读取缺少 {value}，而 {} 已在第 {} 步确认了它。该读取共缺少 {count} 个值。",
                 case.node(read),
                 case.node(add),
