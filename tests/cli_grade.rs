@@ -167,3 +167,15 @@ fn a_variant_counts_only_for_its_student() {
     );
     assert_eq!(rows[2][3], "this is not the student's own variant");
 }
+
+#[test]
+fn a_replaced_challenge_names_its_successor() {
+    let (_, _, said) = lamplight(&["grade", "raft/1-an-election", &key(ELECTION)], "");
+    assert!(said.contains("no longer shows") && said.contains(ELECTION), "{said}");
+    assert_eq!(lamplight(&["grade", ELECTION, &key(ELECTION)], "").2, "");
+
+    let all: Vec<Value> = serde_json::from_str(&lamplight(&["grade", "--json"], "").1).unwrap();
+    let named = |name: &str| all.iter().find(|challenge| challenge["name"] == name).unwrap();
+    assert!(named("raft/1-an-election")["retired"] == true && named(ELECTION)["retired"] == false);
+    assert_eq!(named(ELECTION)["goals"].as_array().unwrap().len(), 3);
+}

@@ -10,6 +10,7 @@ mod controls;
 mod sheet;
 mod variant;
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::io::Write;
 
@@ -21,7 +22,7 @@ use serde_json::Value;
 use self::controls::Controls;
 use super::input::Input;
 use super::listing::print_rows;
-use super::{CliError, Ending, Source, open_saved};
+use super::{CliError, Ending, Source, open_saved, warn};
 use crate::scene::registry::PROTOCOLS;
 use crate::scene::{Lang, Workbench};
 use crate::wire::Host;
@@ -52,6 +53,12 @@ struct Challenge {
     id: String,
     /// Which one of the lesson, from 1.
     number: u32,
+    /// Whether the lesson no longer shows it.
+    #[serde(default)]
+    retired: bool,
+    /// Printed once, at the first run of another task.
+    #[serde(skip)]
+    warning: Cell<Option<String>>,
     /// The built-in scenario.
     scenario: String,
     /// Present if it starts from a script instead. Those run programs, and only the npm package has an interpreter.
@@ -96,16 +103,28 @@ impl Challenge {
 
     fn named(name: &str) -> Result<Challenge, CliError> {
         let wanted = name.strip_suffix("#1").unwrap_or(name);
-        let found = Challenge::all()?.into_iter().find(|challenge| challenge.name() == wanted);
-        if found.as_ref().is_some_and(|challenge| challenge.file.is_some()) {
+        let mut all = Challenge::all()?;
+        let Some(at) = all.iter().position(|challenge| challenge.name() == wanted) else {
+            let name: String = name.chars().take(80).collect();
+            return Err(CliError::Unknown(format!(
+                "Unknown challenge {name:?}. Run `lamplight grade` to see them all."
+            )));
+        };
+        let found = all.remove(at);
+        if found.file.is_some() {
             return Err(CliError::Input(format!(
                 "This challenge needs Lamplight's npm package. Run `npx lamplight grade {name} LINK...`."
             )));
         }
-        found.ok_or_else(|| {
-            let name: String = name.chars().take(80).collect();
-            CliError::Unknown(format!("Unknown challenge {name:?}. Run `lamplight grade` to see them all."))
-        })
+        let current =
+            Vec::from_iter(all.iter().filter(|it| it.id == found.id && !it.retired).map(Challenge::name));
+        if found.retired && !current.is_empty() {
+            found.warning.set(Some(format!(
+                "the lesson no longer shows {name}; its students now solve {}",
+                current.join(", ")
+            )));
+        }
+        Ok(found)
     }
 
     /// The run that the challenge starts from, set up as the figure does it.
@@ -183,8 +202,7 @@ pub fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError>
 
 fn run_with(args: &GradeArgs, as_json: bool, output: &mut dyn Write) -> Result<Ending, CliError> {
     let Some(name) = &args.challenge else {
-        let rows = Challenge::all()?.into_iter().map(|it| [it.name(), it.scenario, it.goal].map(Value::from));
-        print_rows(["name", "scenario", "goal"], rows.collect(), as_json, output)?;
+        list(as_json, output)?;
         return Ok(Ending::Well);
     };
     let challenge = Challenge::named(name)?;
@@ -223,6 +241,19 @@ fn run_with(args: &GradeArgs, as_json: bool, output: &mut dyn Write) -> Result<E
     }
 }
 
+fn list(as_json: bool, output: &mut dyn Write) -> Result<(), CliError> {
+    let all = Challenge::all()?.into_iter();
+    if !as_json {
+        let rows = all.map(|it| [it.name(), it.scenario, it.goal].map(Value::from));
+        return print_rows(["name", "scenario", "goal"], rows.collect(), false, output);
+    }
+    let rows = all.map(|it| {
+        let goals = it.goals().into_iter().map(|goal| goal.text).collect();
+        [it.name().into(), it.scenario.into(), it.goal.into(), goals, it.retired.into()]
+    });
+    print_rows(["name", "scenario", "goal", "goals", "retired"], rows.collect(), true, output)
+}
+
 /// Keeps text from a submission inside its own column and line.
 fn one_line(text: &str) -> String {
     text.replace(char::is_control, " ")
@@ -245,7 +276,12 @@ fn verdict(
         }
         Grade::NotSolved { why } => why,
         Grade::NothingDone => "the run has no interventions".to_owned(),
-        Grade::Another { what } => format!("this is not a run of {}: {what}", challenge.scenario),
+        Grade::Another { what } => {
+            if let Some(warning) = challenge.warning.take() {
+                warn(warning);
+            }
+            format!("this is not a run of {}: {what}", challenge.scenario)
+        }
     };
     // The student may have seen another run than this one, so the verdict would not be about their work.
     Ok(match run.notices(Lang::En).as_slice() {

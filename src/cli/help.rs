@@ -82,7 +82,7 @@ const GROUPS: &[Group] = &[
     Group {
         task: "Teach",
         example: Some("grade"),
-        entries: &[entry("grade", "raft/1-an-election --class submissions.csv", "guides/teaching")],
+        entries: &[entry("grade", "raft/1-an-election#2 --class submissions.csv", "guides/teaching")],
     },
     Group {
         task: "Reference data and other tools",

@@ -36,7 +36,7 @@ export async function challengeAssignment(name: string, lang: Lang): Promise<Ass
   const challenge = all.find((one) => [name, `${name}#1`].includes(nameOf(one)));
   const names = all.filter(({ file }) => file).map(nameOf).join(", ");
   if (!challenge) return { en: `Name a lab, such as lab/echo, or one of these challenges: ${names}.`, zh: `请指定实验（如 lab/echo）或以下挑战之一：${names}。` }[lang];
-  if (!challenge.file) return { en: "Grade this challenge with the native CLI, which `cargo install` provides.", zh: "这项挑战请用原生命令行工具评分，可用 `cargo install` 安装。" }[lang];
+  if (!challenge.file) return { en: "Grade this challenge with the native CLI: download it from a release, or use `cargo install` (manual/reference/cli.html#installing).", zh: "这项挑战请用原生命令行工具评分：可从发布页下载，或用 `cargo install` 安装（见 manual/reference/cli.html#installing）。" }[lang];
   const library: { Cluster: typeof Cluster } = await import(new URL("../package.js", import.meta.url).href);
   return {
     async openRun(saved) {
