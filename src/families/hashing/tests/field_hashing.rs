@@ -961,7 +961,7 @@ fn members_that_have_all_forgotten_a_join_get_its_keys_back_when_they_hear_of_it
     assert!(!lacks_what_n3_has(&run));
 }
 
-/// With W = N = 3, the catch-up of a member of the initial ring needs no source. It used to recurse until the stack overflowed.
+/// With W = N = 3, the catch-up of a member of the initial ring needs no source, so it must not finish and begin again in one step.
 #[test]
 fn a_member_that_returns_to_the_initial_ring_keeps_running() {
     let mut run = Run::of(include_str!("field/back-to-the-initial-ring.json"), |_| {});
