@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lamplight_hashing::protocol::store::{
-    Answer, Command, Dynamo, Entry, Message, Operation, Options, Place, Reason, Siblings, Status,
+    Answer, Command, Dynamo, Entry, Message, Operation, Options, Place, Reason, Siblings, Status, Timer,
     VersionVector, Violation, key_name,
 };
-use lamplight_protocol::{ClientId, EffectBody, NodeId};
+use lamplight_protocol::{ClientId, EffectBody, Effects, Input, NodeId, Participant, Setup, Surroundings};
 use lamplight_sim::act::repairs;
+use lamplight_sim::random::Stream;
 use lamplight_sim::{
     Address, Cluster, ClusterSetup, Doer, Happening, Intervention, InterventionOf, Scratch, Step, Unsynced,
     Watcher,
@@ -461,6 +462,41 @@ fn a_tombstone_stays_while_an_owner_is_down_that_may_have_what_was_deleted() {
     assert_eq!(holders(&run, "cart"), 0);
     assert!(run.get(1, "cart").is_empty(), "what was deleted did not come back");
     run.assert_settled();
+}
+
+#[test]
+fn an_aged_tombstone_is_compared_again_while_it_has_a_hint() {
+    let mut run = Run::ready(3, Options { tombstone_grace_us: 1_000_000, ..Options::default() });
+    let options = run.options().clone();
+    let handle = |node: &mut Dynamo, input| {
+        let setup = Setup { id: node.id(), nodes: 3, options: &options };
+        let mut random = Stream::new(0, 0);
+        let mut effects = Effects::new();
+        node.handle(setup, input, &mut Surroundings { now_us: 0, random: random.source() }, &mut effects);
+        effects
+    };
+    let merkle_root = |node: &Dynamo| {
+        let effects = handle(&mut node.clone(), Input::Timer(Timer::AntiEntropy));
+        let root = effects.as_slice().iter().find_map(|effect| match &effect.body {
+            EffectBody::Send { message: Message::Tree { nodes, .. }, .. } => Some(nodes[0]),
+            _ => None,
+        });
+        root.unwrap()
+    };
+    let place = Place::of(&"cart".into());
+    let without_tombstone = merkle_root(run.node(0));
+    run.put(0, "cart", "milk", VersionVector::default());
+    run.ask(0, Command::Delete { key: "cart".into() });
+    run.until("the tombstone is durable", |run| run.node(0).on_disk(&place).are_deleted());
+    let with_tombstone = merkle_root(run.node(0));
+    assert_ne!(with_tombstone, without_tombstone);
+    run.until("the tombstone ages", |run| merkle_root(run.node(0)) == without_tombstone);
+
+    let mut node = run.node(0).clone();
+    let siblings = node.on_disk(&place);
+    let message = Message::Write { number: None, place, siblings, hint: Some(NodeId(2)), owners: [].into() };
+    handle(&mut node, Input::Message { from: NodeId(1), message });
+    assert_eq!(merkle_root(&node), with_tombstone);
 }
 
 /// The answer of one owner is lost, and before the coordinator asks that owner again the key is deleted and the tombstone

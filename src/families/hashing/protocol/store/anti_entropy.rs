@@ -63,7 +63,7 @@ impl Dynamo {
     fn tree_shared_with(&mut self, other: NodeId, options: &Options) -> Arc<MerkleTree> {
         let mut tree = self.stored_tree(other, options);
         // Whether an aged tombstone is compared depends on more than its versions, so that is decided at each use.
-        for place in self.handoff.aged() {
+        for place in self.aged_to_compare() {
             if let Some(held) = self.data.get(place)
                 && self.is_compared(place, held)
                 && self.shares(place, other, options)

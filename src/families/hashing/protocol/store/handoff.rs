@@ -66,6 +66,10 @@ pub(super) struct Handoff {
     tombstones: SharedDeque<(u64, Place, u64)>,
     /// Tombstones that are older than the grace.
     aged: SharedSet<Place>,
+    /// The aged tombstones that have had a hint, or a version that was not durable, since they aged.
+    aged_in_use: SharedSet<Place>,
+    /// How many aged tombstones are in `due`.
+    aged_due: usize,
     /// Those that all owners have confirmed, by the time when they go, each with its digest.
     confirmed: SharedDeque<(u64, Place, u64)>,
     /// When each node last said, with the same members in view, that it keeps nothing for others, in µs.
@@ -86,8 +90,12 @@ struct Outgoing {
 impl Handoff {
     /// Notes who has yet to confirm a key; `None` if it is not due to anybody.
     fn set(&mut self, place: &Place, missing: Option<Vec<NodeId>>) {
-        if self.due.get(place) == missing.as_ref() {
+        let before = self.due.get(place);
+        if before == missing.as_ref() {
             return;
+        }
+        if self.is_aged(place) {
+            self.aged_due = self.aged_due + usize::from(missing.is_some()) - usize::from(before.is_some());
         }
         let due = Arc::make_mut(&mut self.due);
         let owed = Arc::make_mut(&mut self.owed);
@@ -110,9 +118,27 @@ impl Handoff {
         self.aged.contains(place)
     }
 
-    /// The tombstones that are older than the grace.
-    pub(super) fn aged(&self) -> impl Iterator<Item = &Place> {
-        self.aged.iter()
+    fn insert_aged(&mut self, place: &Place) {
+        if !self.is_aged(place) {
+            self.aged.insert(place.clone());
+            self.aged_due += usize::from(self.due.contains_key(place));
+        }
+    }
+
+    /// Returns whether the key was an aged tombstone.
+    fn remove_aged(&mut self, place: &Place) -> bool {
+        let was_aged = self.aged.remove(place);
+        if was_aged {
+            self.aged_due -= usize::from(self.due.contains_key(place));
+            self.aged_in_use.remove(place);
+        }
+        was_aged
+    }
+
+    fn take_aged(&mut self) -> SharedSet<Place> {
+        self.aged_due = 0;
+        self.aged_in_use = SharedSet::default();
+        std::mem::take(&mut self.aged)
     }
 
     /// The next keys that a node has yet to confirm, after those that it was offered last.
@@ -167,7 +193,13 @@ impl Dynamo {
 
     /// Something about a key has changed: to whom is it due now?
     pub(super) fn review(&mut self, place: &Place, cx: &mut Context) {
-        let mut missing = self.data.get(place).and_then(|held| self.missing(place, held, cx.options));
+        let held = self.data.get(place);
+        if self.handoff.is_aged(place)
+            && held.is_some_and(|held| !held.hints.is_empty() || held.durable != held.siblings)
+        {
+            self.handoff.aged_in_use.insert(place.clone());
+        }
+        let mut missing = held.and_then(|held| self.missing(place, held, cx.options));
         let is_early = |missing: &Vec<NodeId>| !missing.is_empty() && !missing.contains(&self.id);
         if missing.as_ref().is_some_and(is_early)
             && self.handoff.aged.contains(place)
@@ -247,7 +279,18 @@ impl Dynamo {
         self.handoff.aged.contains(place)
             && held.siblings.are_deleted()
             && held.durable == held.siblings
-            && self.rings.coming == self.rings.current
+            && self.is_ring_stable()
+    }
+
+    /// The aged tombstones that anti-entropy may have to compare. On a stable ring, all others are collectable.
+    pub(super) fn aged_to_compare(&self) -> impl Iterator<Item = &Place> {
+        let Handoff { aged, aged_in_use, .. } = &self.handoff;
+        if self.is_ring_stable() { aged_in_use.iter() } else { aged.iter() }
+    }
+
+    /// Whether no node is joining, leaving or refilling.
+    fn is_ring_stable(&self) -> bool {
+        self.rings.coming == self.rings.current
             && self.rings.staying == self.rings.current
             && self.unfilled.is_empty()
             && !self.membership.iter().any(|(_, entry)| entry.owns() && entry.refilling)
@@ -272,7 +315,7 @@ impl Dynamo {
             return;
         }
         let data = Arc::make_mut(&mut self.data);
-        for place in std::mem::take(&mut self.handoff.aged).iter().cloned() {
+        for place in self.handoff.take_aged().iter().cloned() {
             if let Some(held) = data.get_mut(&place) {
                 held.delivered.clear();
                 let digest = held.durable.digest();
@@ -285,7 +328,7 @@ impl Dynamo {
 
     /// Whether it keeps something for others that may be older than what they have.
     pub(super) fn has_keys_of_others(&self) -> bool {
-        self.handoff.due.keys().any(|place| !self.handoff.is_aged(place))
+        self.handoff.due.len() > self.handoff.aged_due
     }
 
     /// Another node that sees the same members keeps nothing for others.
@@ -308,13 +351,13 @@ impl Dynamo {
         let Some(held) = Arc::make_mut(&mut self.data).get_mut(place) else { return };
         held.delivered.clear();
         self.change_trees(place, &self.on_disk(place), &Siblings::default(), cx.options);
-        self.handoff.aged.insert(place.clone());
+        self.handoff.insert_aged(place);
         self.review(place, cx);
     }
 
     /// The versions of a key have changed. If it was an aged tombstone, it returns to the stored Merkle trees.
     pub(super) fn reset_age(&mut self, place: &Place, options: &Options) {
-        if self.handoff.aged.remove(place) {
+        if self.handoff.remove_aged(place) {
             self.change_trees(place, &Siblings::default(), &self.on_disk(place), options);
         }
     }
@@ -672,7 +715,7 @@ impl Dynamo {
                 has_written |= held.siblings.context().counter_of(me) > 0;
                 self.change_trees(place, &held.durable, &Siblings::default(), cx.options);
             }
-            self.handoff.aged.remove(place);
+            self.handoff.remove_aged(place);
             self.handoff.set(place, None);
         }
         self.life = if has_written { self.life.wrapping_add(1) } else { self.life };
@@ -688,6 +731,32 @@ impl Dynamo {
         if let Some(place) = places.first() {
             let owners = self.rings.current.owners(place, cx.options);
             self.forget(places, owners, cx);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_count_of_aged_keys_that_are_due_is_right_after_any_five_changes() {
+        let changes: [fn(&mut Handoff, &Place); 6] = [
+            |handoff, place| handoff.set(place, None),
+            |handoff, place| handoff.set(place, Some(vec![])),
+            |handoff, place| handoff.set(place, Some(vec![NodeId(1)])),
+            |handoff, place| handoff.insert_aged(place),
+            |handoff, place| _ = handoff.remove_aged(place),
+            |handoff, _| _ = handoff.take_aged(),
+        ];
+        let place = Place::of(&"k".into());
+        for sequence in 0..changes.len().pow(5) {
+            let mut handoff = Handoff::default();
+            for position in 0..5 {
+                changes[sequence / changes.len().pow(position) % changes.len()](&mut handoff, &place);
+                let counted = handoff.due.keys().filter(|place| handoff.is_aged(place)).count();
+                assert_eq!(handoff.aged_due, counted, "sequence {sequence}");
+            }
         }
     }
 }

@@ -102,8 +102,8 @@ fn item_hash(position: u64, digest: u64) -> u64 {
 }
 
 fn hash_of(children: &[u64]) -> u64 {
-    let bytes: Vec<u8> = children.iter().flat_map(|hash| hash.to_le_bytes()).collect();
-    key_hash(&bytes)
+    let bytes: Vec<[u8; 8]> = children.iter().map(|hash| hash.to_le_bytes()).collect();
+    key_hash(bytes.as_flattened())
 }
 
 #[cfg(test)]
