@@ -30,7 +30,7 @@ pub(crate) struct Index {
 /// Whether a segment from this document on has the line.
 fn has(segments: &VecDeque<Arc<Segment>>, from: u64, line: &Line) -> bool {
     let mut recent = segments.iter().rev().take_while(|segment| segment.first >= from);
-    recent.any(|segment| segment.find(&[Term::Id(line.id)]).next().is_some())
+    recent.any(|segment| segment.count(&[Term::Id(line.id)]) > 0)
 }
 
 /// Adds a segment, and returns how many of its lines were already there.
@@ -128,9 +128,10 @@ impl Index {
         let Some(durable) = self.durable else { return (Answer::Unavailable, Reason::Recovering) };
         let (mut hits, mut newest) = (0, Vec::new());
         for segment in self.segments.iter().rev().filter(|segment| segment.end() <= durable) {
-            for line in segment.find(&terms) {
-                hits += 1;
-                newest.extend((newest.len() < HITS_MAX).then_some(*line));
+            let count = segment.count(&terms);
+            hits += u64::from(count);
+            if count > 0 && newest.len() < HITS_MAX {
+                newest.extend(segment.find(&terms).take(HITS_MAX - newest.len()));
             }
         }
         (Answer::Hits(hits, newest), Reason::Finds { hits })

@@ -108,13 +108,39 @@ impl Segment {
         self.first + self.lines.len() as u64
     }
 
-    /// The lines that have all the terms, newest first: the intersection of their posting lists.
-    pub(super) fn find(&self, terms: &[Term]) -> impl Iterator<Item = &Line> {
-        let positions = terms.iter().fold(u32::MAX, |positions, term| {
+    /// The positions of the lines that have all the terms: the intersection of their posting lists.
+    fn positions(&self, terms: &[Term]) -> u32 {
+        let all = !u32::MAX.unbounded_shl(self.lines.len() as u32);
+        terms.iter().fold(all, |positions, term| {
             let at = self.postings.binary_search_by_key(term, |(term, _)| *term).ok();
             positions & at.and_then(|at| self.postings.get(at)).map_or(0, |(_, positions)| *positions)
-        });
-        let lines = self.lines.iter().take(if positions == 0 { 0 } else { BATCH_MAX }).enumerate().rev();
+        })
+    }
+
+    /// How many lines have all the terms.
+    pub(super) fn count(&self, terms: &[Term]) -> u32 {
+        self.positions(terms).count_ones()
+    }
+
+    /// The lines that have all the terms, newest first.
+    pub(super) fn find(&self, terms: &[Term]) -> impl Iterator<Item = &Line> {
+        let positions = self.positions(terms);
+        let lines = self.lines.iter().take(BATCH_MAX).enumerate().rev();
         lines.filter(move |(position, _)| positions >> position & 1 == 1).map(|(_, line)| line)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_segment_of_any_size_counts_its_matching_lines() {
+        let line = |id| Line { id, host: NodeId(id as u16 % 2), request: id, status: 200, latency_us: 0 };
+        for size in 0..=BATCH_MAX as u32 {
+            let segment = Segment::new(0, (0..size.into()).map(line).collect(), 0);
+            let count = |query| segment.count(&parse(query).unwrap());
+            assert_eq!(["*", "host:n2 level:info", "status:503"].map(count), [size, size / 2, 0]);
+        }
     }
 }
