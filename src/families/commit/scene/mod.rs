@@ -26,6 +26,7 @@ mod violations;
 use lamplight_check::replay::RunChecker;
 use lamplight_protocol::{NodeId, RuleSet, Watched};
 use lamplight_scene::Lang;
+use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
@@ -419,6 +420,10 @@ impl<V: Staged> Portray for Node<V> {
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
         Self::named_reason(why, node, &lang)
+    }
+
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        reasons::released_no_vote(detail, &InSentence(names))
     }
 
     fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {

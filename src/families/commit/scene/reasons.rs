@@ -1,9 +1,12 @@
 //! The reasons of atomic commit in sentences: what a node did, and the rule that made it do so.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{EffectBody, NodeId};
+use lamplight_scene::detail::Detail;
 use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
-use lamplight_scene::say;
+use lamplight_scene::telling::leading_effect;
+use lamplight_scene::{Portray, say};
+use lamplight_sim::{Happening, InputKind};
 
 use super::causes::{abort_text, gave_up_text, no_vote_text, outcome_text, refusal_text, state_text};
 use crate::protocol::{COORDINATOR, Outcome, Reason};
@@ -584,4 +587,23 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             "{node} 中止 {t}：{processes} 个节点全部崩溃后均已恢复，且日志中都没有决定。"
         ),
     }
+}
+
+/// The sentence of a no vote that has waited for fsync. The participant aborted in an earlier step.
+pub(super) fn released_no_vote<P: Portray<Reason = Reason>>(
+    detail: &Detail<P>,
+    names: &dyn Names,
+) -> Option<String> {
+    let is_synced = matches!(detail.happening, Happening::Input { kind: InputKind::Synced, .. });
+    let leading = leading_effect(&detail.effects).filter(|_| is_synced)?;
+    let (EffectBody::Send { .. }, Reason::VotesNo { transaction, why }) = (&leading.body, leading.why) else {
+        return None;
+    };
+    let node = names.of(detail.party?.node()?);
+    let why = no_vote_text(why, names.lang());
+    Some(say!(
+        names.lang(),
+        "{node}'s fsync finishes, so it now sends its no vote on {transaction}: {why}.",
+        "{node} 的 fsync 完成，现在发出对 {transaction} 的反对票：{why}。"
+    ))
 }

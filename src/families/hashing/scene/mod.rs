@@ -12,6 +12,7 @@ mod option_labels;
 mod picture;
 mod properties;
 mod reasons;
+mod released_gossip;
 mod story;
 mod tables;
 
@@ -20,6 +21,7 @@ use lamplight_protocol::key_value::TEXT_BYTES_MAX;
 use lamplight_protocol::{NodeId, Participant, RuleSet};
 use lamplight_scene::Lang;
 use lamplight_scene::circle::{Circle, position_text};
+use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
@@ -263,6 +265,10 @@ impl Portray for Dynamo {
         let lang = names.lang();
         broken_reasons::text(why, node, names.broken_rules(), lang)
             .unwrap_or_else(|| reasons::text(why, node, lang))
+    }
+
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        released_gossip::text(detail, names.lang())
     }
 
     fn broken_rules(options: &Options) -> RuleSet {

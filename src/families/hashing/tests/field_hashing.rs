@@ -973,3 +973,19 @@ fn a_member_that_returns_to_the_initial_ring_keeps_running() {
     }
     assert!(has_returned);
 }
+
+#[test]
+fn a_join_is_not_told_again_when_its_fsync_finishes() {
+    let file = r#"{ "format": 1, "protocol": "consistent-hashing", "setup": {
+        "nodes": 4, "options": { "initial_members": 3 },
+        "script": [{ "at_us": 100000, "act": { "operation": { "node": 3, "operation": "join" } } }] } }"#;
+    let mut run =
+        lamplight_scene::registry::open_among(lamplight_hashing::PROTOCOLS, file, None).ok().unwrap();
+    let end = run.seek(300);
+    let told = run.sentences(0, end, lamplight_scene::Lang::En);
+    let count = |text| told.iter().filter(|sentence| sentence.text.contains(text)).count();
+    assert_eq!(
+        ["n4 starts joining", "n4 joins the ring", "gossips the membership change"].map(count),
+        [1, 1, 2]
+    );
+}

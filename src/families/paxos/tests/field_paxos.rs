@@ -331,3 +331,15 @@ fn a_reply_after_fsync_is_not_told_as_a_second_decision() {
         }
     }
 }
+
+#[test]
+fn a_reply_to_the_nodes_own_proposer_is_not_told_as_a_message() {
+    for (protocol, local) in [("paxos", "promise for its own ballot"), ("multi-paxos", "its own vote")] {
+        let told: Vec<_> = (0..5).flat_map(|seed| sentences(duel(protocol, &[], seed).as_mut())).collect();
+        assert!(told.iter().any(|text| text.contains(local)), "{protocol}");
+        for text in told.iter().filter(|text| text.contains("now replies Promise")) {
+            let (acceptor, _) = text.split_once('\'').unwrap();
+            assert!(!text.ends_with(&format!(".{acceptor}.")), "{protocol}: {text}");
+        }
+    }
+}

@@ -14,6 +14,7 @@ mod votes;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, Watched};
+use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
@@ -196,6 +197,10 @@ impl Portray for PaxosCommit {
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
         Self::named_reason(why, node, &lang)
+    }
+
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        reasons::delayed_report(detail, names)
     }
 
     fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {

@@ -1,12 +1,14 @@
 //! The narration: one sentence per reason.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{EffectBody, NodeId};
+use lamplight_scene::detail::Detail;
 use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
 use lamplight_scene::say;
+use lamplight_scene::telling::leading_effect;
 
 use crate::describe::paxos_commit::vote_name;
-use crate::protocol::paxos_commit::{Reason, Rule};
+use crate::protocol::paxos_commit::{PaxosCommit, Reason, Rule};
 use crate::protocol::{AbortCause, Outcome};
 use crate::scene::causes::{abort_text, no_vote_text, outcome_text, refusal_text};
 use crate::scene::out_text;
@@ -155,6 +157,11 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         R::Learns { t, outcome: Outcome::Abort } => {
             say!(lang, "{node} learns the outcome, and aborts {t}.", "{node} 得知结果，中止 {t}。")
         }
+        R::ReportsFinished { to } if to == id => say!(
+            lang,
+            "{node} notes which transactions it has finished itself.",
+            "{node} 记下自己已完成哪些事务。"
+        ),
         R::ReportsFinished { to } => {
             let to = names.of(to);
             say!(
@@ -333,4 +340,21 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             "{t} 已被接受者丢弃，{node} 不再担任它的领导者。"
         ),
     }
+}
+
+/// The sentence of a step that only starts the fsync behind a Finished message.
+pub(super) fn delayed_report(detail: &Detail<PaxosCommit>, names: &dyn Names) -> Option<String> {
+    let why = leading_effect(&detail.effects)?.why;
+    let mut effects = detail.effects.iter().filter(|effect| effect.why == why);
+    let only_writes =
+        effects.all(|effect| matches!(effect.body, EffectBody::Append { .. } | EffectBody::Sync { .. }));
+    if !only_writes || !matches!(why, Reason::ReportsFinished { .. }) {
+        return None;
+    }
+    let node = names.of(detail.party?.node()?);
+    Some(say!(
+        names.lang(),
+        "{node} waits for fsync before it confirms which transactions it has finished.",
+        "{node} 先等待 fsync，再确认自己已完成哪些事务。"
+    ))
 }

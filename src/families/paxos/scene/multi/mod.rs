@@ -30,7 +30,8 @@ use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value as Json, json};
 
 use self::headline::Headline;
-use super::{ballot_json, ballot_text, promised_field, quorum, released_reply, set_text, tone_of};
+use super::released_reply::ReleasedReply;
+use super::{ballot_json, ballot_text, promised_field, quorum, set_text, tone_of};
 use crate::describe::multi as describe;
 use crate::protocol::multi::{
     Answer, Leading, Message, MultiPaxos, Operation, Options, Preparing, Reason, Record, Role, Slot,
@@ -221,12 +222,10 @@ impl Portray for MultiPaxos {
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-        let (node, why) = released_reply::of(detail)?;
-        match why {
-            Reason::Promised { ballot, .. } => Some(released_reply::promise(node, ballot, names.lang())),
-            Reason::Accepted { slot, ballot } => {
-                Some(released_reply::accepted_in_slot(node, ballot, slot, names.lang()))
-            }
+        let reply = ReleasedReply::of(detail)?;
+        match reply.why {
+            Reason::Promised { ballot, .. } => Some(reply.promise(ballot, names.lang())),
+            Reason::Accepted { slot, ballot } => Some(reply.accepted(ballot, Some(slot), names.lang())),
             _ => None,
         }
     }

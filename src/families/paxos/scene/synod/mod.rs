@@ -32,7 +32,8 @@ use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
 use self::headline::Headline;
-use super::{ballot_json, ballot_text, promised_field, quorum, released_reply, set_text, tone_of};
+use super::released_reply::ReleasedReply;
+use super::{ballot_json, ballot_text, promised_field, quorum, set_text, tone_of};
 use crate::describe::synod::{self as describe, proposal_text};
 use crate::protocol::synod::{
     Answer, Command, Message, Operation, Options, Phase, Proposal, Reason, Record, Rule, Synod, Timer,
@@ -262,14 +263,14 @@ impl Portray for Synod {
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-        let (node, why) = released_reply::of(detail)?;
+        let reply = ReleasedReply::of(detail)?;
         let is_promise_dropped =
             names.broken_rules().iter().any(|rule| rule == u8::from(Rule::ShortenPromise));
-        match why {
+        match reply.why {
             // The sentence for this broken rule is already in the past tense.
-            Reason::Promised { ballot, .. } if ballot.node == node && is_promise_dropped => None,
-            Reason::Promised { ballot, .. } => Some(released_reply::promise(node, ballot, names.lang())),
-            Reason::Accepted { ballot } => Some(released_reply::accepted(node, ballot, names.lang())),
+            Reason::Promised { ballot, .. } if ballot.node == reply.node && is_promise_dropped => None,
+            Reason::Promised { ballot, .. } => Some(reply.promise(ballot, names.lang())),
+            Reason::Accepted { ballot } => Some(reply.accepted(ballot, None, names.lang())),
             _ => None,
         }
     }
