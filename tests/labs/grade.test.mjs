@@ -105,6 +105,11 @@ test("a class's folder gets a row for each student, and what cannot be read neve
   for (const row of rows) assert.match(row, /^"(\w+) [^"]+","\1",/);
 });
 
+test("a class's reasons include a program's warnings", () => {
+  write("warned/ada.js", reference.replace("await node.rpc", "node.rpc"));
+  assert.match(grade("lab/echo", "--class", "warned").stdout, /"ada.js","failed",.*Warning: Line \d+: Without await/);
+});
+
 test("a link with a changed character never fails", () => {
   const links = Array.from({ length: 30 }, (_, at) => `${LINK.slice(0, 250 + 5 * at)}A${LINK.slice(251 + 5 * at)}`);
   const { verdicts } = grade("lab/echo", ...links);

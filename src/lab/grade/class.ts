@@ -47,9 +47,10 @@ export async function gradeClass(assignment: Assignment, path: string, options: 
     const cells = Array.from({ length: width }, (_, column) => row[column] ?? "");
     let added = at === header ? ["verdict", "reason"] : ["", ""];
     if (at > header) {
-      const { verdict, reason } = await mark(cells[links]);
-      added = [verdict, oneLine(reason)];
-      results.push({ cells, verdict, reason: oneLine(reason) });
+      const { verdict, reason, warnings = [] } = await mark(cells[links]);
+      const notes = oneLine([reason, ...warnings.map((text) => say(`Warning: ${text}`, `警告：${text}`))].join(" "));
+      added = [verdict, notes];
+      results.push({ cells, verdict, reason: notes });
       status = Math.max(status, EXIT_STATUS[verdict]);
       if (verdict === "unreadable") unreadable += 1;
     }
