@@ -368,6 +368,8 @@ impl<'m, 't> Parser<'m, 't> {
         let plain = [verb.strip_suffix(['s', 'S']).unwrap_or(verb), " ", arguments].concat();
         let mut named = NamedParties::default();
         let address = named.add(party);
+        let alternative =
+            word!(at.lang, " You can also send it a client command. ", "也可以向它发送客户端命令。");
         let mut hint = String::new();
         for text in [typed, plain] {
             hint.clear();
@@ -375,7 +377,7 @@ impl<'m, 't> Parser<'m, 't> {
                 let operation = || Action::Operation { node, operation: text.clone() };
                 match self.machine.check(operation(), at.lang) {
                     Ok(()) => return Ok(named.statement(operation())),
-                    Err(why) => hint = why + word!(at.lang, " ", ""),
+                    Err(why) => hint = why + alternative,
                 }
             }
             let command = |client| Action::Command { client, command: text.clone() };
