@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -60,13 +59,14 @@ pub(crate) struct ScrubberProps {
 pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
     let frame = use_node_ref();
     let needle = use_node_ref();
-    let dragging = use_mut_ref(|| false);
+    // A drag beyond the recording extends it. If the scale followed, the same position would mean an ever later time.
+    let dragged_end_us = use_state_eq(|| None);
     // The picture grows with the type around it; the needle, which moves over it, is in pixels.
     let room = dom::use_room(frame.clone());
     let scale = room.scale.max(1.0);
     let width = (room.width / scale - 2.0 * SIDE).max(60.0);
     let needle_width = width * scale;
-    let end_us = horizon_us(props.recorded_us);
+    let end_us = dragged_end_us.unwrap_or_else(|| horizon_us(props.recorded_us));
     let (ui, lang) = (&props.ui, props.ui.lang);
 
     {
@@ -79,39 +79,37 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
     }
 
     let seek = {
-        let (ui, frame) = (ui.clone(), frame.clone());
-        move |event: &PointerEvent| {
-            let Some(bounds) = frame.cast::<Element>().map(|frame| frame.get_bounding_client_rect()) else {
-                return;
-            };
-            let part =
-                ((f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0)).clamp(0.0, 1.0);
-            ui.play(Command::SeekTime((part * end_us as f64) as u64));
+        let ui = ui.clone();
+        move |tape: &Element, event: &PointerEvent| {
+            let x = f64::from(event.client_x()) - tape.get_bounding_client_rect().left() - SIDE * scale;
+            ui.play(Command::SeekTime(((x / needle_width).clamp(0.0, 1.0) * end_us as f64) as u64));
         }
     };
+    // Yew delegates events, so `current_target` is the app's root and not the tape.
     let onpointerdown = {
-        let (seek, dragging) = (seek.clone(), dragging.clone());
+        let seek = seek.clone();
+        let frame = frame.clone();
+        let dragged_end_us = dragged_end_us.clone();
         Callback::from(move |event: PointerEvent| {
-            if event.button() != 0 {
-                return;
+            let Some(tape) = frame.cast::<Element>().filter(|_| event.button() == 0) else { return };
+            if tape.set_pointer_capture(event.pointer_id()).is_ok() {
+                dragged_end_us.set(Some(end_us));
             }
-            if let Some(element) = event.current_target().and_then(|target| target.dyn_into::<Element>().ok())
-            {
-                let _ = element.set_pointer_capture(event.pointer_id());
-            }
-            *dragging.borrow_mut() = true;
-            seek(&event);
+            seek(&tape, &event);
         })
     };
+    // The browser ends the capture however the drag ends, so no state of ours can outlast it.
     let onpointermove = {
-        let dragging = dragging.clone();
+        let frame = frame.clone();
         Callback::from(move |event: PointerEvent| {
-            if *dragging.borrow() {
-                seek(&event);
+            if let Some(tape) =
+                frame.cast::<Element>().filter(|tape| tape.has_pointer_capture(event.pointer_id()))
+            {
+                seek(&tape, &event);
             }
         })
     };
-    let onpointerup = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
+    let onpointerup = Callback::from(move |_: PointerEvent| dragged_end_us.set(None));
     let onkeydown = {
         let ui = ui.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -138,7 +136,7 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
         <div class="scrubber">
             <div class="tape" ref={frame} role="slider" tabindex="0" aria-label={word!(lang, "Timeline", "时间轴")}
                 aria-valuemin="0" aria-valuemax={props.recorded.to_string()} aria-valuenow={props.cursor.to_string()}
-                aria-valuetext={value_text} {onkeydown} {onpointerdown} {onpointermove} {onpointerup}>
+                aria-valuetext={value_text} {onkeydown} {onpointerdown} {onpointermove} onpointercancel={onpointerup.clone()} {onpointerup}>
                 <Picture ui={ui.clone()} tape={props.tape.clone()} branches={props.branches.clone()} {width} {scale} {end_us}
                     names={props.names.clone()} />
                 // Not part of the picture: it moves in every frame, and the picture would be painted with it.
