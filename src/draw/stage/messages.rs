@@ -44,7 +44,8 @@ impl StageLayout {
                 disc(message, radius, motion, is_selected)
             };
             let item = item.key(format!("m{}", message.id.0)).tooltip(tooltip(message));
-            items.push(item.target(selection, &message.description, is_selected));
+            let name = super::accessible_name::spoken(&message.description, item.children());
+            items.push(item.target(selection, name, is_selected));
         }
         Layer { animated: true, dense, ..Layer::new("messages", items) }
     }

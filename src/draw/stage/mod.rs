@@ -1,5 +1,6 @@
 //! Lays out the stage: the ring, the coordinator above its participants, the hash ring, tiers, or a family's own positions.
 
+mod accessible_name;
 mod annex;
 mod arrangement;
 mod cards;

@@ -118,6 +118,7 @@ pub(super) fn parties(
             let cells: Vec<&str> = party.tail.iter().map(|cell| cell.text.as_str()).collect();
             name += &say!(view.lang, "; log: {}", "；日志：{}", cells.join(", "));
         }
+        let name = super::accessible_name::spoken(&name, &items);
         let flags = [
             (is_client, "is-client"),
             (!party.up, "is-down"),

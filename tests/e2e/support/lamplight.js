@@ -187,26 +187,8 @@ export async function expectNoAxeViolations(page, within, rules) {
   });
   if (rules) axe.withRules(rules);
   const { violations } = await (within ? axe.include(within) : axe).analyze();
-  // axe runs the words of a picture together. Each of them has to be part of the name.
-  const isNamed = (target) =>
-    page.locator(target).evaluate((element) => {
-      const name = element.getAttribute("aria-label")?.toLowerCase();
-      const texts = [...element.querySelectorAll("text")].filter((text) => text.checkVisibility());
-      // A <title> inside a text is its tooltip, and is not visible.
-      const visible = (text) => [...text.childNodes].filter((node) => node.nodeName !== "title").map((node) => node.textContent).join("");
-      // Where there is no room the end of them is left out.
-      const words = texts.map((text) => visible(text).toLowerCase().replace(/ ?…$/, ""));
-      return element.matches(".party, .message") && words.every((word) => name.includes(word));
-    });
-  const found = [];
-  for (const { id, help, nodes } of violations) {
-    const wrong = [];
-    for (const node of nodes) {
-      const target = node.target.flat().join(" ");
-      if (id !== "label-content-name-mismatch" || !(await isNamed(target))) wrong.push(`  ${target} ${node.html.slice(0, 160)}`);
-    }
-    if (wrong.length > 0) found.push(`${id}: ${help}\n${wrong.join("\n")}`);
-  }
+  const place = ({ target, html }) => `  ${target.flat().join(" ")} ${html.slice(0, 160)}`;
+  const found = violations.map(({ id, help, nodes }) => `${id}: ${help}\n${nodes.map(place).join("\n")}`);
   expect(found, "accessibility violations").toEqual([]);
 }
 

@@ -8,7 +8,7 @@ use super::messages::{OFFSTAGE_WIDTH, stream_dot};
 use super::partition::side_box;
 use super::rect::Rect;
 use super::sheet::{Sheet, TEXT, fit, line};
-use super::walls::bricks;
+use super::walls::{Wall, bricks};
 use crate::kit::picture::Label;
 use crate::list::{Anchor, Item};
 use crate::model::Fate;
@@ -103,8 +103,12 @@ impl Composed {
             ));
         }
         if !self.walls.is_empty() {
-            let wall = Item::group(bricks([(0.0, -7.0), (0.0, 7.0)]).into());
-            entries.push(Entry::new("cut", wall, 8.0, word!(lang, "cut link", "链路切断")));
+            let wall = Item::group(bricks(&[(0.0, -7.0), (0.0, 7.0)]).into());
+            let meaning = match self.walls.iter().all(Wall::is_long) {
+                true => word!(lang, "partition", "网络分区"),
+                false => word!(lang, "cut link", "链路切断"),
+            };
+            entries.push(Entry::new("cut", wall, 8.0, meaning));
         }
         if sheet.frame.stage.messages.iter().any(|message| message.fate == Fate::Held) {
             entries.push(Entry::new("held", glyphs::pause(), SYMBOL, word!(lang, "held", "已扣留")));

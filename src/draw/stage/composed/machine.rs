@@ -10,14 +10,13 @@ use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
 use crate::path::Point;
 use crate::sim::Address;
+use crate::stage::accessible_name::spoken;
 use crate::stage::glyphs;
 use crate::stage::marks::perimeter;
 use crate::view::View;
 use crate::{Selection, word};
 
 pub(super) const CORNER: f64 = 9.0;
-/// An accessible name has a text of this length only once.
-const CELL_CHARS_MAX: usize = 2;
 /// The room for the cross beside the word for a crash.
 pub(super) const CROSS: f64 = 12.0;
 
@@ -176,24 +175,6 @@ pub(super) fn target(view: &View, party: &Party, description: String, items: Vec
     group.target(selection, label, is_selected).tooltip(description)
 }
 
-/// An accessible name: the description, followed by the visible text that it lacks (WCAG 2.5.3, Label in Name).
-pub(super) fn spoken(description: &str, items: &[Item]) -> String {
-    append_texts(description.to_owned(), description, items)
-}
-
-fn append_texts(name: String, description: &str, items: &[Item]) -> String {
-    items.iter().fold(name, |name, item| match &item.shape {
-        Shape::Text { text, .. } => {
-            // Each row needs its own value, even if another row has the same. A log's cells would only repeat their term.
-            let is_cell = text.chars().count() <= CELL_CHARS_MAX;
-            let known = if is_cell { name.as_str() } else { description };
-            if known.contains(text) { name } else { format!("{name}; {text}") }
-        }
-        Shape::Group { items } => append_texts(name, description, items),
-        _ => name,
-    })
-}
-
 /// The machine's side of a partition. It leaves its usual place only where it would cover text.
 pub(super) fn side_tag(text: &str, side: usize, area: Area, contents: &[Item], around: &[Item]) -> Item {
     let mut texts = Vec::new();
@@ -219,19 +200,4 @@ pub(super) fn remove_side_tag(machine: &mut Item) {
 fn collect_texts(item: &Item, texts: &mut Vec<Area>) {
     item.children().iter().for_each(|child| collect_texts(child, texts));
     texts.extend(Area::placed(item).filter(|_| matches!(item.shape, Shape::Text { .. })));
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_accessible_name_has_the_value_of_every_row() {
-        let row = |texts: &[&str]| {
-            Item::group(texts.iter().map(|text| line((0.0, 0.0), *text, BOLD, Anchor::Start)).collect())
-        };
-        let rows =
-            [row(&["shard A"]), row(&["alice", "100 @0"]), row(&["bob", "100 @0"]), row(&["2", "2", "3"])];
-        assert_eq!(spoken("shard A, up", &rows), "shard A, up; alice; 100 @0; bob; 100 @0; 2; 3");
-    }
 }

@@ -4,6 +4,7 @@
 //! the picture is too high, its less important blocks are left out, and after that the stage scrolls.
 
 mod arrows;
+mod border;
 mod card;
 mod changes;
 mod channels;
@@ -192,6 +193,8 @@ impl Composed {
         if composed.walls.iter().any(Wall::is_long) {
             composed.parts.iter_mut().for_each(machine::remove_side_tag);
             sheet.has_side_tags = false;
+        } else {
+            composed.zones.extend(composed.side_marks());
         }
         let queued = composed.queued(traffic, &frame.stage);
         composed.messages =

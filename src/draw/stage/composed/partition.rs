@@ -10,6 +10,7 @@ use crate::sim::Address;
 use crate::{Lang, say, word};
 
 pub(super) const TAG_HEIGHT: f64 = 14.0;
+const BAND_WIDTH: f64 = 4.5;
 
 /// The places for a tag on a machine's border, the usual one first: the right end of a card's top, or the top of a disc.
 pub(super) fn tag_places(machine: Area, width: f64) -> Vec<Rect> {
@@ -27,6 +28,12 @@ pub(super) fn tag_places(machine: Area, width: f64) -> Vec<Rect> {
 /// Paints the box of a side's tag. Neither side is the faulty one, so they are solid and hollow in a neutral color.
 pub(super) fn side_box(item: Item, side: usize) -> Item {
     item.fill(if side.is_multiple_of(2) { Paint::Ink } else { Paint::Raised }).stroke(Paint::Ink, 1.2)
+}
+
+/// The band around a machine that tells its side from afar. Like the tags, it is solid or hollow.
+pub(super) fn side_band(machine: Area, side: usize) -> Item {
+    let band = machine.grown(BAND_WIDTH).item().class("side-band");
+    if side.is_multiple_of(2) { band.fill(Paint::Ink).opacity(0.8) } else { band.stroke(Paint::Ink, 1.2) }
 }
 
 pub(super) fn side_ink(side: usize) -> Paint {
@@ -77,6 +84,11 @@ impl Sides {
     pub(super) fn separate(&self, a: Address, b: Address) -> Option<bool> {
         let side = |address| self.0.iter().position(|side| side.binary_search(&address).is_ok());
         Some(side(a)? != side(b)?)
+    }
+
+    /// The index of a machine's side among those that have a tag.
+    pub(super) fn index(&self, address: Address) -> Option<usize> {
+        self.tag(address, Lang::En).map(|(_, index)| index)
     }
 
     /// The name and index of a machine's side. The rest of a cluster from which single nodes are cut off has none.

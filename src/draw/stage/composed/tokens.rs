@@ -1,7 +1,6 @@
 //! One message on its path.
 
 use super::arrows::{lost_arrow, plain_arrow};
-use super::machine::spoken;
 use super::pills::{DOT_RADIUS, Pill, disc};
 use super::polyline::{midway, prefix};
 use super::routes::Route;
@@ -14,6 +13,7 @@ use crate::model::{Stage, Tone};
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
 use crate::path::{Path, Point, distance};
+use crate::stage::accessible_name::spoken;
 use crate::stage::glyphs::{self, ORIGIN};
 use crate::stage::marks;
 use crate::view::View;

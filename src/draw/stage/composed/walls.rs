@@ -1,9 +1,12 @@
-//! Cut links. A partition is one wall if a straight line separates its sides, and otherwise each link has its own.
+//! Cut links. A partition is one wall if one line separates its sides, and otherwise the sides are marked. Any other cut
+//! link has a short wall of its own.
 
 use super::Composed;
 use super::arrows::arrowhead;
-use super::partition::Sides;
-use super::polyline::{crossing, direction, dot, heading, length, midway, moved, prefix, right_of};
+use super::border;
+use super::partition::{Sides, side_band};
+use super::polyline::{crossing, direction, dot, heading, legs, length, midway, moved, prefix, right_of};
+use super::rect::Rect;
 use super::routes::Route;
 use crate::area::Area;
 use crate::list::Item;
@@ -13,10 +16,12 @@ use crate::path::{Path, Point, distance, lerp};
 use crate::sim::Address;
 use crate::turn;
 
-/// More short walls than this would hide the picture. The tags on the machines still show their sides.
+/// More short walls than this would hide the picture.
 const SHORT_WALLS_MAX: usize = 24;
 /// A long wall is fitted to this many links at most.
 const LINKS_MAX: usize = 64;
+/// Among more parts than this, a wall does not bend.
+const OBSTACLES_MAX: usize = 48;
 const THICKNESS: f64 = 7.0;
 /// How far a wall reaches beyond the links that it blocks.
 const OVERHANG: f64 = 13.0;
@@ -30,7 +35,7 @@ const AVOIDED_NODES_MAX: usize = 5;
 pub(super) struct Wall {
     /// The first of the cuts that it stands for.
     pub cut: Cut,
-    pub ends: [Point; 2],
+    line: Route,
     /// The one link that a short wall blocks.
     link: Option<Route>,
 }
@@ -46,25 +51,32 @@ impl Wall {
             parts.push(
                 Item::path(Path::through(route.iter().copied())).stroke(Paint::Absent, 1.0).dash(2.0, 4.0),
             );
-            let blocked = crossing(route, self.ends).filter(|_| !self.cut.both_ways);
+            let blocked = self.crossings(route).next().filter(|_| !self.cut.both_ways);
             parts.extend(
                 blocked
                     .and_then(|at| arrowhead(&prefix(route, at * length(route) - THICKNESS), Paint::Absent)),
             );
         }
-        parts.extend(bricks(self.ends));
+        parts.extend(bricks(&self.line));
         Item::group(parts).class("link is-cut")
     }
 
     pub(super) fn distance_to(&self, point: Point) -> f64 {
-        let [start, end] = self.ends;
-        let along = dot(direction(start, end), (point.0 - start.0, point.1 - start.1));
-        distance(point, midway(&self.ends, along / distance(start, end).max(1.0)))
+        let to_leg = |(start, end): (Point, Point)| {
+            let along = dot(direction(start, end), (point.0 - start.0, point.1 - start.1));
+            distance(point, midway(&[start, end], along / distance(start, end).max(1.0)))
+        };
+        legs(&self.line).map(to_leg).fold(f64::MAX, f64::min)
+    }
+
+    /// The fractions of a route's length at which it crosses the wall, in no order.
+    fn crossings(&self, route: &[Point]) -> impl Iterator<Item = f64> {
+        legs(&self.line).filter_map(|(start, end)| crossing(route, [start, end]))
     }
 }
 
-pub(super) fn bricks([start, end]: [Point; 2]) -> [Item; 2] {
-    let wall = Item::line(start, end);
+pub(super) fn bricks(line: &[Point]) -> [Item; 2] {
+    let wall = Item::path(Path::through(line.iter().copied()));
     [
         wall.clone().class("wall").stroke(Paint::Ink, THICKNESS).opacity(0.8),
         wall.stroke(Paint::Paper, THICKNESS - 2.0).dash(1.0, 7.0).opacity(0.6),
@@ -75,9 +87,12 @@ impl Composed {
     pub(super) fn place_walls(&self, stage: &Stage, sides: &Sides) -> Vec<Wall> {
         let is_between_nodes = |cut: &&Cut| cut.from.node().and(cut.to.node()).is_some();
         let long = sides.two().and_then(|sides| {
-            self.long_wall(sides, &self.links_of(stage.cuts.iter().filter(is_between_nodes)))
+            let links = self.links_of(stage.cuts.iter().filter(is_between_nodes));
+            let sides = sides.map(|side| side.iter().filter_map(|at| self.place(*at)).collect::<Vec<_>>());
+            let line = self.straight_wall(&sides, &links).or_else(|| self.bent_wall(&sides, &links))?;
+            Some(Wall { cut: links.first()?.0, line, link: None })
         });
-        let others = self.links_of(stage.cuts.iter().filter(|cut| long.is_none() || !is_between_nodes(cut)));
+        let others = self.links_of(stage.cuts.iter().filter(|cut| !sides.exist() || !is_between_nodes(cut)));
         let mut walls = Vec::from_iter(long);
         let nodes = || stage.parties.iter().map(|party| party.address).filter(|at| at.node().is_some());
         let mut paths = Vec::new();
@@ -100,9 +115,19 @@ impl Composed {
             let crossed = |ends: &[Point; 2]| paths.iter().filter_map(|path| crossing(path, *ends)).count();
             let best = PLACES.into_iter().filter(is_free).map(ends_at).min_by_key(crossed);
             let ends = best.unwrap_or_else(|| ends_at(0.5));
-            walls.push(Wall { cut, ends, link: Some(route) });
+            walls.push(Wall { cut, line: ends.into(), link: Some(route) });
         }
         walls
+    }
+
+    /// Shows the sides of a partition that has no wall.
+    pub(super) fn side_marks(&self) -> Vec<Item> {
+        let band = |(address, area)| Some(side_band(area, self.sides.index(address)?));
+        let alone = self.machines.iter().filter_map(|machine| match machine.addresses.as_slice() {
+            [address] => Some((*address, machine.area)),
+            _ => None,
+        });
+        alone.filter_map(band).collect()
     }
 
     /// The paths of cut links. Machines that share a card also share a path.
@@ -124,48 +149,63 @@ impl Composed {
     }
 
     /// The line with the widest margin between two sides, if it blocks all their links.
-    fn long_wall(&self, sides: [&[Address]; 2], links: &[(Cut, Route)]) -> Option<Wall> {
-        let [near, far] = sides.map(|side| side.iter().filter_map(|at| self.place(*at)).collect::<Vec<_>>());
+    fn straight_wall(&self, [near, far]: &[Vec<Area>; 2], links: &[(Cut, Route)]) -> Option<Route> {
         near.first().and(far.first())?;
-        let margin = |normal: &Point| -extent(&far, (-normal.0, -normal.1)) - extent(&near, *normal);
+        let margin = |normal: &Point| -extent(far, (-normal.0, -normal.1)) - extent(near, *normal);
         let normals = (0..ANGLES).map(|at| turn::at((0.0, 0.0), 1.0, f64::from(at) / f64::from(ANGLES)));
         let normal =
             normals.max_by(|a, b| margin(a).total_cmp(&margin(b))).filter(|it| margin(it) >= THICKNESS)?;
-        let foot = moved((0.0, 0.0), normal, extent(&near, normal) + margin(&normal) / 2.0);
+        let foot = moved((0.0, 0.0), normal, extent(near, normal) + margin(&normal) / 2.0);
         let along = right_of(normal);
         let line = [-1.0, 1.0].map(|sign| moved(foot, along, sign * (self.size.0 + self.size.1)));
         let crossed = links.iter().map(|(_, route)| Some(dot(midway(route, crossing(route, line)?), along)));
         let mut crossed: Vec<f64> = crossed.collect::<Option<_>>()?;
         if links.len() > LINKS_MAX {
-            crossed.extend(near.iter().chain(&far).map(|area| dot(area.centre, along)));
+            crossed.extend(near.iter().chain(far).map(|area| dot(area.centre, along)));
         }
         let from = crossed.iter().copied().reduce(f64::min)? - OVERHANG - 6.0;
         let to = crossed.iter().copied().reduce(f64::max)? + OVERHANG + 6.0;
         // An upright wall is as high as the machines, so that no way seems to lead around it.
-        let machines = [near, far].concat();
+        let machines = [near.as_slice(), far].concat();
         let whole = [from.min(-extent(&machines, (-along.0, -along.1))), to.max(extent(&machines, along))];
         let spans = (along.0.abs() < 0.01).then_some(whole).into_iter().chain([[from, to]]);
         let is_visible = |[start, end]: &[Point; 2]| {
             (1..12).all(|at| self.is_open_space(lerp(*start, *end, f64::from(at) / 12.0)))
         };
-        let ends = spans.map(|span| span.map(|by| moved(foot, along, by))).find(is_visible)?;
-        Some(Wall { cut: links.first()?.0, ends, link: None })
+        spans.map(|span| span.map(|by| moved(foot, along, by))).find(is_visible).map(Route::from)
     }
 
-    /// A partition does not stop clients, so its wall opens where their messages pass.
+    /// The border between two sides, if it is one line that blocks all their links. It goes around the picture's other parts.
+    fn bent_wall(&self, [near, far]: &[Vec<Area>; 2], links: &[(Cut, Route)]) -> Option<Route> {
+        let obstacles = Some(self.routes.obstacles()).filter(|all| all.len() <= OBSTACLES_MAX)?;
+        let gap = |side: &[Area], part: &Area| side.iter().map(|it| it.gap(*part)).fold(f64::MAX, f64::min);
+        let others = obstacles.iter().filter(|part| gap(near, part).min(gap(far, part)) > 0.0);
+        let (nearer, farther): (Vec<Area>, Vec<Area>) =
+            others.partition(|part| gap(near, part) < gap(far, part));
+        let sides = [[near.clone(), nearer].concat(), [far.clone(), farther].concat()];
+
+        let waypoints = links.iter().flat_map(|(_, route)| route).map(|point| Area::circle(*point, 0.0));
+        let all: Vec<Area> = sides.iter().flatten().copied().chain(waypoints).collect();
+        let [left, top, right, bottom] = super::routes::SIDES.map(|side| extent(&all, side));
+        let bounds = Rect::new(-left, -top, left + right, top + bottom).inset(-THICKNESS, -THICKNESS);
+        let line = border::between(&sides[0], &sides[1], bounds)?;
+        let is_blocked =
+            |route: &Route| legs(&line).any(|(start, end)| crossing(route, [start, end]).is_some());
+        links.iter().all(|(_, route)| is_blocked(route)).then_some(line)
+    }
+
+    /// A partition stops neither clients nor messages within a side, so its wall opens where those pass.
     pub(super) fn gate_on(&self, route: &[Point]) -> Option<Item> {
         let wall = self.walls.first().filter(|wall| wall.is_long())?;
-        Some(
-            Item::circle(midway(route, crossing(route, wall.ends)?), OVERHANG)
-                .class("gate")
-                .fill(Paint::Paper),
-        )
+        let gate = |at: f64| Item::circle(midway(route, at), OVERHANG).class("gate").fill(Paint::Paper);
+        let gates: Vec<Item> = wall.crossings(route).map(gate).collect();
+        (!gates.is_empty()).then(|| Item::group(gates))
     }
 
     /// The fraction of a cut link's path at which its wall is.
     pub(super) fn wall_on(&self, route: &[Point], from: Address, to: Address) -> f64 {
         let own = self.walls.iter().filter(|wall| wall.cut.blocks(from, to));
-        own.chain(&self.walls).find_map(|wall| crossing(route, wall.ends)).unwrap_or(0.5)
+        own.chain(&self.walls).find_map(|wall| wall.crossings(route).reduce(f64::min)).unwrap_or(0.5)
     }
 
     pub(in crate::stage) fn link_at(&self, point: Point, reach: f64) -> Option<Cut> {

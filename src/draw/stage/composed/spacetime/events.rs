@@ -1,6 +1,5 @@
 //! The events on their lanes, each with its tags where they hide the least.
 
-use super::super::machine::spoken;
 use super::super::polyline::intersects;
 use super::super::rect::{Rect, within};
 use super::super::sheet::{Sheet, line};
@@ -13,6 +12,7 @@ use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::Point;
+use crate::stage::accessible_name::spoken;
 use crate::{Selection, say};
 
 const TOUCH_RADIUS: f64 = 22.0;
