@@ -11,6 +11,22 @@ use lamplight_scenario::saved::Differences;
 /// How many skipped interventions are listed one by one.
 const LISTED_MAX: usize = 3;
 
+/// Says that a smaller cluster cannot have all of its scenario's actions.
+pub(super) fn left_out(actions: usize, lang: Lang) -> String {
+    match actions {
+        1 => say!(
+            lang,
+            "This run leaves out one action of the scenario, because it needs a node or client that you removed.",
+            "场景中有 1 项操作需要你移除的节点或客户端，本次运行已将其略去。"
+        ),
+        _ => say!(
+            lang,
+            "This run leaves out {actions} actions of the scenario, because they need nodes or clients that you removed.",
+            "场景中有 {actions} 项操作需要你移除的节点或客户端，本次运行已将其略去。"
+        ),
+    }
+}
+
 /// One or two sentences for each difference. There are none for an exact replay.
 pub(super) fn notices<P: Portray>(
     recording: &Recording<P>,

@@ -25,6 +25,7 @@ use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
 use super::workbench::{Action, Ahead, Layouts, Refusal, Selection, Workbench};
 use super::{Lang, compare, cone, diagram, find, flow, inspect, notices, playback, stage, telling, trace};
+use crate::protocol::NodeId;
 use crate::scenario::{About, Scenario, json, link};
 use crate::sim::recording::{Flags, StepInfo};
 use crate::sim::{Address, Cluster, Digest, History, Problem, Recording};
@@ -59,6 +60,8 @@ pub struct OpenRun<P: Portray> {
     pub(super) script_notices: Vec<String>,
     /// The first of those expectations.
     pub(super) unmet: Option<lamplight_scenario::script::Expectation>,
+    /// How many of the scenario's actions were left out because they name a node or client that was removed.
+    pub(super) left_out: usize,
     pub(super) history: History<P>,
     /// The step at the cursor in full, for the branch and cursor that it was made for.
     pub(super) detail: Option<(usize, u32, Detail<P>)>,
@@ -105,6 +108,7 @@ impl<P: Portray> OpenRun<P> {
             differences: Differences::default(),
             script_notices: Vec::new(),
             unmet: None,
+            left_out: 0,
             history,
             detail: None,
             trial: None,
@@ -359,6 +363,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let notices = recording.map(|recording| notices::notices(recording, self.differences, lang));
         let mut notices = notices.unwrap_or_default();
         notices.extend_from_slice(&self.script_notices);
+        notices.extend((self.left_out > 0).then(|| notices::left_out(self.left_out, lang)));
         notices
     }
 
@@ -439,6 +444,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         Some(playback::replay::log(self.history.recording()?, steps, at_least))
     }
 
+    fn unscripted_steps(&self, steps: std::ops::Range<u32>) -> Option<Vec<StepInfo>> {
+        playback::replay::unscripted_steps(self.history.recording()?, steps)
+    }
+
     fn intervention_before(&self, cursor: u32) -> Option<u32> {
         self.history.recording()?.interventions().range(..cursor).next_back().map(|(step, _)| *step)
     }
@@ -483,7 +492,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn conditions(&self) -> Conditions {
         let cluster = self.history.cluster();
-        let disk = cluster.host(crate::protocol::NodeId(0)).map(|host| host.disk.options());
+        let disk = cluster.host(NodeId(0)).map(|host| host.disk.options());
         Conditions {
             network: cluster.network().options(),
             disk: disk.unwrap_or_default(),
@@ -636,7 +645,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
         ahead
     }
 
-    fn last_change(&self, node: crate::protocol::NodeId, key: &str) -> Option<u32> {
+    fn last_change(&self, node: NodeId, key: &str) -> Option<u32> {
         find::last_change(self.history.recording()?, node, key, self.history.cursor())
     }
 
@@ -764,12 +773,16 @@ impl<P: Portray> Workbench for OpenRun<P> {
         P::commands_for(&self.history.cluster().setup().options, lang)
     }
 
-    fn operations(&self, node: crate::protocol::NodeId, lang: Lang) -> Vec<Prompt> {
+    fn operations(&self, node: NodeId, lang: Lang) -> Vec<Prompt> {
         let cluster = self.history.cluster();
         match cluster.node(node) {
             Some(process) => process.operations(node, cluster.setup().nodes, lang),
             None => Vec::new(),
         }
+    }
+
+    fn operations_on(&self, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
+        P::operations_on(self.history.cluster(), node, lang)
     }
 
     fn link(&self) -> String {

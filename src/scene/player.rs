@@ -125,6 +125,8 @@ pub struct Player {
     /// The language of the captions, if time passes in beats.
     beats: Option<Lang>,
     playback: Playback,
+    /// What was shown before each of the latest presses of Next, so that Back returns exactly there.
+    trail: Vec<beats::Place>,
 }
 
 /// What is shown between two steps that are worth stopping at.
@@ -206,6 +208,7 @@ impl Player {
             reading: Reading::default(),
             beats: None,
             playback: Playback::default(),
+            trail: Vec::new(),
         }
     }
 
@@ -568,6 +571,9 @@ impl Player {
         let motion = if play { Motion::Playing } else { Motion::Still };
         let mode = self.motion != motion || (play && self.manual);
         self.motion = motion;
+        if play {
+            self.trail.clear();
+        }
         self.reading = Reading::from(self.bench.cursor());
         // In the middle of a lull there is nothing to look at. Its beginning shows the same cluster, with what led to it.
         let is_lull = self.time_us.saturating_sub(self.bench.now_us()) >= LULL_US_MIN;
@@ -716,7 +722,8 @@ impl Player {
         self.reading.tell(self.bench.cursor());
         // What comes now is another run.
         self.end = None;
-        self.point = self.point.filter(|point| *point <= self.bench.cursor());
+        self.trail.clear();
+        self.point = self.point.filter(|point| *point < self.bench.cursor());
         self.time_us = self.time_us.max(self.bench.now_us());
         let mut change = Change { cursor: true, recorded: true, ..Change::default() };
         if self.beats.is_some() {

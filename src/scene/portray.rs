@@ -606,6 +606,13 @@ pub trait Portray: Presets {
         Vec::new()
     }
 
+    /// The operations that a node's menu offers with one click. Each comes with the node that must receive it, such as the
+    /// leader that adds this node.
+    #[doc(hidden)]
+    fn operations_on(_cluster: &Cluster<Self>, _node: NodeId, _lang: Lang) -> Vec<(NodeId, Prompt)> {
+        Vec::new()
+    }
+
     /// A violation: the invariant's name, and the two facts that contradict each other.
     fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String);
 

@@ -70,8 +70,21 @@ pub fn rebuild(
     file: &str,
     changes: &[Setting],
 ) -> Result<Box<dyn Workbench>, SourceError> {
-    let begun = source::vary(among, file, Variation::Setup(&overrides(changes)));
-    source::finish(begun).map_err(|rejected| match rejected.cause {
+    reopen(among, file, Variation::Setup(&overrides(changes)))
+}
+
+/// Like [`rebuild`], but a smaller cluster leaves out the actions that it cannot have, with a notice.
+#[doc(hidden)]
+pub fn adapt(among: &[Protocol], file: &str, changes: &[Setting]) -> Result<Box<dyn Workbench>, SourceError> {
+    reopen(among, file, Variation::AdaptedSetup(&overrides(changes)))
+}
+
+fn reopen(
+    among: &[Protocol],
+    file: &str,
+    variation: Variation<'_>,
+) -> Result<Box<dyn Workbench>, SourceError> {
+    source::finish(source::vary(among, file, variation)).map_err(|rejected| match rejected.cause {
         SourceError::File(error) => for_form(error),
         other => other,
     })

@@ -17,7 +17,7 @@ use super::{Lang, script, trace};
 use crate::scenario::json::{self, JsonError};
 use crate::scenario::link::{self, LinkError, Unpacked};
 use crate::scenario::{Scenario, spelling, text};
-use crate::sim::{Recording, Scripted, limits};
+use crate::sim::{ClusterSetup, Intervention, InterventionOf, Recording, Scripted, limits};
 
 /// A run that has yet to be recorded up to its cursor, or why there is none.
 pub type Begun = Result<Box<dyn Opening>, Rejected>;
@@ -29,6 +29,8 @@ pub enum Variation<'a> {
     Seed(u64),
     /// A changed setup, from the start and without the interventions.
     Setup(&'a [Override]),
+    /// The same, without the scenario's actions on nodes and clients that no longer exist.
+    AdaptedSetup(&'a [Override]),
     /// The timed actions of a fault plan in place of the interventions.
     Timed { timed: &'a [Scripted<Action>], seed: u64, cursor: u32, lang: Lang },
 }
@@ -140,12 +142,16 @@ fn preset_at<P: Portray>(name: &str, seed: Option<u64>) -> Result<Scenario<P>, O
 
 pub(crate) fn open_json<P: Portray>(text: &str, variation: Option<Variation<'_>>) -> Begun {
     let (mut scenario, mut evidence) = json::read_saved::<P>(text).map_err(refused)?;
+    let mut left_out = 0;
     match variation {
         None => {}
         Some(Variation::Seed(seed)) => (scenario.seed, evidence.fingerprint) = (seed, None),
-        Some(Variation::Setup(changes)) => {
-            let setup =
-                overrides::apply(Some(&json::value_of(&*scenario.setup)), changes).map_err(refused)?;
+        Some(variation @ (Variation::Setup(changes) | Variation::AdaptedSetup(changes))) => {
+            let mut base = Arc::unwrap_or_clone(scenario.setup);
+            let adapts = matches!(variation, Variation::AdaptedSetup(_));
+            let script = if adapts { std::mem::take(&mut base.script) } else { Vec::new() };
+            let mut setup = overrides::apply(Some(&json::value_of(&base)), changes).map_err(refused)?;
+            left_out = add_possible_actions(&mut setup, script);
             scenario = Scenario { about: scenario.about, ..Scenario::of_setup(setup, scenario.seed) };
             evidence = Evidence::default();
         }
@@ -155,7 +161,28 @@ pub(crate) fn open_json<P: Portray>(text: &str, variation: Option<Variation<'_>>
             evidence = Evidence::default();
         }
     }
-    open_scenario(scenario, evidence, None)
+    Ok(Box::new(OpeningOf { left_out, ..OpeningOf::new(scenario, evidence, None)? }))
+}
+
+/// Adds the actions whose nodes and clients exist, and returns how many others there are.
+fn add_possible_actions<P: Portray>(
+    setup: &mut ClusterSetup<P>,
+    script: Vec<Scripted<InterventionOf<P>>>,
+) -> usize {
+    let mut left_out = 0;
+    for mut action in script {
+        if let Intervention::Partition { groups } = &mut action.act {
+            groups.iter_mut().for_each(|group| group.retain(|node| node.0 < setup.nodes));
+            groups.retain(|group| !group.is_empty());
+        }
+        let is_empty = matches!(&action.act, Intervention::Partition { groups } if groups.is_empty());
+        if is_empty || setup.problem_of_scripted(&action.act).is_some() {
+            left_out += 1;
+        } else {
+            setup.script.push(action);
+        }
+    }
+    left_out
 }
 
 pub(crate) fn open_link<P: Portray>(unpacked: &Unpacked) -> Begun {
@@ -176,11 +203,7 @@ fn refused(cause: impl Into<SourceError>) -> Rejected {
 
 /// Begins to record a scenario up to its cursor.
 fn open_scenario<P: Portray>(scenario: Scenario<P>, evidence: Evidence, wrong: Option<OpenCause>) -> Begun {
-    if let Err(invalid) = scenario.setup.check() {
-        return Err(refused(FileError::Invalid(invalid)));
-    }
-    let replay = SavedReplay::new(&scenario, evidence);
-    Ok(Box::new(OpeningOf { scenario, replay, wrong }))
+    Ok(Box::new(OpeningOf::new(scenario, evidence, wrong)?))
 }
 
 /// The opening of a run of one protocol.
@@ -189,6 +212,16 @@ struct OpeningOf<P: Portray> {
     replay: SavedReplay<P>,
     /// What is known to be wrong with it already. It is reported together with the run that could be saved.
     wrong: Option<OpenCause>,
+    /// See [`Variation::AdaptedSetup`].
+    left_out: usize,
+}
+
+impl<P: Portray> OpeningOf<P> {
+    fn new(scenario: Scenario<P>, evidence: Evidence, wrong: Option<OpenCause>) -> Result<Self, Rejected> {
+        scenario.setup.check().map_err(|invalid| refused(FileError::Invalid(invalid)))?;
+        let replay = SavedReplay::new(&scenario, evidence);
+        Ok(OpeningOf { scenario, replay, wrong, left_out: 0 })
+    }
 }
 
 impl<P: Portray> Opening for OpeningOf<P> {
@@ -201,6 +234,7 @@ impl<P: Portray> Opening for OpeningOf<P> {
         let (recording, differences) = self.replay.finish();
         let mut run = OpenRun::new(&self.scenario, recording);
         run.differences = differences;
+        run.left_out = self.left_out;
         let run: Box<dyn Workbench> = Box::new(run);
         Progress::There(match self.wrong.or(stopped) {
             None => Ok(run),

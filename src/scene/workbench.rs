@@ -195,6 +195,12 @@ pub trait Workbench {
         None
     }
 
+    /// These steps, counted from 0, unless the run ends before them or an action is scheduled after them. Records nothing.
+    #[doc(hidden)]
+    fn unscripted_steps(&self, _steps: std::ops::Range<u32>) -> Option<Vec<crate::sim::recording::StepInfo>> {
+        None
+    }
+
     /// The step, counted from 0, of the reader's last intervention before a cursor position.
     #[doc(hidden)]
     fn intervention_before(&self, _cursor: u32) -> Option<u32> {
@@ -403,6 +409,12 @@ pub trait Workbench {
 
     /// What an operator can ask of this node, with examples.
     fn operations(&self, node: NodeId, lang: Lang) -> Vec<Prompt>;
+
+    /// The operations that concern this node and need no further input. Each comes with the node that must receive it.
+    #[doc(hidden)]
+    fn operations_on(&self, _node: NodeId, _lang: Lang) -> Vec<(NodeId, Prompt)> {
+        Vec::new()
+    }
 
     /// The exact run, paused at the cursor, as the fragment of a link (without `#`).
     fn link(&self) -> String;

@@ -140,7 +140,8 @@ impl<P: Commands> ClusterSetup<P> {
 
     /// What can be said against an act of the script: also that a command or an operator's request inside it names a
     /// node that there is not. A person may ask for that, to see it refused; in a script it is a slip.
-    fn problem_of_scripted(&self, act: &InterventionOf<P>) -> Option<Cause> {
+    #[doc(hidden)]
+    pub fn problem_of_scripted(&self, act: &InterventionOf<P>) -> Option<Cause> {
         let inside = match act {
             Intervention::Command { command, .. } => P::nodes_of_command(command),
             Intervention::Operation { operation, .. } => {

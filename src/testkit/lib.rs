@@ -17,6 +17,7 @@ pub mod fuzz;
 pub mod generated;
 pub mod headlines;
 pub mod layout;
+pub mod monkey;
 pub mod narration;
 pub mod pictures;
 pub mod playback;
@@ -141,6 +142,11 @@ macro_rules! conformance {
             #[test]
             fn playback_is_true_and_can_be_followed() {
                 $crate::playback::check::<$protocol>(env!("CARGO_TARGET_TMPDIR"));
+            }
+
+            #[test]
+            fn every_control_of_watch_keeps_its_promise() {
+                $crate::monkey::check::<$protocol>();
             }
 
             #[test]

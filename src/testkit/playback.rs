@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use lamplight_scene::draw::{DisplayList, Frame};
-use lamplight_scene::playback::traffic::{Shot, TokenState, Traffic};
+use lamplight_scene::playback::traffic::{Caption, Shot, TokenState, Traffic};
 use lamplight_scene::playback::{Advance, Goal, Manner, Playback, reading_us};
 use lamplight_scene::{Action, Lang, Portray, Workbench};
 use lamplight_sim::EventId;
@@ -136,11 +136,17 @@ impl Viewer {
             positions =
                 traffic.tokens.iter().map(|token| (token.id, token.travel.at(shot.to.screen_us))).collect();
 
-            let known = previous.filter(|it| it.beat == shot.beat).map(|it| it.caption);
+            assert_ne!(shot.caption, Caption::default(), "{place}: the caption is empty");
+            if let Some(previous) = previous.as_ref().filter(|_| shot.keeps_caption) {
+                assert_eq!(shot.caption, previous.caption, "{place}: the caption before does not stay");
+            }
+            let own =
+                |shot: &Shot| if shot.keeps_caption { Caption::default() } else { shot.caption.clone() };
+            let known = previous.as_ref().filter(|it| it.beat == shot.beat).map(own);
             assert!(known.is_some() || now_us >= read_us, "{place}: the caption before is cut short");
             let known = known.unwrap_or_default();
-            for (old, new) in [(&known.action, &shot.caption.action), (&known.outcome, &shot.caption.outcome)]
-            {
+            let caption = own(&shot);
+            for (old, new) in [(&known.action, &caption.action), (&known.outcome, &caption.outcome)] {
                 if old != new {
                     assert_eq!(old, "", "{place}: a caption changes");
                     read_us = read_us.max(now_us) + reading_us(new);

@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use super::experiment_calls::ExperimentCall;
 use super::{REQUEST_BYTES_MAX, Request, VERSION, Wrong};
+use crate::protocol::NodeId;
 use crate::scene::draw::diagram::{Filter, FlowQuery};
+use crate::scene::playback::traffic::Bookmark;
 use crate::scene::story::StoryRequest;
 use crate::scene::workbench::Layouts;
 use crate::scene::{Action, Lang};
@@ -72,6 +74,10 @@ pub(crate) enum Call {
     Story(StoryRequest, Lang),
     /// The reply is a property's name, if there is one.
     CheckerFailure(Lang),
+    /// See [`Remote::show_beat`](super::Remote::show_beat). The reply is a [`Change`](crate::scene::player::Change).
+    ShowBeat(Bookmark),
+    /// See [`Remote::operations_on`](super::Remote::operations_on).
+    OperationsOn(NodeId, Lang),
 }
 
 impl Call {

@@ -2,16 +2,12 @@
 
 use std::rc::Rc;
 
-use lamplight_scenario::json::FileError;
 use lamplight_scenario::problems::refusal::{bounds_text, named_problem};
-use lamplight_scenario::problems::{cause_text, errors_text};
 use serde::Serialize;
 
 use super::call::Call;
 use super::circle::{Compared, Placements};
-use super::reply::{
-    Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
-};
+use super::reply::{Done, Facts, Opened, Opening, Panels, Refused, Saved, State, Told, Why, Wrong};
 use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::draw::{Frame, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
@@ -19,8 +15,8 @@ use crate::scene::names::named_tables;
 use crate::scene::playback::Playback;
 use crate::scene::player::Change;
 use crate::scene::registry::{self, Progress, Protocol};
-use crate::scene::settings::{self, Setting};
-use crate::scene::source::{self, Rejected, SourceError, Variation};
+use crate::scene::settings;
+use crate::scene::source::{self, Rejected, Variation};
 use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang, Player, Refusal, Workbench, script, svg};
 use crate::sim::Address;
@@ -122,6 +118,11 @@ impl Host {
                 let change = player.step_beat(forward);
                 Ok(self.reply(&change))
             }
+            Call::ShowBeat(bookmark) => {
+                let change = self.player()?.show_beat(bookmark);
+                Ok(self.reply(&change))
+            }
+            Call::OperationsOn(node, lang) => Ok(self.reply(&self.bench()?.operations_on(node, lang))),
             Call::StopAt(step) => {
                 self.player()?.stop_at(step);
                 Ok(self.reply(&()))
@@ -172,7 +173,7 @@ impl Host {
                 Ok(self.reply(&opened))
             }
             Request::Rebuild { changes, lang } => {
-                let opened = self.rebuild(&changes, lang)?;
+                let opened = self.change_setup(&changes, lang)?;
                 Ok(self.reply(&opened))
             }
             Request::Salvage { slowdown } => {
@@ -368,28 +369,6 @@ impl Host {
         Refused { text: cause.text(lang), can_be_salvaged: self.salvaged.is_some() }
     }
 
-    pub(super) fn rebuild(
-        &mut self,
-        changes: &[Setting],
-        lang: Lang,
-    ) -> Result<Result<Opened, Rebuilt>, Wrong> {
-        let file = self.bench()?.json();
-        Ok(match settings::rebuild(self.protocols, &file, changes) {
-            Ok(bench) => Ok(self.show(begun(bench, "custom"), None)),
-            Err(SourceError::File(FileError::Invalid(wrong))) => Err(Rebuilt::Settings(
-                wrong
-                    .iter()
-                    .map(|invalid| WrongSetting {
-                        path: invalid.field.clone(),
-                        text: cause_text(&invalid.cause, lang),
-                        text_with_name: errors_text(std::slice::from_ref(invalid), lang),
-                    })
-                    .collect(),
-            )),
-            Err(cause) => Err(Rebuilt::Other(cause.text(lang))),
-        })
-    }
-
     pub(super) fn show(&mut self, bench: Box<dyn Workbench>, slowdown: Option<u32>) -> Opened {
         let facts = Facts {
             protocol: bench.protocol().to_owned(),
@@ -483,7 +462,7 @@ fn write<T: Serialize>(reply: &Result<T, Wrong>) -> Vec<u8> {
 }
 
 /// A scenario begins when its nodes have started, which they do at time 0; a link stays where it points to.
-fn begun(mut bench: Box<dyn Workbench>, source: &str) -> Box<dyn Workbench> {
+pub(super) fn begun(mut bench: Box<dyn Workbench>, source: &str) -> Box<dyn Workbench> {
     let is_scenario = source.split('?').next() == Some(bench.scenario());
     if is_scenario && bench.cursor() == 0 && bench.record(0, STEPS_AT_START_MAX).is_ok() {
         bench.seek(bench.cursor_at(0));

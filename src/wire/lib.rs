@@ -31,6 +31,7 @@ mod reply;
 mod request;
 #[cfg(feature = "schema")]
 pub mod schema;
+mod setup;
 mod story;
 
 pub use circle::CircleUpdate;

@@ -158,7 +158,8 @@ impl Host {
             };
             changes.push(Setting { path, value });
         }
-        match self.rebuild(&changes, lang).map_err(|wrong| wrong.to_string())? {
+        let file = self.bench().map_err(|wrong| wrong.to_string())?.json();
+        match self.show_rebuilt(crate::scene::settings::rebuild(self.protocols, &file, &changes), lang) {
             Ok(_) => Ok(()),
             Err(Rebuilt::Other(why)) => Err(why),
             Err(Rebuilt::Settings(wrong)) => {

@@ -14,6 +14,7 @@ use super::circle::{Compared, Placements};
 use super::host::Host;
 use super::reply::{Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong};
 use super::request::{Export, PanelsWanted, Request, Source};
+use crate::protocol::NodeId;
 use crate::scene::circle::Circle;
 use crate::scene::compare::Comparison;
 use crate::scene::draw::diagram::{Filter, Flow, FlowQuery};
@@ -316,6 +317,18 @@ impl Remote {
     #[doc(hidden)]
     pub async fn step_beat(&self, forward: bool, glides: bool) -> Change {
         self.call(Call::StepBeat { forward, glides }).await.unwrap_or_default()
+    }
+
+    /// Shows a moment of a beat, if the run has it at its cursor.
+    #[doc(hidden)]
+    pub async fn show_beat(&self, bookmark: crate::scene::playback::traffic::Bookmark) -> Change {
+        self.call(Call::ShowBeat(bookmark)).await.unwrap_or_default()
+    }
+
+    /// The operations that concern a node and need no further input, each with the node that must receive it.
+    #[doc(hidden)]
+    pub async fn operations_on(&self, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
+        self.call(Call::OperationsOn(node, lang)).await.unwrap_or_default()
     }
 
     /// Makes the beats lead from the cursor to this step, and stop there.

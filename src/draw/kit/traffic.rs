@@ -134,11 +134,26 @@ pub struct Shot {
     /// Whether it shows a loss that only the next step records. A repair before that step would revive the message.
     pub has_unrecorded_loss: bool,
     pub caption: Caption,
+    /// Whether the caption is still the previous one, because no sentence of this beat is true yet.
+    pub keeps_caption: bool,
+    /// Whether it ends a beat after which the run only repeats itself.
+    pub repeats: bool,
+    pub bookmark: Bookmark,
     /// The party whose step the caption reports.
     pub actor: Option<Address>,
     /// When the shot was taken, and when the next one is due.
     pub from: Instant,
     pub to: Instant,
+}
+
+/// A moment within a beat. Together with a link to the run, it brings back the same picture and caption.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Bookmark {
+    /// The cursor position at which the plan starts.
+    pub window: u32,
+    /// How many of the plan's events had happened when the beat began, and how many have now.
+    pub start: usize,
+    pub done: usize,
 }
 
 /// A moment on both clocks.

@@ -98,6 +98,12 @@ pub(super) fn lines(plan: &Plan, beat: Beat, told: &[usize], lang: Lang) -> [Lin
     }
 }
 
+/// Ends the caption of a beat that repeats earlier ones by saying so.
+pub(super) fn as_repetition([action, outcome]: [Line; 2], beat: Beat, lang: Lang) -> [Line; 2] {
+    let text = say!(lang, "{} The run now only repeats itself.", "{}此后运行只会不断重复。", outcome.text);
+    [action, Line { text: text.trim_start().to_owned(), after: beat.end, ..outcome }]
+}
+
 /// Whether an earlier beat has already said that these messages were sent.
 fn is_retold(plan: &Plan, beat: Beat, told: &[usize]) -> bool {
     let mut earlier = plan.beats.iter().filter(|other| other.topic == beat.topic && other.end <= beat.first);
@@ -163,7 +169,7 @@ fn action(log: &Log, beat: Beat, told: &[usize], is_retold: bool, lang: Lang) ->
         flights.iter().any(|flight| log.is_slow(flight)) && since.iter().any(|event| event.is_stop);
     let is_old = is_retold
         || is_overtaken
-        || flights.iter().any(|flight| flight.start > 0)
+        || flights.iter().any(|flight| flight.start > 0 || flight.has_lost_sender)
         || since.iter().any(strikes_sender);
     let text = log.narrator.action(&indexes, lang).filter(|_| !is_old).unwrap_or_else(|| {
         log.narrator.write(lang, &|names| {

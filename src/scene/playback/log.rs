@@ -31,6 +31,9 @@ pub(super) struct Event {
     pub cause: Option<usize>,
     /// Whether it is a milestone, an intervention or a violation.
     pub is_stop: bool,
+    pub is_violation: bool,
+    /// Whether a client gets its final response.
+    pub is_served: bool,
     /// The weight of its leading reason.
     pub weight: u8,
     /// Equal for milestones whose leading reasons are of one kind.
@@ -39,7 +42,7 @@ pub(super) struct Event {
     pub breaks_rule: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum EventKind {
     Arrival,
     Loss,
@@ -61,6 +64,10 @@ impl Event {
         matches!(self.kind, EventKind::Fault(_))
     }
 
+    pub(super) fn is_intervention(&self) -> bool {
+        self.is_fault() || self.kind == EventKind::Command
+    }
+
     pub(super) fn is_step(&self) -> bool {
         !matches!(self.kind, EventKind::Loss | EventKind::Backlog)
     }
@@ -77,6 +84,8 @@ pub(super) struct Flight {
     /// Whether it is a heartbeat, the response to one, part of a redirect, or internal to a replica group.
     pub is_routine: bool,
     pub is_internal: bool,
+    /// Whether its sender crashed or paused before the log began.
+    pub has_lost_sender: bool,
     /// `None` if that happens outside the log.
     pub sent: Option<usize>,
     pub end: Option<usize>,

@@ -4,6 +4,7 @@ mod captions;
 mod cue;
 mod log;
 mod plan;
+mod repetition;
 pub(crate) mod replay;
 mod schedule;
 mod shot;
@@ -18,14 +19,16 @@ use serde::Deserialize;
 pub use self::captions::reading_us;
 pub use self::cue::{Cue, Parties};
 pub use self::log::Log;
+pub use self::plan::Pace;
 use self::plan::{Plan, Topic};
+use self::repetition::Outlook;
 use self::schedule::{Schedule, Start};
-use self::traffic::Progress;
+use self::traffic::{Bookmark, Caption, Progress};
 use self::waves::Rank;
 use crate::model::Fate;
 use crate::sim::EventId;
 use crate::sorted::{SortedMap, SortedSet};
-use crate::{Lang, Workbench};
+use crate::{Lang, Workbench, say};
 
 /// How many steps are planned at a time, without a goal and with one.
 const WINDOW_STEPS: u32 = 1_000;
@@ -100,6 +103,7 @@ pub enum Advance {
 #[derive(Default)]
 pub struct Playback {
     manner: Manner,
+    pace: Pace,
     plan: Option<Plan>,
     schedule: Option<Schedule>,
     /// How many of the plan's events have happened.
@@ -120,6 +124,11 @@ impl Playback {
         if std::mem::replace(&mut self.manner, manner) != manner {
             self.reset();
         }
+    }
+
+    /// Takes effect with the next beat. At [`Pace::Step`], no beat starts by itself.
+    pub fn set_pace(&mut self, pace: Pace) {
+        self.pace = pace;
     }
 
     /// Returns to the still picture of the step at the cursor.
@@ -153,6 +162,17 @@ impl Playback {
             && self.current().is_some_and(|(plan, schedule)| schedule.events.end == plan.log.events.len())
     }
 
+    /// Whether a beat has just ended by saying that the run only repeats itself.
+    pub fn repeats(&self) -> bool {
+        self.schedule.as_ref().is_some_and(|schedule| schedule.repeats && self.shot_us >= schedule.settled_us)
+            && self.is_complete()
+    }
+
+    /// Whether all events of the current beat have happened.
+    pub fn is_complete(&self) -> bool {
+        self.schedule.as_ref().is_none_or(|schedule| self.done == schedule.events.end)
+    }
+
     /// Whether the current beat has stopped moving.
     pub fn is_settled(&self) -> bool {
         self.schedule.as_ref().is_none_or(|it| self.screen_us >= it.settled_us && self.done == it.events.end)
@@ -161,6 +181,9 @@ impl Playback {
     /// The screen time before which [`Playback::advance`] changes nothing but the clock.
     pub fn next_shot_us(&self) -> u64 {
         let Some(schedule) = &self.schedule else { return self.screen_us };
+        if schedule.repeats && self.is_complete() && !self.repeats() {
+            return schedule.settled_us;
+        }
         let skips = self.is_fast_forward() && !self.manner.shows_every_step;
         let earliest_us = if skips { (self.shot_us + FAST_FORWARD_SHOT_US).min(schedule.end_us) } else { 0 };
         schedule.time_after(self.done + 1).max(earliest_us)
@@ -185,6 +208,9 @@ impl Playback {
                 }
                 self.move_to(bench, done)
             }
+            // Its last shot tells the caller to pause.
+            Some(schedule) if schedule.repeats && !self.repeats() => self.settle(bench),
+            Some(_) if self.pace == Pace::Step => Advance::Motion,
             _ => self.next_beat(bench),
         }
     }
@@ -204,6 +230,7 @@ impl Playback {
         {
             return Advance::Over;
         }
+        let earlier = self.caption(bench);
         let interrupted = self.interrupted.take();
         let is_interrupted = interrupted.is_some();
         let mut positions = interrupted.unwrap_or_else(|| self.positions());
@@ -224,47 +251,112 @@ impl Playback {
         if self.plan.as_ref().is_none_or(|plan| self.done >= plan.log.events.len()) {
             self.plan_around(bench, cursor);
         }
-        let opens_with_fault =
-            self.plan.as_ref().and_then(|plan| plan.log.events.first()).is_some_and(log::Event::is_fault);
-        let is_late = is_interrupted && opens_with_fault && self.done == 1;
-        self.begin(
-            bench,
-            Start { event: self.done - usize::from(is_late), positions, is_late, ..Start::default() },
-        )
+        let opens_with_intervention = self.plan.as_ref().is_some_and(|plan| {
+            plan.log.cursor_after(0) + 1 == cursor
+                && plan.waves.rank(self.done.saturating_sub(1)) != Rank::Untold
+        });
+        let has_intervened = bench.intervention_before(cursor).is_some_and(|step| step + 1 == cursor);
+        let is_late = is_interrupted && has_intervened && opens_with_intervention;
+        let event = self.done - usize::from(is_late);
+        self.begin(bench, Start { event, positions, is_late, earlier, ..Start::default() })
+    }
+
+    /// Shows a moment of a beat again. Returns whether the run has that moment at its cursor.
+    pub fn restore(&mut self, bench: &mut dyn Workbench, Bookmark { window, start, done }: Bookmark) -> bool {
+        let cursor = bench.cursor();
+        self.reset();
+        if window > cursor || start > done {
+            return false;
+        }
+        self.plan_from(bench, window, cursor);
+        let Some(plan) = self.plan.as_ref().filter(|plan| {
+            plan.log.cursor_after(done) == cursor
+                && plan.beat_at(bench, start, self.pace).is_some_and(|beat| done <= beat.end)
+        }) else {
+            self.reset();
+            return false;
+        };
+        let number = self.earlier_number();
+        // The caption may still be that of the beat before.
+        let before = plan.start_of_last_told(bench, start).unwrap_or(0);
+        self.show_end_of_beat(bench, before);
+        while self.done < start && self.schedule.is_some() {
+            self.show_end_of_beat(bench, self.done);
+        }
+        if self.done > start {
+            self.schedule = None;
+            self.move_to(bench, start);
+        }
+        let earlier = self.caption(bench);
+        self.begin(bench, Start { event: start, earlier, ..Start::default() });
+        match &self.schedule {
+            Some(schedule) if done < schedule.events.end => {
+                self.screen_us = schedule.time_after(done).midpoint(schedule.time_after(done + 1));
+                self.move_to(bench, done);
+            }
+            _ => _ = self.settle(bench),
+        }
+        self.beats_played = number;
+        true
     }
 
     /// Shows the end of the previous beat that tells something.
     pub fn previous_beat(&mut self, bench: &mut dyn Workbench) {
         self.follow(bench);
         let cursor = bench.cursor();
-        let mut limit = self.schedule.as_ref().map(|schedule| schedule.events.start);
+        let number = self.earlier_number();
+        // A beat that has only just begun still looks like the end of the one before.
+        let is_unseen =
+            self.shot().is_some_and(|shot| shot.keeps_caption && shot.bookmark.start == self.done);
+        let mut limit = self
+            .schedule
+            .as_ref()
+            .map(|schedule| schedule.events.start.saturating_sub(usize::from(is_unseen)));
         if limit.is_none() {
             self.plan_around(bench, cursor.saturating_sub(1));
             limit = self.plan.as_ref().map(|plan| plan.log.events_until(cursor).saturating_sub(1));
         }
         let from = self.plan.as_ref().map_or(0, |plan| plan.log.from);
-        let mut start = self.start_of_last_told(limit.unwrap_or(0));
+        let mut start =
+            self.plan.as_ref().and_then(|plan| plan.start_of_last_told(bench, limit.unwrap_or(0)));
         if start.is_none() && from > 0 {
             self.plan_around(bench, from - 1);
-            start = self.plan.as_ref().and_then(|plan| self.start_of_last_told(plan.log.events_until(from)));
+            start = self
+                .plan
+                .as_ref()
+                .and_then(|plan| plan.start_of_last_told(bench, plan.log.events_until(from)));
         }
         if let Some(event) = start {
-            // A lower number tells the picture that its previous frame is not this beat's past.
-            self.beats_played = self.beats_played.saturating_sub(2);
-            self.done = event;
-            self.begin(bench, Start { event, ..Start::default() });
-            self.settle(bench);
+            self.show_end_of_beat(bench, event);
+            self.beats_played = number;
         } else {
             self.reset();
             bench.seek(from);
         }
     }
 
-    /// The first event of the last told beat that is over after this many events.
-    fn start_of_last_told(&self, events: usize) -> Option<usize> {
-        let beats = &self.plan.as_ref()?.beats;
-        let told = beats.iter().rposition(|beat| beat.end <= events && beat.topic != Topic::FastForward)?;
-        Some(beats.get(..told)?.last().map_or(0, |before| before.end))
+    /// A lower number tells the picture that its previous frame is not the past of the beat that is shown.
+    fn earlier_number(&self) -> u32 {
+        self.beats_played.saturating_sub(1)
+    }
+
+    /// Jumps to the end of the beat that starts at an event.
+    fn show_end_of_beat(&mut self, bench: &mut dyn Workbench, event: usize) {
+        self.schedule = None;
+        self.move_to(bench, event);
+        let earlier = self.caption(bench);
+        self.begin(bench, Start { event, earlier, ..Start::default() });
+        self.settle(bench);
+    }
+
+    /// What the reader sees now: the caption of a beat, or else the narration of the step at the cursor.
+    fn caption(&self, bench: &mut dyn Workbench) -> Caption {
+        let lang = self.manner.lang;
+        self.shot().map(|shot| shot.caption).unwrap_or_else(|| {
+            let sentence = bench.sentence(bench.cursor(), lang).map(|sentence| sentence.text);
+            let action = sentence.unwrap_or_else(|| say!(lang, "The nodes start.", "节点启动。"));
+            Caption { action, outcome: String::new() }
+        })
     }
 
     fn current(&self) -> Option<(&Plan, &Schedule)> {
@@ -294,22 +386,29 @@ impl Playback {
         let goal = self.manner.goal.map(Goal::steps).unwrap_or_default();
         let anchors = [goal.start, goal.end, bench.intervention_before(cursor).unwrap_or(0)];
         let anchor = anchors.into_iter().filter(|anchor| *anchor <= cursor).max().unwrap_or(0);
-        let (size, limit) =
-            if cursor < goal.end { (GOAL_STEPS_MAX, goal.end) } else { (WINDOW_STEPS, u32::MAX) };
-        let from = cursor - (cursor - anchor) % size;
+        let size = if cursor < goal.end { GOAL_STEPS_MAX } else { WINDOW_STEPS };
+        self.plan_from(bench, cursor - (cursor - anchor) % size, cursor);
+    }
+
+    fn plan_from(&mut self, bench: &dyn Workbench, from: u32, cursor: u32) {
+        let goal = self.manner.goal.filter(|goal| from < goal.steps().end);
+        let end = match goal {
+            Some(goal) => from.saturating_add(GOAL_STEPS_MAX).min(goal.steps().end),
+            None => from.saturating_add(WINDOW_STEPS),
+        };
         self.schedule = None;
-        self.plan = bench.playback_log(from..from.saturating_add(size).min(limit), cursor).map(|log| {
+        self.plan = bench.playback_log(from..end, cursor).map(|log| {
             self.done = log.events_until(cursor);
-            let goal = self.manner.goal.filter(|_| cursor < goal.end);
             Plan::new(log, goal)
         });
     }
 
     fn begin(&mut self, bench: &mut dyn Workbench, start: Start) -> Advance {
         let Some(plan) = &self.plan else { return Advance::Over };
-        let Some(beat) = plan.beats.iter().find(|beat| beat.end > start.event) else { return Advance::Over };
-        let mut schedule =
-            Schedule::new(plan, *beat, &Start { screen_us: self.screen_us, lang: self.manner.lang, ..start });
+        let Some(beat) = plan.beat_at(bench, start.event, self.pace) else { return Advance::Over };
+        let repeats = plan.outlook_at(bench, start.event) == Outlook::Repeats;
+        let start = Start { screen_us: self.screen_us, lang: self.manner.lang, repeats, ..start };
+        let mut schedule = Schedule::new(plan, beat, &start);
         if self.manner.is_still {
             schedule.end_us = schedule.settled_us + schedule.reading_us().max(STILL_US);
         } else if matches!(self.manner.goal, Some(Goal::Stop { .. })) {

@@ -1,9 +1,13 @@
 //! Cuts a log into beats. A beat is a contiguous range of events, so nothing is ever reordered.
 
+use std::cell::OnceCell;
+
 use super::Goal;
 use super::log::{Event, EventKind, Log};
+use super::repetition::{self, Outlook};
 use super::schedule::{self, Schedule, Start};
 use super::waves::{Rank, Waves};
+use crate::Workbench;
 use crate::sim::cluster::kind_code;
 
 /// A longer gap between two told beats is a fast-forward. A shorter one opens the second beat.
@@ -38,6 +42,21 @@ pub(super) struct Plan {
     pub log: Log,
     pub waves: Waves,
     pub beats: Vec<Beat>,
+    /// The event from which nothing new happens.
+    quiet: usize,
+    /// The beats from there on for a reader who steps: one for each wave, so that no step leads far ahead.
+    rounds: Vec<Beat>,
+    outlook: OnceCell<Outlook>,
+}
+
+/// How a beat is reached.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Pace {
+    /// By playing, which fast-forwards through repetitions.
+    #[default]
+    Play,
+    /// By a press of Next or Back.
+    Step,
 }
 
 impl Plan {
@@ -45,26 +64,75 @@ impl Plan {
     pub(super) fn new(log: Log, goal: Option<Goal>) -> Plan {
         let opening = if matches!(goal, Some(Goal::Point(_))) { opening(&log) } else { 0 };
         let opening = log.events.iter().take(opening).position(|event| event.breaks_rule).unwrap_or(opening);
-        let mut plan = Plan { waves: Waves::of(&log, goal, opening), log, beats: Vec::new() };
-        let mut told = plan.told_beats();
+        let mut plan = Plan {
+            waves: Waves::of(&log, goal, opening),
+            quiet: log.events.len(),
+            log,
+            beats: Vec::new(),
+            rounds: Vec::new(),
+            outlook: OnceCell::new(),
+        };
+        let mut told = plan.told_beats(0);
         if let Some(goal) = goal {
             plan.shorten(&mut told, goal);
         }
-        let fast_forward = |first, end| Beat { topic: Topic::FastForward, first, end, rank: Rank::Untold };
-        let mut start = 0;
-        for beat in told {
-            plan.beats.extend((beat.first - start > GAP_MAX).then(|| fast_forward(start, beat.first)));
-            plan.beats.push(beat);
-            start = beat.end;
+        plan.beats = plan.with_fast_forwards(0, told);
+        // Under load, the queues and charts change although the messages do not.
+        if goal.is_none() && !plan.log.shows_load {
+            plan.quiet = repetition::end_of_news(&plan.log, &plan.beats);
+            plan.waves.rank_rounds(&plan.log, plan.quiet);
+            let told = plan.told_beats(plan.quiet);
+            plan.rounds = plan.with_fast_forwards(plan.quiet, told);
         }
-        plan.beats
-            .extend((start < plan.log.events.len()).then(|| fast_forward(start, plan.log.events.len())));
         plan
     }
 
-    fn told_beats(&mut self) -> Vec<Beat> {
+    /// The beat that an event belongs to.
+    pub(super) fn beat_at(&self, bench: &dyn Workbench, event: usize, pace: Pace) -> Option<Beat> {
+        let find = |beats: &[Beat]| beats.iter().find(|beat| beat.end > event).copied();
+        let first_round = self.rounds.iter().find(|beat| beat.topic != Topic::FastForward);
+        match (self.outlook_at(bench, event), pace) {
+            (Outlook::Changes, _) | (Outlook::Serves, Pace::Play) => find(&self.beats),
+            (Outlook::Repeats, Pace::Play) if first_round.is_none_or(|round| round.end <= event) => {
+                find(&[fast_forward(event, self.log.events.len())])
+            }
+            _ => find(&self.rounds),
+        }
+    }
+
+    /// The first event of the last told beat that is over after this many events.
+    pub(super) fn start_of_last_told(&self, bench: &dyn Workbench, events: usize) -> Option<usize> {
+        let beats: Vec<&Beat> = match self.outlook_at(bench, events.saturating_sub(1)) {
+            Outlook::Changes => self.beats.iter().collect(),
+            _ => self.beats.iter().take_while(|beat| beat.end <= self.quiet).chain(&self.rounds).collect(),
+        };
+        let told = beats.iter().rposition(|beat| beat.end <= events && beat.topic != Topic::FastForward)?;
+        Some(beats.get(..told)?.last().map_or(0, |before| before.end))
+    }
+
+    /// What the run does from an event on. Looking ahead is slow, so it waits until the plan has no more news.
+    pub(super) fn outlook_at(&self, bench: &dyn Workbench, event: usize) -> Outlook {
+        if event < self.quiet || self.rounds.is_empty() {
+            return Outlook::Changes;
+        }
+        *self.outlook.get_or_init(|| repetition::outlook(bench, &self.log, self.quiet))
+    }
+
+    /// Fills the long gaps between told beats, from an event to the end of the log.
+    fn with_fast_forwards(&self, mut start: usize, told: Vec<Beat>) -> Vec<Beat> {
         let mut beats = Vec::new();
-        let mut first = 0;
+        for beat in told {
+            beats.extend((beat.first - start > GAP_MAX).then(|| fast_forward(start, beat.first)));
+            beats.push(beat);
+            start = beat.end;
+        }
+        let end = self.log.events.len();
+        beats.extend((start < end).then(|| fast_forward(start, end)));
+        beats
+    }
+
+    fn told_beats(&mut self, mut first: usize) -> Vec<Beat> {
+        let mut beats = Vec::new();
         while let Some(event) = self.log.events.get(first) {
             if self.rank(first) == Rank::Untold {
                 first += 1;
@@ -157,6 +225,10 @@ impl Plan {
             durations_us.remove(least);
         }
     }
+}
+
+fn fast_forward(first: usize, end: usize) -> Beat {
+    Beat { topic: Topic::FastForward, first, end, rank: Rank::Untold }
 }
 
 /// Of equals, the one that is furthest from a fault or the goal goes first. But the first waves of a run show how the

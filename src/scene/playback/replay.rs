@@ -10,10 +10,10 @@ use crate::broken_rules::broken_rules;
 use crate::detail::Detail;
 use crate::flow::heartbeats::Heartbeats;
 use crate::names::{self, Names, Roles};
-use crate::protocol::{Disposition, RuleName};
+use crate::protocol::{Disposition, NodeId, RuleName};
 use crate::scenario::json::value_of;
 use crate::sim::cluster::body_code;
-use crate::sim::recording::happening_code;
+use crate::sim::recording::{StepInfo, happening_code};
 use crate::sim::step::{self, Body, Envelope, Loss};
 use crate::sim::{
     Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Unsynced, Watcher,
@@ -63,6 +63,21 @@ pub(crate) fn log<P: Portray>(recording: &Recording<P>, steps: Range<u32>, at_le
     Log { from: steps.start, from_us, events, flights, shows_load, narrator }
 }
 
+/// See [`Workbench::unscripted_steps`](crate::Workbench::unscripted_steps).
+pub(crate) fn unscripted_steps<P: Portray>(
+    recording: &Recording<P>,
+    steps: Range<u32>,
+) -> Option<Vec<StepInfo>> {
+    let has_later_intervention = recording.interventions().range(steps.end..).next().is_some();
+    let mut recording = recording.fork(steps.end);
+    recording.record_until(u64::MAX, steps.end.saturating_sub(recording.steps())).ok()?;
+    let end = recording.head();
+    let is_scripted = has_later_intervention
+        || end.chaos().is_some()
+        || end.setup().script.iter().any(|action| action.at_us > end.now_us());
+    (!is_scripted && recording.steps() == steps.end).then(|| recording.infos(steps.start).collect())
+}
+
 struct Replay<'a, P: Portray> {
     recording: &'a Recording<P>,
     heartbeats: Heartbeats,
@@ -105,7 +120,7 @@ impl<P: Portray> Replay<'_, P> {
         for entry in cluster.queue().iter() {
             let step::Event::Message(envelope) = &entry.event else { continue };
             let flight = match entry.id >= self.next_id {
-                true => Some(self.add_flight(entry.id, envelope)),
+                true => Some(self.add_flight(cluster, entry.id, envelope)),
                 false => has_fault.then(|| self.in_flight.get(&entry.id)).flatten().map(|known| known.flight),
             };
             let Some(flight) = flight else { continue };
@@ -118,7 +133,7 @@ impl<P: Portray> Replay<'_, P> {
         self.next_id = cluster.queue().next_id();
     }
 
-    fn add_flight(&mut self, id: EventId, envelope: &Envelope<P>) -> usize {
+    fn add_flight(&mut self, cluster: &Cluster<P>, id: EventId, envelope: &Envelope<P>) -> usize {
         let Envelope { from, to, .. } = *envelope;
         let setup = self.recording.head().setup();
         let group = |party: Address| P::replica_group(party.node()?, setup.nodes, &setup.options);
@@ -148,6 +163,7 @@ impl<P: Portray> Replay<'_, P> {
             is_response,
             is_routine,
             is_internal,
+            has_lost_sender: sent.is_none() && from.node().is_some_and(|node| is_stopped(cluster, node)),
             sent,
             end: None,
             obstacle: None,
@@ -184,6 +200,8 @@ impl<P: Portray> Replay<'_, P> {
             flight,
             cause: None,
             is_stop: false,
+            is_violation: false,
+            is_served: false,
             weight: 0,
             reason_kind: None,
             breaks_rule: false,
@@ -221,7 +239,8 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
         let reason = telling::leading_effect(step.effects).map(|effect| effect.why);
         self.has_resumed =
             matches!(step.happening, Happening::Intervention { act: Intervention::Resume { .. }, .. });
-        let is_stop = self.recording.info(step.index).is_some_and(|info| info.flags.is_worth_a_stop());
+        let flags = self.recording.info(step.index).map(|info| info.flags).unwrap_or_default();
+        let is_stop = flags.is_worth_a_stop();
         let event = Event {
             kind,
             cursor: step.index + 1,
@@ -230,6 +249,8 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
             flight,
             cause: step.cause.and_then(|cause| self.step_events.get(&cause).copied()),
             is_stop,
+            is_violation: flags.is_violation(),
+            is_served: flags.is_done(),
             weight: reason.map_or(0, |why| P::reason_weight(&why)),
             reason_kind: reason.filter(|_| is_stop).map(|why| self.reason_kind(&why)),
             breaks_rule: self
@@ -245,6 +266,10 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
         self.step_events.insert(step.index, self.events.len());
         self.events.push(event);
     }
+}
+
+fn is_stopped<P: Portray>(cluster: &Cluster<P>, node: NodeId) -> bool {
+    cluster.node(node).is_none() || cluster.host(node).is_some_and(|host| host.paused)
 }
 
 fn kind_of<P: Portray>(happening: &Happening<P>) -> EventKind {

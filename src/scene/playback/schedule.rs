@@ -2,7 +2,9 @@
 
 use std::ops::Range;
 
-use lamplight_draw::kit::traffic::{ARRIVED, HALFWAY, Obstacle, Progress, Token, TokenState, Travel};
+use lamplight_draw::kit::traffic::{
+    ARRIVED, Caption, HALFWAY, Obstacle, Progress, Token, TokenState, Travel,
+};
 
 use super::captions::{self, Line, reading_us};
 use super::log::{Event, Flight, Log};
@@ -41,6 +43,10 @@ pub(super) struct Start {
     pub lang: Lang,
     /// Whether its first event has already happened.
     pub is_late: bool,
+    /// Whether the run only repeats itself from here on.
+    pub repeats: bool,
+    /// The caption that stays until the beat has one of its own.
+    pub earlier: Caption,
 }
 
 pub(super) struct Schedule {
@@ -51,6 +57,8 @@ pub(super) struct Schedule {
     pub tokens: Vec<(Flight, Token)>,
     pub action: Line,
     pub outcome: Line,
+    pub earlier: Caption,
+    pub repeats: bool,
     start_us: u64,
     /// When nothing moves any more, and when the text has been read.
     pub settled_us: u64,
@@ -85,7 +93,10 @@ impl Schedule {
             Topic::Step | Topic::FastForward => false,
         };
         let told: Vec<usize> = alive().filter(is_told).map(|(at, _)| at).collect();
-        let [action, outcome] = captions::lines(plan, beat, &told, start.lang);
+        let lines = captions::lines(plan, beat, &told, start.lang);
+        let repeats = start.repeats && beat.topic != Topic::FastForward;
+        let [action, outcome] =
+            if repeats { captions::as_repetition(lines, beat, start.lang) } else { lines };
         let mut schedule = Schedule {
             beat,
             events: start.event..beat.end,
@@ -93,6 +104,8 @@ impl Schedule {
             tokens: Vec::new(),
             action,
             outcome,
+            earlier: start.earlier.clone(),
+            repeats,
             start_us: start.screen_us,
             settled_us: 0,
             end_us: 0,

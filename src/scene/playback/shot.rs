@@ -7,7 +7,7 @@ use super::captions::Line;
 use super::log::{EventKind, Flight, Log};
 use super::plan::Topic;
 use super::schedule::Schedule;
-use super::traffic::{Caption, Instant, Shot, Stream, Token, TokenState, Traffic};
+use super::traffic::{Bookmark, Caption, Instant, Shot, Stream, Token, TokenState, Traffic};
 use crate::draw::Frame;
 use crate::model::Fate;
 use crate::sim::Address;
@@ -43,11 +43,16 @@ impl Playback {
         let mut since_step =
             plan.log.events.get(..self.done)?.iter().rev().take_while(|event| !event.is_step());
         let shown = |line: &Line| if line.after <= self.done { line.text.clone() } else { String::new() };
+        let own = Caption { action: shown(&schedule.action), outcome: shown(&schedule.outcome) };
+        let keeps_caption = own == Caption::default();
         Some(Shot {
             beat: self.beats_played,
             is_fast_forward: self.is_fast_forward(),
             has_unrecorded_loss: since_step.any(|event| event.kind == EventKind::Loss),
-            caption: Caption { action: shown(&schedule.action), outcome: shown(&schedule.outcome) },
+            caption: if keeps_caption { schedule.earlier.clone() } else { own },
+            keeps_caption,
+            repeats: self.repeats(),
+            bookmark: Bookmark { window: plan.log.from, start: schedule.events.start, done: self.done },
             actor: schedule.outcome.actor.filter(|_| schedule.outcome.after <= self.done),
             from: self.instant(self.screen_us)?,
             to: self.instant(self.next_shot_us().max(self.screen_us))?,

@@ -71,6 +71,10 @@ impl Waves {
         if goal.is_some_and(Goal::is_next_passage) && !log.shows_load {
             waves.rank_pending(log);
         }
+        // A plan starts at the reader's intervention. Their command may wait for a busy client, so it is told by itself.
+        if goal.is_none() && log.events.first().is_some_and(|event| event.kind == EventKind::Command) {
+            waves.raise_event(0, Rank::Fault);
+        }
         if let Some(goal) = log.events.len().checked_sub(1).filter(|_| goal.is_some()) {
             waves.rank_chain(log, goal, Rank::LeadsToGoal);
             waves.raise_event(goal, Rank::Goal);
@@ -132,6 +136,20 @@ impl Waves {
         }
     }
 
+    /// Tells every wave from an event on. Among served requests, routine waves are still left out.
+    pub(super) fn rank_rounds(&mut self, log: &Log, from: usize) {
+        let events = || log.events.iter().enumerate().skip(from);
+        let serves = events().any(|(_, event)| event.is_served);
+        let has_messages = events().any(|(_, event)| event.flight.is_some());
+        for (at, event) in events() {
+            if !has_messages {
+                self.raise_event(at, Rank::New);
+            } else if log.flight_of(event).is_some_and(|flight| !(serves && flight.is_routine)) {
+                self.raise_wave(log, at, Rank::New);
+            }
+        }
+    }
+
     /// A milestone that happens once matters more than one that keeps happening.
     fn rank_milestones(&mut self, log: &Log, opening: usize) {
         let events =
@@ -147,7 +165,7 @@ impl Waves {
         let mut seen = Vec::new();
         let mut has_told_bug = false;
         for (at, event) in events() {
-            if event.is_fault() || event.kind == EventKind::Command {
+            if event.is_intervention() {
                 seen.clear();
                 has_told_bug = false;
             } else if event.breaks_rule && event.weight > 0 && !std::mem::replace(&mut has_told_bug, true) {
@@ -178,7 +196,7 @@ impl Waves {
         let mut has_told_loss = false;
         let mut has_told_command = false;
         for (at, event) in log.events.iter().enumerate() {
-            let is_intervention = event.is_fault() || event.kind == EventKind::Command;
+            let is_intervention = event.is_intervention();
             if event.is_fault() {
                 // A fault at the very start is part of the setup.
                 self.raise_event(at, if event.virtual_us > 0 { Rank::Fault } else { Rank::Minor });

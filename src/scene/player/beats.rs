@@ -3,9 +3,22 @@
 use super::{Action, Change, Motion, Notice, Player, initial_slowdown};
 use crate::Lang;
 use crate::draw::Frame;
-use crate::playback::{Advance, Goal, Manner};
+use crate::playback::traffic::Bookmark;
+use crate::playback::{Advance, Goal, Manner, Pace};
 use crate::sim::Problem;
 use crate::workbench::Layouts;
+
+/// How many presses of Next can be undone exactly. Before those, Back goes to the end of the previous beat.
+const TRAIL_MAX: usize = 200;
+/// How many fast-forwards one press of Next passes without motion, on its way to a told beat.
+const FAST_FORWARDS_MAX: usize = 8;
+
+/// What the reader sees: a step, and maybe a moment of a beat.
+#[derive(Clone, Copy)]
+pub(super) struct Place {
+    cursor: u32,
+    bookmark: Option<Bookmark>,
+}
 
 impl Player {
     /// Plays in beats with captions in this language, or else in proportion to virtual time.
@@ -36,30 +49,72 @@ impl Player {
         self.playback.screen_us()
     }
 
-    /// Plays the next beat, or shows the end of the previous one. A beat that was paused is completed first.
+    /// Plays the next beat, or undoes that. A beat that was paused is completed first.
     #[doc(hidden)]
     pub fn step_beat(&mut self, forward: bool) -> Change {
         self.search = None;
         self.playback.set_manner(self.manner());
+        self.playback.set_pace(Pace::Step);
         let was_stepping = self.motion == Motion::OneBeat;
         self.motion = if forward && self.glides { Motion::OneBeat } else { Motion::Still };
         let change = self.follow_playback(|player| {
-            let bench = player.bench.as_mut();
             if !forward {
-                player.playback.previous_beat(bench);
+                player.step_back();
                 return Advance::NewShot;
             }
             if was_stepping {
-                player.playback.settle(bench);
+                player.playback.settle(player.bench.as_mut());
             }
-            let advance = if player.playback.is_settled() {
-                player.playback.next_beat(bench)
-            } else {
-                Advance::NewShot
+            // A second press during a fast-forward only hurries the first.
+            if !(was_stepping && player.playback.is_fast_forward()) {
+                player.remember_place();
+            }
+            let bench = player.bench.as_mut();
+            let advance = match player.playback.is_complete() {
+                true => player.playback.next_beat(bench),
+                false if player.glides => Advance::NewShot,
+                false => player.playback.settle(bench),
             };
             player.end_single_beat(advance)
         });
+        if change.notice.is_some() {
+            self.trail.pop_if(|place| place.cursor == self.bench.cursor());
+        }
         Change { mode: true, ..change }
+    }
+
+    /// Shows a moment of a beat, if the run has it at its cursor.
+    #[doc(hidden)]
+    pub fn show_beat(&mut self, bookmark: Bookmark) -> Change {
+        if self.beats.is_none() {
+            return Change::default();
+        }
+        self.playback.set_manner(self.manner());
+        self.playback.set_pace(Pace::Step);
+        self.follow_playback(|player| {
+            player.playback.restore(player.bench.as_mut(), bookmark);
+            Advance::NewShot
+        })
+    }
+
+    fn remember_place(&mut self) {
+        let shot = self.playback.shot().filter(|shot| !shot.is_fast_forward);
+        if self.trail.len() == TRAIL_MAX {
+            self.trail.remove(0);
+        }
+        self.trail.push(Place { cursor: self.bench.cursor(), bookmark: shot.map(|shot| shot.bookmark) });
+    }
+
+    fn step_back(&mut self) {
+        let bench = self.bench.as_mut();
+        let Some(Place { cursor, bookmark }) = self.trail.pop() else {
+            return self.playback.previous_beat(bench);
+        };
+        self.playback.reset();
+        bench.seek(cursor);
+        if let Some(bookmark) = bookmark {
+            self.playback.restore(bench, bookmark);
+        }
     }
 
     /// Whether a message that the reader has just seen die could arrive after all.
@@ -84,6 +139,7 @@ impl Player {
     pub(super) fn leave_beat(&mut self) -> Change {
         let was_in_beat = self.playback.virtual_us().is_some();
         self.end = None;
+        self.trail.clear();
         self.playback.reset();
         if self.motion == Motion::OneBeat {
             self.motion = Motion::Still;
@@ -99,11 +155,17 @@ impl Player {
         let screen_us =
             elapsed_us * u64::from(initial_slowdown(self.bench.shows_load())) / u64::from(self.slowdown());
         self.playback.set_manner(self.manner());
+        self.playback.set_pace(if self.is_playing() { Pace::Play } else { Pace::Step });
+        let had_said_so = self.playback.repeats();
         let mut change = self.follow_playback(|player| {
             let advance = player.playback.advance(player.bench.as_mut(), screen_us);
             if player.is_playing() { advance } else { player.end_single_beat(advance) }
         });
-        if self.is_playing() && self.playback.is_idle() && self.end.is_none() {
+        if self.is_playing() && self.playback.repeats() && !had_said_so {
+            self.motion = Motion::Still;
+            self.rest.was_said = true;
+            change.notice = Some(Notice::NothingMore);
+        } else if self.is_playing() && self.playback.is_idle() && self.end.is_none() {
             self.rest_where_nothing_comes(&mut change, before, elapsed_us);
             if !self.is_playing() {
                 change.merge(self.leave_beat());
@@ -114,14 +176,19 @@ impl Player {
     }
 
     /// Stops once a beat has settled. A fast-forward only leads to the beat after it.
-    fn end_single_beat(&mut self, advance: Advance) -> Advance {
-        if advance == Advance::Over || !self.playback.is_settled() {
-            return advance;
+    fn end_single_beat(&mut self, mut advance: Advance) -> Advance {
+        for _ in 0..FAST_FORWARDS_MAX {
+            if advance == Advance::Over || !self.playback.is_settled() {
+                return advance;
+            }
+            // Under load, the stream is what there is to see.
+            if !self.playback.is_fast_forward() || (self.playback.is_idle() && self.bench.shows_load()) {
+                break;
+            }
+            advance = self.playback.next_beat(self.bench.as_mut());
         }
-        if self.playback.is_idle() {
+        if self.playback.is_fast_forward() {
             self.playback.reset();
-        } else if self.playback.is_fast_forward() {
-            return self.playback.next_beat(self.bench.as_mut());
         }
         self.motion = Motion::Still;
         Advance::NewShot

@@ -512,6 +512,23 @@ impl Portray for Dynamo {
         prompts
     }
 
+    fn operations_on(cluster: &Cluster<Self>, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
+        let (receiver, label, operation) = match cluster.node(node).map(|server| server.entry().status) {
+            Some(Status::Outside) => (node, word!(lang, "Join the ring", "加入哈希环"), Operation::Join),
+            Some(Status::Member) => (node, word!(lang, "Leave the ring", "离开哈希环"), Operation::Leave),
+            Some(Status::Joining | Status::Leaving) => return Vec::new(),
+            // A crashed node cannot leave, so another member removes it.
+            None => {
+                let mut servers = cluster.nodes().iter().flatten();
+                let can_remove =
+                    |server: &&Dynamo| server.entry().owns() && server.membership().get(node).owns();
+                let Some(member) = servers.find(can_remove) else { return Vec::new() };
+                (member.id(), word!(lang, "Remove from the ring", "移出哈希环"), Operation::Remove { node })
+            }
+        };
+        vec![(receiver, Prompt { label: label.to_owned(), example: Dynamo::operation_text(&operation) })]
+    }
+
     fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
         properties::list(&setup.options, lang)
     }

@@ -156,6 +156,41 @@ pub(crate) fn parse_operation(text: &str) -> Option<Operation> {
     })
 }
 
+/// What the leader of the highest term can do with a node, or the node's own readmission.
+pub(super) fn operations_on<P: LogPayload<Store>>(
+    nodes: &[Option<Group<Store, P>>],
+    node: NodeId,
+    lang: Lang,
+) -> Vec<(NodeId, Prompt)> {
+    let mut offers = Vec::new();
+    let mut offer = |receiver: NodeId, label: &str, operation: Operation| {
+        offers.push((receiver, Prompt { label: label.to_owned(), example: operation_text(&operation) }));
+    };
+    let up = || nodes.iter().flatten();
+    if up().any(|server| server.id() == node && server.is_out()) {
+        offer(node, word!(lang, "Allow readmission", "允许重新接纳"), Operation::Readmit);
+    }
+    if let Some(leader) = up().filter(|server| server.is_leader()).max_by_key(|server| server.term()) {
+        let Configuration { voters, learners, .. } = *leader.configuration();
+        let mut offer = |label, operation| offer(leader.id(), label, operation);
+        if learners.contains(node) {
+            offer(word!(lang, "Promote to voter", "提升为投票成员"), Operation::AddVoter { node });
+        } else if !voters.contains(node) {
+            offer(word!(lang, "Add as a voter", "添加为投票成员"), Operation::AddVoter { node });
+            offer(word!(lang, "Add as a learner", "添加为学习者"), Operation::AddLearner { node });
+        } else if node != leader.id() {
+            offer(
+                word!(lang, "Transfer leadership here", "将领导权移交给它"),
+                Operation::TransferLeadership { to: node },
+            );
+        }
+        if learners.contains(node) || (voters.contains(node) && voters.len() > 1) {
+            offer(word!(lang, "Remove from the cluster", "移出集群"), Operation::RemoveServer { node });
+        }
+    }
+    offers
+}
+
 /// What an operator can ask of this node now.
 pub(crate) fn prompts<P: LogPayload<Store>>(node: &Group<Store, P>, nodes: u16, lang: Lang) -> Vec<Prompt> {
     let mut prompts = Vec::new();

@@ -355,6 +355,10 @@ impl Portray for Server {
         membership::prompts(self, nodes, lang)
     }
 
+    fn operations_on(cluster: &Cluster<Self>, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
+        membership::operations_on(cluster.nodes(), node, lang)
+    }
+
     fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
         properties::list(&setup.options, lang)
     }

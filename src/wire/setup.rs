@@ -1,0 +1,77 @@
+//! Starts a run again with other settings.
+
+use lamplight_scenario::json::FileError;
+use lamplight_scenario::problems::{cause_text, errors_text};
+
+use super::host::{Host, begun};
+use super::reply::{Opened, Rebuilt, Wrong, WrongSetting};
+use crate::scene::settings::{self, Setting, SettingValue};
+use crate::scene::source::SourceError;
+use crate::scene::{Lang, Workbench, say};
+
+const NODES: &str = "nodes";
+
+impl Host {
+    /// Applies the setup dialog. If the scenario's options need more nodes, the error says how many.
+    pub(super) fn change_setup(
+        &mut self,
+        changes: &[Setting],
+        lang: Lang,
+    ) -> Result<Result<Opened, Rebuilt>, Wrong> {
+        let file = self.bench()?.json();
+        let mut opened = self.show_rebuilt(settings::adapt(self.protocols, &file, changes), lang);
+        if let Err(Rebuilt::Settings(wrong)) = &mut opened
+            && let Some(least) = self.least_nodes(&file, changes)
+        {
+            // The reader cannot change an option that has no field.
+            let form = settings::form(self.bench()?);
+            wrong.retain(|it| it.path != NODES && form.iter().any(|field| field.path == it.path));
+            let text = match wrong.is_empty() {
+                true => say!(
+                    lang,
+                    "This scenario needs at least {least} nodes.",
+                    "此场景至少需要 {least} 个节点。"
+                ),
+                false => say!(
+                    lang,
+                    "This scenario needs at least {least} nodes, unless you also change the settings marked below.",
+                    "此场景至少需要 {least} 个节点，除非同时修改下方标出的设置。"
+                ),
+            };
+            wrong.push(WrongSetting { path: NODES.to_owned(), text_with_name: text.clone(), text });
+        }
+        Ok(opened)
+    }
+
+    /// The smallest cluster that makes these changes valid, if they have made it smaller.
+    fn least_nodes(&self, file: &str, changes: &[Setting]) -> Option<u64> {
+        let (nodes, others): (Vec<Setting>, Vec<Setting>) =
+            changes.iter().cloned().partition(|it| it.path == NODES);
+        let SettingValue::Figure(wanted) = nodes.first()?.value else { return None };
+        (wanted.saturating_add(1)..=self.bench().ok()?.nodes().into()).find(|count| {
+            let nodes = Setting { path: NODES.to_owned(), value: SettingValue::Figure(*count) };
+            settings::adapt(self.protocols, file, &[others.as_slice(), &[nodes]].concat()).is_ok()
+        })
+    }
+
+    pub(super) fn show_rebuilt(
+        &mut self,
+        rebuilt: Result<Box<dyn Workbench>, SourceError>,
+        lang: Lang,
+    ) -> Result<Opened, Rebuilt> {
+        match rebuilt {
+            Ok(bench) => Ok(self.show(begun(bench, "custom"), None)),
+            Err(SourceError::File(FileError::Invalid(wrong))) => Err(Rebuilt::Settings(
+                wrong
+                    .iter()
+                    .map(|invalid| WrongSetting {
+                        path: invalid.field.clone(),
+                        text: cause_text(&invalid.cause, lang),
+                        text_with_name: errors_text(std::slice::from_ref(invalid), lang),
+                    })
+                    .collect(),
+            )),
+            Err(cause) => Err(Rebuilt::Other(cause.text(lang))),
+        }
+    }
+}
