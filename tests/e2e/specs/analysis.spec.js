@@ -14,7 +14,7 @@ async function tabTo(control) {
 
 async function downloaded(button) {
   const download = button.page().waitForEvent("download");
-  await button.press("Enter");
+  await button.click();
   return readFile(await (await download).path(), "utf8");
 }
 
@@ -60,40 +60,73 @@ test("by keyboard, a rule is broken, a counterexample is found, shrunk and share
   await openPage(shared, link);
   expect(await stepNow(shared)).toBe(step);
   await expect(shared.locator(".toast").filter({ hasText: "“Linearizability” is violated at step" })).toBeVisible();
+  await shared.locator(".toast").getByRole("button", { name: "Read the story" }).click();
+  await expect(shared.locator(".passage.is-failure").last()).toBeVisible();
+  await shared.keyboard.press("Escape");
   await press(shared.getByRole("tab", { name: "Properties" }), "key");
   const violated = shared.locator(".analysis-property.is-violated");
   await expect(violated.filter({ hasText: `Violated at step ${step.toLocaleString("en-US")}` })).not.toHaveCount(0);
 });
 
-test("properties follow the cursor, draw a stale read, and lead to the shrunk run", async ({ page }) => {
+test("properties follow the cursor, draw a stale read, and lead to the shrunk run", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await openPage(page, "./#raft/stale-read-broken?step=300");
-  await press(page.getByRole("tab", { name: "Properties" }), "key");
+  await press(page.getByRole("tab", { name: "Properties" }));
   const panel = page.getByRole("tabpanel", { name: "Properties" });
   const violated = panel.locator(".is-violated", { hasText: "Linearizability" });
   await expect(violated).toBeVisible();
   await expect(panel.locator("svg .is-wrong")).not.toHaveCount(0);
-  await press(panel.getByText("Operations as a list"), "key");
+  await press(panel.getByText("Operations as a list"));
   await expect(panel.locator("ol li").last()).toContainText("c2: get a → old");
   await expect(panel.locator("ol li")).toHaveCount(await panel.locator("svg rect").count());
   await expectNoAxeViolations(page, "lamplight-analysis");
 
   const jump = violated.getByRole("button", { name: /^Go to step/ });
   const step = Number((await jump.textContent()).replace(/\D/g, ""));
-  await press(jump, "key");
+  await press(jump);
   await expect.poll(() => stepNow(page)).toBe(step);
   await page.keyboard.press(",");
   await expect(violated).toHaveCount(0);
   await page.keyboard.press(".");
   await expect(violated).toBeVisible();
-  await press(panel.getByRole("button", { name: "Shrink this run" }), "key");
-  await expect(page.getByRole("dialog").locator(".verdict")).toContainText("Violated: Linearizable reads", { timeout: 90_000 });
+  await panel.getByRole("button", { name: "Read the story" }).click();
+  await expect(page.locator(".passage.is-failure").last()).toBeVisible();
+  await page.getByRole("button", { name: "Inspect", exact: true }).click();
+  for (const operation of [panel.locator("svg rect").first(), panel.locator(".analysis-operations button").first()]) {
+    await settled(page);
+    const before = await stepNow(page);
+    await operation.click();
+    await expect.poll(() => stepNow(page)).not.toBe(before);
+    await page.getByRole("button", { name: "Last step" }).click();
+    await expect(panel).toContainText("Checked up to step 300.");
+  }
+  await press(panel.getByRole("button", { name: "Shrink this run" }));
+  const dialog = page.getByRole("dialog");
+  await expect(dialog.locator(".verdict")).toContainText("Violated: Linearizable reads", { timeout: 90_000 });
+
+  await dialog.getByRole("button", { name: "Copy link" }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(await dialog.getByLabel("Link to this run").inputValue());
+  const [tab] = await Promise.all([context.waitForEvent("page"), dialog.getByRole("link", { name: "Open in a new tab" }).click()]);
+  await expect(tab).toHaveURL(/#run=/);
+  await tab.close();
+  const details = dialog.locator(".analysis-result details").last();
+  await details.locator("summary").click();
+  await expect(details.locator("pre")).toBeVisible();
+  await dialog.getByRole("button", { name: "Read the story" }).click();
+  await expect(page.locator(".passage.is-failure").last()).toBeVisible();
 });
 
 test("a search is canceled, a script is corrected and kept, and a distribution is exported", async ({ page }) => {
   await openPage(page, "./#raft/first-election");
-  await chooseMore(page, "Analyze …", "key");
+  await chooseMore(page, "Analyze …");
   const dialog = page.getByRole("dialog", { name: "Analyze" });
   const condition = dialog.getByRole("combobox", { name: /^Condition/ });
+  await dialog.getByRole("group", { name: "Example conditions" }).getByRole("button").first().click();
+  await expect(condition).not.toHaveValue("");
+  await condition.fill("n1.commit_");
+  await dialog.getByRole("option", { name: "commit_index" }).click();
+  await expect(condition).toHaveValue("n1.commit_index");
+  await condition.clear();
   await condition.pressSequentially("n1.commit_");
   await condition.press("ArrowDown");
   await condition.press("Enter");
@@ -102,13 +135,19 @@ test("a search is canceled, a script is corrected and kept, and a distribution i
   await condition.press("Enter");
   await expect(dialog.locator(".analysis-progress")).toContainText(/\d/);
   const workers = page.workers().length;
-  await press(dialog.getByRole("button", { name: "Cancel" }), "key");
+  await press(dialog.getByRole("button", { name: "Cancel" }));
   await expect(dialog.locator(".verdict")).toContainText("Canceled");
   await expect.poll(() => page.workers().length).toBe(workers - 1);
 
   await dialog.getByRole("tab", { name: "Across seeds" }).click();
   await dialog.getByRole("textbox", { name: "Seeds" }).fill("20");
-  await page.keyboard.press("Enter");
+  const settings = dialog.locator(".analysis-sides tbody tr");
+  await dialog.getByRole("combobox", { name: "Another setting to vary" }).selectOption({ index: 2 });
+  await dialog.getByRole("button", { name: "Add", exact: true }).click();
+  await expect(settings).toHaveCount(2);
+  await settings.last().getByRole("button", { name: /^Remove/ }).click();
+  await expect(settings).toHaveCount(1);
+  await dialog.getByRole("button", { name: "Run the seeds" }).click();
   await expect(dialog.getByRole("row", { name: "Runs 20 20" })).toBeVisible();
   await expectNoAxeViolations(page, "dialog");
   const csv = await downloaded(dialog.getByRole("button", { name: "Download CSV" }));
@@ -123,20 +162,31 @@ test("a search is canceled, a script is corrected and kept, and a distribution i
   await expect(dialog.getByRole("alert")).toContainText(/line 2, column 1[^]*crash/i);
   // The wrong word is selected.
   await page.keyboard.type("crash");
-  await editor.press("Control+Enter");
+  await dialog.getByRole("button", { name: "Run the script" }).click();
   await expect(dialog.locator(".verdict")).toContainText("Expectations that hold: 1 of 2.");
   await expectNoAxeViolations(page, "dialog");
 
+  await dialog.locator(".analysis-property.is-violated").getByRole("button").click();
+  const selectedLine = () => editor.evaluate((content) => content.getRootNode().getSelection().anchorNode?.parentElement.closest(".cm-line")?.textContent);
+  await expect.poll(selectedLine).toBe("expect n2 is down");
+  await dialog.getByText("Preview and export the figure").click();
+  await expect(dialog.locator("lamplight-cluster")).toBeVisible();
+  await dialog.getByText("Syntax", { exact: true }).click();
+  await expect(dialog.locator(".analysis-syntax")).toBeVisible();
+  expect(await downloaded(dialog.getByRole("button", { name: "Download", exact: true }))).toMatch(/^wait 1s\ncrash n1\n/);
+
   // What was typed survives two loads and a reload.
-  await press(dialog.getByRole("button", { name: "Load the example" }), "key");
+  await press(dialog.getByRole("button", { name: "Load the example" }));
   await dialog.getByRole("combobox", { name: "Example" }).selectOption({ index: 0 });
-  await press(dialog.getByRole("button", { name: "Load the example" }), "key");
+  await press(dialog.getByRole("button", { name: "Load the example" }));
   await page.reload();
-  await chooseMore(page, "Analyze …", "key");
+  await chooseMore(page, "Analyze …");
   await dialog.getByRole("tab", { name: "Script" }).click();
   await expect(editor).toHaveText(/^protocol raft\nformat 2\nwait 500ms\n/, { useInnerText: true });
-  await press(dialog.getByRole("button", { name: "Restore the previous text" }), "key");
+  await press(dialog.getByRole("button", { name: "Restore the previous text" }));
   await expect(editor).toHaveText(/^wait 1s\ncrash n1\n/, { useInnerText: true });
+  await dialog.getByRole("button", { name: "Load the current run" }).click();
+  await expect(editor).toContainText(/protocol raft|scenario raft/);
 });
 
 test.describe("without workers, in Chinese, on a phone", () => {

@@ -38,6 +38,26 @@ test("an experiment is corrected, run and replayed by keyboard, and Back returns
   await expect.poll(() => stepNow(page)).toBe(12);
 });
 
+test("by mouse, an experiment is downloaded, and its failing run opens in either tab", async ({ page, context }) => {
+  await openPage(page, "./#raft/first-election");
+  await chooseMore(page, "Analyze …");
+  await press(page.getByRole("button", { name: "Check a Jepsen history …" }));
+  await press(page.getByRole("dialog", { name: "Check a history" }).getByRole("button", { name: "Close" }));
+  await chooseMore(page, "Analyze …");
+  await press(page.getByRole("button", { name: "Chaos experiment …" }));
+  const dialog = page.getByRole("dialog", { name: "Chaos experiment" });
+  await dialog.getByRole("combobox", { name: "Preset" }).selectOption({ label: "Crash the leader" });
+  for (const [name, value] of [["Warm-up", "400ms"], ["Tolerated outage", "400ms"], ["Seeds", "10"]]) await dialog.getByRole("textbox", { name }).fill(value);
+  const [download] = await Promise.all([page.waitForEvent("download"), press(dialog.getByRole("button", { name: "Download" }))]);
+  expect(JSON.parse(await readFile(await download.path(), "utf8"))).toMatchObject({ seeds: "10" });
+
+  await press(dialog.getByRole("button", { name: "Run the experiment" }));
+  const [tab] = await Promise.all([context.waitForEvent("page"), dialog.getByRole("link", { name: "Open in a new tab" }).click()]);
+  await expect.poll(() => stepNow(tab)).toBe(48);
+  await press(dialog.getByRole("button", { name: "Open the failing run" }));
+  await expect.poll(() => stepNow(page)).toBe(48);
+});
+
 test("a long experiment is canceled on a phone, in Chinese, without workers", async ({ page }) => {
   await page.addInitScript(() => delete globalThis.Worker);
   await page.setViewportSize({ width: 375, height: 667 });

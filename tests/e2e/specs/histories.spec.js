@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { drop } from "../support/drop.js";
 import { expect, expectNoAxeViolations, goOn, openPage, stepNow, test } from "../support/lamplight.js";
+import { touchDrag } from "../support/touch.js";
 
 const sample = (name) => readFileSync(new URL(`../../../src/history/samples/${name}`, import.meta.url), "utf8");
 const upload = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -26,6 +27,15 @@ test("a dropped history is explained and drawn, and the run stays", async ({ pag
   await page.locator(".history-lanes text").first().click();
   await expect(detail(page)).toContainText("write 1");
   await expectNoAxeViolations(page, "dialog");
+  const click = (name) => page.getByRole("dialog").getByRole("button", { name }).click();
+  await click("Go to the contradiction");
+  await expect(detail(page)).toContainText("read → 1");
+  await click(/^B · /);
+  await expect(detail(page)).toContainText("cas");
+  await click("Next fault");
+  await expect(detail(page)).toContainText("Fault: start-partition");
+  await page.getByRole("dialog").getByRole("combobox", { name: "Key" }).selectOption({ label: "2" });
+  await expect(detail(page)).toContainText("key 2");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(0);
   expect(await stepNow(page)).toBe(step);
@@ -70,7 +80,7 @@ test("a dependency cycle has a reason for each edge, and a weaker model allows i
   await expect(verdict(page).getByRole("heading")).toHaveText("Anomalies found: G-single");
   await expect(page.locator(".anomaly-edge")).toContainText(["T1 → T2 (wr)", "T2 → T3 (ww)", "T3 → T1 (rw): T3 read key :x and did not see 2"]);
   await expect(page.locator(".anomaly")).toBeInViewport({ ratio: 1 });
-  await page.getByRole("button", { name: "process 1 · lines 5–8" }).press("Enter");
+  await page.getByRole("button", { name: "process 1 · lines 5–8" }).click();
   await expect(detail(page)).toContainText("append :y 2");
   await expectNoAxeViolations(page, "dialog");
   await page.locator(".history summary").click();
@@ -110,11 +120,13 @@ test("a long check can be canceled, and its timeline stays", async ({ page }) =>
   const events = [":invoke :write", ":ok :write", ":invoke :read", ":ok :read"];
   await drop(page, "hard.txt", events.flatMap((event) => Array.from({ length: 64 }, (_, at) => `${at} ${event} ${at}\n`)).join(""));
   await expect(verdict(page)).toContainText("Checking…");
-  await page.getByRole("button", { name: "Cancel" }).press("Enter");
+  await page.getByRole("button", { name: "Cancel" }).click();
   await expect(verdict(page)).toBeFocused();
   await expect.poll(() => page.workers().filter((worker) => worker.url().includes("history-worker")).length).toBe(0);
   await page.getByRole("application").press("End");
   await expect(detail(page)).toContainText("read → 63");
+  await page.getByRole("button", { name: "Try again" }).click();
+  await expect(verdict(page)).toContainText("Checking…");
 });
 
 test("100,000 operations can be navigated", async ({ page }) => {
@@ -134,8 +146,59 @@ test("100,000 operations can be navigated", async ({ page }) => {
   await page.getByRole("button", { name: "Previous fault" }).click();
   await expect(detail(page)).toHaveText("Fault: start · lines 160009–180010");
   await page.getByRole("textbox", { name: "Line" }).fill("402");
-  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Go", exact: true }).click();
   await expect(detail(page)).toContainText("write 100 ");
+});
+
+test.describe("with a touch screen", () => {
+  test.use({ hasTouch: true, viewport: { width: 375, height: 667 } });
+
+  test("the timeline is dragged by mouse and by finger, and each option changes the check", async ({ page }) => {
+    await openPage(page);
+    const writes = Array.from({ length: 200 }, (_, at) => `0 :invoke :write ${at}\n0 :ok :write ${at}\n`).join("");
+    await drop(page, "a.txt", `${writes}1 :invoke :cas [199 1]\n1 :fail :cas [199 1]\n1 :invoke :read nil\n1 :ok :read nil\n`);
+    const [dialog, heading] = [page.getByRole("dialog"), verdict(page).getByRole("heading")];
+    await expect(heading).toContainText("Not linearizable");
+    await dialog.getByText("Options", { exact: true }).click();
+    await dialog.getByLabel("Ignore reads of nil").click();
+    await expect(heading).toHaveText("Linearizable");
+    await dialog.getByLabel("A failed cas saw another value").click();
+    await expect(heading).toContainText("Not linearizable");
+
+    const slider = dialog.getByRole("slider");
+    const position = async () => Number(await slider.inputValue());
+    const mouseDrag = async (_, from, to) => {
+      await page.mouse.move(from.x, from.y);
+      await page.mouse.down();
+      await page.mouse.move(to.x, to.y, { steps: 4 });
+      await page.mouse.up();
+    };
+    /** Drags across an element between two fractions of its width, and expects the view to move to earlier operations. */
+    const dragBack = async (drag, element, from, to) => {
+      await element.scrollIntoViewIfNeeded();
+      const [before, { x, y, width }] = [await position(), await element.boundingBox()];
+      await drag(page, { x: x + width * from, y: y + 12 }, { x: x + width * to, y: y + 12 });
+      await expect.poll(position).toBeLessThan(before);
+    };
+    await dragBack(mouseDrag, slider, 0.98, 0.7);
+    await dragBack(touchDrag, slider, 0.7, 0.5);
+    for (const drag of [mouseDrag, touchDrag]) await dragBack(drag, page.locator(".history-lanes"), 0.2, 0.8);
+    const dragged = await position();
+    await page.mouse.wheel(200, 0);
+    await expect.poll(position).toBeGreaterThan(dragged);
+
+    const bars = () => page.locator(".history-lanes rect").count();
+    const few = await bars();
+    await dialog.getByRole("button", { name: "Zoom out" }).click();
+    const many = await bars();
+    expect(many).toBeGreaterThan(few);
+    await dialog.getByRole("button", { name: "Zoom in" }).click();
+    expect(await bars()).toBeLessThan(many);
+
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), dialog.getByText("Choose a history …").click()]);
+    await chooser.setFiles(upload("b.txt", "0 :invoke :write 1\n0 :ok :write 1"));
+    await expect(heading).toHaveText("Linearizable");
+  });
 });
 
 test.describe("in Chinese, on a dark phone", () => {

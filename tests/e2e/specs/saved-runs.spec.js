@@ -27,7 +27,7 @@ for (const [locale, say] of Object.entries(words)) {
       await expect(notices).toContainText(say.earlier);
       await expect(notices).toContainText(say.skipped);
       await expectNoAxeViolations(page);
-      await press(notices.getByRole("button", { name: say.close }), "key");
+      await press(notices.getByRole("button", { name: say.close }));
       await expect(notices).toHaveCount(0);
       await stepBy(page, ".");
       await addressWritten(page);

@@ -11,7 +11,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 async function downloaded(control) {
   const download = control.page().waitForEvent("download");
-  await press(control, "key");
+  await press(control);
   return readFile(await (await download).path(), "utf8");
 }
 
@@ -35,16 +35,16 @@ test("a story shows the rule and the failure, is exported, and leads to its step
   expect(await downloaded(button(page, "Export as Mermaid"))).toMatch(/^sequenceDiagram/);
   const marks = story.locator(".passage svg *");
   const few = await marks.count();
-  await press(button(page, "Show all"), "key");
+  await press(button(page, "Show all"));
   await expect(button(page, "Show all")).toHaveAttribute("aria-pressed", "true");
   await expect.poll(() => marks.count()).toBeGreaterThan(few);
 
   const failure = story.locator(".passage.is-failure button").last();
   const step = Number((await failure.getAttribute("title")).replace(/\D/g, ""));
-  await press(failure, "key");
+  await press(failure);
   await expect.poll(() => stepNow(page)).toBe(step);
   await expect(page).not.toHaveURL(/view=/);
-  await press(button(page, "Story"), "key");
+  await press(button(page, "Story"));
   await expect(story.locator(".passage.is-failure").last()).toBeVisible();
   await expect(page).toHaveURL(/\?view=story#/);
 });
@@ -56,7 +56,7 @@ test("the harm and its cause are on the first screen, and the story plays up to 
   await expect(page.getByRole("heading", { name: /was committed, but/ })).toBeInViewport({ ratio: 1 });
   await expect(page.getByText("The cause: A leader commits")).toBeInViewport({ ratio: 1 });
   const step = await lastStep(page);
-  await press(button(page, "Watch this run"), "key");
+  await press(button(page, "Watch this run"));
   await expect(page.locator(".play")).toHaveAccessibleName("Pause");
   // At normal speed it plays for most of a minute, and longer when frames are late.
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10 ×" });
@@ -83,13 +83,15 @@ test("the element plays a story on its stage, and stops at its end", async ({ pa
 test("the run is replayed with its rule restored, and Back returns to the story", async ({ page }) => {
   await openPage(page, `./?view=story#${FAILING}`);
   await expect(page.locator(".story-outcome")).toContainText("violate no property");
-  await press(button(page, "Replay with the rule restored"), "key");
+  await press(button(page, "Replay with the rule restored"));
   await expect(button(page, "Watch")).toHaveAttribute("aria-pressed", "true");
   await expect(page).not.toHaveURL(/view=/);
   await expect.poll(() => stepNow(page)).toBeGreaterThan(0);
   await expect(button(page, "Story")).toHaveCount(0);
   await page.goBack();
   await expect(page.locator(".passage.is-failure").last()).toBeVisible();
+  await press(button(page, "Find another"));
+  await expect(page.getByRole("dialog", { name: "Analyze" })).toBeVisible();
 });
 
 test("How did we get here? explains the current step, survives a reload, and Esc leaves it", async ({ page }) => {

@@ -9,7 +9,7 @@ const SCRIPT = `nodes 3\nname n1 "east"\nsay "${CAPTION}"\nfire election timer o
 
 async function saveAnimation(page) {
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save the animation" }).press("Enter");
+  await page.getByRole("button", { name: "Save the animation" }).click();
   return readFile(await (await download).path());
 }
 
@@ -57,7 +57,7 @@ test("the editor completes say, previews the figure, and copies and saves it wit
   expect(title).toBe(`${CAPTION} It is down.`);
 
   const copy = async (format) => {
-    await page.getByRole("button", { name: `Copy as ${format}` }).press("Enter");
+    await page.getByRole("button", { name: `Copy as ${format}` }).click();
     await expect(page.getByText(`${format} copied.`)).toBeVisible();
     return page.evaluate(() => navigator.clipboard.readText());
   };
@@ -71,7 +71,7 @@ test("the share dialog saves a script's stops as SVG and GIF, until the run leav
   await editor.press("ControlOrMeta+a");
   await page.keyboard.insertText(SCRIPT);
   await editor.press("Control+Enter");
-  await page.getByRole("button", { name: "Open in the workbench" }).press("Enter");
+  await page.getByRole("button", { name: "Open in the workbench" }).click();
   await settled(page);
   await page.getByRole("button", { name: "Share run" }).click();
   await page.getByLabel("Width in pixels").fill("400");
@@ -111,7 +111,7 @@ test("a run at its start is animated, a wrong width is refused, and a GIF is can
   await width.fill("1600");
   await width.press("Enter");
   await expect(dialog).toContainText(/Making the GIF: \d+%/);
-  await dialog.getByRole("button", { name: "Cancel" }).press("Enter");
+  await dialog.getByRole("button", { name: "Cancel" }).click();
   await expect(dialog).toContainText("Canceled.");
 
   await dialog.getByRole("combobox", { name: "Format" }).selectOption("svg");
