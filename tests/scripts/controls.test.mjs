@@ -1,0 +1,27 @@
+// Every row of the list of controls names an end-to-end test that exists.
+
+import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+
+/** The spec whose rows may still say TODO instead of a title. */
+const UNFINISHED = "hands.spec.js";
+
+const rows = readFileSync("tests/e2e/CONTROLS.md", "utf8")
+  .split("\n")
+  .filter((line) => line.startsWith("| ") && !line.startsWith("| control |"));
+
+function titlesOf(spec) {
+  const path = `tests/e2e/specs/${spec}`;
+  return existsSync(path) ? [...readFileSync(path, "utf8").matchAll(/\btest\((["`])(.*?)\1,/g)].map(([, , title]) => title) : [];
+}
+
+function namesTest(row) {
+  const [, spec, part] = /\| `([\w-]+\.spec\.js)`: ([^|]+) \|$/.exec(row) ?? [];
+  return (spec === UNFINISHED && part === "TODO") || titlesOf(spec).some((title) => title.includes(part));
+}
+
+test("every control's row names a spec and a part of a test's title", () => {
+  assert.notEqual(rows.length, 0);
+  assert.deepEqual(rows.filter((row) => !namesTest(row)), []);
+});
