@@ -7,7 +7,10 @@ const FRAME_MS_MAX = 100;
 const LAG_US = 100_000;
 
 interface Shot {
+  beat: number;
   is_fast_forward: boolean;
+  /** Whether its caption says that the run only repeats itself. An engine of an earlier release does not tell. */
+  repeats?: boolean;
   has_unrecorded_loss: boolean;
   caption: { action: string; outcome: string };
   from: { screen_us: number };
@@ -37,11 +40,18 @@ export class Beats {
   /** Undefined while the figure shows one step as a still picture. */
   shot: Shot | undefined;
   screenUs = 0;
+  /** Whether the shot is the first of its beat to say that the run only repeats itself. */
+  startsToRepeat = false;
   #frameMs: number | undefined;
 
   /** Whether the engine has something new to show. */
   get isDue(): boolean {
     return !this.shot || this.screenUs >= this.shot.to.screen_us;
+  }
+
+  /** Whether the shot is a fast-forward that has nothing to say. */
+  get skips(): boolean {
+    return Boolean(this.shot?.is_fast_forward && !this.shot.repeats);
   }
 
   /** Moves the clock to an animation frame, and returns the screen time that has passed. */
@@ -59,6 +69,7 @@ export class Beats {
     const elapsedUs = before ? Math.max(0, Math.ceil(askedUs - before.from.screen_us)) : 0;
     this.shot = (await engine[ADVANCE]({ manner, is_fresh: !before, elapsed_us: elapsedUs })) ?? undefined;
     if (this.shot) this.screenUs += this.shot.from.screen_us - askedUs;
+    this.startsToRepeat = Boolean(this.shot?.repeats) && !(before?.repeats && before.beat === this.shot?.beat);
     return this.shot !== undefined;
   }
 

@@ -11,6 +11,9 @@ export type Selection = { party: Address } | { message: number } | { group: numb
 export interface FaultHandlers {
   select(selection: Selection | undefined): void;
   act(action: Action): void;
+  pause(): void;
+  /** Undefined while there is nothing to undo. */
+  undo?: () => void;
 }
 
 /** What a reader calls a party. */
@@ -32,6 +35,13 @@ export function toggled(selection: Selection | undefined, party: Address): Selec
   return selection && "party" in selection && nameOf(selection.party) === nameOf(party) ? undefined : { party };
 }
 
+/** Whether a party's links to all nodes are cut already. */
+function isIsolated(stage: Stage, party: Address): boolean {
+  const cuts = stage.cuts.filter((cut) => cut.both_ways).map(({ from, to }) => [nameOf(from), nameOf(to)]);
+  const others = nodesOf(stage).map((node) => nameOf({ node })).filter((name) => name !== nameOf(party));
+  return others.every((other) => cuts.some((ends) => ends.includes(other) && ends.includes(nameOf(party))));
+}
+
 /** A list of all parties, because a picture leaves out unused machines and draws some together. */
 function partyList({ parties }: Stage, selected: Address | undefined, named: Namer, lang: string, select: FaultHandlers["select"]): HTMLElement {
   const options = parties.map(({ address }) => {
@@ -49,8 +59,19 @@ function partyList({ parties }: Stage, selected: Address | undefined, named: Nam
   return list;
 }
 
-/** Fills `bar` with the controls for this moment. An unchanged bar is left alone, and focus stays in a changed one. */
-export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string, string>, selection: Selection | undefined, lang: string, { select, act }: FaultHandlers, allowed?: string[]): void {
+/** Keeps the controls that are unchanged, because replacing one during playback would close its list or lose a click. */
+function replaceControls(bar: HTMLElement, controls: HTMLElement[]): void {
+  const focused = bar.querySelector<HTMLButtonElement>(":focus");
+  const old = [...bar.querySelectorAll<HTMLElement>(":scope > *")];
+  const wanted = controls.map((control) => Object.assign(old.find((one) => one.isEqualNode(control)) ?? control, { onclick: control.onclick }));
+  for (const control of old) if (!wanted.includes(control)) control.remove();
+  for (const [at, control] of wanted.entries()) if (bar.children[at] !== control) bar.insertBefore(control, bar.children.item(at));
+  if (!focused || focused.isConnected) return;
+  (bar.querySelector<HTMLElement>(`[name="${focused.name}"]:enabled`) ?? bar.querySelector<HTMLElement>("button") ?? bar.querySelector("select"))?.focus();
+}
+
+/** Fills `bar` with the controls for this moment. */
+export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string, string>, selection: Selection | undefined, lang: string, { select, act, pause, undo }: FaultHandlers, allowed?: string[]): void {
   const named: Namer = (address) => names.get(nameOf(address)) ?? nameOf(address);
   const button = (id: string, text: string, onclick: () => void) => {
     const element = html("button", { type: "button", name: id, onclick }, text);
@@ -79,8 +100,8 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string,
       const verbs = party.up ? (["crash", party.paused ? "resume" : "pause"] as const) : (["restart", "wipe"] as const);
       controls.push(...verbs.map((verb) => button(verb, say(lang, verb === "pause" ? "suspend" : verb, named(party.address)), () => act({ verb, node }))));
     }
-    if (party) controls.push(action({ verb: "isolate", party: party.address }, named(party.address)));
-    else if (message) {
+    if (party && !isIsolated(stage, party.address)) controls.push(action({ verb: "isolate", party: party.address }, named(party.address)));
+    if (message) {
       controls.push(action({ verb: "drop", message: message.id }), action({ verb: message.fate === "held" ? "release" : "hold", message: message.id }));
     }
 
@@ -88,24 +109,17 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string,
       const text = `${kind} ${named(from)} → ${named(to)}${fate === "held" ? say(lang, "held") : ""}`;
       return html("option", { value: String(id), defaultSelected: id === message?.id }, text);
     });
-    const list = html("select", { name: "messages", ariaLabel: say(lang, "messages") }, html("option", { value: "" }, say(lang, "message_count", messages.length)), ...options);
+    const list = html("select", { name: "messages", disabled: !messages.length, ariaLabel: say(lang, "messages") }, html("option", { value: "" }, say(lang, "message_count", messages.length)), ...options);
     list.setAttribute("part", "messages");
     list.onchange = () => select(list.value ? { message: Number(list.value) } : undefined);
+    // The next step would replace the list while it is open.
+    list.onpointerdown = pause;
     controls.push(list, button("group", say(lang, "group"), () => select({ group: node === undefined ? [] : [node] })));
     if (stage.cuts.length) controls.push(action({ verb: "heal" }));
   }
 
   const isAllowed = (name: string) => (NEEDS[name] ?? [name]).some((intervention) => allowed?.includes(intervention));
   if (allowed) controls = controls.filter((control) => control.ariaPressed || isAllowed(control.getAttribute("name") ?? ""));
-  const key = controls.map((control) => control.outerHTML).join();
-  if (bar.dataset.key === key) return;
-  bar.dataset.key = key;
-  const focused = bar.querySelector<HTMLButtonElement>(":focus");
-  // Replacing the list of parties would close it at every step of a run that plays.
-  const [old, ...rest] = bar.children;
-  if (old instanceof HTMLSelectElement && old.outerHTML === controls[0]?.outerHTML) {
-    for (const control of rest) control.remove();
-    bar.append(...controls.slice(1));
-  } else bar.replaceChildren(...controls);
-  if (focused && !focused.isConnected) (bar.querySelector<HTMLElement>(`[name="${focused.name}"]`) ?? bar.querySelector("button"))?.focus();
+  if (undo) controls.push(Object.assign(button("undo", say(lang, "undo"), undo), { part: "button undo" }));
+  replaceControls(bar, controls);
 }

@@ -17,6 +17,7 @@ button[aria-pressed="true"] { border-color: var(--lamplight-accent); box-shadow:
 .stage-menu button { display: flex; justify-content: start; inline-size: 100%; border: 0; white-space: nowrap; }
 .stage-menu button:hover { background: color-mix(in srgb, currentColor 8%, transparent); }
 @media (pointer: coarse) { .stage-menu button { min-block-size: 44px; } }
+[name="undo"] { margin-inline-start: auto; border-color: var(--lamplight-accent); }
 .knife { position: absolute; transform-origin: 0 0; border-block-start: 2px dashed ${BAD}; pointer-events: none; }
 .scroller { position: absolute; inset: 0; }
 .scroller:focus-visible { outline: 3px solid var(--lamplight-focus); outline-offset: -3px; }

@@ -10,13 +10,14 @@ import { SITE } from "./engines.js";
 import { toggled, writeFaultBar } from "./fault-bar.ts";
 import { Guide } from "./guide.ts";
 import { iconButton, writeIcon } from "./icon-button.ts";
+import { conditionFinder, toNextMilestone } from "./milestone.ts";
 import { drawPanels, panelStyles } from "./panels.ts";
 import { watchPartitionLine } from "./partition-line.ts";
 import { retryImport } from "./retry-import.js";
 import { roleNames } from "./role-names.js";
 import { Sliders } from "./sliders.ts";
 import { showsPicture } from "./stage-room.ts";
-import { menuPlace, openStageMenu } from "./stage-menu.ts";
+import { dismissesMenu, menuPlace, openStageMenu } from "./stage-menu.ts";
 import { StageScroller } from "./stage-scroller.ts";
 import { StoryView } from "./story.ts";
 import { styleSheet } from "./style.js";
@@ -33,7 +34,7 @@ const LOOP_MS = 1_800;
 const AHEAD_STEPS = 300;
 
 /** A time as people write it. */
-const time = (us) => (us < 1_000_000 ? `${(us / 1_000).toFixed(1)} ms` : `${(us / 1_000_000).toFixed(3)} s`);
+const time = (us) => (us < 1_000_000 ? `${(us / 1_000).toFixed(1)}\u00a0ms` : `${(us / 1_000_000).toFixed(3)}\u00a0s`);
 
 const prefersStill = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -74,6 +75,15 @@ export class Figure {
   #notices = html("p", { className: "notices", role: "status", part: "notices" });
   #sliders = new Sliders((action) => this.#set(action));
   #hasSliders = false;
+  /**
+   * The reader's changes, oldest first, each as `{ step, interventions }`. Those that a change in their past has discarded stay,
+   * because undoing that change restores them.
+   */
+  #changes = [];
+  /** Where the scrubber ends. It is not the end of the recording, which an intervention cuts off and a search extends. */
+  #horizon = 0;
+  /** The word that says why the run cannot go on as the reader asked. It precedes the sentence until something else is shown. */
+  #obstacle;
   /** The step from which playback has skipped to the one that it is about to show. */
   #skippedFrom;
   #isRedrawQueued = false;
@@ -151,6 +161,11 @@ export class Figure {
     return this.cluster.lang;
   }
 
+  /** @internal Whether the run has interventions of the reader. */
+  get isChanged() {
+    return this.#changes.length > 0;
+  }
+
   /** Begins to play where the author asked for it. */
   begin() {
     if (this.#asked.autoplay && !prefersStill()) this.play();
@@ -226,6 +241,7 @@ export class Figure {
     this.#chosen = undefined;
     this.#violation = undefined;
     this.#storySpan = undefined;
+    this.#changes = [];
     this.#story?.invalidate();
     this.#hasSliders = (await slidersOf(this.cluster)).length > 0;
     const { start, end } = this.#asked;
@@ -236,6 +252,7 @@ export class Figure {
     this.#endStep = this.#guide.endAt(end && (await this.#goTo(end)));
     if (this.#endStep === undefined) await this.cluster.seek(begun + AHEAD_STEPS);
     await this.cluster.seek(begun);
+    this.#horizon = this.cluster.state().place.recorded;
     await this.#challenge();
   }
 
@@ -383,7 +400,6 @@ export class Figure {
 
   /** What a fault button or a drawn line asks for. A refusal is shown in place of the sentence. */
   #act(action) {
-    if (action.verb === "partition" && this.#allowed?.interventions.includes("partition") === false) return;
     if (this.#chosen?.group) this.#chosen = undefined;
     // A message that the reader has seen die must not arrive after the repair.
     if (this.#beats.shot?.has_unrecorded_loss && ["heal", "partition", "isolate", "restart"].includes(action.verb)) void this.step(1);
@@ -402,20 +418,45 @@ export class Figure {
   #intervene(interventions) {
     return this.#wish(async () => {
       const { step } = this.cluster.state().place;
-      for (const intervention of interventions()) {
-        await this.cluster.intervene(intervention);
-        // A lesson has its own way back.
-        if (!this.#isInLesson && this.#guide.leave(step)) this.#build();
-      }
-      this.#story?.invalidate();
-      // In the past it takes away what came after, and perhaps the step that had solved the challenge.
-      if (this.#reached > step) [this.#reached, this.#isTold] = [undefined, false];
-      this.#lookedTo = Math.min(this.#lookedTo, step);
-      // Where the author's run ends says nothing of this one.
-      this.#endStep = undefined;
+      await this.#apply({ step, interventions: interventions() });
       this.#tell("intervention");
       await this.#show();
     });
+  }
+
+  async #apply(change) {
+    const { step, interventions } = change;
+    for (const intervention of interventions) {
+      await this.cluster.intervene(intervention);
+      // A lesson has its own way back.
+      if (!this.#isInLesson && this.#guide.leave(step)) this.#build();
+    }
+    // The caller may reuse its object.
+    this.#changes.push(JSON.parse(JSON.stringify(change)));
+    this.#horizon = step + AHEAD_STEPS;
+    this.#story?.invalidate();
+    // In the past it takes away what came after, and perhaps the step that had solved the challenge.
+    if (this.#reached > step) [this.#reached, this.#isTold] = [undefined, false];
+    this.#lookedTo = Math.min(this.#lookedTo, step);
+    // Where the author's run ends says nothing of this one.
+    this.#endStep = undefined;
+  }
+
+  /** Returns to just before the last change. Runs are deterministic, so it opens the run again and repeats the earlier ones. */
+  async #undo() {
+    const earlier = [...this.#changes];
+    const last = earlier.pop();
+    if (!last) return;
+    // It is another run even if the cursor stays, so listeners get a `step` event.
+    this.#shown = undefined;
+    const toldAt = this.#isTold ? this.#reached : undefined;
+    await this.#guide.reopenAtStop();
+    for (const change of earlier) {
+      await this.cluster.seek(change.step);
+      await this.#apply(change);
+    }
+    if (toldAt <= last.step) [this.#reached, this.#isTold] = [toldAt, true];
+    await this.#moveTo(last.step);
   }
 
   /** The first step of this run at which a condition holds, looked for so many steps beyond here; it stays where it is. */
@@ -431,11 +472,11 @@ export class Figure {
   }
 
   async #milestone() {
-    const before = this.cluster.state().place.step;
-    await this.cluster.milestone();
-    const { step } = this.cluster.state().place;
-    if (this.#endStep !== undefined && step > this.#endStep) await this.cluster.seek(Math.max(before, this.#endStep));
-    await this.#show();
+    const { challenge } = this.#asked;
+    // A lesson judges its own challenges.
+    const findGoal = challenge ? conditionFinder(challenge) : this.#host[Symbol.for("lamplight.goal")];
+    const hasMoved = await toNextMilestone(this.cluster, this.#endStep, findGoal);
+    await this.#show(hasMoved || this.#endStep !== undefined ? undefined : "no_milestone");
   }
 
   #wish(what) {
@@ -455,10 +496,12 @@ export class Figure {
   }
 
   async #moveTo(step) {
-    const most = this.#endStep ?? Infinity;
+    const wanted = Math.max(0, Math.min(step, this.#endStep ?? Infinity));
+    const before = this.cluster.state().place.step;
     this.#beats.leave();
-    await this.cluster.seek(Math.max(0, Math.min(step, most)));
-    await this.#show();
+    const reached = await this.cluster.seek(wanted);
+    if (reached < wanted) this.#horizon = reached;
+    await this.#show(reached < wanted && reached === before ? "at_rest" : undefined);
   }
 
   /** Whether the figure is in view. */
@@ -493,7 +536,7 @@ export class Figure {
     const goesOn = await this.#beats.advance(this.cluster, manner);
     this.#skippedFrom = step;
     await this.#lookForChallenge();
-    await this.#show();
+    await this.#show(goesOn || manner.goal ? undefined : "at_rest");
     return goesOn;
   }
 
@@ -516,7 +559,9 @@ export class Figure {
     this.#isAsking = true;
     try {
       if (this.#guide.player && !this.#storySpan) return await inTurn(() => this.#guide.player?.advance(this.#asked.loop));
-      if ((await inTurn(() => this.#advance(manner()))) || this.#pauses !== pauses) return;
+      const goesOn = await inTurn(() => this.#advance(manner()));
+      if (this.#pauses !== pauses) return;
+      if (goesOn) return this.#beats.startsToRepeat && !manner().goal ? this.pause() : undefined;
       const loops = this.#asked.loop && !this.#storySpan;
       this.#storySpan = undefined;
       if (!loops) return this.pause();
@@ -534,23 +579,30 @@ export class Figure {
 
   /** A stream has no message that the reader could pick. */
   async #leaveFastForward() {
-    if (!this.#beats.shot?.is_fast_forward) return;
+    if (!this.#beats.skips) return;
     this.#beats.leave();
     this.#skippedFrom = this.#shown;
     await this.#show();
   }
 
-  /** Shows the moment at which the run stands. */
-  async #show() {
+  /** Shows the moment at which the run stands, and the `obstacle` that has kept it there, if any. */
+  async #show(obstacle) {
+    this.#obstacle = obstacle;
     const { place, sentence } = this.cluster.state();
     const isNew = this.#shown !== place.step;
     this.#shown = place.step;
     this.shownUs = place.now_us;
+    this.#horizon = Math.max(this.#horizon, place.step);
     this.#guide.player?.follow(place.step, this.#beats.shot !== undefined);
     await this.#draw();
     if (!this.#guide.player) this.#parts.sentence.replaceChildren(...(await this.#caption(sentence)));
     this.#parts.sentence.lang = this.#lang;
     this.#writeControls();
+    const { sentence: line } = this.#parts;
+    this.#scroller.follow(line.hidden ? "" : line.textContent);
+    // The keyboard must be able to scroll a long sentence.
+    if (line.scrollHeight > line.clientHeight) line.tabIndex = 0;
+    else if (!line.matches(":focus")) line.removeAttribute("tabindex");
     await this.#showSliders();
     await this.#showMore();
     if (isNew) this.#tell("step");
@@ -560,11 +612,14 @@ export class Figure {
   }
 
   async #caption(sentence) {
-    const { shot } = this.#beats;
+    if (this.#obstacle) return [html("strong", {}, say(this.#lang, this.#obstacle)), " ", sentence?.text ?? ""];
+    const { shot, skips } = this.#beats;
     // The site's first page has words of its own for the time between beats.
-    const own = shot?.is_fast_forward === false ? undefined : await this.#host[Symbol.for("lamplight.caption")]?.(this.cluster);
+    const own = shot && !skips ? undefined : await this.#host[Symbol.for("lamplight.caption")]?.(this.cluster);
     if (own) return [own];
-    if (shot) return [shot.is_fast_forward ? "» " : "", shot.caption.action, " ", html("strong", { textContent: shot.caption.outcome })];
+    // A user's engine that was built with an earlier release has shots without a caption. The previous one stays.
+    if (shot && !shot.caption.action && !shot.caption.outcome) return [...this.#parts.sentence.childNodes];
+    if (shot) return [skips ? "» " : "", shot.caption.action, " ", html("strong", { textContent: shot.caption.outcome })];
     const source = sentence?.source ? [" ", html("span", { className: "source", part: "source", textContent: sentence.source })] : [];
     return [sentence?.text ?? say(this.#lang, "start"), ...source];
   }
@@ -805,7 +860,9 @@ export class Figure {
     const { views, controls } = this.#asked;
     const hasFaults = controls === "faults";
     const togglesGroup = isFolded || (selected && this.#chosen !== undefined);
-    if (party && (hasFaults || togglesGroup || (party.node !== undefined && views.includes("inspector")))) return (event) => this.#click(event, toggled(this.#chosen, party), isFolded);
+    // A node stays selected after its menu has closed, and the next click must open that menu again.
+    const select = (event) => (hasFaults && !this.#chosen?.group && !dismissesMenu(event) ? { party } : toggled(this.#chosen, party));
+    if (party && (hasFaults || togglesGroup || (party.node !== undefined && views.includes("inspector")))) return (event) => this.#click(event, select(event), isFolded);
     return hasFaults && message !== undefined ? (event) => this.#click(event, { message }, false) : undefined;
   }
 
@@ -817,7 +874,7 @@ export class Figure {
     await this.#wishes;
     if (this.#chosen !== selection) return;
     const { stage, faults } = this.#parts;
-    openStageMenu(stage, place, [...faults.querySelectorAll("button:not([name=group])")], async () => {
+    openStageMenu(stage, place, [...faults.querySelectorAll("button:not([name=group], [name=undo])")], async () => {
       const pauses = this.#pauses;
       await this.#wishes;
       // A challenge may need several faults at one step.
@@ -831,8 +888,9 @@ export class Figure {
     this.#buildStory();
     const { stage, bar, faults } = this.#parts;
     const hasFaults = this.#asked.controls === "faults";
+    const isAllowed = () => this.#allowed?.interventions.includes("partition") ?? true;
     this.#unwatchLine?.();
-    this.#unwatchLine = hasFaults ? watchPartitionLine(stage, (nodes) => this.#act({ verb: "partition", nodes })) : undefined;
+    this.#unwatchLine = hasFaults ? watchPartitionLine(stage, isAllowed, (nodes) => this.#act({ verb: "partition", nodes })) : undefined;
     stage.classList.toggle("cuttable", hasFaults);
     bar.setAttribute("role", "group");
     bar.setAttribute("aria-label", say(this.#lang, "controls"));
@@ -854,7 +912,7 @@ export class Figure {
       milestone: iconButton("milestone", this.#lang, () => this.#wish(() => this.#milestone())),
       reset: iconButton("reset", this.#lang, () => this.reset()),
       scrubber,
-      where: html("span", { className: "where" }),
+      where: html("span", { className: "where", part: "where" }),
       open,
     };
     bar.replaceChildren(...(this.#guide.build(this.#lang, this.#controls) ?? Object.values(this.#controls)));
@@ -870,7 +928,7 @@ export class Figure {
   #again() {
     if (this.#guide.player) return this.#guide.player.resume();
     const { step } = this.cluster.state().place;
-    if (this.#endStep !== undefined && step >= this.#endStep) {
+    if (step >= this.#endStep || this.#obstacle === "at_rest") {
       this.#wishes = this.#wishes.then(() => this.#moveTo(this.#startStep));
     }
     this.#wishes = this.#wishes.then(() => this.play());
@@ -921,23 +979,25 @@ export class Figure {
 
   #writeControls() {
     const { place, stage } = this.cluster.state();
-    const { play, back, step, milestone, scrubber, where } = this.#controls;
+    const { play, back, step, milestone, reset, scrubber, where } = this.#controls;
     if (!play) return;
     writeIcon(play, this.#isPlaying ? "pause" : "play", this.#lang);
     // Narration changes too fast to be read aloud, but playback waits for an author's caption.
     this.#parts.sentence.setAttribute("aria-live", this.#isPlaying && !this.#guide.player ? "off" : "polite");
     this.#guide.write(place.step);
-    const isAtEnd = this.#endStep !== undefined && place.step >= this.#endStep;
+    const isAtEnd = place.step >= this.#endStep || this.#obstacle === "at_rest";
+    const isAtStart = place.step === this.#startStep && !this.isChanged;
     // A button that has the focus is not taken away from its reader.
-    for (const [button, isOff] of [[back, place.step === 0], [step, isAtEnd], [milestone, isAtEnd]]) {
+    for (const [button, isOff] of [[back, place.step === 0], [step, isAtEnd], [milestone, isAtEnd || Boolean(this.#obstacle)], [reset, isAtStart]]) {
       button.setAttribute("aria-disabled", String(isOff));
     }
-    scrubber.max = String(this.#endStep ?? Math.max(1, place.recorded));
+    scrubber.max = String(this.#endStep ?? Math.max(1, this.#horizon));
     scrubber.value = String(place.step);
     where.textContent = `${say(this.#lang, "step_of", place.step)} · ${time(place.now_us)}`;
     scrubber.setAttribute("aria-valuetext", where.textContent);
     if (this.#asked.controls !== "faults") return;
-    const handlers = { select: (selection) => this.#choose(selection), act: (action) => this.#act(action) };
+    const undo = this.isChanged ? () => this.#wish(() => this.#undo()) : undefined;
+    const handlers = { select: (selection) => this.#choose(selection), act: (action) => this.#act(action), pause: () => this.pause(), undo };
     writeFaultBar(this.#parts.faults, stage, new Map([...this.#names, ...this.#guide.names]), this.#chosen, this.#lang, handlers, this.#allowed?.interventions);
   }
 
@@ -961,7 +1021,6 @@ export class Figure {
     for (const part of ["sentence", "challenge", "bar", "faults", "more"]) this.#parts[part].replaceChildren();
     this.#parts.challenge.classList.remove("reached");
     delete this.#parts.challenge.dataset.key;
-    delete this.#parts.faults.dataset.key;
     this.cluster?.close();
   }
 }

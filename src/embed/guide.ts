@@ -113,6 +113,13 @@ export class Guide {
     if (this.#told && this.#told !== before) this.#figure.tell("stop", { index: player.index, count: player.stops.length });
   }
 
+  /** Opens the author's run again, with the caption that the reader left selected, but does not draw it. */
+  async reopenAtStop(): Promise<void> {
+    const index = this.#leftAt?.index ?? this.player?.index ?? 0;
+    await this.#figure.reopen();
+    if (this.player?.stops[index]) this.player.index = index;
+  }
+
   close(): void {
     this.#script = undefined;
     this.#setStops([]);
@@ -132,9 +139,8 @@ export class Guide {
   async #return(): Promise<void> {
     const restore = async () => {
       if (!this.#leftAt) return;
-      const { step, index } = this.#leftAt;
-      await this.#figure.reopen();
-      if (this.player?.stops[index]) this.player.index = index;
+      const { step } = this.#leftAt;
+      await this.reopenAtStop();
       await this.#figure.moveTo(step);
     };
     await this.#figure.enqueue(restore).catch((error: unknown) => {

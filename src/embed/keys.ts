@@ -3,7 +3,7 @@
 const OWN_KEYS = new Set([" ", "Enter", "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End"]);
 
 /** Controls that use the arrow and page keys themselves. */
-const SCROLLS_OR_SELECTS = "input, select, .panel, .story";
+const SCROLLS_OR_SELECTS = "input, select, .panel, .story, .sentence";
 
 /** Handles the keys that are pressed on a control inside `root`. On a button or a node, ← and → step the run, or go by its stops. */
 export function guardKeys(root: ShadowRoot, step: (steps: number) => void): void {

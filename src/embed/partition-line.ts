@@ -15,8 +15,11 @@ function places(stage: HTMLElement): Map<number, DOMRect> {
   return found;
 }
 
-/** Calls `partition` with the nodes on the smaller side of each line that has nodes on both. Returns a function that stops listening. */
-export function watchPartitionLine(stage: HTMLElement, partition: (nodes: number[]) => void): () => void {
+/**
+ * Calls `partition` with the nodes on the smaller side of each line that has nodes on both. A line starts only while
+ * `isAllowed()`. Returns a function that stops listening.
+ */
+export function watchPartitionLine(stage: HTMLElement, isAllowed: () => boolean, partition: (nodes: number[]) => void): () => void {
   const line = html("div", { className: "knife" });
   const listening = new AbortController();
   const on = (type: "pointerdown" | "pointermove" | "pointerup" | "pointercancel", listener: (event: PointerEvent) => void) =>
@@ -30,7 +33,7 @@ export function watchPartitionLine(stage: HTMLElement, partition: (nodes: number
   on("pointerdown", (event) => {
     // A line may start on a machine, because cards can fill the stage. The scroller itself is hit only on its scrollbar.
     const isOnControl = event.target instanceof Element && event.target.matches("button, .scroller");
-    from = event.button || isOnControl ? undefined : { x: event.clientX, y: event.clientY };
+    from = event.button || isOnControl || !isAllowed() ? undefined : { x: event.clientX, y: event.clientY };
   });
   on("pointermove", (event) => {
     if (!from || !event.buttons) return end();

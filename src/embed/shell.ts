@@ -8,7 +8,7 @@ import { type Poster, posterKey } from "./prepared.ts";
 import { stopTexts } from "./script-source.ts";
 import { say } from "./shell-words.ts";
 import { showsPicture } from "./stage-room.ts";
-import { BASE, DARK, ON_SLIDE, hasLightDark, styleSheet, withSupportedColours } from "./style.js";
+import { BASE, DARK, IN_WINDOW, ON_SLIDE, hasLightDark, styleSheet, withSupportedColours } from "./style.js";
 
 /** The height of the lowest posters. A lower stage still takes the one that suits its width. */
 const PICTURE_HEIGHT = 440;
@@ -113,7 +113,9 @@ export class Shell {
     bar.hidden = controls === "none";
     faults.hidden = controls !== "faults";
     caption.textContent = desired.caption ?? "";
-    this.toggleStyle(ON_SLIDE, Boolean(this.#host.closest(".reveal .slides")));
+    const isOnSlide = Boolean(this.#host.closest(".reveal .slides"));
+    this.toggleStyle(ON_SLIDE, isOnSlide);
+    this.toggleStyle(IN_WINDOW, !isOnSlide && window === top);
     // A script's `figure` line sets no attribute that a selector could match.
     for (const theme of ["light", "dark"]) this.toggleStyle(`@media screen { :host { color-scheme: ${theme}; } }`, desired.theme === theme);
     this.#followColourScheme();

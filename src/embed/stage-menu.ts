@@ -5,6 +5,12 @@ import { html } from "./dom.ts";
 /** The distance from the pointer and from the edges of the window, in pixels. */
 const MARGIN = 8;
 
+/** Whether a menu was open when the pointer was last pressed. The browser has closed it by the time of the click. */
+let wasOpenAtPress = false;
+
+/** Whether this is a pointer's click that has closed a menu. */
+export const dismissesMenu = (event: MouseEvent) => event.detail > 0 && wasOpenAtPress;
+
 /** Where a click's menu opens. A click by keyboard has no pointer, so that is the center of its target. */
 export function menuPlace(event: MouseEvent): DOMPoint {
   if (event.detail || !(event.target instanceof Element)) return new DOMPoint(event.clientX, event.clientY);
@@ -13,7 +19,7 @@ export function menuPlace(event: MouseEvent): DOMPoint {
 }
 
 /** Opens a menu of these buttons, and calls `chosen` after one of them has acted. */
-export function openStageMenu(parent: Element, { x, y }: DOMPoint, buttons: HTMLButtonElement[], chosen: () => void): void {
+export function openStageMenu(parent: HTMLElement, { x, y }: DOMPoint, buttons: HTMLButtonElement[], chosen: () => void): void {
   if (!buttons.length || !parent.isConnected) return;
   const menu = html("div", { className: "stage-menu", role: "menu", popover: "auto" });
   const items = buttons.map((button) => {
@@ -43,6 +49,7 @@ export function openStageMenu(parent: Element, { x, y }: DOMPoint, buttons: HTML
     event.preventDefault();
     items.at((items.findIndex((item) => item === event.target) + by) % items.length)?.focus();
   };
+  parent.onpointerdown = () => (wasOpenAtPress = menu.matches(":popover-open"));
   parent.append(menu);
   menu.showPopover();
   const place = (pointer: number, room: number) => Math.max(0, Math.min(pointer + MARGIN, room - MARGIN));

@@ -5,10 +5,20 @@ import { html } from "./dom.ts";
 /** The space that is kept around a machine that is scrolled into view, in pixels. */
 const MARGIN = 12;
 
+const keyOf = (machine: Element) => machine.getAttribute("data-key") ?? machine.querySelector(".name")?.textContent ?? machine.getAttribute("transform");
+
+/** Whether a sentence has a party's name, which is its first text. */
+function mentions(sentence: string, party: Element): boolean {
+  const name = party.querySelector("text")?.textContent.toLowerCase();
+  // n1 is not named by n10.
+  return Boolean(name && sentence.toLowerCase().split(name).slice(1).some((rest) => !/^\w/.test(rest)));
+}
+
 export class StageScroller {
   readonly element = html("div", { className: "scroller" });
   /** Identifies what was last scrolled into view. The reader's own scrolling stands until that changes. */
   #followed: string | undefined;
+  #sentence = "";
   /** The highest picture that did not fit, at this width. */
   #highest = { width: 0, height: 0 };
 
@@ -30,24 +40,36 @@ export class StageScroller {
       if (isFocusable) element.setAttribute(name, value);
       else element.removeAttribute(name);
     }
-    if (scrolls) this.#follow();
-    else this.#followed = undefined;
+    this.follow(this.#sentence);
   }
 
-  /** Keeps the highlighted or acting machine in view. `scrollIntoView` would also scroll the page. */
-  #follow(): void {
+  /**
+   * Keeps in view the highlighted machines, the acting one and those that the sentence names, as many as fit in that order.
+   * `scrollIntoView` would also scroll the page.
+   */
+  follow(sentence: string): void {
     const { element } = this;
-    const machine = element.querySelector(".is-pointed") ?? element.querySelector('[data-key="step"]')?.parentElement ?? element.querySelector(".step");
-    if (!machine) return;
-    const key = `${machine.getAttribute("data-key") ?? machine.querySelector(".name")?.textContent ?? machine.getAttribute("transform")} ${element.offsetWidth} ${element.offsetHeight}`;
+    this.#sentence = sentence;
+    if (!element.matches(".scrolls")) return void (this.#followed = undefined);
+    const acting = element.querySelector('[data-key="step"]')?.parentElement ?? element.querySelector(".step");
+    const named = [...element.querySelectorAll(".party")].filter((party) => mentions(sentence, party));
+    const machines = [...element.querySelectorAll(".is-pointed"), ...(acting ? [acting] : []), ...named];
+    const key = [...machines.map(keyOf), element.offsetWidth, element.offsetHeight].join(" ");
     if (key === this.#followed) return;
     this.#followed = key;
     // A reader who is using the keyboard here must keep seeing the focus.
     if (element.querySelector(":focus-visible")) return;
-    const [box, view] = [machine.getBoundingClientRect(), element.getBoundingClientRect()];
+    const view = element.getBoundingClientRect();
     // A slide is scaled by a transform.
     const zoom = view.height / element.offsetHeight;
-    const [above, below] = [(box.top - view.top) / zoom - MARGIN, (box.bottom - view.bottom) / zoom + MARGIN];
-    element.scrollTo({ top: element.scrollTop + Math.min(above, Math.max(0, below)) });
+    // The distances to scroll at which every machine so far is in view.
+    let [least, most] = [-Infinity, Infinity];
+    for (const machine of machines) {
+      const { top, bottom } = machine.getBoundingClientRect();
+      const [from, to] = [Math.max(least, (bottom - view.bottom) / zoom), Math.min(most, (top - view.top) / zoom)];
+      if (from <= to || machine === machines[0]) [least, most] = [Math.min(from, to), to];
+    }
+    const margin = Math.min(MARGIN, (most - least) / 2);
+    if (machines.length) element.scrollTo({ top: element.scrollTop + Math.min(most - margin, Math.max(0, least + margin)) });
   }
 }

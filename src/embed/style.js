@@ -77,6 +77,11 @@ figure:has([part="faults"]:not([hidden])) .stage::before { block-size: 370px; }
 .is-animated .stage::before { margin-block-end: 3.7em; }
 `;
 
+/** In a low window, the stage and the sentence fit on one screen. Not for a frame, whose height may follow the figure's. */
+export const IN_WINDOW = `@media screen and (max-height: 30rem) {
+figure:not(.is-animated) .stage::before { block-size: max(160px, 100svh - 8.6rem * 1); }
+}`;
+
 /** Switches to the dark colours where there is no `light-dark()`. */
 export const DARK = "@media screen { :host { --_light: ; --_dark: initial; } }";
 

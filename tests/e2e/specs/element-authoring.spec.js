@@ -17,6 +17,9 @@ test("a script in src sets defaults but no URL, and waits for the reader", async
   await expect(figure.locator('[part~="next"]')).toBeFocused();
   expect(await figure.evaluate((element) => element.next().then(() => element.stop))).toEqual({ index: 1, count: 2 });
   expect(await figure.evaluate((element) => element.previous().then(() => element.stop.index))).toBe(0);
+  await figure.evaluate((element) => element.replaceWith(element.cloneNode()));
+  await figure.getByRole("button", { name: "Load the figure" }).click();
+  await expect(figure.locator('[part~="next"]')).toBeVisible();
 });
 
 test("a failed src can be tried again, and the last one wins", async ({ page }) => {

@@ -151,6 +151,9 @@ test("a picture that is higher than its stage scrolls by keyboard, follows the h
   await scroller.press("End");
   await expect(key).toBeInViewport();
   await expectNoAxeViolations(page);
+  await scroller.hover();
+  await page.mouse.wheel(0, -500);
+  await expect(key).not.toBeInViewport();
   await page.emulateMedia({ media: "print" });
   for (const part of [party(widget, "n1"), key]) await expect(part).toBeInViewport({ ratio: 0.9 });
 });
@@ -247,6 +250,8 @@ test("a node keeps focus and selection across steps and attribute changes", asyn
   await expect(node).toBeFocused();
   await expect(node.locator(".ring")).toHaveCSS("stroke", "rgb(21, 101, 184)");
   await page.keyboard.press("Enter");
+  await expect(widget.getByRole("menuitem").first()).toBeFocused();
+  await widget.getByLabel("Select a node").selectOption("");
   await expect(node).toHaveAttribute("aria-pressed", "false");
 });
 
@@ -272,7 +277,7 @@ test("the diagram names messages, hides heartbeats and traces a request", async 
   await expect(heartbeats.first()).toBeVisible();
   await widget.getByRole("button", { name: "Hide heartbeats" }).click();
   await expect(heartbeats).toHaveCount(0);
-  await widget.getByRole("button", { name: "Trace a request" }).press("Enter");
+  await widget.getByRole("button", { name: "Trace a request" }).click();
   await expect(widget.locator("path.request").first()).toBeVisible();
 });
 

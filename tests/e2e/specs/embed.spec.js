@@ -196,9 +196,9 @@ test("a condition says where a figure begins and ends, and its link opens the ve
   const headline = await figure.evaluate((one) => one.state().stage.headline);
   await figure.getByRole("link").hover();
   await expect(figure.getByRole("link")).toHaveAttribute("href", /#raft\/calm\?seed=\d+&step=\d+$/);
-  await page.goto(await figure.getByRole("link").getAttribute("href"));
-  await expect(page.locator(".narration")).toBeVisible();
-  await expect(page.getByText(headline, { exact: true }).first()).toBeVisible();
+  const [workbench] = await Promise.all([page.context().waitForEvent("page"), figure.getByRole("link").click()]);
+  await expect(workbench.locator(".narration")).toBeVisible();
+  await expect(workbench.getByText(headline, { exact: true }).first()).toBeVisible();
   await docs.close();
 });
 

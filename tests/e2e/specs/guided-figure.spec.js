@@ -1,8 +1,11 @@
 // A script with `say` stops, played by the element.
 
+import { dragSlider } from "../support/figure.js";
 import { CAPTIONS, SCRIPT, takeClock } from "../support/guided.js";
 import { LOADER, hostFile, openMarkup, placeOf } from "../support/host-pages.js";
 import { expect, expectNoAxeViolations, test } from "../support/lamplight.js";
+
+test.use({ hasTouch: true });
 
 const markup = (attributes = "", script = SCRIPT) => `<lamplight-cluster ${attributes}><script type="text/lamplight">${script}</script></lamplight-cluster>`;
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -48,6 +51,10 @@ test("buttons, keys and the scrubber go by stops, in a layout that stays still",
   await expect(button(page, "Next")).toBeDisabled();
   await figure.getByRole("slider").press("Home");
   await expectAt(page, 0);
+  for (const [by, index] of [["mouse", 3], ["touch", 1]]) {
+    await dragSlider(figure.getByRole("slider"), index / 3, by);
+    await expectAt(page, index);
+  }
 });
 
 test("autoplay visits every stop once, and ends at the last", async ({ page }) => {
@@ -98,6 +105,14 @@ test("a reader's fault leaves the story, and the way back leads to the same stop
   await expectAt(page, 2);
   await expect(button(page, "Next")).toBeFocused();
   await expect(figure.getByRole("alert")).toHaveCount(0);
+  expect(await link()).toBe(before);
+  // So do Undo, after a single fault, and a click.
+  await figure.evaluate((it) => it.intervene({ crash: { node: 1 } }));
+  await button(page, "Undo").click();
+  await expectAt(page, 2);
+  await figure.evaluate((it) => it.intervene({ crash: { node: 1 } }));
+  await button(page, "Back to the story").click();
+  await expectAt(page, 2);
   expect(await link()).toBe(before);
 });
 
