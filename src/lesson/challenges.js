@@ -1,5 +1,6 @@
 // The challenges of a lesson: the reader sets a run up, breaks it, and hands the run in as a link.
 
+import { writeGoalLine } from "./goal-line.ts";
 import { AHEAD_STEPS, explain, judge } from "./goals.js";
 import { progress } from "./progress.js";
 import { linkedVariant, loadVariant } from "./variant.js";
@@ -32,13 +33,22 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
     const verdict = await (await figure.ready()).borrow((cluster, step) => judge(cluster, goals, step + ahead));
     // What was found in a run that another one has replaced meanwhile says nothing of it.
     if (!isActive(challenge)) return undefined;
-    mark(challenge, verdict);
-    return { ...verdict, text: explain(goals, verdict, document.documentElement.lang) };
+    const found = { ...verdict, text: explain(goals, verdict, document.documentElement.lang) };
+    mark(challenge, found);
+    return found;
   }
 
-  function mark(challenge, { reached, broken }) {
+  // Where Next milestone leads after the last milestone (`src/embed/milestone.ts`).
+  figure[Symbol.for("lamplight.goal")] = async (cluster, step) => {
+    if (!active || !isActive(active)) return undefined;
+    const { reached, broken } = await judge(cluster, JSON.parse(active.dataset.goals), step + AHEAD_STEPS);
+    return [...reached, broken?.step].find((at) => at > step);
+  };
+
+  function mark(challenge, { reached, broken, solvedAt, text }) {
     challenge.querySelectorAll(".goals li").forEach((goal, at) => goal.classList.toggle("reached", at < reached.length));
     challenge.querySelectorAll(".rules li").forEach((rule, at) => rule.classList.toggle("broken", at === broken?.rule));
+    writeGoalLine(challenge, solvedAt === undefined ? "" : text);
   }
 
   async function solve(challenge, text) {
@@ -129,6 +139,7 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
         await figure.seek(found.solvedAt);
         await solve(challenge, (told = found.text));
       } else if (found) verdict.textContent = found.text;
+      verdict.scrollIntoView({ block: "nearest" });
     });
     act("copy").addEventListener("click", async () => {
       const field = part(challenge, ".hand input");

@@ -36,9 +36,10 @@ function lesson() {
   const figure = document.querySelector("lamplight-cluster");
   const aside = figure.closest("aside");
   const site = figure.getAttribute("site");
-  // On a narrow screen the cluster covers the upper two thirds.
-  const isStacked = matchMedia("(max-width: 60rem)");
-  const showViews = views(figure, aside.querySelector(".tabs"), isStacked);
+  const isNarrow = matchMedia("(max-width: 60rem)");
+  // On a narrow screen the cluster covers the upper two thirds, unless the screen is low as well.
+  const isStacked = matchMedia("(width <= 34rem), (width <= 60rem) and (height > 30rem)");
+  const panels = views(figure, aside.querySelector(".tabs"), isNarrow);
   const comparison = new Comparison(figure, aside);
   const questions = predictions(article, () => writeWalk());
   const places = [...document.querySelectorAll(".place")];
@@ -61,6 +62,14 @@ function lesson() {
 
   const runOf = ({ scenario, seed, settings }) => `${scenario} ${seed ?? ""} ${settings ?? ""}`;
 
+  /** The step from which the way to a place is played, in the lesson's own run or in the one beside it. */
+  function startOf(at, step, isMain) {
+    const { from, change, start = 0 } = places[at].dataset;
+    const before = change ? undefined : places[at - 1]?.dataset;
+    const leadIn = Math.max(Number(start), step - LEAD_IN_STEPS);
+    return Math.min(step, Number(from ?? (isMain ? before : JSON.parse(before?.beside ?? "null"))?.step ?? leadIn));
+  }
+
   /** Brings the run to a place; only the last of those that were wished meanwhile. The way from the place before is played. */
   function show(at, isReplay = false) {
     const place = places[at];
@@ -75,10 +84,9 @@ function lesson() {
       await open(place.dataset);
       await comparison.moveTo(Number(place.dataset.step), async (leader, step) => {
         (await leader.ready()).featured = place.dataset.message && { step, message: Number(place.dataset.message) };
-        const before = place.dataset.change ? undefined : places[at - 1]?.dataset;
-        const leadIn = Math.min(step, Math.max(Number(place.dataset.start ?? 0), step - LEAD_IN_STEPS));
-        const from = place.dataset.from ?? (leader === figure ? before : JSON.parse(before?.beside ?? "null"))?.step ?? leadIn;
-        if (isReplay || (isNext && (!before || place.dataset.from))) await leader.seek(Math.min(step, Number(from)));
+        const from = startOf(at, step, leader === figure);
+        if (current === at) replay.disabled = from === step;
+        if (isReplay || (isNext && (place.dataset.change || place.dataset.from))) await leader.seek(from);
         await comparison.caughtUp();
         if (isNext) aside.classList.remove("switching");
         await (isNext && current === at ? (await leader.ready()).playTo(step, Boolean(place.dataset.beside)) : leader.seek(step));
@@ -140,7 +148,7 @@ function lesson() {
     figure.setAttribute("site", isChallenge ? `${site}?${new URLSearchParams({ challenge: `${id}#${data.number}`, ...(data.variant && { variant: data.variant }) })}` : site);
     figure.setAttribute("point", (pointed = data.point ?? ""));
     figure.setAttribute("controls", data.beside ? "transport" : "faults");
-    showViews(data.views, isChallenge || (captions !== "off" && !data.beside));
+    panels.show(data.views, isChallenge || (captions !== "off" && !data.beside));
     aside.querySelector(".changed").textContent = data.change ?? "";
     await comparison.open(beside, data.parts);
     if (run !== shown) loadRun(figure, data);
@@ -156,14 +164,16 @@ function lesson() {
     isTouched = is;
     touched.hidden = !is;
     aside.classList.toggle("has-controls", is);
+    // Two runs side by side have no room for a sentence, and take no interventions.
+    if (is && !aside.matches(".comparing")) panels.narrate();
     if (!is) aside.classList.remove("changed-run");
     if (hadFocus) (is ? toLesson : next.disabled ? back : next).focus({ preventScroll: true });
   }
 
   shown = runOf(Object.fromEntries(["scenario", "seed", "settings"].map((name) => [name, figure.getAttribute(name)])));
-  figure.addEventListener("intervention", () => {
-    setTouched(true);
-    aside.classList.add("changed-run");
+  figure.addEventListener("intervention", () => setTouched(true));
+  figure.addEventListener("step", async () => {
+    if (isTouched) aside.classList.toggle("changed-run", (await figure.ready()).isChanged);
   });
   toLesson.addEventListener("click", () => show(Math.max(0, current)));
   explore.addEventListener("click", () =>
@@ -209,7 +219,7 @@ function lesson() {
     const action = by > 0 && nextAction();
     if (teacher.isOn()) teacher.turn(by);
     else if (by > 0 && scroller.showRest(stops[stop])) return;
-    else if (by > 0 && isStacked.matches && stops[stop].kind === "place" && !aside.dataset.moving && comparison.showUnseen()) return;
+    else if (by > 0 && isNarrow.matches && stops[stop].kind === "place" && !aside.dataset.moving && comparison.showUnseen()) return;
     else if (action === "start") start(stops[stop].last);
     else if (action === "onward") onward.click();
     // A prediction that has been answered is not worth a stop.

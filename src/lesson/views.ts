@@ -8,30 +8,49 @@ type Views = { view: string; title: string }[];
 /** A narrower window has no room for a panel beside the picture (`styles/lesson.css`). */
 const TABS_QUERY = "(max-width: 75rem)";
 
-/** Returns the function that shows a step's views. `hasCaption` says whether the narration of the current step goes with the stage. */
-export function views(figure: HTMLElement, tabs: HTMLElement, isNarrow: MediaQueryList): (json: string, hasCaption: boolean) => void {
+/** In a lower window, the reader's controls leave too little room for the picture's nodes. */
+const LOW_QUERY = "(max-height: 30rem)";
+
+export interface ViewChooser {
+  /** Shows a step's views. `hasCaption` says whether the narration of the current step goes with the stage. */
+  show(json: string, hasCaption: boolean): void;
+  /** Adds the narration until the next `show`, because the lesson's text does not describe what the reader does. */
+  narrate(): void;
+}
+
+export function views(figure: HTMLElement, tabs: HTMLElement, isNarrow: MediaQueryList): ViewChooser {
   const needsTabs = matchMedia(TABS_QUERY);
+  const isLow = matchMedia(LOW_QUERY);
   let all: Views = [];
   let chosen = 0;
   let caption = true;
+  let isReadersRun = false;
 
   function write() {
     const hasTabs = needsTabs.matches && all.length > 1;
     const shown = (hasTabs ? all.slice(chosen, chosen + 1) : all).map(({ view }) => view);
-    figure.setAttribute("views", [...shown, ...(caption && (shown.includes("stage") || !isNarrow.matches) ? ["sentence"] : [])].join(" "));
+    const hasSentence = isReadersRun || (caption && (shown.includes("stage") || !isNarrow.matches));
+    figure.setAttribute("views", [...shown, ...(hasSentence ? ["sentence"] : [])].join(" "));
+    figure.setAttribute("drawing", isReadersRun && isLow.matches ? "auto" : "picture");
     figure.classList.toggle("has-panels", shown.includes("stage") && shown.length > 1);
     tabs.hidden = !hasTabs;
     for (const [at, tab] of [...tabs.children].entries()) tab.ariaPressed = String(at === chosen);
   }
 
-  for (const query of [isNarrow, needsTabs]) query.addEventListener("change", write);
-  return (json, hasCaption) => {
-    [all, chosen, caption] = [JSON.parse(json), 0, hasCaption];
-    const choose = (at: number) => () => {
-      chosen = at;
-      write();
-    };
-    tabs.replaceChildren(...all.map(({ title }, at) => html("button", { type: "button", onclick: choose(at) }, title)));
+  for (const query of [isNarrow, needsTabs, isLow]) query.addEventListener("change", write);
+  const choose = (at: number) => () => {
+    chosen = at;
     write();
+  };
+  return {
+    show(json, hasCaption) {
+      [all, chosen, caption, isReadersRun] = [JSON.parse(json), 0, hasCaption, false];
+      tabs.replaceChildren(...all.map(({ title }, at) => html("button", { type: "button", onclick: choose(at) }, title)));
+      write();
+    },
+    narrate() {
+      isReadersRun = true;
+      write();
+    },
   };
 }

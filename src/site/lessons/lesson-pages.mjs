@@ -41,6 +41,7 @@ export const say = speaker({
   challenge: ["Challenge", "挑战"],
   goal: ["Goal", "目标"],
   goals: ["Goals, in this order", "目标（按顺序）"],
+  rule: ["Rule", "规则"],
   rules: ["Rules", "规则"],
   reached: ["reached", "已达成"],
   broken: ["broken", "已违反"],
@@ -296,9 +297,10 @@ ${text}<p class="source">${escape(say(lang, "source", head.source))}</p>
 <nav class="near" aria-label="${escape(say(lang, "lessons"))}">${links}</nav>
 </article>
 <aside id="figure">
+<p class="goal-line" ${words("goal", "rule")}></p>
 <lamplight-cluster class="main" ${attributes} drawing="picture" controls="faults" lang="${tag(lang)}" site="${up}../">${inline}</lamplight-cluster>
 <div class="tabs" role="group" aria-label="${escape(say(lang, "panels"))}" hidden></div>
-<p class="touched" hidden><span>${escape(say(lang, "touched"))}</span> <button type="button">${escape(say(lang, "return"))}</button></p>
+<p class="touched" hidden><span>${escape(say(lang, "touched"))}</span> <strong class="success"></strong> <button type="button">${escape(say(lang, "return"))}</button></p>
 <div class="walk" role="group" aria-label="${escape(say(lang, "places"))}" hidden>
 <button type="button" data-walk="back">${escape(say(lang, "back"))}</button>
 <button type="button" data-walk="replay" title="${escape(say(lang, "replay"))}" aria-label="${escape(say(lang, "replay"))}">↺</button>

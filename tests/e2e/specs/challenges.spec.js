@@ -115,6 +115,10 @@ test("a failed attempt is told which goal it missed, and reached goals are ticke
   await challenge.getByRole("button", { name: "Check my run" }).click();
   await expect(challenge.locator(".verdict")).toContainText(/reaches goal 1 at step \d+, but not the next one: Later, there is no leader/);
   await expect(challenge.locator(".hand")).toBeHidden();
+  await challenge.getByText("For coursework").click();
+  await expect(challenge.getByLabel("Your name or number")).toBeVisible();
+  await challenge.getByRole("button", { name: "Start the challenge again" }).click();
+  await expect(challenge.locator(".goals li.reached")).toHaveCount(0);
 });
 
 test("cuts add up, and a partition can be drawn", async ({ page }) => {

@@ -96,4 +96,6 @@ test("on a phone, Next shows both runs of a comparison before it goes on", async
     await button(page, "Next").click();
     await expect(page.locator(".place.current")).toHaveId(id);
   }
+  await page.locator(".run-labels label:not(:has(:checked))").click();
+  expect(await shown()).toBe(first);
 });

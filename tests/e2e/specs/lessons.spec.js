@@ -357,7 +357,7 @@ test("the teacher shows one thing at a time, asks for hands, and reads notes", a
   await expect(note).toBeHidden();
   await page.keyboard.press("n");
   await expect(note).toBeVisible();
-  await page.keyboard.press("n");
+  await page.getByRole("button", { name: "Notes" }).click();
   await expect(note).toBeHidden();
   const predict = page.locator(".predict.on");
   while (!(await predict.count())) await page.keyboard.press("PageDown");

@@ -88,7 +88,8 @@ test("the controls are one Tab away, and a prediction hides the narration but no
   await page.locator(".place:has(+ #predict-1) .show").click();
   await expect(page.locator("#predict-1").getByText("The lesson continues")).toBeVisible();
   for (const part of ["[part=sentence]", ".near"]) await expect(page.locator(part)).toBeHidden();
-  await page.locator("#predict-1 summary").first().click();
+  expect(await page.locator("[part=sentence]").evaluate((one) => getComputedStyle(one, "::before").content)).toContain("after your prediction");
+  await button(page.locator("#predict-1"), "Skip this question").click();
   await expect(page.locator("[part=sentence]")).toBeVisible();
 });
 
