@@ -16,6 +16,7 @@ mod halves;
 pub(super) mod insets;
 mod key;
 mod lanes;
+mod long_wall;
 mod machine;
 mod messages;
 mod offstage;
@@ -194,7 +195,9 @@ impl Composed {
             composed.parts.iter_mut().for_each(machine::remove_side_tag);
             sheet.has_side_tags = false;
         } else {
-            composed.zones.extend(composed.side_marks());
+            let marks = composed.side_marks();
+            sheet.has_side_tags |= !marks.is_empty();
+            composed.zones.extend(marks);
         }
         let queued = composed.queued(traffic, &frame.stage);
         composed.messages =

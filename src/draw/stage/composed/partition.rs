@@ -36,6 +36,13 @@ pub(super) fn side_band(machine: Area, side: usize) -> Item {
     if side.is_multiple_of(2) { band.fill(Paint::Ink).opacity(0.8) } else { band.stroke(Paint::Ink, 1.2) }
 }
 
+/// The same at the start of a table's row, which has no border.
+pub(super) fn side_bar(row: Area, side: usize) -> Item {
+    let row = Rect::of(row).inset(0.0, 1.0);
+    side_box(Rect::new(row.x - BAND_WIDTH - 2.0, row.y, BAND_WIDTH + 1.0, row.height).item(2.0), side)
+        .class("side-band")
+}
+
 pub(super) fn side_ink(side: usize) -> Paint {
     if side.is_multiple_of(2) { Paint::Paper } else { Paint::Ink }
 }

@@ -3,29 +3,23 @@
 
 use super::Composed;
 use super::arrows::arrowhead;
-use super::border;
-use super::partition::{Sides, side_band};
+use super::partition::{Sides, side_band, side_bar};
 use super::polyline::{crossing, direction, dot, heading, legs, length, midway, moved, prefix, right_of};
-use super::rect::Rect;
 use super::routes::Route;
 use crate::area::Area;
 use crate::list::Item;
 use crate::model::{Cut, Stage};
 use crate::palette::Paint;
-use crate::path::{Path, Point, distance, lerp};
+use crate::path::{Path, Point, distance};
 use crate::sim::Address;
-use crate::turn;
 
 /// More short walls than this would hide the picture.
 const SHORT_WALLS_MAX: usize = 24;
 /// A long wall is fitted to this many links at most.
-const LINKS_MAX: usize = 64;
-/// Among more parts than this, a wall does not bend.
-const OBSTACLES_MAX: usize = 48;
-const THICKNESS: f64 = 7.0;
+pub(super) const LINKS_MAX: usize = 64;
+pub(super) const THICKNESS: f64 = 7.0;
 /// How far a wall reaches beyond the links that it blocks.
-const OVERHANG: f64 = 13.0;
-const ANGLES: u8 = 48;
+pub(super) const OVERHANG: f64 = 13.0;
 /// Where a short wall is tried along its link.
 const PLACES: [f64; 7] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
 /// Among more nodes, a short wall cannot avoid the other links.
@@ -88,8 +82,7 @@ impl Composed {
         let is_between_nodes = |cut: &&Cut| cut.from.node().and(cut.to.node()).is_some();
         let long = sides.two().and_then(|sides| {
             let links = self.links_of(stage.cuts.iter().filter(is_between_nodes));
-            let sides = sides.map(|side| side.iter().filter_map(|at| self.place(*at)).collect::<Vec<_>>());
-            let line = self.straight_wall(&sides, &links).or_else(|| self.bent_wall(&sides, &links))?;
+            let line = self.long_wall(sides, &links)?;
             Some(Wall { cut: links.first()?.0, line, link: None })
         });
         let others = self.links_of(stage.cuts.iter().filter(|cut| !sides.exist() || !is_between_nodes(cut)));
@@ -127,7 +120,9 @@ impl Composed {
             [address] => Some((*address, machine.area)),
             _ => None,
         });
-        alone.filter_map(band).collect()
+        let bar = |(address, area): &(Address, Area)| Some(side_bar(*area, self.sides.index(*address)?));
+        let rows = self.rows.iter().filter(|(address, _)| self.place(*address).is_none());
+        alone.filter_map(band).chain(rows.filter_map(bar)).collect()
     }
 
     /// The paths of cut links. Machines that share a card also share a path.
@@ -144,54 +139,8 @@ impl Composed {
         links
     }
 
-    fn is_open_space(&self, point: Point) -> bool {
+    pub(super) fn is_open_space(&self, point: Point) -> bool {
         self.routes.obstacles().iter().all(|area| area.gap(Area::circle(point, 0.0)) > 1.0)
-    }
-
-    /// The line with the widest margin between two sides, if it blocks all their links.
-    fn straight_wall(&self, [near, far]: &[Vec<Area>; 2], links: &[(Cut, Route)]) -> Option<Route> {
-        near.first().and(far.first())?;
-        let margin = |normal: &Point| -extent(far, (-normal.0, -normal.1)) - extent(near, *normal);
-        let normals = (0..ANGLES).map(|at| turn::at((0.0, 0.0), 1.0, f64::from(at) / f64::from(ANGLES)));
-        let normal =
-            normals.max_by(|a, b| margin(a).total_cmp(&margin(b))).filter(|it| margin(it) >= THICKNESS)?;
-        let foot = moved((0.0, 0.0), normal, extent(near, normal) + margin(&normal) / 2.0);
-        let along = right_of(normal);
-        let line = [-1.0, 1.0].map(|sign| moved(foot, along, sign * (self.size.0 + self.size.1)));
-        let crossed = links.iter().map(|(_, route)| Some(dot(midway(route, crossing(route, line)?), along)));
-        let mut crossed: Vec<f64> = crossed.collect::<Option<_>>()?;
-        if links.len() > LINKS_MAX {
-            crossed.extend(near.iter().chain(far).map(|area| dot(area.centre, along)));
-        }
-        let from = crossed.iter().copied().reduce(f64::min)? - OVERHANG - 6.0;
-        let to = crossed.iter().copied().reduce(f64::max)? + OVERHANG + 6.0;
-        // An upright wall is as high as the machines, so that no way seems to lead around it.
-        let machines = [near.as_slice(), far].concat();
-        let whole = [from.min(-extent(&machines, (-along.0, -along.1))), to.max(extent(&machines, along))];
-        let spans = (along.0.abs() < 0.01).then_some(whole).into_iter().chain([[from, to]]);
-        let is_visible = |[start, end]: &[Point; 2]| {
-            (1..12).all(|at| self.is_open_space(lerp(*start, *end, f64::from(at) / 12.0)))
-        };
-        spans.map(|span| span.map(|by| moved(foot, along, by))).find(is_visible).map(Route::from)
-    }
-
-    /// The border between two sides, if it is one line that blocks all their links. It goes around the picture's other parts.
-    fn bent_wall(&self, [near, far]: &[Vec<Area>; 2], links: &[(Cut, Route)]) -> Option<Route> {
-        let obstacles = Some(self.routes.obstacles()).filter(|all| all.len() <= OBSTACLES_MAX)?;
-        let gap = |side: &[Area], part: &Area| side.iter().map(|it| it.gap(*part)).fold(f64::MAX, f64::min);
-        let others = obstacles.iter().filter(|part| gap(near, part).min(gap(far, part)) > 0.0);
-        let (nearer, farther): (Vec<Area>, Vec<Area>) =
-            others.partition(|part| gap(near, part) < gap(far, part));
-        let sides = [[near.clone(), nearer].concat(), [far.clone(), farther].concat()];
-
-        let waypoints = links.iter().flat_map(|(_, route)| route).map(|point| Area::circle(*point, 0.0));
-        let all: Vec<Area> = sides.iter().flatten().copied().chain(waypoints).collect();
-        let [left, top, right, bottom] = super::routes::SIDES.map(|side| extent(&all, side));
-        let bounds = Rect::new(-left, -top, left + right, top + bottom).inset(-THICKNESS, -THICKNESS);
-        let line = border::between(&sides[0], &sides[1], bounds)?;
-        let is_blocked =
-            |route: &Route| legs(&line).any(|(start, end)| crossing(route, [start, end]).is_some());
-        links.iter().all(|(_, route)| is_blocked(route)).then_some(line)
     }
 
     /// A partition stops neither clients nor messages within a side, so its wall opens where those pass.
@@ -226,14 +175,4 @@ impl Cut {
     pub(super) fn blocks(self, from: Address, to: Address) -> bool {
         (self.from, self.to) == (from, to) || (self.both_ways && (self.to, self.from) == (from, to))
     }
-}
-
-/// How far some machines reach in a direction.
-fn extent(machines: &[Area], direction: Point) -> f64 {
-    let reach = |Area { centre, half, corner }: &Area| {
-        dot(*centre, direction)
-            + corner
-            + dot((half.0 - corner, half.1 - corner), (direction.0.abs(), direction.1.abs()))
-    };
-    machines.iter().map(reach).fold(f64::NEG_INFINITY, f64::max)
 }

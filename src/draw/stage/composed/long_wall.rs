@@ -1,0 +1,113 @@
+//! The one line that separates the two sides of a partition.
+
+use super::polyline::{crossing, dot, legs, length, midway, moved, point_at, right_of};
+use super::rect::Rect;
+use super::routes::{Route, SIDES};
+use super::walls::{LINKS_MAX, OVERHANG, THICKNESS};
+use super::{Composed, border};
+use crate::area::Area;
+use crate::model::Cut;
+use crate::path::{Point, lerp};
+use crate::sim::Address;
+use crate::turn;
+
+const ANGLES: u8 = 48;
+/// Among more nodes or parts than this, a wall does not bend.
+const NODES_MAX: usize = 7;
+const OBSTACLES_MAX: usize = 48;
+/// The distance between the points of a link that a bent wall avoids.
+const SAMPLE_GAP: f64 = 14.0;
+
+impl Composed {
+    /// A wall across a link within one side would seem to cut that too, so such a wall is the last choice.
+    pub(super) fn long_wall(&self, sides: [&[Address]; 2], links: &[(Cut, Route)]) -> Option<Route> {
+        let machines = sides.map(|side| side.iter().filter_map(|at| self.place(*at)).collect::<Vec<_>>());
+        let straight = self.straight_wall(&machines, links);
+        if sides.iter().map(|side| side.len()).sum::<usize>() > NODES_MAX {
+            return straight;
+        }
+        let within = sides.map(|side| self.routes_within(side));
+        let is_clear = |line: &Route| !within.iter().flatten().any(|route| blocks(line, route));
+        let bent = || self.bent_wall(&machines, &within, links).filter(is_clear);
+        straight.clone().filter(is_clear).or_else(bent).or(straight)
+    }
+
+    fn routes_within(&self, side: &[Address]) -> Vec<Route> {
+        let pairs =
+            side.iter().flat_map(|from| side.iter().filter(move |to| from < *to).map(move |to| (*from, *to)));
+        let is_drawn = |(from, to): &(Address, Address)| self.ends(*from, *to).is_some_and(|(a, b)| a != b);
+        pairs.filter(is_drawn).filter_map(|(from, to)| self.route(from, to)).collect()
+    }
+
+    /// The line with the widest margin between two sides, if it blocks all their links.
+    fn straight_wall(&self, [near, far]: &[Vec<Area>; 2], links: &[(Cut, Route)]) -> Option<Route> {
+        near.first().and(far.first())?;
+        let margin = |normal: &Point| -extent(far, (-normal.0, -normal.1)) - extent(near, *normal);
+        let normals = (0..ANGLES).map(|at| turn::at((0.0, 0.0), 1.0, f64::from(at) / f64::from(ANGLES)));
+        let normal =
+            normals.max_by(|a, b| margin(a).total_cmp(&margin(b))).filter(|it| margin(it) >= THICKNESS)?;
+        let foot = moved((0.0, 0.0), normal, extent(near, normal) + margin(&normal) / 2.0);
+        let along = right_of(normal);
+        let line = [-1.0, 1.0].map(|sign| moved(foot, along, sign * (self.size.0 + self.size.1)));
+        let crossed = links.iter().map(|(_, route)| Some(dot(midway(route, crossing(route, line)?), along)));
+        let mut crossed: Vec<f64> = crossed.collect::<Option<_>>()?;
+        if links.len() > LINKS_MAX {
+            crossed.extend(near.iter().chain(far).map(|area| dot(area.centre, along)));
+        }
+        let from = crossed.iter().copied().reduce(f64::min)? - OVERHANG - 6.0;
+        let to = crossed.iter().copied().reduce(f64::max)? + OVERHANG + 6.0;
+        // An upright or level wall is as long as the machines, so that no way seems to lead around it.
+        let machines = [near.as_slice(), far].concat();
+        let whole = [from.min(-extent(&machines, (-along.0, -along.1))), to.max(extent(&machines, along))];
+        let spans =
+            (along.0.abs().min(along.1.abs()) < 0.01).then_some(whole).into_iter().chain([[from, to]]);
+        let is_visible = |[start, end]: &[Point; 2]| {
+            (1..12).all(|at| self.is_open_space(lerp(*start, *end, f64::from(at) / 12.0)))
+        };
+        spans.map(|span| span.map(|by| moved(foot, along, by))).find(is_visible).map(Route::from)
+    }
+
+    /// The border between two sides, if it is one line that blocks all their links. It goes around the picture's other parts.
+    fn bent_wall(
+        &self,
+        [near, far]: &[Vec<Area>; 2],
+        within: &[Vec<Route>; 2],
+        links: &[(Cut, Route)],
+    ) -> Option<Route> {
+        near.first().and(far.first())?;
+        let obstacles = Some(self.routes.obstacles()).filter(|all| all.len() <= OBSTACLES_MAX)?;
+        let gap = |side: &[Area], part: &Area| side.iter().map(|it| it.gap(*part)).fold(f64::MAX, f64::min);
+        let others = obstacles.iter().filter(|part| gap(near, part).min(gap(far, part)) > 0.0);
+        let (nearer, farther): (Vec<Area>, Vec<Area>) =
+            others.partition(|part| gap(near, part) < gap(far, part));
+        let [near_links, far_links] =
+            within.each_ref().map(|routes| routes.iter().flat_map(samples).collect());
+        let sides = [[near.clone(), nearer, near_links].concat(), [far.clone(), farther, far_links].concat()];
+
+        let waypoints = links.iter().flat_map(|(_, route)| route).map(|point| Area::circle(*point, 0.0));
+        let all: Vec<Area> = sides.iter().flatten().copied().chain(waypoints).collect();
+        let [left, top, right, bottom] = SIDES.map(|side| extent(&all, side));
+        let bounds = Rect::new(-left, -top, left + right, top + bottom).inset(-THICKNESS, -THICKNESS);
+        let line = border::between(&sides[0], &sides[1], bounds)?;
+        links.iter().all(|(_, route)| blocks(&line, route)).then_some(line)
+    }
+}
+
+fn blocks(wall: &[Point], route: &[Point]) -> bool {
+    legs(wall).any(|(start, end)| crossing(route, [start, end]).is_some())
+}
+
+fn samples(route: &Route) -> impl Iterator<Item = Area> {
+    let count = (length(route) / SAMPLE_GAP) as u32;
+    (0..=count).map(|at| Area::circle(point_at(route, SAMPLE_GAP * f64::from(at)), THICKNESS))
+}
+
+/// How far some machines reach in a direction.
+fn extent(machines: &[Area], direction: Point) -> f64 {
+    let reach = |Area { centre, half, corner }: &Area| {
+        dot(*centre, direction)
+            + corner
+            + dot((half.0 - corner, half.1 - corner), (direction.0.abs(), direction.1.abs()))
+    };
+    machines.iter().map(reach).fold(f64::NEG_INFINITY, f64::max)
+}
