@@ -10,6 +10,8 @@ use crate::pictures::random_action;
 use crate::{open, scenarios, soak};
 
 const PRESSES: u32 = 30;
+/// Close to where the monkey starts, so that it acts before, at and after the point.
+const POINT: u32 = 24;
 const FRAME_US: u64 = 100_000;
 /// One press of Next ends within this many frames.
 const FRAMES_MAX: u32 = 2_000;
@@ -43,7 +45,14 @@ fn watch(bench: Box<dyn Workbench>, glides: bool) -> Player {
     let mut player = Player::new(bench);
     player.set_beats(Some(Lang::En));
     player.set_glides(glides);
+    set_point(&mut player);
     player
+}
+
+/// As the page does: a scenario leads to its point unless the reader has intervened before it.
+fn set_point(player: &mut Player) {
+    let is_intact = player.bench().deeds(Lang::En).iter().all(|deed| deed.step > POINT);
+    player.apply(Command::Point(is_intact.then_some(POINT)), Lang::En).unwrap();
 }
 
 fn shot(player: &Player) -> Option<Shot> {
@@ -165,6 +174,7 @@ impl Monkey {
         if self.stream.between(0, 2) == 0 {
             self.note("Undo");
             self.apply(Command::Undo(step));
+            set_point(&mut self.player);
             let deeds = self.player.bench().deeds(Lang::En);
             assert!(deeds.iter().all(|deed| deed.step < step), "{} Undo keeps the intervention", self.log);
         }

@@ -16,7 +16,7 @@ const PERIODIC_MIN: u32 = 3;
 pub(super) enum Outlook {
     /// Something new happens later, or the run ends.
     Changes,
-    /// Clients keep getting responses, and nothing else happens.
+    /// Clients keep getting responses.
     Serves,
     Repeats,
 }
@@ -47,8 +47,11 @@ pub(super) fn end_of_news(log: &Log, beats: &[Beat]) -> usize {
     beats.iter().filter(|beat| beat.topic != Topic::FastForward).rfind(has_news).map_or(0, |beat| beat.end)
 }
 
-/// Runs a copy of the run beyond the log. `quiet` is the log's [`end_of_news`].
+/// Unless clients are served, this runs a copy of the run beyond the log. `quiet` is the log's [`end_of_news`].
 pub(super) fn outlook(bench: &dyn Workbench, log: &Log, quiet: usize) -> Outlook {
+    if log.events.iter().skip(quiet).any(|event| event.is_served) {
+        return Outlook::Serves;
+    }
     let end = log.cursor_after(log.events.len());
     let Some(steps) = bench.unscripted_steps(log.from..end.saturating_add(LOOKAHEAD_STEPS)) else {
         return Outlook::Changes;
@@ -60,10 +63,9 @@ pub(super) fn outlook(bench: &dyn Workbench, log: &Log, quiet: usize) -> Outlook
         let is_new_kind = step.flags.is_violation() || !known.contains(&step.kind);
         step.flags.is_intervention() || (step.flags.is_worth_a_stop() && is_new_kind)
     };
-    let quiet_cursor = log.cursor_after(quiet);
     if later.iter().any(is_news) {
         Outlook::Changes
-    } else if steps.iter().any(|step| step.index >= quiet_cursor && step.flags.is_done()) {
+    } else if later.iter().any(|step| step.flags.is_done()) {
         Outlook::Serves
     } else {
         Outlook::Repeats
