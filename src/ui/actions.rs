@@ -63,7 +63,7 @@ pub(crate) fn menu(
 }
 
 /// Shortens the menu of a party or message for Watch. The panel that *Details* opens has the whole one.
-pub(crate) fn shorten(subject: Subject, items: &mut Vec<Item>, stage: &Stage, lang: Lang) {
+pub(crate) fn shorten(subject: Subject, items: &mut Vec<Item>, lang: Lang) {
     use Intervention as I;
     if !matches!(subject, Subject::Party(_) | Subject::Message(_)) {
         return;
@@ -80,19 +80,11 @@ pub(crate) fn shorten(subject: Subject, items: &mut Vec<Item>, stage: &Stage, la
                 | I::Drop { .. }
                 | I::Duplicate { .. }
                 | I::Release { .. }
+                | I::Operation { .. }
         ),
-        ask => matches!(ask, Ask::Dialog(Dialog::Command(_))),
+        ask => matches!(ask, Ask::Dialog(Dialog::Command(_) | Dialog::Operation(_))),
     });
-    if matches!(subject, Subject::Party(Address::Node(_))) {
-        items.extend(send_item(stage, lang));
-    }
     items.push(Item::new(word!(lang, "Details", "详情"), Ask::Details).apart());
-}
-
-fn send_item(stage: &Stage, lang: Lang) -> Option<Item> {
-    let has_client = stage.parties.iter().any(|party| party.address.node().is_none());
-    has_client
-        .then(|| Item::new(word!(lang, "Send a command …", "发送命令……"), Ask::Dialog(Dialog::Command(0))))
 }
 
 fn crash_items(stage: &Stage, lang: Lang) -> Vec<Item> {
@@ -125,7 +117,12 @@ fn fault_items(stage: &Stage, lang: Lang) -> Vec<Item> {
     if !stage.cuts.is_empty() {
         items.push(Item::new(word!(lang, "Heal the network", "恢复网络"), act(Intervention::Heal)));
     }
-    items.extend(send_item(stage, lang));
+    if stage.parties.iter().any(|party| party.address.node().is_none()) {
+        items.push(Item::new(word!(lang, "Send a command …", "发送命令……"), Ask::Dialog(Dialog::Command(0))));
+    }
+    items.push(
+        Item::new(word!(lang, "Your interventions …", "你的干预……"), Ask::Dialog(Dialog::Deeds)).apart(),
+    );
     items
 }
 
@@ -182,10 +179,16 @@ fn node_items(node: NodeId, party: &Party, stage: &Stage, known: &Known, lang: L
     if !stage.cuts.is_empty() {
         items.push(Item::new(word!(lang, "Heal the network", "恢复网络"), act(Intervention::Heal)));
     }
-    if party.up && !known.prompts.is_empty() {
-        let ask = Ask::Dialog(Dialog::Operation(node.0));
-        items.push(Item::new(word!(lang, "Operator command …", "运维命令……"), ask).apart());
-    }
+    let ready = known.operations.iter().map(|(receiver, prompt)| {
+        Item::new(
+            &prompt.label,
+            act(Intervention::Operation { node: *receiver, operation: prompt.example.clone() }),
+        )
+    });
+    let typed = (party.up && !known.prompts.is_empty()).then(|| {
+        Item::new(word!(lang, "Operator command …", "运维命令……"), Ask::Dialog(Dialog::Operation(node.0)))
+    });
+    items.extend(ready.chain(typed).enumerate().map(|(at, item)| if at == 0 { item.apart() } else { item }));
     items.push(
         Item::new(word!(lang, "Adjust its clock …", "调整时钟……"), Ask::Dialog(Dialog::Clock(node.0)))
             .apart(),

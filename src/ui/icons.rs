@@ -27,6 +27,7 @@ pub(crate) enum Icon {
     Plus,
     Follow,
     Reset,
+    Undo,
     Below,
     More,
 }
@@ -56,6 +57,7 @@ pub(crate) fn icon(icon: Icon) -> Html {
             "M5 8.500V4a1 1 0 0 1 2 0v3.500-5a1 1 0 0 1 2 0v5-4a1 1 0 0 1 2 0v6c0 3-1.500 4.500-3.800 4.500-2 0-2.900-.900-3.700-2.500L2.300 9.300c-.6-1.300.8-2.200 1.600-1.200L5 9.500",
             false,
         ),
+        Icon::Undo => ("M5.5 3 2.5 6l3 3M2.5 6h7a3.5 3.5 0 0 1 0 7H7", false),
         Icon::Close => ("m4 4 8 8m0-8-8 8", false),
         Icon::Minus => ("M3.500 8h9", false),
         Icon::Plus => ("M8 3.500v9M3.500 8h9", false),

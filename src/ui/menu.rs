@@ -91,6 +91,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
             event.prevent_default();
         })
     };
+    let oncontextmenu = props.ui.on(Ask::Close).reform(|event: MouseEvent| event.prevent_default());
     let line = |item: &Item| {
         let class = classes!(item.begins_group.then_some("is-apart"), item.is_harsh.then_some("is-harsh"));
         html! {
@@ -99,7 +100,8 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     };
     html! {
         <>
-            <div class="menu-ground" onpointerdown={props.ui.on(Ask::Close)}></div>
+            // If it closed as the pointer went down, a tap would also click what lies under it.
+            <div class="menu-ground" onclick={props.ui.on(Ask::Close)} {oncontextmenu}></div>
             <div class="menu" role="menu" aria-label={props.title.clone()} ref={menu} {onkeydown}>
                 <p class="menu-title" role="presentation">{ props.title.clone() }</p>
                 { for props.items.iter().map(line) }

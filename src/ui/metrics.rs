@@ -31,16 +31,37 @@ pub(crate) struct MetricsProps {
 pub(crate) fn MetricsPanel(props: &MetricsProps) -> Html {
     let (ui, lang, metrics) = (&props.ui, props.ui.lang, &*props.metrics);
     let totals = &metrics.totals;
-    let onpointerdown = {
-        let (ui, end_us) = (ui.clone(), horizon_us(metrics.end_us));
+    let pressed_at = use_mut_ref(|| (0, 0));
+    let seek = {
+        let ui = ui.clone();
+        let pressed_at = pressed_at.clone();
+        let recorded_us = metrics.end_us;
         Callback::from(move |event: PointerEvent| {
-            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            let plot = target.and_then(|target| target.closest(".plot").ok().flatten());
-            if let Some(bounds) = plot.map(|plot| plot.get_bounding_client_rect())
-                && event.button() == 0
+            let Some(plot) = plot_of(&event).filter(|plot| plot.has_pointer_capture(event.pointer_id()))
+            else {
+                return;
+            };
+            let (x, y) = *pressed_at.borrow();
+            // The browser reports the first move of a swipe before it takes that over for scrolling.
+            if event.pointer_type() == "touch" && event.client_y().abs_diff(y) > event.client_x().abs_diff(x)
             {
-                let part = (f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0);
-                ui.play(Command::SeekTime((part.clamp(0.0, 1.0) * end_us as f64) as u64));
+                return;
+            }
+            let bounds = plot.get_bounding_client_rect();
+            let part = (f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0);
+            // Recording more would change the scale under the pointer.
+            ui.play(Command::SeekTime(((part * horizon_us(recorded_us) as f64) as u64).min(recorded_us)));
+        })
+    };
+    let onpointerdown = {
+        let seek = seek.clone();
+        Callback::from(move |event: PointerEvent| {
+            let Some(plot) = plot_of(&event).filter(|_| event.button() == 0) else { return };
+            let _ = plot.set_pointer_capture(event.pointer_id());
+            pressed_at.replace((event.client_x(), event.client_y()));
+            // A touch may yet become a swipe that scrolls the panel.
+            if event.pointer_type() != "touch" {
+                seek.emit(event);
             }
         })
     };
@@ -66,7 +87,8 @@ pub(crate) fn MetricsPanel(props: &MetricsProps) -> Html {
     let share = totals.leaderless_us as f64 * 100.0 / (totals.time_us.max(1)) as f64;
     let leaderless: Vec<f64> = metrics.buckets.iter().map(|bucket| bucket.leaderless_us as f64).collect();
     html! {
-        <div class="metrics" role="region" tabindex="0" aria-label={word!(lang, "Metrics", "指标")} {onpointerdown}>
+        <div class="metrics" role="region" tabindex="0" aria-label={word!(lang, "Metrics", "指标")}
+            {onpointerdown} onpointermove={seek.clone()} onpointerup={seek}>
             if metrics.has_clients {
                 { count(word!(lang, "Commands", "命令"), word!(lang, "Completed commands, and their rate per second of virtual time", "已完成的命令数，以及每秒的数量（按虚拟时间计）"),
                     totals.commands, |bucket| bucket.commands) }
@@ -92,6 +114,10 @@ pub(crate) fn MetricsPanel(props: &MetricsProps) -> Html {
             </button>
         </div>
     }
+}
+
+fn plot_of(event: &PointerEvent) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(".plot").ok()?
 }
 
 /// Percentiles, and for each bucket a line from its median to its 95th percentile.

@@ -101,6 +101,8 @@ impl InView {
 pub(crate) struct Known {
     /// What the client or the node can be asked for.
     pub prompts: Vec<Prompt>,
+    /// The operations that concern the node, each with the node that must receive it.
+    pub operations: Vec<(NodeId, Prompt)>,
     /// What surrounds the nodes.
     pub conditions: Conditions,
     /// What the run starts from.
@@ -284,6 +286,11 @@ impl Snapshot {
         let is_this =
             |told: &Rc<Sentence>| self.deeds.binary_search_by_key(&told.step, |deed| deed.step).is_ok();
         self.sentence.as_ref().is_some_and(is_this)
+    }
+
+    /// The reader's last intervention up to the cursor.
+    pub(crate) fn last_deed(&self) -> Option<&Deed> {
+        self.deeds.iter().rfind(|deed| deed.step <= self.figures.cursor)
     }
 
     /// Whether nothing has happened but that the nodes were started.

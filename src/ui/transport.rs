@@ -51,7 +51,8 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     let label = word!(lang, "Playback controls", "播放控制");
     html! {
         <section class="transport" aria-label={label}>
-            <Buttons ui={ui.clone()} is_playing={figures.playing} skips_routine={props.skips_routine} />
+            <Buttons ui={ui.clone()} is_playing={figures.playing} is_at_start={figures.cursor == 0 && !figures.playing}
+                is_at_end={figures.cursor == figures.recorded && !figures.playing} skips_routine={props.skips_routine} />
             <SpeedMenu ui={ui.clone()} slowdown={figures.slowdown} normal={props.normal_slowdown} />
             // On a small screen, what one can do and the panels lie further down.
             <button type="button" class="boxed to-panels" onclick={Callback::from(|_| dom::scroll_to_panels())}
@@ -93,6 +94,9 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
 struct ButtonsProps {
     ui: Ui,
     is_playing: bool,
+    is_at_start: bool,
+    /// Whether the cursor is after the last recorded step. Next records more.
+    is_at_end: bool,
     skips_routine: bool,
 }
 
@@ -101,9 +105,15 @@ struct ButtonsProps {
 fn Buttons(props: &ButtonsProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
     let button = |what: Icon, label: &'static str, keys: &'static str, ask: Ask| {
+        let is_disabled = match what {
+            Icon::First | Icon::MilestoneBack | Icon::Previous => props.is_at_start,
+            Icon::Last => props.is_at_end,
+            _ => false,
+        };
+        // A `disabled` button would lose the keyboard's focus.
         html! {
             <button type="button" class="boxed" aria-label={label} title={format!("{label} ({keys})")}
-                onclick={ui.on(ask)}>{ icon(what) }</button>
+                aria-disabled={is_disabled.then_some("true")} onclick={(!is_disabled).then(|| ui.on(ask))}>{ icon(what) }</button>
         }
     };
     let (play, play_label) = if props.is_playing {

@@ -62,8 +62,8 @@ pub(crate) fn notice(notice: &Notice, branches: &[BranchView], lang: Lang) -> St
         Notice::Deleted { name, .. } => say!(lang, "Deleted “{}”.", "“{}”已删除。", name),
         Notice::Undone { not_repeated: 0 } => word!(
             lang,
-            "Created a branch without that intervention. All later ones were replayed.",
-            "已创建不含该干预的分支。之后的干预均已重放。"
+            "Removed the intervention. The run that has it is kept as a branch.",
+            "已移除该干预。含有它的运行保留为一条分支。"
         )
         .to_owned(),
         Notice::Undone { not_repeated } => say!(

@@ -18,11 +18,13 @@ use super::ask::Ask;
 use super::session::{Failure, First, Wanted};
 use super::shared::Shared;
 use super::words;
+use crate::scene::playback::traffic::Bookmark;
 use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Lang};
 use crate::wire::{Remote, at_once};
 
 mod activity;
+mod bookmark;
 mod exports;
 mod frames;
 mod listeners;
@@ -98,6 +100,8 @@ pub struct Opening {
 enum Sequel {
     Nothing,
     Story(StoryRequest),
+    /// Watch shows this moment of a beat.
+    Beat(Bookmark),
     /// It plays in Watch, with this remark.
     Play(String),
 }
@@ -278,6 +282,10 @@ impl App {
         let is_same = matches!(
             (self.line.back(), &msg),
             (Some(Msg::Ask(Ask::Player(Command::SeekTo(_)))), Msg::Ask(Ask::Player(Command::SeekTo(_))))
+                | (
+                    Some(Msg::Ask(Ask::Player(Command::SeekTime(_)))),
+                    Msg::Ask(Ask::Player(Command::SeekTime(_)))
+                )
                 | (Some(Msg::Ask(Ask::DiagramMoved)), Msg::Ask(Ask::DiagramMoved))
                 | (Some(Msg::Resized), Msg::Resized)
         );

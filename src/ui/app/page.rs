@@ -10,6 +10,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::activity::Activity;
+use super::bookmark::requested_bookmark;
 use super::story::requested_story;
 use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
@@ -214,6 +215,8 @@ impl Page {
             page.show(run).await;
             if let Some(request) = requested_story().filter(|_| page.failure.is_none()) {
                 page.open_story(request).await;
+            } else if let Some(bookmark) = requested_bookmark() {
+                page.show_beat(bookmark).await;
             }
         }
         page
@@ -258,7 +261,8 @@ impl Page {
             Msg::AddressChanged => {
                 let fragment = dom::fragment();
                 self.address.clone_from(&fragment);
-                let sequel = requested_story().map_or(Sequel::Nothing, Sequel::Story);
+                let sequel = requested_story().map(Sequel::Story).or(requested_bookmark().map(Sequel::Beat));
+                let sequel = sequel.unwrap_or(Sequel::Nothing);
                 !fragment.is_empty() && self.open_with(Wanted::text(fragment), Entry::Same, sequel).await
             }
             Msg::SystemChanged => {
@@ -351,8 +355,9 @@ impl Page {
         let (Some(run), lang) = (&self.run, self.ui.lang) else { return };
         let known = &mut self.shot.known;
         match (self.menu, self.dialog) {
-            (Some((Subject::Party(node @ Address::Node(_)), ..)), _) => {
-                known.prompts = run.prompts(node, lang).await;
+            (Some((Subject::Party(Address::Node(node)), ..)), _) => {
+                known.prompts = run.prompts(Address::Node(node), lang).await;
+                known.operations = run.operations_on(node, lang).await;
             }
             (Some((Subject::Link(_), ..)), _) | (None, Some(Dialog::Conditions)) => {
                 known.conditions = run.conditions().await;
@@ -523,6 +528,7 @@ impl Page {
                 match &opening.sequel {
                     Sequel::Nothing => {}
                     Sequel::Story(request) => self.open_story(*request).await,
+                    Sequel::Beat(bookmark) => self.show_beat(*bookmark).await,
                     Sequel::Play(remark) => {
                         self.watch_run(0, None).await;
                         self.toast(remark.clone());
@@ -622,6 +628,7 @@ impl Page {
             Entry::New => dom::push_fragment(self.fragment().unwrap_or_default()),
         }
         self.write_story_query();
+        self.write_bookmark_query();
         self.address = dom::fragment();
         if let Some(link) = self.fragment() {
             prefs::remember_run(link, &run.facts().protocol);

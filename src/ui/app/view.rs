@@ -342,7 +342,7 @@ impl Page {
                 actions::menu(subject, &self.shot.named_stage(lang), &self.shot.known, lang)
         {
             if self.mode == Mode::Watch && !self.shows_details {
-                actions::shorten(subject, &mut items, &self.shot.stage, lang);
+                actions::shorten(subject, &mut items, lang);
             }
             return html! { <Menu {ui} {title} {items} {x} {y} /> };
         }
@@ -352,7 +352,8 @@ impl Page {
             Some(Dialog::Share) => html! {
                 <Share {ui} address={self.fragment().map(dom::address_with).unwrap_or_default()} digest={self.digest}
                     shown={self.diagram.with(|diagram| diagram.steps_shown()).flatten()}
-                    cursor={run.state().cursor} recorded={run.state().recorded} animation={self.animation()} />
+                    cursor={run.state().cursor} recorded={run.state().recorded} animation={self.animation()}
+                    status={self.toasts.last().map(|toast| toast.text.clone())} />
             },
             Some(Dialog::Help) => html! { <Help {ui} /> },
             Some(Dialog::Settings) => html! { <SettingsDialog {ui} prefs={self.prefs} /> },

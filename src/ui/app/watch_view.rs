@@ -46,7 +46,7 @@ impl Page {
                 </div>
                 if let Some(Aside::Fields(selection)) = aside { { self.fields_aside(selection) } }
                 { sliders::row(ui, shot.annotations.sliders()) }
-                <Caption ui={ui.clone()} sentence={shot.sentence.clone().filter(|_| !shot.is_fresh())} is_removable={shot.is_deed()}
+                <Caption ui={ui.clone()} sentence={shot.sentence.clone().filter(|_| !shot.is_fresh())} last_intervention={shot.last_deed().cloned()}
                     shot={shot.annotations.traffic.shot.clone()} is_why_open={self.is_why_open} is_narrow={self.layout == Layout::Narrow} />
                 if aside == Some(Aside::Why) {
                     <section class="aside aside-why" aria-label={word!(lang, "Causes and source", "起因与源代码")}>

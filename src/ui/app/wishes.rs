@@ -8,8 +8,8 @@ use super::page::{Layout, Page, STORY_STEPS};
 use super::story::leaves_story;
 use super::watch::needs_inspect;
 use super::{Entry, Sequel};
-use crate::scene::Command;
 use crate::scene::story::StoryRequest;
+use crate::scene::{Command, Selection};
 use crate::ui::ask::{Ask, Dialog, Panel, Subject};
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
@@ -50,8 +50,10 @@ impl Page {
                 self.refresh_reading().await;
                 true
             }
-            Ask::Player(select @ Command::Select(Some(_))) if self.mode == Mode::Watch => {
+            Ask::Player(select @ Command::Select(Some(selection))) if self.mode == Mode::Watch => {
                 self.place_aside();
+                // A key has no element to measure, and the ring is at the start of its picture.
+                self.is_aside_at_start &= !matches!(selection, Selection::Key(_));
                 self.command(select).await;
                 // The panel must not open with the fields of an earlier selection.
                 self.refresh_reading().await;
@@ -128,6 +130,7 @@ impl Page {
                     self.keep_link(&run).await;
                 }
                 if dialog == Dialog::Share {
+                    self.toasts.clear();
                     self.digest = run.digest().await;
                 }
                 true
@@ -310,6 +313,7 @@ impl Page {
         // Somebody who goes on although the engine has stopped is told once more.
         self.is_fault_said = false;
         let before = run.state().cursor;
+        let changes_branch = matches!(command, Command::Undo(_) | Command::Switch(_) | Command::Delete(_));
         match run.apply(command, !self.reduced_motion, self.prefs.hurries, lang).await {
             Ok(change) => {
                 if is_act && !matches!(self.dialog, Some(Dialog::Links(_))) {
@@ -321,6 +325,16 @@ impl Page {
                     self.keep_link(&run).await;
                 }
                 let drawn = self.follow(change).await | is_act;
+                if is_act {
+                    // Undo must be offered at once, although the effect plays.
+                    self.shot.refresh_sentence(&run, lang).await;
+                }
+                if changes_branch {
+                    // Without its interventions, a run leads to the scenario's point again.
+                    let _ = run
+                        .apply(Command::Point(self.point()), !self.reduced_motion, self.prefs.hurries, lang)
+                        .await;
+                }
                 self.keep_moving();
                 drawn
             }

@@ -101,8 +101,11 @@ pub(crate) fn DiagramView(props: &DiagramProps) -> Html {
 
     let onpointerdown = {
         let drag = drag.clone();
+        let frame = frame.clone();
         Callback::from(move |event: PointerEvent| {
-            if event.button() == 0 {
+            if event.button() == 0 && event.is_primary() {
+                // The drag goes on beyond the frame's edge.
+                let _ = frame.cast::<Element>().map(|frame| frame.set_pointer_capture(event.pointer_id()));
                 let y = f64::from(event.offset_y());
                 *drag.borrow_mut() = Some(Drag { y, moved: 0.0, from: event.shift_key().then_some(y) });
             }
@@ -112,7 +115,7 @@ pub(crate) fn DiagramView(props: &DiagramProps) -> Html {
         let (drag, diagram, ui) = (drag.clone(), props.diagram.clone(), ui.clone());
         Callback::from(move |event: PointerEvent| {
             let Ok(mut drag) = drag.try_borrow_mut() else { return };
-            let Some(drag) = drag.as_mut() else { return };
+            let Some(drag) = drag.as_mut().filter(|_| event.is_primary()) else { return };
             let y = f64::from(event.offset_y());
             drag.moved += (y - drag.y).abs();
             if drag.moved > 3.0 {
@@ -141,7 +144,7 @@ pub(crate) fn DiagramView(props: &DiagramProps) -> Html {
             }
         })
     };
-    let onpointerleave = {
+    let onpointercancel = {
         let diagram = props.diagram.clone();
         Callback::from(move |_: PointerEvent| {
             *drag.borrow_mut() = None;
@@ -174,7 +177,7 @@ pub(crate) fn DiagramView(props: &DiagramProps) -> Html {
             <search::Search ui={ui.clone()} />
             <filters::Filters ui={ui.clone()} diagram={props.diagram.clone()} />
             <div class="diagram-frame" ref={frame} tabindex="0" role="group" aria-label={label}
-                {onkeydown} {onpointerdown} {onpointermove} {onpointerup} {onpointerleave}>
+                {onkeydown} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
                 <canvas ref={canvas} aria-hidden="true" />
                 <canvas ref={heads} class="diagram-heads" aria-hidden="true" />
             </div>
@@ -195,7 +198,9 @@ fn wheel_listener(element: &Element, diagram: Shared<Diagram>, ui: Ui) -> gloo::
         let Some(event) = event.dyn_ref::<web_sys::WheelEvent>() else { return };
         event.prevent_default();
         let line = if event.delta_mode() == 0 { 1.0 } else { 24.0 };
-        let delta = event.delta_y() * line;
+        // With Shift, macOS reports a wheel as horizontal.
+        let is_turned = event.shift_key() && event.delta_y() == 0.0;
+        let delta = if is_turned { event.delta_x() } else { event.delta_y() } * line;
         diagram.with(|diagram| {
             if event.ctrl_key() || event.shift_key() {
                 diagram.zoom_at((delta * 0.004).exp(), f64::from(event.offset_y()));

@@ -73,18 +73,17 @@ impl Form {
         };
         let disk =
             DiskOptions { sync_us_min: us(&self.sync_min, 0.0)?, sync_us_max: us(&self.sync_max, 0.0)? };
-        let workload = Workload {
-            think_us_mean: us(&self.think, 0.0)?,
-            keys: whole(&self.keys, 1.0, 10_000.0)? as u16,
-            ..old.workload.unwrap_or_default()
+        // A hidden field cannot show that it is invalid, so it must not block Apply.
+        let workload = match self.works {
+            true => Some(Workload {
+                think_us_mean: us(&self.think, 0.0)?,
+                keys: whole(&self.keys, 1.0, 10_000.0)? as u16,
+                ..old.workload.unwrap_or_default()
+            }),
+            false => None,
         };
         let chaos = self.chaos.read()?;
-        (disk.sync_us_min <= disk.sync_us_max).then_some(Conditions {
-            network,
-            disk,
-            workload: self.works.then_some(workload),
-            chaos,
-        })
+        (disk.sync_us_min <= disk.sync_us_max).then_some(Conditions { network, disk, workload, chaos })
     }
 }
 

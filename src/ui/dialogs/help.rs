@@ -45,8 +45,8 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                     "The arc around a node shows the time left on its timer.",
                     "节点外圈的弧线表示定时器的剩余时间。") }</li>
                 <li>{ word!(lang,
-                    "To open the menu of a selected node or message, click it again, right-click it or press Enter. Drag across the stage to partition the network.",
-                    "再次点击或右键点击已选中的节点或消息，或按回车键，可打开操作菜单。在集群图上拖动可制造网络分区。") }</li>
+                    "To open the menu of a selected node or message, click it again, right-click it or press Enter. Drag across the stage with a mouse to partition the network.",
+                    "再次点击或右键点击已选中的节点或消息，或按回车键，可打开操作菜单。用鼠标在集群图上拖动可制造网络分区。") }</li>
             </ul>
             <h3>{ word!(lang, "Keyboard shortcuts", "快捷键") }</h3>
             <dl class="keys">

@@ -52,6 +52,7 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
         html! { <button type="button" class="boxed" {onclick}>{ label }</button> }
     };
     let count = nodes.len();
+    let is_split = groups.iter().any(|group| Some(group) != groups.first());
     let alone = |who: usize| (0..count).map(|at| u8::from(at != who)).collect::<Vec<u8>>();
     let pair = |who: usize| {
         let other = (who + 1) % count.max(1);
@@ -84,8 +85,8 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
     html! {
         <DialogFrame ui={ui.clone()} title={word!(lang, "Partition the network", "网络分区")}>
             <p>{ word!(lang,
-                "Nodes in different groups cannot communicate. Clients can still reach every node. You can also drag a line across the stage.",
-                "不同组的节点无法通信，客户端仍可访问所有节点。也可以在集群图上拖出一条线来分区。") }</p>
+                "Nodes in different groups cannot communicate. Clients can still reach every node. With a mouse, you can also drag a line across the stage.",
+                "不同组的节点无法通信，客户端仍可访问所有节点。也可以用鼠标在集群图上拖出一条线来分区。") }</p>
             <div class="button-row is-start">
                 { preset(word!(lang, "Halves", "对半分"), halves(count)) }
                 if let Some(leader) = leader {
@@ -96,7 +97,8 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
             <form {onsubmit}>
                 <ul class="groups">{ for nodes.iter().enumerate().map(|(at, (_, party))| line(at, party)) }</ul>
                 if let Some(refusal) = &props.refusal { <p class="wrong" role="alert">{ refusal.clone() }</p> }
-                <div class="button-row"><button type="submit" class="strong">{ word!(lang, "Apply partition", "应用分区") }</button></div>
+                if !is_split { <p class="hint">{ word!(lang, "Put the nodes in at least two groups.", "请把节点分到至少两个组。") }</p> }
+                <div class="button-row"><button type="submit" class="strong" disabled={!is_split}>{ word!(lang, "Apply partition", "应用分区") }</button></div>
             </form>
         </DialogFrame>
     }

@@ -30,6 +30,8 @@ pub(crate) struct ShareProps {
     pub shown: Option<(u32, u32)>,
     /// The form that saves an animated image.
     pub animation: Html,
+    /// The latest toast, which the dialog would cover.
+    pub status: Option<String>,
 }
 
 /// The dialog.
@@ -60,6 +62,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             <h3>{ word!(lang, "Animated image", "动图") }</h3>
             { props.animation.clone() }
             <Exports ui={props.ui.clone()} cursor={props.cursor} recorded={props.recorded} />
+            <p class="dialog-status" role="status">{ props.status.clone() }</p>
         </>
     };
     if props.address.is_empty() {
@@ -147,14 +150,14 @@ struct CopyRowProps {
 fn CopyRow(props: &CopyRowProps) -> Html {
     let lang = props.ui.lang;
     let field = use_node_ref();
-    let copied = use_state_eq(|| false);
+    let copied = use_state_eq(|| None);
     let onclick = {
         let (text, field, copied, ui) = (props.text.clone(), field.clone(), copied.clone(), props.ui.clone());
         Callback::from(move |_: MouseEvent| {
             let (text, field, copied, ui) = (text.clone(), field.clone(), copied.clone(), ui.clone());
             spawn_local(async move {
                 if dom::copy(&text).await {
-                    copied.set(true);
+                    copied.set(Some(text));
                 } else {
                     // The browser does not let the page copy: the reader can.
                     if let Some(field) = field.cast::<HtmlInputElement>() {
@@ -183,7 +186,7 @@ fn CopyRow(props: &CopyRowProps) -> Html {
             <label class="visually-hidden" for={props.id}>{ props.name }</label>
             <input id={props.id} ref={field} type="text" readonly=true value={props.text.clone()} {onfocus} />
             <button type="button" class={if props.is_strong { "strong" } else { "boxed" }} {onclick}>
-                { if *copied { word!(lang, "Copied", "已复制") } else { props.button } }
+                { if copied.as_ref() == Some(&props.text) { word!(lang, "Copied", "已复制") } else { props.button } }
             </button>
         </div>
     }

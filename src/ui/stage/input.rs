@@ -33,7 +33,6 @@ pub(super) struct Input {
     pub pressed: Rc<RefCell<Option<Selection>>>,
     pub drag: UseStateHandle<Option<(Point, Point)>>,
     pub hovered_key: UseStateHandle<Option<u64>>,
-    /// In Watch, the frame can scroll. A touch then selects when it ends, because a swipe must select nothing.
     pub is_watch: bool,
 }
 
@@ -137,7 +136,8 @@ impl Input {
             self.ui.play(Command::Pause);
         }
         match target {
-            Some(_) if is_touch && self.is_watch => {}
+            // A touch selects when it ends, because a swipe that scrolls must select nothing.
+            Some(_) if is_touch => {}
             Some(target) => self.select(target),
             None if is_touch => {}
             None => self.drag.set(Some((point, point))),
@@ -159,8 +159,7 @@ impl Input {
     }
 
     pub(super) fn pointer_up(&self, event: &PointerEvent) {
-        if self.is_watch
-            && event.pointer_type() == "touch"
+        if event.pointer_type() == "touch"
             && let Some(target) =
                 self.target(event).or_else(|| self.key_at(self.point(event)).map(Selection::Key))
         {

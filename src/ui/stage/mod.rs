@@ -22,6 +22,7 @@ use motion::Motion;
 use picture::{Inputs, Picture};
 
 mod elements;
+mod follow;
 mod input;
 mod key_slider;
 pub(crate) mod motion;

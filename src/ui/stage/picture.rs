@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use web_sys::Element;
 
+use super::follow::Follower;
 use super::surface::Surface;
 use crate::scene::circle::Circle;
 use crate::scene::draw::{Frame, StageLayout, View};
@@ -24,6 +25,7 @@ pub(super) struct Picture {
     pub inputs: Inputs,
     pub layout: StageLayout,
     pub surface: Surface,
+    follower: Follower,
     /// Messages that are newer than those of the frame. A crowded stage refreshes them more often than its nodes.
     traffic: Option<Vec<Message>>,
 }
@@ -31,7 +33,14 @@ pub(super) struct Picture {
 impl Picture {
     pub(super) fn new(element: &Element) -> Option<Picture> {
         let surface = Surface::new(element)?;
-        Some(Picture { inputs: Inputs::default(), layout: StageLayout::default(), surface, traffic: None })
+        let follower = Follower::new(element.clone());
+        Some(Picture {
+            inputs: Inputs::default(),
+            layout: StageLayout::default(),
+            surface,
+            follower,
+            traffic: None,
+        })
     }
 
     pub(super) fn show(&mut self, mut inputs: Inputs) {
@@ -45,6 +54,7 @@ impl Picture {
         self.layout.update_for(frame, circle.is_some(), view);
         let list = self.layout.draw(frame, circle.as_deref(), view);
         self.surface.show(list, &view.known_revisions, colours, *is_playing);
+        self.follower.follow(&self.surface, frame, view);
         self.inputs = inputs;
         if let Some(messages) = traffic {
             self.set_traffic(messages);

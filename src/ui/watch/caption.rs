@@ -1,15 +1,16 @@
-//! The sentence below the stage, with its source and the *Why?* button.
+//! The sentence below the stage, with its source and the *Undo* and *Why?* buttons.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use crate::scene::Command;
-use crate::scene::model::Sentence;
+use crate::scene::model::{Deed, Sentence};
 use crate::scene::playback::traffic::Shot;
 use crate::ui::ask::{Ask, Ui};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::{dom, words};
-use crate::word;
+use crate::{say, word};
 
 /// The id of the *Why?* button.
 pub(crate) const WHY_ID: &str = "why-button";
@@ -26,8 +27,8 @@ pub(crate) struct CaptionProps {
     pub sentence: Option<Rc<Sentence>>,
     /// The current beat, whose caption replaces that sentence.
     pub shot: Option<Shot>,
-    /// Whether the step is the reader's intervention.
-    pub is_removable: bool,
+    /// The intervention that *Undo* removes.
+    pub last_intervention: Option<Deed>,
     /// Whether the causes are shown.
     pub is_why_open: bool,
     /// Whether the window is as narrow as a phone's.
@@ -38,28 +39,17 @@ pub(crate) struct CaptionProps {
 #[component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
-    let remove = props.sentence.as_ref().filter(|_| props.is_removable).map(|sentence| {
-        html! {
-            <>
-                { " " }
-                <button type="button" class="link-like" onclick={ui.on_play(Command::Undo(sentence.step))}>
-                    { word!(lang, "Remove this", "移除此干预") }
-                </button>
-            </>
-        }
-    });
     let text = match (&props.shot, &props.sentence) {
         (Some(Shot { caption, is_fast_forward, .. }), _) => html! {
             <p class={classes!("beat", is_fast_forward.then_some("is-fast-forward"))}>
                 { caption.action.clone() }{ word!(lang, " ", "") }<strong>{ caption.outcome.clone() }</strong>
-                if caption.action.is_empty() { { for remove } }
             </p>
         },
         (None, Some(sentence)) => {
             let (clause, rest) = split_first_clause(&sentence.text);
             html! {
                 <>
-                    <p><strong>{ clause.to_owned() }</strong>{ rest.to_owned() }{ for remove }</p>
+                    <p><strong>{ clause.to_owned() }</strong>{ rest.to_owned() }</p>
                     if let Some(source) = &sentence.source { { " " }<cite>{ source.clone() }</cite> }
                 </>
             }
@@ -70,6 +60,12 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         <section class="narration caption" aria-label={word!(lang, "What happened", "发生了什么")}
             onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
             <div class="caption-text" tabindex="0">{ text }</div>
+            if let Some(Deed { step, text, .. }) = &props.last_intervention {
+                <button type="button" class="boxed undo" onclick={ui.on_play(Command::Undo(*step))}
+                    title={say!(lang, "Undo: {text}", "撤销：{text}")}>
+                    { icon(Icon::Undo) }<span>{ word!(lang, "Undo", "撤销") }</span>
+                </button>
+            }
             <button type="button" id={WHY_ID} class="boxed" aria-expanded={props.is_why_open.to_string()} onclick={ui.on(Ask::ToggleWhy)}
                 title={word!(lang, "Show what caused this step, and the code that ran", "显示这一步的起因和执行的代码")}>
                 { word!(lang, "Why?", "为什么？") }

@@ -1,0 +1,31 @@
+//! The URL's query names the moment of the beat that Watch shows, because several captions can belong to one step.
+
+use super::page::Page;
+use crate::scene::playback::traffic::Bookmark;
+use crate::ui::dom;
+
+const PARAMETER: &str = "beat";
+
+/// The moment that the URL asks for.
+pub(super) fn requested_bookmark() -> Option<Bookmark> {
+    let text = dom::query_parameter(PARAMETER)?;
+    let [window, start, done] = *text.split('.').collect::<Vec<_>>() else { return None };
+    Some(Bookmark { window: window.parse().ok()?, start: start.parse().ok()?, done: done.parse().ok()? })
+}
+
+impl Page {
+    pub(super) fn write_bookmark_query(&self) {
+        let shot = self.shot.annotations.traffic.shot.as_ref().filter(|shot| !shot.is_fast_forward);
+        let text = shot.map(|shot| {
+            let Bookmark { window, start, done } = shot.bookmark;
+            format!("{window}.{start}.{done}")
+        });
+        dom::set_query_parameter(PARAMETER, text.as_deref());
+    }
+
+    pub(super) async fn show_beat(&mut self, bookmark: Bookmark) {
+        let Some(run) = self.run.clone() else { return };
+        let change = run.show_beat(bookmark).await;
+        self.follow(change).await;
+    }
+}

@@ -1,0 +1,59 @@
+//! Scrolls a picture that is higher than its frame to the machines that the sentence is about.
+
+use web_sys::Element;
+
+use super::surface::Surface;
+use crate::scene::Selection;
+use crate::scene::draw::{Frame, View};
+use crate::sim::Address;
+
+/// The space that is kept around those machines, in pixels.
+const MARGIN: f64 = 6.0;
+
+pub(super) struct Follower {
+    frame: Element,
+    /// The machines that were last scrolled into view. The reader's own scrolling stands until they change.
+    followed: Vec<Address>,
+}
+
+impl Follower {
+    pub(super) fn new(frame: Element) -> Follower {
+        Follower { frame, followed: Vec::new() }
+    }
+
+    pub(super) fn follow(&mut self, surface: &Surface, frame: &Frame, view: &View) {
+        let list = surface.list();
+        if list.height * list.scale <= view.height + 1.0 {
+            return self.followed.clear();
+        }
+        let named = named_parties(frame, view);
+        if named.is_empty() || std::mem::replace(&mut self.followed, named) == self.followed {
+            return;
+        }
+        let is_named =
+            |selection| matches!(selection, Selection::Party(party) if self.followed.contains(&party));
+        let boxes = surface.targets().filter(|(selection, _)| is_named(*selection)).map(|(_, element)| {
+            let bounds = element.get_bounding_client_rect();
+            (bounds.top(), bounds.bottom())
+        });
+        let Some((top, bottom)) = boxes.reduce(|a, b| (a.0.min(b.0), a.1.max(b.1))) else { return };
+        let shown = self.frame.get_bounding_client_rect();
+        // If they do not all fit, the first ones stay in view.
+        let by = (top - MARGIN - shown.top()).min((bottom + MARGIN - shown.bottom()).max(0.0));
+        self.frame.set_scroll_top(self.frame.scroll_top() + by.round() as i32);
+    }
+}
+
+/// The ends of a beat's labeled messages and its actor, or else the party that took the step.
+fn named_parties(frame: &Frame, view: &View) -> Vec<Address> {
+    let traffic = &frame.annotations.traffic;
+    let Some(shot) = &traffic.shot else { return Vec::from_iter(view.acting) };
+    let told = traffic.tokens.iter().filter(|token| token.label.is_some());
+    let mut parties: Vec<Address> = told.flat_map(|token| [token.from, token.to]).chain(shot.actor).collect();
+    if parties.is_empty() && !shot.is_fast_forward {
+        parties.extend(view.acting);
+    }
+    parties.sort();
+    parties.dedup();
+    parties
+}
