@@ -12,6 +12,7 @@ mod mounted;
 mod page;
 mod run_digests;
 mod subject;
+mod watch;
 
 fn subjects() -> impl Iterator<Item = &'static subject::Subject> {
     subject::CORE.iter()

@@ -17,6 +17,17 @@ use yew::AppHandle;
 /// Ends a wait that will never succeed, with a message. A passing test never depends on it.
 const POLLS_MAX: u32 = 6_000;
 
+/// How Watch plays.
+#[derive(Clone, Copy)]
+#[allow(dead_code, reason = "only the core families' tests use Watch")]
+pub(crate) enum Playback {
+    /// With reduced motion, so each beat is shown at once.
+    Still,
+    Fast,
+    /// Slowly enough for a test to read every caption.
+    Slow,
+}
+
 /// The workbench in an element of its own. The body belongs to the test runner.
 pub(crate) struct Mounted {
     pub(crate) run: Rc<Remote>,
@@ -27,16 +38,33 @@ pub(crate) struct Mounted {
 impl Mounted {
     /// Opens a scenario in Inspect, paused at a step.
     pub(crate) async fn at(registry: &'static [Protocol], scenario: &str, step: u32) -> Mounted {
-        gloo::utils::window()
-            .local_storage()
-            .unwrap()
-            .unwrap()
-            .set_item("lamplight.view", "inspect")
-            .unwrap();
+        Mounted::open(registry, &format!("{scenario}?step={step}"), ["inspect", "system"], None).await
+    }
+
+    /// Opens a run in Watch, paused.
+    #[allow(dead_code, reason = "only the core families' tests use Watch")]
+    pub(crate) async fn watching(registry: &'static [Protocol], run: &str, playback: Playback) -> Mounted {
+        let (motion, slowdown) = match playback {
+            Playback::Still => ("reduced", None),
+            Playback::Fast => ("full", Some(5)),
+            Playback::Slow => ("full", Some(1_000)),
+        };
+        Mounted::open(registry, run, ["watch", motion], slowdown).await
+    }
+
+    async fn open(
+        registry: &'static [Protocol],
+        source: &str,
+        [view, motion]: [&str; 2],
+        slowdown: Option<u32>,
+    ) -> Mounted {
+        let storage = gloo::utils::window().local_storage().unwrap().unwrap();
+        storage.set_item("lamplight.view", view).unwrap();
+        storage.set_item("lamplight.motion", motion).unwrap();
         let root = gloo::utils::document().create_element("div").unwrap();
         gloo::utils::body().append_child(&root).unwrap();
         let run = Rc::new(Remote::new(Box::new(RefCell::new(Host::new(registry, || 0.0)))));
-        run.open(Source::Text(format!("{scenario}?step={step}")), None, None, Lang::En).await.unwrap();
+        run.open(Source::Text(source.to_owned()), None, slowdown, Lang::En).await.unwrap();
         let app =
             yew::Renderer::<App>::with_root_and_props(root.clone(), AppProps::of(run.clone()).await).render();
         Mounted { run, root, app: Some(app) }
@@ -79,13 +107,16 @@ impl Mounted {
     }
 
     pub(crate) fn press(&self, key: &str) {
-        let init = KeyboardEventInit::new();
-        init.set_key(key);
-        init.set_bubbles(true);
-        self.root
-            .dispatch_event(&KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &init).unwrap())
-            .unwrap();
+        send(&self.root, "keydown", key);
     }
+}
+
+/// Sends a bubbling event. Listeners for other events than keys ignore the key.
+pub(crate) fn send(target: &Element, kind: &str, key: &str) {
+    let init = KeyboardEventInit::new();
+    init.set_key(key);
+    init.set_bubbles(true);
+    target.dispatch_event(&KeyboardEvent::new_with_keyboard_event_init_dict(kind, &init).unwrap()).unwrap();
 }
 
 impl Drop for Mounted {

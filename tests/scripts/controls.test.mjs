@@ -4,9 +4,6 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 
-/** The spec whose rows may still say TODO instead of a title. */
-const UNFINISHED = "hands.spec.js";
-
 const rows = readFileSync("tests/e2e/CONTROLS.md", "utf8")
   .split("\n")
   .filter((line) => line.startsWith("| ") && !line.startsWith("| control |"));
@@ -18,7 +15,7 @@ function titlesOf(spec) {
 
 function namesTest(row) {
   const [, spec, part] = /\| `([\w-]+\.spec\.js)`: ([^|]+) \|$/.exec(row) ?? [];
-  return (spec === UNFINISHED && part === "TODO") || titlesOf(spec).some((title) => title.includes(part));
+  return titlesOf(spec).some((title) => title.includes(part));
 }
 
 test("every control's row names a spec and a part of a test's title", () => {

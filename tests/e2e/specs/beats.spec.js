@@ -30,7 +30,7 @@ test("a click pauses and opens a menu, and the fault plays at once", async ({ pa
   await expect(page.locator(".caption .beat")).toBeAttached();
   await node(page, "n2").click();
   await expect(page.locator(".play")).toHaveAccessibleName("Play");
-  await expect(page.getByRole("menuitem")).toHaveText(["Crash", "Isolate from other nodes", "Send a command …", "Details"]);
+  await expect(page.getByRole("menuitem")).toHaveText(["Crash", "Isolate from other nodes", "Transfer leadership here", "Remove from the cluster", "Details"]);
   await chooseItem(page, "Crash", "key");
   await expect(page.locator(".stage [data-key=n2]")).toHaveClass(/is-down/);
   await expect(page.locator(".play")).toHaveAccessibleName("Pause");

@@ -518,7 +518,7 @@ test.describe("on a phone", () => {
     await chooseFault("Heal the network");
     await chooseFault("Send a command …");
     await button(page, "Send").tap();
-    await page.getByRole("button", { name: /^actions: / }).tap();
+    await chooseFault("Your interventions …");
     await expect(page.locator(".deeds li")).toContainText(["n2 crashes", "partitioned", "heals", "is given a command"]);
   });
 });

@@ -99,7 +99,7 @@ test.describe("on a phone, in Chinese and dark", () => {
     await page.setViewportSize({ width: 375, height: 700 });
     await press(button(page, "故障"), "key");
     await press(page.getByRole("menuitem", { name: /^让 n2 崩溃/ }), "key");
-    await expect(button(page, "移除此干预")).toBeVisible();
+    await expect(button(page, "撤销")).toBeVisible();
     await expectNoAxeViolations(page);
     await press(button(page, "更多"), "key");
     await chooseItem(page, "分析……", "key");
