@@ -14,8 +14,11 @@ function titlesOf(spec) {
 }
 
 function namesTest(row) {
-  const [, spec, part] = /\| `([\w-]+\.spec\.js)`: ([^|]+) \|$/.exec(row) ?? [];
-  return titlesOf(spec).some((title) => title.includes(part));
+  const tests = row.slice(0, -2).split(" | ").at(-1).split(/; (?=`)/);
+  return tests.every((named) => {
+    const [, spec, part] = /^`([\w-]+\.spec\.js)`: (.+)$/.exec(named) ?? [];
+    return titlesOf(spec).some((title) => title.includes(part));
+  });
 }
 
 test("every control's row names a spec and a part of a test's title", () => {

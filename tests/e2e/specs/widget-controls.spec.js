@@ -52,6 +52,18 @@ test("the playback controls move the run, or are disabled, or say why they canno
   await expect(button(figure, "Step")).toBeDisabled();
 });
 
+test("a figure pauses and says so when its run only repeats itself", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const figure = await open(page, 'scenario="two-phase-commit/commit" start="17" speed="8" controls="faults"');
+  await nodeOn(figure, "n1").click();
+  await figure.getByRole("menuitem", { name: /^Crash/ }).click();
+  await expect(figure.locator("[part=sentence]")).toContainText("only repeats itself");
+  await expect(button(figure, "Play")).toBeVisible();
+  const step = await stepOf(figure);
+  await button(figure, "Play").click();
+  await expect.poll(() => stepOf(figure)).toBeGreaterThan(step + 10);
+});
+
 test("the caption is never blank while the run plays, Pause stops it, and a step loses no click", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   const figure = await open(page, 'scenario="raft/calm" speed="8" controls="faults"');
