@@ -1,4 +1,4 @@
-// Lab programs, lab links and tapes of release f286690f, in the package. npx.test.mjs grades them.
+// Lab programs, lab links and tapes of releases f286690f and a3181632, in the package. npx.test.mjs grades them.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
 const { Cluster } = await import(pathToFileURL(resolve(process.env.PACKAGE ?? "target/package", "package.js")));
-const read = (path) => readFileSync(`tests/compat/stored/f286690f/${path}`, "utf8");
+const read = (release, path) => readFileSync(`tests/compat/stored/${release}/${path}`, "utf8");
 
 /** `violated` is the name of a property, if the run violates one. `end` is the last step of a tape that opens earlier. */
 async function assertOpens(name, source, { step, digest, violated, end }) {
@@ -22,29 +22,33 @@ async function assertOpens(name, source, { step, digest, violated, end }) {
   }
 }
 
-test("lab links open at their step, with their digest and violation", async () => {
-  const links = JSON.parse(read("labs/links.expected.json"));
-  assert.equal(links.length, 4);
-  for (const { file, step, digest, violation } of links) {
-    const violated = violation && /^“?(.+?)”? is violated/.exec(violation)[1];
-    await assertOpens(file, { link: read(`labs/${file}`) }, { step, digest, violated });
+for (const [release, counts] of [["f286690f", { links: 4, solutions: 11, tapes: 3 }], ["a3181632", { links: 3, solutions: 3, challenges: 16, tapes: 3 }]]) {
+  test(`the lab links of ${release} open at their step, with their digest and violation`, async () => {
+    const links = JSON.parse(read(release, "labs/links.expected.json"));
+    assert.equal(links.length, counts.links);
+    for (const { file, violation, ...expected } of links) {
+      const violated = violation && /^“?(.+?)”? is violated/.exec(violation)[1];
+      await assertOpens(file, { link: read(release, `labs/${file}`) }, { violated, ...expected });
+    }
+  });
+
+  for (const table of ["solutions", "challenges"].filter((name) => counts[name])) {
+    test(`the programs in ${table}.tsv of ${release} take the same steps`, async () => {
+      const rows = read(release, `labs/${table}.tsv`).trim().split("\n").map((line) => line.split("\t"));
+      assert.equal(rows.length, counts[table]);
+      for (const [name, link, step, digest, violated] of rows) await assertOpens(name, { link }, { step, digest, violated });
+    });
   }
-});
 
-test("the reference solution of each lab still serves its sample requests", async () => {
-  const rows = read("labs/solutions.tsv").trim().split("\n").map((line) => line.split("\t"));
-  assert.equal(rows.length, 11);
-  for (const [name, link, step, digest] of rows) await assertOpens(name, { link }, { step, digest });
-});
+  test(`the tapes of ${release} open at their step, with their digest and violation`, async () => {
+    const tapes = JSON.parse(read(release, "tapes/expected.json"));
+    assert.equal(tapes.length, counts.tapes);
+    for (const { file, ...expected } of tapes) await assertOpens(file, { file: read(release, `tapes/${file}`) }, expected);
+  });
+}
 
-test("tapes open at their step, with their digest and violation", async () => {
-  const tapes = JSON.parse(read("tapes/expected.json"));
-  assert.equal(tapes.length, 3);
-  for (const { file, ...expected } of tapes) await assertOpens(file, { file: read(`tapes/${file}`) }, expected);
-});
-
-test("everything that a program could call behaves as it did", async (context) => {
-  const cluster = await Cluster.open({ scenario: "lab/playground", settings: { "options.program.0": read("labs/api.js") } });
+async function openProgram(context, program) {
+  const cluster = await Cluster.open({ scenario: "lab/playground", settings: { "options.program.0": program } });
   context.after(() => cluster.close());
   let requests = 0;
   async function probe(name) {
@@ -52,7 +56,11 @@ test("everything that a program could call behaves as it did", async (context) =
     await cluster.until(`c1.answered = ${++requests}`);
     return JSON.parse((await cluster.facts()).n1.value);
   }
+  return { cluster, probe };
+}
 
+test("everything that a program could call behaves as it did", async (context) => {
+  const { cluster, probe } = await openProgram(context, read("f286690f", "labs/api.js"));
   assert.deepEqual(await probe("names"), ["n1", ["n1", "n2", "n3"], ["n2", "n3"]]);
   assert.deepEqual(await probe("request"), ["c1", "n1", "probe", "number"]);
   assert.deepEqual(await probe("send"), [["n1", "n1", "灯"]]);
@@ -69,4 +77,23 @@ test("everything that a program could call behaves as it did", async (context) =
 
   const { role, term, is_leader, last_index, commit } = (await cluster.facts()).n1;
   assert.deepEqual([role, term, is_leader, last_index, commit], ["leader", 3, true, 2, 1]);
+});
+
+test("what a3181632 added for programs and their conditions behaves as it did", async (context) => {
+  const { cluster, probe } = await openProgram(context, read("a3181632", "labs/api.js"));
+  assert.deepEqual(await probe("clone"), [[["a", [1, 3]]], [2], 5, [["a", [1]]]]);
+  assert.deepEqual(await probe("microtask"), ["now", "later"]);
+  assert.deepEqual(await probe("date"), ["2024-02-29T12:00:00.000Z", 12, 29, 1_000]);
+  assert.equal(await probe("console"), 9);
+  assert.deepEqual(await probe("rewrite"), []);
+  await cluster.intervene({ crash: { node: 0, unsynced: "lost" } });
+  await cluster.intervene({ restart: { node: 0 } });
+  assert.deepEqual(await probe("records"), ["kept", "appended"]);
+
+  assert.deepEqual((await cluster.facts()).n1.shown_fields, ["value", "count", "copies", "seen", "replies", "open", "events"]);
+  const shown = ["3 nodes show count >= 3", "n1 shows copies.x.version = 2", "n1 shows open.0 = n2", "n1 shows seen has tea", "n1 shows seen.length = 2"];
+  for (const claim of [...shown, "n1 shows value != n2 shows value", "any client got total < 300"]) {
+    assert.equal(await cluster.holds(claim), true, claim);
+  }
+  assert.equal(await cluster.holds("n1 shows missing != 1"), false);
 });

@@ -8,7 +8,7 @@ use lamplight::scene::{Workbench, open};
 use serde_json::Value;
 
 /// The folders of `stored/`. `link-3` has the first links of version 3, which freeze its dictionary and fingerprint.
-pub(super) const RELEASES: [&str; 5] = ["5588e95", "d06d5f3", "link-3", "ebd6c69", "f286690f"];
+pub(super) const RELEASES: [&str; 6] = ["5588e95", "d06d5f3", "link-3", "ebd6c69", "f286690f", "a3181632"];
 
 /// The runs of d06d5f3 that contained a wrong result, and so take other steps today: a name and the reason.
 const CORRECTED: &str = include_str!("stored/d06d5f3/corrected.tsv");
@@ -46,6 +46,11 @@ fn links_files_and_scripts_of_ebd6c69_replay_to_their_digests() {
 #[test]
 fn links_and_files_of_f286690f_replay_to_their_digests() {
     assert_eq!(replay("f286690f"), 36 + 11);
+}
+
+#[test]
+fn links_and_files_of_a3181632_replay_to_their_digests() {
+    assert_eq!(replay("a3181632"), 117 + 8);
 }
 
 /// Replays the runs of a release that saved fingerprints, and returns their number.
