@@ -20,7 +20,7 @@ const SCENARIOS = [
 const SCRIPTS = ["protocol raft\ncrash n1\nexpect now n1 is down\nexpect now n2 is down\n", "protocol raft\ncrsh n1\n"];
 
 /** Only Lamplight's own views call these methods. */
-const INTERNAL = /\.(ask|draw|free|\w+Callback): /;
+const INTERNAL = /\.(advance|ask|draw|free|\w+Callback): /;
 
 /** One line for each engine, single file and scenario, with the endings of its files. */
 function files(folder) {
