@@ -57,6 +57,11 @@ fn commands_of_f286690f_keep_their_flags_status_and_output() {
     replay("cli-f286690f");
 }
 
+#[test]
+fn commands_of_a3181632_keep_their_flags_status_and_output() {
+    replay("cli-a3181632");
+}
+
 fn replay(name: &str) {
     let recording = fs::read_to_string(format!("tests/compat/{name}.json")).unwrap();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compat").join(name);
