@@ -1,4 +1,4 @@
-// What release f286690f added to the element, and what it saved in a browser. tests/compat/ covers what needs no browser.
+// What release f286690f added to the element, and what it and later releases saved in a browser. tests/compat/ covers what needs no browser.
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -7,10 +7,9 @@ import { expect, openPage, stepNow, test } from "../support/lamplight.js";
 
 test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 } });
 
-const stored = (path) => fileURLToPath(new URL(`../../compat/stored/f286690f/${path}`, import.meta.url));
-const read = (path) => readFileSync(stored(path), "utf8");
+const stored = (path, release = "f286690f") => fileURLToPath(new URL(`../../compat/stored/${release}/${path}`, import.meta.url));
+const read = (path, release) => readFileSync(stored(path, release), "utf8");
 const STORAGE = JSON.parse(read("labs/local-storage.json"));
-const PROGRESS = JSON.parse(read("labs/progress-export.json"));
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const part = (page, name) => page.locator(`[part~=${name}]`);
@@ -20,9 +19,9 @@ async function download(page, trigger) {
   return readFileSync(await file.path(), "utf8");
 }
 
-async function restoreStorage(page) {
+async function restoreStorage(page, storage = STORAGE) {
   await openMarkup(page, "");
-  await page.evaluate((entries) => void Object.assign(localStorage, entries), STORAGE);
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), storage);
 }
 
 async function exportedCode(page) {
@@ -41,9 +40,14 @@ async function expectRun(page, { step, digest }) {
   await expect(page.getByRole("dialog")).toHaveCount(0);
 }
 
-async function expectProgress(page) {
-  for (const id of Object.keys(PROGRESS.lessons)) await expect(page.locator(`[data-lesson="${id}"] .done`)).toBeVisible();
-  expect(JSON.parse(await download(page, page.locator('[data-act="save"]'))).lessons).toEqual(PROGRESS.lessons);
+async function expectProgress(page, { lessons, labs }) {
+  // The map shows the outages only once their course is opened.
+  const onMap = Object.keys(lessons).filter((id) => lessons[id].read && !id.startsWith("outages/"));
+  for (const id of onMap) await expect(page.locator(`[data-lesson="${id}"] .done`)).toBeVisible();
+  for (const id of labs ?? []) await expect(page.locator(`[data-lab="${id}"] .done`).first()).toBeVisible();
+  const exported = JSON.parse(await download(page, page.locator('[data-act="save"]')));
+  expect(exported.lessons).toEqual(lessons);
+  if (labs) expect(exported.labs).toEqual(labs);
 }
 
 const drop = (page, path) =>
@@ -93,16 +97,19 @@ test("the last run, the drafts and a lab's pass are restored", { tag: "@lab" }, 
   expect(await exportedCode(page)).toBe(read("labs/echo.js"));
 });
 
-test("lesson progress is restored from storage and from its export", { tag: ["@lab", "@raft"] }, async ({ page }) => {
-  await restoreStorage(page);
-  await openPage(page, "./learn/index.html");
-  await expectProgress(page);
-  await page.evaluate(() => localStorage.clear());
-  await page.reload();
-  await expect(page.locator(".done:visible")).toHaveCount(0);
-  await page.locator(".kept input").setInputFiles(stored("labs/progress-export.json"));
-  await expectProgress(page);
-});
+for (const release of ["f286690f", "a3181632"]) {
+  test(`the lesson progress of ${release} is restored from storage and from its export`, { tag: ["@lab", "@raft"] }, async ({ page }) => {
+    const progress = JSON.parse(read("labs/progress-export.json", release));
+    await restoreStorage(page, JSON.parse(read("labs/local-storage.json", release)));
+    await openPage(page, "./learn/index.html");
+    await expectProgress(page, progress);
+    await page.evaluate(() => localStorage.clear());
+    await page.reload();
+    await expect(page.locator(".done:visible")).toHaveCount(0);
+    await page.locator(".kept input").setInputFiles(stored("labs/progress-export.json", release));
+    await expectProgress(page, progress);
+  });
+}
 
 test("the workbench opens the lab links and an exported draft", { tag: "@lab" }, async ({ page }) => {
   for (const link of JSON.parse(read("labs/links.expected.json"))) {
