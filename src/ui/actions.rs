@@ -129,7 +129,8 @@ fn fault_items(stage: &Stage, lang: Lang) -> Vec<Item> {
 fn more_items(lang: Lang) -> Vec<Item> {
     let dialog = |label, dialog| Item::new(label, Ask::Dialog(dialog));
     vec![
-        dialog(word!(lang, "Analyze …", "分析……"), Dialog::Analysis),
+        dialog(word!(lang, "Share run …", "分享……"), Dialog::Share),
+        dialog(word!(lang, "Analyze …", "分析……"), Dialog::Analysis).apart(),
         dialog(word!(lang, "Chaos experiment …", "混沌实验……"), Dialog::Experiment),
         dialog(word!(lang, "Check a Jepsen history …", "检查 Jepsen 历史记录……"), Dialog::History),
         Item::new(word!(lang, "Story of this run", "这次运行的复盘"), Ask::Story(StoryRequest::default())),
@@ -138,8 +139,7 @@ fn more_items(lang: Lang) -> Vec<Item> {
         dialog(word!(lang, "Conditions …", "环境……"), Dialog::Conditions),
         dialog(word!(lang, "Seed …", "种子……"), Dialog::Seed),
         Item::new(word!(lang, "Start over", "重新开始"), Ask::Reopen(None)),
-        dialog(word!(lang, "Share run …", "分享……"), Dialog::Share).apart(),
-        Item::new(word!(lang, "Presentation", "投影模式"), Ask::Present),
+        Item::new(word!(lang, "Presentation", "投影模式"), Ask::Present).apart(),
         Item::new(word!(lang, "中文", "English"), Ask::Lang(lang.other())),
         dialog(word!(lang, "Settings …", "设置……"), Dialog::Settings),
         dialog(word!(lang, "Help and lessons …", "帮助与课程……"), Dialog::Help),

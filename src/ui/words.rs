@@ -60,12 +60,9 @@ pub(crate) fn notice(notice: &Notice, branches: &[BranchView], lang: Lang) -> St
             say!(lang, "Deleted branch {}.", "分支 {} 已删除。", branch + 1)
         }
         Notice::Deleted { name, .. } => say!(lang, "Deleted “{}”.", "“{}”已删除。", name),
-        Notice::Undone { not_repeated: 0 } => word!(
-            lang,
-            "Removed the intervention. The run that has it is kept as a branch.",
-            "已移除该干预。含有它的运行保留为一条分支。"
-        )
-        .to_owned(),
+        Notice::Undone { not_repeated: 0 } => {
+            word!(lang, "Removed the intervention.", "已移除该干预。").to_owned()
+        }
         Notice::Undone { not_repeated } => say!(
             lang,
             "Created a branch without that intervention. Of the later ones, {} could not be replayed.",

@@ -14,13 +14,27 @@ pub(super) fn requested_bookmark() -> Option<Bookmark> {
 }
 
 impl Page {
+    fn bookmark(&self) -> Option<Bookmark> {
+        let shot = self.shot.annotations.traffic.shot.as_ref()?;
+        (!shot.is_fast_forward).then_some(shot.bookmark)
+    }
+
     pub(super) fn write_bookmark_query(&self) {
-        let shot = self.shot.annotations.traffic.shot.as_ref().filter(|shot| !shot.is_fast_forward);
-        let text = shot.map(|shot| {
-            let Bookmark { window, start, done } = shot.bookmark;
-            format!("{window}.{start}.{done}")
-        });
+        let text = self.bookmark().map(|Bookmark { window, start, done }| format!("{window}.{start}.{done}"));
         dom::set_query_parameter(PARAMETER, text.as_deref());
+    }
+
+    /// Notes the moment that is still shown when an intervention has become this step.
+    pub(super) fn note_interruption(&mut self, step: u32) {
+        self.interrupted.retain(|(earlier, _)| *earlier < step);
+        self.interrupted.extend(self.bookmark().map(|bookmark| (step, bookmark)));
+    }
+
+    /// Shows what the reader saw before the intervention at this step.
+    pub(super) async fn resume_interrupted(&mut self, step: u32) {
+        if let Some((_, bookmark)) = self.interrupted.pop_if(|(latest, _)| *latest == step) {
+            self.show_beat(bookmark).await;
+        }
     }
 
     pub(super) async fn show_beat(&mut self, bookmark: Bookmark) {

@@ -15,7 +15,7 @@ use crate::ui::prefs::Mode;
 use crate::ui::snapshot::InView;
 use crate::ui::words;
 use crate::wire::Remote;
-use crate::word;
+use crate::{say, word};
 
 /// How long after the last change the address is written, in ms.
 const SAVE_MS: u32 = 250;
@@ -102,7 +102,14 @@ impl Page {
         }
         self.shot.refresh_figures(run);
         if let Some(notice) = &change.notice {
-            let text = words::notice(notice, &self.shot.branches, lang);
+            // The list of interventions is still that of the branch that was left.
+            let removed = self.shot.deeds.iter().find(|deed| deed.step == run.state().cursor + 1);
+            let text = match (notice, removed) {
+                (Notice::Undone { not_repeated: 0 }, Some(deed)) => {
+                    say!(lang, "Undone: {}", "已撤销：{}", deed.text)
+                }
+                _ => words::notice(notice, &self.shot.branches, lang),
+            };
             if matches!(notice, Notice::Branched { .. }) {
                 self.shot.forget_story();
             }

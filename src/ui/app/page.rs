@@ -14,6 +14,7 @@ use super::bookmark::requested_bookmark;
 use super::story::requested_story;
 use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
+use crate::scene::playback::traffic::Bookmark;
 use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang};
 use crate::sim::Address;
@@ -132,6 +133,8 @@ pub struct Page {
     pub(super) failure: Option<Failure>,
     /// Where the run differs from its link or file. `None` if it does not, or the reader has dismissed them.
     pub(super) notices: Option<Vec<String>>,
+    /// The step of each intervention that interrupted a beat, and that moment. *Undo* returns to it.
+    pub(super) interrupted: Vec<(u32, Bookmark)>,
     pub(super) story_steps: u32,
     /// Decides when each part of the page is drawn.
     pub(super) pacing: Pacing,
@@ -200,6 +203,7 @@ impl Page {
             announcement: AttrValue::default(),
             failure,
             notices: None,
+            interrupted: Vec::new(),
             story_steps: STORY_STEPS,
             pacing: Pacing::default(),
             frame: None,
@@ -398,6 +402,7 @@ impl Page {
         // The URL follows when the run is saved, so that the previous history entry keeps its story.
         self.telling = None;
         self.keep_link(&run).await;
+        self.interrupted.clear();
         self.story_steps = STORY_STEPS;
         self.pacing.rest();
         self.shot = Snapshot::default();

@@ -8,6 +8,7 @@ use super::page::{Layout, Page, STORY_STEPS};
 use super::story::leaves_story;
 use super::watch::needs_inspect;
 use super::{Entry, Sequel};
+use crate::scene::player::Notice;
 use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Selection};
 use crate::ui::ask::{Ask, Dialog, Panel, Subject};
@@ -124,6 +125,10 @@ impl Page {
                 self.dialog = Some(dialog);
                 let Some(run) = self.run.clone() else { return true };
                 self.shot.refresh_branches(&run).await;
+                // An intervention applies to the moment at which the reader chose it.
+                if self.mode == Mode::Watch && matches!(dialog, Dialog::Partition | Dialog::Command(_)) {
+                    self.command(Command::Pause).await;
+                }
                 if matches!(dialog, Dialog::Share | Dialog::Analysis | Dialog::Rules | Dialog::History) {
                     self.command(Command::Pause).await;
                     self.save().await;
@@ -314,10 +319,20 @@ impl Page {
         self.is_fault_said = false;
         let before = run.state().cursor;
         let changes_branch = matches!(command, Command::Undo(_) | Command::Switch(_) | Command::Delete(_));
+        let intervenes = matches!(command, Command::Act(_));
+        let undone = if let Command::Undo(step) = command { Some(step) } else { None };
         match run.apply(command, !self.reduced_motion, self.prefs.hurries, lang).await {
             Ok(change) => {
                 if is_act && !matches!(self.dialog, Some(Dialog::Links(_))) {
                     self.dialog = None;
+                }
+                if intervenes {
+                    self.note_interruption(run.state().cursor);
+                }
+                if is_act || (run.is_playing() && !self.shot.figures.playing) {
+                    // A toast that says why the run has paused is no longer true.
+                    let paused = words::notice(&Notice::NothingMore, &[], lang);
+                    self.toasts.retain(|toast| toast.text != paused);
                 }
                 self.is_unsaid |= run.state().cursor != before;
                 if is_act || change.branches {
@@ -334,6 +349,9 @@ impl Page {
                     let _ = run
                         .apply(Command::Point(self.point()), !self.reduced_motion, self.prefs.hurries, lang)
                         .await;
+                }
+                if let Some(step) = undone {
+                    self.resume_interrupted(step).await;
                 }
                 self.keep_moving();
                 drawn

@@ -76,6 +76,9 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
 
 fn split_first_clause(text: &str) -> (&str, &str) {
     let end_of = |end: &&str| Some(text.find(end)? + end.chars().next()?.len_utf8());
-    let end = CLAUSE_ENDS.iter().filter_map(end_of).min();
+    let is_outside_quotes = |end: &usize| {
+        text.get(..*end).is_some_and(|clause| clause.matches('“').count() == clause.matches('”').count())
+    };
+    let end = CLAUSE_ENDS.iter().filter_map(end_of).filter(is_outside_quotes).min();
     end.and_then(|end| text.split_at_checked(end)).unwrap_or((text, ""))
 }

@@ -13,6 +13,7 @@ const CORE = ["raft/calm", "paxos/calm", "two-phase-commit/commit", "consistent-
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const node = (page, name) => page.locator(`.stage [data-key=${name}]`);
 const sentence = (page) => page.locator(".caption p").innerText();
+const overflow = (page) => page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
 const go = (page, run) => page.evaluate((to) => void (location.hash = to), run);
 
 async function click(page, name) {
@@ -49,6 +50,7 @@ async function scrubByMouse(page) {
   await page.mouse.move(start.x, start.y, { steps: 3 });
   await settled(page);
   expect(await expectNeedleAt(page, end), "hovering does not seek").toBe(last);
+  expect(await page.evaluate(() => getSelection().toString()), "a drag selects no label").toBe("");
 }
 
 test("the timeline follows a mouse and a finger, in Watch and Inspect", async ({ page }) => {
@@ -75,12 +77,16 @@ test("the timeline follows a mouse and a finger, in Watch and Inspect", async ({
   expect(await stepNow(page)).toBe(step);
 });
 
-test("the timeline follows a mouse in Firefox", async ({ site, firefox }) => {
+test("in Firefox, the timeline follows a mouse, and an intervention does not make the page scroll", async ({ site, firefox }) => {
   const problems = [];
-  const page = await openInFirefox(firefox, `${site.url}?view=watch#raft/calm?step=400`, problems);
+  const page = await openInFirefox(firefox, `${site.url}?view=watch#raft/calm?step=400`, problems, { width: 1366, height: 650 });
   await page.waitForSelector(".stage .party");
   await settled(page);
   await scrubByMouse(page);
+  await page.click(".stage [data-key=n1] .body");
+  await (await page.waitForSelector("[role=menuitem]")).click();
+  await page.waitForSelector(".counts button");
+  expect(await overflow(page), "the page does not scroll").toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -102,7 +108,7 @@ test("Next, Back, Undo and a reload each show the expected sentence", async ({ p
   await node(page, "n1").click();
   await chooseItem(page, "Crash");
   await expect(page.locator(".caption p")).toHaveText("n1 crashes.");
-  expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight), "the page does not scroll").toBe(0);
+  expect(await overflow(page), "the page does not scroll").toBe(0);
   await expectNoAxeViolations(page, ".stage-frame");
   await node(page, "n1").click();
   await expect(page.getByRole("menuitem").first()).toHaveText("Restart");
@@ -110,6 +116,8 @@ test("Next, Back, Undo and a reload each show the expected sentence", async ({ p
   await click(page, "Undo");
   await expect(page.locator(".party.is-down")).toHaveCount(0);
   await expect(button(page, "Undo")).toHaveCount(0);
+  await expect(page.locator(".toast")).toContainText("Undone: n1 crashes.");
+  expect(await seen()).toEqual(second);
 });
 
 test("a link from the middle of a beat shows what its sender saw", async ({ page, context }) => {

@@ -29,7 +29,12 @@ impl Composed {
         let within = sides.map(|side| self.routes_within(side));
         let is_clear = |line: &Route| !within.iter().flatten().any(|route| blocks(line, route));
         let bent = || self.bent_wall(&machines, &within, links).filter(is_clear);
-        straight.clone().filter(is_clear).or_else(bent).or(straight)
+        // Among cards, a slanted wall is short, and does not show whom it separates.
+        let has_cards = machines.iter().flatten().any(|machine| !machine.is_circle());
+        let is_slanted =
+            |line: &Route| legs(line).any(|(a, b)| (a.0 - b.0).abs().min((a.1 - b.1).abs()) > 1.0);
+        let is_plain = |line: &Route| is_clear(line) && !(has_cards && is_slanted(line));
+        straight.clone().filter(is_plain).or_else(bent).or(straight)
     }
 
     fn routes_within(&self, side: &[Address]) -> Vec<Route> {
