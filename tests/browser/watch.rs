@@ -3,7 +3,7 @@
 use lamplight_scene::Lang;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::wasm_bindgen_test;
-use web_sys::{Element, HtmlInputElement};
+use web_sys::{Element, HtmlElement, HtmlInputElement};
 
 use crate::mounted::{Mounted, Playback, send};
 
@@ -53,7 +53,13 @@ impl Mounted {
 
     async fn choose(&self, node: &str, item: &str) {
         self.open_menu(node).await;
-        self.click(item).await;
+        let is_item = |it: &Element| it.text_content().as_deref() == Some(item);
+        self.all("[role=menuitem]")
+            .into_iter()
+            .find(is_item)
+            .unwrap()
+            .unchecked_into::<HtmlElement>()
+            .click();
         self.until("no menu", || self.all("[role=menu]").is_empty()).await;
     }
 
@@ -124,7 +130,7 @@ async fn a_crashed_node_is_not_said_to_respond() {
 async fn the_menu_of_a_spare_node_adds_it() {
     for (run, node, item) in [
         ("raft/add-server?step=40", "n4", "Add as a voter"),
-        ("consistent-hashing/join?step=12", "n4", "Join the ring"),
+        ("consistent-hashing/join?step=12", "n5", "Join the ring"),
     ] {
         let page = watch(run, Playback::Still).await;
         page.open_menu(node).await;

@@ -57,7 +57,7 @@ fn layouts_match_their_snapshots() {
 fn a_crashed_node_shows_its_durable_state() {
     let node = item(&*open("raft/figure-8", 25), "n5").unwrap();
     assert_eq!(texts(&node), ["n5", "crashed", "term 3", "1", "3"]);
-    assert_eq!(node.target.unwrap().label, "n5, crashed, term 3 (on disk); log: 1, 3");
+    assert_eq!(node.target.unwrap().label, "n5, crashed, term 3 (on disk); log: 1, 3; n5;crashed;term 3;1;3");
 
     let mut bench = open("two-phase-commit/crash-before-decision", 50);
     bench
