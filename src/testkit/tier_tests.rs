@@ -189,8 +189,9 @@ fn a_queue_has_one_dot_per_job_a_count_and_a_description() {
         assert_eq!((dots(card, "in-service"), dots(card, "queued")), (busy, waiting));
         assert_eq!(dots(card, "free"), 22 - busy - waiting);
         assert_eq!(text(find([card], "count")[0]), format!("{waiting}/20"));
-        let expected = format!("{key}; in service: {busy}/2; queued: {waiting}/20");
-        assert_eq!(card.target.as_ref().unwrap().label, expected);
+        let (description, visible) = card.target.as_ref().unwrap().label.rsplit_once("; ").unwrap();
+        assert_eq!(description, format!("{key}; in service: {busy}/2; queued: {waiting}/20"));
+        assert!(visible.starts_with(&format!("{key};{waiting}/20;")), "{visible}");
     }
 }
 
