@@ -47,7 +47,8 @@ impl Host {
     fn least_nodes(&self, file: &str, changes: &[Setting]) -> Option<u64> {
         let (nodes, others): (Vec<Setting>, Vec<Setting>) =
             changes.iter().cloned().partition(|it| it.path == NODES);
-        let SettingValue::Figure(wanted) = nodes.first()?.value else { return None };
+        // No cluster has 0 nodes, which the range error says better.
+        let SettingValue::Figure(wanted @ 1..) = nodes.first()?.value else { return None };
         (wanted.saturating_add(1)..=self.bench().ok()?.nodes().into()).find(|count| {
             let nodes = Setting { path: NODES.to_owned(), value: SettingValue::Figure(*count) };
             settings::adapt(self.protocols, file, &[others.as_slice(), &[nodes]].concat()).is_ok()

@@ -30,7 +30,9 @@ impl Mounted {
         self.click("Next event").await;
         let has_moved = || (self.run.state().cursor, self.caption()) != before;
         self.until("another beat", || !self.run.is_moving() && has_moved()).await;
-        self.run.state().cursor - before.0
+        let cursor = self.run.state().cursor;
+        self.find(&format!(".tape[aria-valuenow='{cursor}']")).await;
+        cursor - before.0
     }
 
     async fn find(&self, selector: &str) -> Element {
@@ -90,7 +92,7 @@ async fn next_says_when_a_run_only_repeats_itself_and_never_runs_away() {
         for _ in 0..14 {
             assert!(page.next().await < 100, "{run}");
         }
-        assert!(page.caption().contains(REPEATS), "{run}: {}", page.caption());
+        page.until_caption_has(REPEATS).await;
     }
 }
 
@@ -123,7 +125,7 @@ async fn a_crashed_node_is_not_said_to_respond() {
     let page = watch("raft/calm?step=70", Playback::Still).await;
     page.block(&["n1", "n2"]).await;
     page.next().await;
-    assert!(page.caption().starts_with("Earlier, n1 sent"), "{}", page.caption());
+    page.until_caption_has("Earlier, n1 sent").await;
 }
 
 #[wasm_bindgen_test]
