@@ -1,7 +1,7 @@
 //! Component tests of Watch: its caption, menus and transport.
 
 use lamplight_scene::Lang;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsCast;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 
@@ -45,12 +45,14 @@ impl Mounted {
         self.find("[role=menu]").await;
     }
 
+    /// Replaces a number. The form's submit button is disabled until the form is drawn with the new one.
     async fn fill(&self, selector: &str, text: &str) {
         let field: HtmlInputElement = self.find(selector).await.unchecked_into();
+        field.set_value("");
+        send(&field, "input", "");
+        self.find("[type=submit]:disabled").await;
         field.set_value(text);
         send(&field, "input", "");
-        // Yew draws the form with the new value in a microtask.
-        wasm_bindgen_futures::JsFuture::from(js_sys::Promise::resolve(&JsValue::NULL)).await.unwrap();
     }
 
     async fn choose(&self, node: &str, item: &str) {
@@ -115,6 +117,7 @@ async fn a_crash_is_told_and_can_be_undone_while_a_response_is_in_flight() {
     let page = watch("raft/calm?step=70", Playback::Slow).await;
     page.choose("n1", "Crash").await;
     page.until_caption_has("n1 crashes").await;
+    page.find(".party.is-down").await;
     page.click("Undo").await;
     page.until("n1 again", || page.all(".party.is-down").is_empty()).await;
     assert_eq!(page.run.state().cursor, 70);
