@@ -5,10 +5,10 @@
 FROM rust:1.95.0-slim-bookworm AS build
 WORKDIR /lamplight
 COPY . .
-RUN cargo build --locked --release --bin lamplight
+RUN cargo build --locked --profile optimized --bin lamplight
 
 FROM debian:bookworm-slim
-COPY --from=build /lamplight/target/release/lamplight /usr/local/bin/lamplight
+COPY --from=build /lamplight/target/optimized/lamplight /usr/local/bin/lamplight
 # The user `nobody`. Kubernetes can verify `runAsNonRoot` only for a numeric ID.
 USER 65534:65534
 ENTRYPOINT ["lamplight"]

@@ -40,6 +40,16 @@ fail() {
 
 have() { command -v "$1" > /dev/null 2>&1; }
 
+# contains LIST WORD...: whether the space-separated list has any of the words.
+contains() {
+    local list=" $1 " word
+    shift
+    for word; do
+        case "$list" in *" $word "*) return 0 ;; esac
+    done
+    return 1
+}
+
 # as_root COMMAND...: runs it as root, through sudo where that is possible without a surprise.
 as_root() {
     if [ "$(id -u)" -eq 0 ]; then
@@ -93,9 +103,18 @@ family_of() {
     done
 }
 
+# Fails unless each word of FAMILY is a family.
+check_families() {
+    local family
+    for family in ${FAMILY:-}; do
+        [ -e "src/families/$family/Cargo.toml" ] || fail "Unknown family \"$family\". The families: $(families | xargs)"
+    done
+}
+
+# Fails unless FAMILY is empty or one family.
 check_family() {
-    [ -z "${FAMILY:-}" ] || [ -e "src/families/$FAMILY/Cargo.toml" ] ||
-        fail "Unknown family \"$FAMILY\". The families: $(families | xargs)"
+    case "${FAMILY:-}" in *' '*) fail "This command takes one family, not \"$FAMILY\"." ;; esac
+    check_families
 }
 
 check_protoc() {
@@ -169,9 +188,9 @@ find_browser() {
     export CHROMIUM CHROMEDRIVER FIREFOX
 }
 
-# Builds the command line and sets LAMPLIGHT to it, unless that names one that was built otherwise, such as with a profile.
+# Builds the fully optimized command line and sets LAMPLIGHT to it, unless that already names one.
 find_lamplight() {
     [ -z "${LAMPLIGHT:-}" ] || return 0
-    cargo build --locked --release --bin lamplight
-    LAMPLIGHT=target/release/lamplight
+    cargo build --locked --profile optimized --bin lamplight
+    LAMPLIGHT=target/optimized/lamplight
 }

@@ -113,35 +113,11 @@ pub const fn line<P: Portray>() -> Protocol {
 #[macro_export]
 macro_rules! family_protocols {
     ($($protocol:ty),+) => {
+        /// The protocols of this family, for [`lamplight_scene::registry::open_among`].
+        // A static is compiled with its crate, so the engine, the checker and the tests all link to the same code.
         // Unit tests do not use the list, which instantiates the whole simulator.
         #[cfg(not(test))]
-        $crate::compiled_once! {
-            /// The protocols of this family, for [`lamplight_scene::registry::open_among`].
-            PROTOCOLS: &[$crate::registry::Protocol] = &[$($crate::registry::line::<$protocol>()),+]
-        }
-    };
-}
-
-/// A static is compiled with its crate, so the engine, the checker and the tests all link to the same code.
-#[cfg(shared_generics)]
-#[doc(hidden)]
-#[macro_export]
-macro_rules! compiled_once {
-    (#[$doc:meta] $name:ident: $type:ty = $value:expr) => {
-        #[$doc]
-        pub static $name: $type = $value;
-    };
-}
-
-/// At opt-levels 2 and 3, each crate instantiates generics for itself, so the command line would compile a static's code
-/// a second time. A constant is compiled only where it is used.
-#[cfg(not(shared_generics))]
-#[doc(hidden)]
-#[macro_export]
-macro_rules! compiled_once {
-    (#[$doc:meta] $name:ident: $type:ty = $value:expr) => {
-        #[$doc]
-        pub const $name: $type = $value;
+        pub static PROTOCOLS: &[$crate::registry::Protocol] = &[$($crate::registry::line::<$protocol>()),+];
     };
 }
 
