@@ -1,5 +1,6 @@
 // Divides the tests of a built site among the tiers of `scripts/test`, by the families that each test needs.
 // TEST_FAMILIES lists those of a partial site. TESTED_FAMILIES lists those of a site on which an earlier tier has run.
+// E2E_TIER divides the end-to-end tests: `journeys` selects those tagged `@journey`, and `others` selects the rest.
 
 import { existsSync, readdirSync } from "node:fs";
 
@@ -20,12 +21,20 @@ export const isProtocolInTier = (protocol) => isInTier(familyOf(protocol));
 /** Matches a title with any tag but these. */
 const otherTag = (tags) => new RegExp(` @(?!(${tags.join("|")})( |$))`);
 
+const JOURNEY = / @journey( |$)/;
+
 /**
- * Playwright's filters for this tier. A test is tagged with each family that it needs, such as `@queue`, or with `@whole` if it
- * needs every engine, the service worker or the package. A test without a tag may use any core family.
- * One with `@each` runs in every tier, and selects its protocols with `isProtocolInTier`.
+ * Playwright's filters for this site and E2E_TIER. A test must match `include` and none of `exclude`.
+ *
+ * A test is tagged with each family that it needs, such as `@queue`, or with `@whole` if it needs every engine, the service
+ * worker or the package. A test without such a tag may use any core family. One with `@each` runs on every site, and selects its
+ * protocols with `isProtocolInTier`. `@journey` marks a main journey, which needs only the core families and Chromium.
  */
 export function tierFilters() {
-  if (tested) return { include: otherTag(tested) };
-  return { include: present?.length === 1 ? / @/ : undefined, exclude: present && otherTag([...present, "each"]) };
+  const tier = process.env.E2E_TIER;
+  if (tier && !["journeys", "others"].includes(tier)) throw new Error(`Unknown E2E_TIER "${tier}". Use "journeys" or "others".`);
+  const exclude = [];
+  if (present) exclude.push(otherTag([...present, "each", "journey"]));
+  if (tier) exclude.push(tier === "others" ? JOURNEY : new RegExp(`^(?!.*${JOURNEY.source})`));
+  return { include: present?.length === 1 ? otherTag(["journey"]) : /./, exclude };
 }

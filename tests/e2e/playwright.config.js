@@ -3,7 +3,7 @@
 import { defineConfig } from "@playwright/test";
 import { tierFilters } from "../tier.mjs";
 
-const { include = /./, exclude = [] } = tierFilters();
+const { include, exclude } = tierFilters();
 
 export default defineConfig({
   testDir: "specs",
@@ -13,8 +13,8 @@ export default defineConfig({
   workers: 3,
   projects: [
     // One worker, so that these tests share one Firefox.
-    { name: "firefox", grep: include, grepInvert: [/^(?!.*\bFirefox\b)/, exclude].flat(), workers: 1 },
-    { name: "chromium", grep: include, grepInvert: [/\bFirefox\b/, exclude].flat() },
+    { name: "firefox", grep: include, grepInvert: [/^(?!.*\bFirefox\b)/, ...exclude], workers: 1 },
+    { name: "chromium", grep: include, grepInvert: [/\bFirefox\b/, ...exclude] },
   ],
   forbidOnly: Boolean(process.env.CI),
   // A test that passes only sometimes has found a race, in itself or in the product.

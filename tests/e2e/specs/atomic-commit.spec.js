@@ -42,7 +42,7 @@ for (const [locale, say] of Object.entries(words)) {
   test.describe(locale, () => {
     test.use({ locale, viewport: { width: 1280, height: 800 } });
 
-    test("everyone is in doubt, and another transfer waits for their locks", async ({ page }) => {
+    test("everyone is in doubt, and another transfer waits for their locks", { tag: "@journey" }, async ({ page }) => {
       await openPage(page, "./");
       await chooseScenario(page, say.twoPhase, say.everyone);
       await until(page, "Shift+ArrowRight", ".narration", say.blocked);

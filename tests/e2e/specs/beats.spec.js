@@ -8,7 +8,7 @@ test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 } });
 const caption = (page) => page.locator(".caption p");
 const node = (page, name) => page.locator(`.stage [data-key=${name}]`);
 
-test("Next plays one beat and stops, and the period moves by one step", async ({ page }) => {
+test("Next plays one beat and stops, and the period moves by one step", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./#paxos/survivor");
   for (const text of ["n1 starts ballot 1.n1", "n1 asks for promises"]) {
     await page.keyboard.press("ArrowRight");
@@ -24,7 +24,7 @@ test("Next plays one beat and stops, and the period moves by one step", async ({
   await expect(page.locator(".caption .beat")).toHaveCount(0);
 });
 
-test("a click pauses and opens a menu, and the fault plays at once", async ({ page }) => {
+test("a click pauses and opens a menu, and the fault plays at once", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./#raft/leader-crash?step=60");
   await page.locator(".play").click();
   await expect(page.locator(".caption .beat")).toBeAttached();
@@ -75,7 +75,7 @@ test("Break a rule finds a failing run, whose script opens in Analyze", async ({
 test.describe("with reduced motion", () => {
   test.use({ reducedMotion: "reduce" });
 
-  test("blocked 2PC shows its three lost votes", async ({ page }) => {
+  test("blocked 2PC shows its three lost votes", { tag: "@journey" }, async ({ page }) => {
     await openPage(page, "./#two-phase-commit/everyone-in-doubt?step=32");
     await expect(page.locator(".stage").getByRole("option", { name: /vote.*will be lost/i })).toHaveCount(3);
     await expectNoAxeViolations(page);

@@ -17,7 +17,7 @@ for (const [locale, say] of Object.entries(words)) {
     test.describe(`${locale}, by ${by}`, () => {
       test.use({ locale, viewport: { width: 1280, height: 800 } });
 
-      test("switched, named, compared, deleted and restored", async ({ page }) => {
+      test("switched, named, compared, deleted and restored", { tag: "@journey" }, async ({ page }) => {
         await openPage(page, "./");
         await goOn(page, 6);
         const old = await stepNow(page);

@@ -106,7 +106,7 @@ for (const course of courses) {
   });
 }
 
-test("a failed attempt is told which goal it missed, and reached goals are ticked off", async ({ page }) => {
+test("a failed attempt is told which goal it missed, and reached goals are ticked off", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, LESSON);
   const challenge = await start(page, 2);
   await expect(challenge).not.toContainText("any node leads");

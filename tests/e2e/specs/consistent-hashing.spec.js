@@ -111,7 +111,7 @@ for (const [locale, say] of Object.entries(words)) {
       await expectNoAxeViolations(page);
     });
 
-    test("two that write without having read leave siblings on one key", async ({ page }) => {
+    test("two that write without having read leave siblings on one key", { tag: "@journey" }, async ({ page }) => {
       await openPage(page, "./");
       await chooseScenario(page, say.protocol, say.siblings);
       await page.getByRole("tab", { name: say.table, exact: true }).click();

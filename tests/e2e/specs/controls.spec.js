@@ -490,7 +490,7 @@ test.describe("on a phone", () => {
     expect(await stepNow(page)).toBeLessThan(300);
   });
 
-  test("in Watch, a finger selects a key, uses the Fault menu and dismisses it", async ({ page }) => {
+  test("in Watch, a finger selects a key, uses the Fault menu and dismisses it", { tag: "@journey" }, async ({ page }) => {
     await openPage(page, "./?view=watch#consistent-hashing/ring?step=30");
     const [point, details] = [await firstKey(page), page.getByRole("region", { name: "Inspector" })];
     await button(details, "Close").tap();

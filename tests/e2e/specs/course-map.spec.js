@@ -11,7 +11,7 @@ async function openWith(page, entries, path = MAP) {
   await page.reload();
 }
 
-test("the map fits a laptop, and Continue follows the lesson that was begun last", async ({ page }) => {
+test("the map fits a laptop, and Continue follows the lesson that was begun last", { tag: "@journey" }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPage(page, MAP);
   await expect(page.getByRole("link", { name: /^Start Messages and timeouts/ })).toBeVisible();

@@ -88,7 +88,7 @@ for (const [locale, say] of Object.entries(words)) {
       expect(await stepNow(page), "the cursor stays").toBe(step);
     });
 
-    test("a press on an event goes there, and what led to it is painted", async ({ page }) => {
+    test("a press on an event goes there, and what led to it is painted", { tag: "@journey" }, async ({ page }) => {
       await openPage(page, "./#raft/leader-crash");
       await goOn(page, 5);
       const step = await stepNow(page);

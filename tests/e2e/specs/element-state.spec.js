@@ -101,7 +101,7 @@ test("a scenario that changes while the engine loads is the one that is shown", 
   await expect.poll(() => page.evaluate(() => window.announced)).toEqual(["paxos/calm"]);
 });
 
-test("a script runs inline and through load(), and its failures and mistakes are shown", async ({ page }) => {
+test("a script runs inline and through load(), and its failures and mistakes are shown", { tag: "@journey" }, async ({ page }) => {
   const script = "# A comment\nprotocol paxos\nnodes 3\nn2 proposes tea\nexpect now n1 is down";
   await openMarkup(page, `${LOADER}<lamplight-cluster lang="en"><script type="text/lamplight">${script}</script></lamplight-cluster>`);
   const figure = page.locator("lamplight-cluster");

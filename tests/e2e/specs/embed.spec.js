@@ -20,7 +20,7 @@ function expectAll(seen) {
 
 const script = (site) => `${site.url}embed/lamplight.js`;
 
-test("five figures with four protocols run side by side in a page of another origin", async ({ page, site }) => {
+test("five figures with four protocols run side by side in a page of another origin", { tag: "@journey" }, async ({ page, site }) => {
   const docs = await serveDocs({ body: figures(), script: script(site) });
   const requests = [];
   page.on("request", (request) => requests.push(request.url()));
@@ -91,7 +91,7 @@ test("a figure loads when it is about to be seen, and costs a page nothing befor
   await docs.close();
 });
 
-test("it is played, stepped and broken by keyboard alone, and says what happens", async ({ page, site }) => {
+test("it is played, stepped and broken by keyboard alone, and says what happens", { tag: "@journey" }, async ({ page, site }) => {
   const body = '<lamplight-cluster scenario="raft/calm" controls="faults" views="stage sentence inspector"></lamplight-cluster>';
   const docs = await serveDocs({ body, script: script(site) });
   await page.goto(docs.url);
@@ -182,7 +182,7 @@ test("another language, a later autoplay or loading is no other run, and a refus
   await docs.close();
 });
 
-test("a condition says where a figure begins and ends, and its link opens the very run", async ({ page, site }) => {
+test("a condition says where a figure begins and ends, and its link opens the very run", { tag: "@journey" }, async ({ page, site }) => {
   const body = '<lamplight-cluster scenario="raft/calm" start="n1.role = candidate" until="any node leads" speed="20"></lamplight-cluster>';
   const docs = await serveDocs({ body, script: script(site) });
   await page.goto(docs.url);
@@ -668,7 +668,7 @@ test.describe("the frame", () => {
   };
   const heard = (page, event) => page.evaluate((name) => window.heard.filter((data) => data.event === name), event);
 
-  test("does what a trusted page asks for, and says how high it is", async ({ page, site }) => {
+  test("does what a trusted page asks for, and says how high it is", { tag: "@journey" }, async ({ page, site }) => {
     // The address of the docs has to be known to the frame before there is one.
     const docs = await serveDocs({ body: '<div id="place"></div>' });
     await listen(page);

@@ -290,6 +290,7 @@ const protocols = catalogue.protocols.filter(({ name }) => isProtocolInTier(name
 // Opening the workbench costs more than the runs do, so `make test` loads all engines into one page.
 for (const group of isSoak ? protocols.map((protocol) => [protocol]) : [protocols]) {
   test(`${isSoak ? group[0].name : "every protocol"}: the same runs in a worker and in the page's thread as natively`, { tag: "@each" }, async ({ page }) => {
+    test.slow();
     await openPage(page, `./#${group[0].scenarios[0].id}`);
     const digests = async ([script, scenarios]) => {
       const { default: init, Engine } = await import(script);

@@ -78,7 +78,7 @@ for (const [locale, say] of Object.entries(words)) {
     test.describe(`${locale}, by ${by}`, () => {
       test.use({ locale, viewport: { width: 1280, height: 800 } });
 
-      test("a node is paused, crashed, restarted, cut off and healed", async ({ page }) => {
+      test("a node is paused, crashed, restarted, cut off and healed", { tag: "@journey" }, async ({ page }) => {
         await openPage(page, "./");
         await goOn(page, 1);
         await act(page, say.pause, by);
@@ -173,7 +173,7 @@ for (const [locale, say] of Object.entries(words)) {
         await expect(told(page)).toContainText(say.restart[1]);
       });
 
-      test("a message is held, released, delayed, doubled, delivered at once and dropped", async ({ page }) => {
+      test("a message is held, released, delayed, doubled, delivered at once and dropped", { tag: "@journey" }, async ({ page }) => {
         await openPage(page, "./");
         const key = await aMessage(page);
         const own = node(page, key);
@@ -240,7 +240,7 @@ for (const [locale, say] of Object.entries(words)) {
   }
 }
 
-test("a line that is dragged across the stage cuts the network, and the line's own menu mends it", async ({ page }) => {
+test("a line that is dragged across the stage cuts the network, and the line's own menu mends it", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./");
   const box = await page.locator(".stage").boundingBox();
   await page.mouse.move(box.x + 12, box.y + box.height * 0.62);

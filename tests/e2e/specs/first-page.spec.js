@@ -35,7 +35,7 @@ test.describe("for the first time", () => {
     test.describe(`on a ${name}, ${locale}, ${colorScheme}`, () => {
       test.use({ viewport: { width: size[0], height: size[1] }, locale, colorScheme });
 
-      test("the picture plays, the way to begin is in view, and the other links are beside it or, on a phone, below it", async ({ page }) => {
+      test("the picture plays, the way to begin is in view, and the other links are beside it or, on a phone, below it", { tag: "@journey" }, async ({ page }) => {
         await page.goto("./");
         await expect(page).toHaveURL(/welcome(\.zh)?\.html$/);
         await expect(page.getByRole("navigation").getByRole("heading", { level: 2 })).toHaveText(ask);
@@ -62,7 +62,7 @@ test.describe("for the first time", () => {
     });
   }
 
-  test("the captions tell the election in plain words", async ({ page }) => {
+  test("the captions tell the election in plain words", { tag: "@journey" }, async ({ page }) => {
     await page.goto("./welcome.html");
     await figure(page).evaluate((one) => one.reset());
     for (const [condition, text] of [["n1 is down", /^n1 has crashed/], ["any node.role = candidate", /asks for votes/], ["any node leads", /carries on without n1/]]) {
@@ -71,7 +71,7 @@ test.describe("for the first time", () => {
     }
   });
 
-  test("whoever breaks something there takes it along to the workbench, by keyboard", async ({ page }) => {
+  test("whoever breaks something there takes it along to the workbench, by keyboard", { tag: "@journey" }, async ({ page }) => {
     await page.goto("./");
     await figure(page).getByRole("button", { name: /^n2,/ }).press("Enter");
     await figure(page).getByRole("menuitem", { name: "Crash n2" }).press("Enter");

@@ -19,7 +19,7 @@ async function open(page, attributes, script) {
   return figure;
 }
 
-test("buttons, keys and the scrubber go by stops, in a layout that stays still", async ({ page }) => {
+test("buttons, keys and the scrubber go by stops, in a layout that stays still", { tag: "@journey" }, async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 900 });
   const figure = await open(page);
   const box = await figure.boundingBox();
@@ -90,7 +90,7 @@ test("with reduced motion, a loop shows only the stops, each for its reading tim
   await expectAt(page, 0);
 });
 
-test("a reader's fault leaves the story, and the way back leads to the same stop", async ({ page }) => {
+test("a reader's fault leaves the story, and the way back leads to the same stop", { tag: "@journey" }, async ({ page }) => {
   const figure = await open(page, 'controls="faults"');
   const link = () => figure.evaluate((it) => it.step(0).then(() => it.link()));
   await figure.getByRole("slider").fill("3");

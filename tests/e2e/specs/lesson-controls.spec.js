@@ -26,7 +26,7 @@ async function toLastMilestone(figure) {
   }
 }
 
-test("a fault in a lesson is told and undone, Explore has a scrubber, and Replay is offered where it plays", async ({ page }) => {
+test("a fault in a lesson is told and undone, Explore has a scrubber, and Replay is offered where it plays", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./learn/raft/1-an-election.html#p5");
   await still(page);
   const figure = page.locator(".main");

@@ -66,7 +66,7 @@ test("a part appears when it is introduced, and the nodes stay in place", async 
   expect(await places()).toEqual(before);
 });
 
-test("a wrong prediction is marked and announced, and is asked again until it is right", async ({ page }) => {
+test("a wrong prediction is marked and announced, and is asked again until it is right", { tag: "@journey" }, async ({ page }) => {
   const answer = (isRight) => page.locator(`details[data-right="${isRight}"] summary:visible`).first().click();
   const announced = page.locator(".predict:visible [aria-live]").first();
   await openPage(page, `${LESSON}#predict-1`);

@@ -29,7 +29,7 @@ async function settled(page) {
 const next = (page) => page.getByRole("button", { name: "Next", exact: true });
 const showAll = (page) => page.getByRole("button", { name: "Show the whole lesson" }).first().dispatchEvent("click");
 
-test("a lesson is walked to its end and back, and ends at the byte at which it began", async ({ page }) => {
+test("a lesson is walked to its end and back, and ends at the byte at which it began", { tag: "@journey" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openPage(page, LESSON);
   await settled(page);
@@ -92,7 +92,7 @@ const solve = (page) =>
 
 const started = (page) => expect(page.locator("aside.solving:not([data-moving])")).toBeVisible();
 
-test("a challenge is solved by who does something, and not by who does nothing", async ({ page }) => {
+test("a challenge is solved by who does something, and not by who does nothing", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, `${LESSON}#challenge-2`);
   await settled(page);
   const challenge = page.locator(".challenge").first();
@@ -109,7 +109,7 @@ test("a challenge is solved by who does something, and not by who does nothing",
   await expect(challenge.locator(".verdict")).toHaveText(/^Solved: your run reaches the goal at step \d+\.$/);
 });
 
-test("the text after a prediction is withheld until it is answered or skipped", async ({ page }) => {
+test("the text after a prediction is withheld until it is answered or skipped", { tag: "@journey" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openPage(page, `${LESSON}#p4`);
   await settled(page);

@@ -18,7 +18,7 @@ for (const [locale, say] of Object.entries(words)) {
     test.describe(`${locale}, by ${by}`, () => {
       test.use({ locale, viewport: { width: 1280, height: 800 } });
 
-      test("a node that is chosen anywhere is marked everywhere", async ({ page }) => {
+      test("a node that is chosen anywhere is marked everywhere", { tag: "@journey" }, async ({ page }) => {
         await openPage(page, "./");
         await goOn(page, 4);
         const step = await stepNow(page);
@@ -78,7 +78,7 @@ for (const [locale, say] of Object.entries(words)) {
         await expect.poll(() => stepNow(page)).toBe(Number(caused));
       });
 
-      test("why: a field leads to the step that set it, with what changed and the lines that ran", async ({ page }) => {
+      test("why: a field leads to the step that set it, with what changed and the lines that ran", { tag: "@journey" }, async ({ page }) => {
         await openPage(page, "./#raft/leader-crash");
         await goOn(page, 8);
         const later = await stepNow(page);

@@ -22,7 +22,7 @@ async function digest(page) {
   return text.match(/digest ([0-9a-f]{16})/)[1];
 }
 
-test("elect, submit, crash the leader, step back past the crash, act there, share, open the link", async ({ page, context }) => {
+test("elect, submit, crash the leader, step back past the crash, act there, share, open the link", { tag: "@journey" }, async ({ page, context }) => {
   await openPage(page, "./");
   const leader = () => page.locator(".party.tone-leader");
   await milestonesUntil(page, async () => (await leader().count()) === 1);

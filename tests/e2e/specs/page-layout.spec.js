@@ -54,7 +54,7 @@ test("nothing jumps while the run plays", async ({ page }) => {
   }
 });
 
-test("the language can be switched at any step, and is remembered", async ({ page }) => {
+test("the language can be switched at any step, and is remembered", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./");
   await page.keyboard.press("Shift+ArrowRight");
   await chooseMore(page, "中文");

@@ -34,7 +34,7 @@ for (const [locale, say] of Object.entries(words)) {
   test.describe(locale, () => {
     test.use({ locale, viewport: { width: 1280, height: 800 } });
 
-    test("a value outlives its proposer", async ({ page }) => {
+    test("a value outlives its proposer", { tag: "@journey" }, async ({ page }) => {
       await openPage(page, "./");
       await chooseScenario(page, say.decree, say.survivor);
       await until(page, "Shift+ArrowRight", ".narration", say.takenOver);

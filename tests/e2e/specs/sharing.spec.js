@@ -18,7 +18,7 @@ for (const [locale, say] of Object.entries(words)) {
     test.describe(`${locale}, by ${by}`, () => {
       test.use({ locale, permissions: ["clipboard-read", "clipboard-write"] });
 
-      test("a script file opens in its protocol's engine", async ({ page }) => {
+      test("a script file opens in its protocol's engine", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./#raft/calm");
   await page.getByRole("button", { name: "Share run", exact: true }).click();
   const buffer = Buffer.from("protocol paxos\r\nnodes 3\r\nn2 proposes tea\r\nexpect n3 learned tea\r\n");
@@ -26,7 +26,7 @@ for (const [locale, say] of Object.entries(words)) {
   await expect.poll(() => stepNow(page)).toBe(3);
 });
 
-test("the link is copied, says how long it is, and opens the very run", async ({ page, context }) => {
+test("the link is copied, says how long it is, and opens the very run", { tag: "@journey" }, async ({ page, context }) => {
         await openPage(page, "./");
         await goOn(page, 4);
         await openMenu(page, "n2", by);

@@ -2,7 +2,7 @@
 
 import { expect, expectNoAxeViolations, openPage, test } from "../support/lamplight.js";
 
-test("the page starts below a sub-path", async ({ page }) => {
+test("the page starts below a sub-path", { tag: "@journey" }, async ({ page }) => {
   await openPage(page);
   await expect(page).toHaveTitle(/Lamplight/);
   await expect(page.getByRole("heading", { level: 1 })).toHaveCount(1);

@@ -22,7 +22,7 @@ async function lastPassage(page) {
   return [await passage.locator(".passage-text").boundingBox(), await passage.locator("svg").boundingBox()];
 }
 
-test("a story shows the rule and the failure, is exported, and leads to its step and back", async ({ page }) => {
+test("a story shows the rule and the failure, is exported, and leads to its step and back", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, `./?view=story#${FAILING}`);
   const story = page.getByRole("region", { name: "Story" });
   await expect(story).toBeFocused();

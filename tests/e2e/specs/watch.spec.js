@@ -12,7 +12,7 @@ async function stageShare(page) {
   return (box.width * box.height) / (window.width * window.height);
 }
 
-test("Watch is the default, shares cursor and selection with Inspect, and the choice is remembered", async ({ page }) => {
+test("Watch is the default, shares cursor and selection with Inspect, and the choice is remembered", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./#raft/leader-crash?step=60");
   await expect(button(page, "Watch")).toHaveAttribute("aria-pressed", "true");
   await expect(page.getByRole("tab")).toHaveCount(0);
@@ -35,7 +35,7 @@ test("Watch is the default, shares cursor and selection with Inspect, and the ch
   await expect(page).not.toHaveURL(/view=/);
 });
 
-test("Why? shows causes and source, and stepping skips routine unless told not to", async ({ page }) => {
+test("Why? shows causes and source, and stepping skips routine unless told not to", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./#raft/leader-crash?step=60");
   await press(button(page, "Why?"), "key");
   const why = page.getByRole("region", { name: "Causes and source" });
@@ -84,7 +84,7 @@ test("a shard is one box that opens by keyboard to show its Raft group", { tag: 
 test.describe("on a phone, in Chinese and dark", () => {
   test.use({ viewport: { width: 375, height: 700 }, locale: "zh-CN", colorScheme: "dark" });
 
-  test("the stage fills most of the window, and faults and analysis are in menus", async ({ page }) => {
+  test("the stage fills most of the window, and faults and analysis are in menus", { tag: "@journey" }, async ({ page }) => {
     await openPage(page, "./#raft/leader-crash");
     expect(await stageShare(page)).toBeGreaterThanOrEqual(0.6);
     const [hint, isCut] = [page.locator(".look-for span"), (text) => text.scrollWidth > text.clientWidth];

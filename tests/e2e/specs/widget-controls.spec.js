@@ -22,7 +22,7 @@ async function click(figure, name) {
   return stepOf(figure);
 }
 
-test("the playback controls move the run, or are disabled, or say why they cannot", async ({ page }) => {
+test("the playback controls move the run, or are disabled, or say why they cannot", { tag: "@journey" }, async ({ page }) => {
   const figure = await open(page, 'scenario="raft/first-election"');
   const [start, sentence] = [await stepOf(figure), figure.locator("[part=sentence]")];
   await expect(button(figure, "Reset")).toBeDisabled();
@@ -147,7 +147,7 @@ test("a story's buttons show all messages and play the run", async ({ page }) =>
 test.describe("on a phone", () => {
   test.use({ hasTouch: true, viewport: { width: 375, height: 800 } });
 
-  test("a finger opens a crashed node's menu with one tap, draws a partition, and scrubs on from there", async ({ page }) => {
+  test("a finger opens a crashed node's menu with one tap, draws a partition, and scrubs on from there", { tag: "@journey" }, async ({ page }) => {
     const figure = await open(page, 'scenario="raft/calm" nodes="3" controls="faults"');
     for (const name of ["Crash n2", "Restart n2"]) {
       await nodeOn(figure, "n2").tap();
