@@ -1,12 +1,11 @@
-# Publishes the site to GitHub Pages on each push to main, and attaches the npm tarball and the CLI to each published release.
-# In the repository's settings, set Pages > Source to "GitHub Actions".
+# Once the checks pass, deploys main to GitHub Pages, or publishes a tag as a GitHub release and to npm.
+# docs/internals/RELEASING.md lists the settings that this needs.
 name: Publish
 
 on:
   push:
     branches: [main]
-  release:
-    types: [published]
+    tags: ["v[0-9]+.[0-9]+.[0-9]+"]
   workflow_dispatch:
 
 permissions:
@@ -15,7 +14,14 @@ permissions:
 concurrency:
   group: publish-${{ github.ref }}
 
+env:
+  # The only place that holds the repository's address.
+  REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
+
 jobs:
+  checks:
+    uses: ./.github/workflows/checks.yml
+
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 90
@@ -23,15 +29,22 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: ./.github/actions/setup
         with:
-          node-version: 22
-      - name: Cache the build tools
-        uses: actions/cache@v5
-        with:
-          path: .tools
-          key: tools-${{ runner.os }}-${{ hashFiles('scripts/env.sh', 'scripts/prebuilt-tools.txt', 'Cargo.lock', 'scripts/node-tools/package-lock.json') }}
-          restore-keys: tools-${{ runner.os }}-
+          cache: build
+      - name: Compare the tag with the version
+        if: github.ref_type == 'tag'
+        run: |
+          version="$(node -p 'require("./package.json").version')"
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but package.json has version $version."
+            exit 1
+          fi
+      - name: Write the address into the manifest, the manual and the messages
+        # npm accepts provenance only if the manifest names the repository that ran the workflow.
+        run: |
+          npm pkg set repository.type=git "repository.url=git+$REPOSITORY_URL.git"
+          git grep -lzE '(--git |git\+)URL\b' -- 'README*' docs src/site | xargs -0r sed -i -E "s#(--git |git\+)URL\b#\1$REPOSITORY_URL#g"
       - name: Build and check the site and the package
         run: make build test-all STAGES="page engines site package compat sizes"
       - name: Pack the tarball
@@ -48,7 +61,7 @@ jobs:
 
   cli:
     # A manual run tries the builds without a release.
-    if: github.event_name != 'push'
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
     strategy:
       fail-fast: false
       matrix:
@@ -58,10 +71,16 @@ jobs:
           - { runner: ubuntu-24.04-arm, container: "rust:1-bullseye" }
           - { runner: macos-15-intel }
           - { runner: macos-15 }
+          # If an optional build fails, the release goes ahead without its archive.
+          - { runner: windows-2025, optional: true }
     runs-on: ${{ matrix.runner }}
     container: ${{ matrix.container }}
-    timeout-minutes: 120
+    continue-on-error: ${{ matrix.optional == true }}
+    timeout-minutes: 150
     steps:
+      - name: Keep the line endings of scripts and embedded files
+        if: runner.os == 'Windows'
+        run: git config --global core.autocrlf false
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
@@ -69,6 +88,9 @@ jobs:
         run: rustup toolchain install --no-self-update
       - name: Build, archive and smoke-test the CLI
         run: scripts/package-cli
+        shell: bash
+        # A step that times out fails, which an optional build may do. A job that times out is canceled.
+        timeout-minutes: 120
       - uses: actions/upload-artifact@v7
         with:
           name: release-cli-${{ matrix.runner }}
@@ -78,8 +100,9 @@ jobs:
   pages:
     # By default, the github-pages environment accepts only the default branch, and a release runs on its tag.
     if: github.ref == 'refs/heads/main'
-    needs: build
+    needs: [checks, build]
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       pages: write
       id-token: write
@@ -91,9 +114,10 @@ jobs:
         uses: actions/deploy-pages@v5
 
   release:
-    if: github.event_name == 'release'
-    needs: [build, cli]
+    if: github.event_name == 'push' && github.ref_type == 'tag'
+    needs: [checks, build, cli]
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       contents: write
     steps:
@@ -101,11 +125,34 @@ jobs:
         with:
           pattern: release-*
           merge-multiple: true
-      - name: Attach the archives and their checksums
+      - name: Upload the files to a draft, and publish it
+        # An immutable release refuses uploads once it is published. Given files, this command creates a draft, uploads them
+        # and only then publishes it. If an upload fails, it deletes the draft, so the job can run again.
         run: |
           sha256sum lamplight-* > SHA256SUMS
-          gh release upload "$TAG" lamplight-* SHA256SUMS --clobber
+          gh release create "$GITHUB_REF_NAME" lamplight-* SHA256SUMS --verify-tag --title "Lamplight ${GITHUB_REF_NAME#v}" \
+            --notes "See the [changelog]($REPOSITORY_URL/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-          TAG: ${{ github.event.release.tag_name }}
+
+  npm:
+    needs: release
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      # For provenance and trusted publishing.
+      id-token: write
+    steps:
+      - uses: actions/setup-node@v5
+        with:
+          # Trusted publishing needs npm 11.5.1 or later.
+          node-version: 24
+          registry-url: https://registry.npmjs.org
+      - uses: actions/download-artifact@v8
+        with:
+          name: release-npm
+      - name: Publish the release's tarball
+        run: npm publish ./lamplight-*.tgz --provenance --access public
+        env:
+          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
