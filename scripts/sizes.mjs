@@ -5,19 +5,22 @@ import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 
-/** A preview's WebAssembly is about twice as large as a release's, so it has its own alarms. Raise both together. */
+/**
+ * A preview's WebAssembly is about twice as large as a release's, so it has its own alarms. Raise both together. Nobody downloads
+ * it, so it is measured with fast compression, which adds another 30% and takes seconds instead of minutes.
+ */
 const isPreview = process.argv.includes("--preview");
 
 // Alarms catch accidents and are not budgets. If a feature needs more, raise the alarm in the same commit and say why.
 const LOADER_ALARM = 12_000;
 const MODULE_ALARM = 800_000;
-const PAGE_ALARM = isPreview ? 1_700_000 : MODULE_ALARM;
+const PAGE_ALARM = isPreview ? 2_170_000 : MODULE_ALARM;
 /** An engine contains its family's picture and stories, the layout for them, and the checkers that give its verdicts. */
-const PROTOCOL_ALARM = isPreview ? 1_990_000 : 1_050_000;
+const PROTOCOL_ALARM = isPreview ? 2_590_000 : 1_050_000;
 /** Monitoring's engine and checker contain `promql-parser`, which brings `regex` and its Unicode tables. */
-const MONITORING_ALARM = isPreview ? 2_450_000 : 1_250_000;
+const MONITORING_ALARM = isPreview ? 3_200_000 : 1_250_000;
 /** The lab engine also contains QuickJS, a JavaScript parser, the grader's search, and the checkers of Maelstrom's workloads. */
-const LAB_ALARM = isPreview ? 2_300_000 : 1_450_000;
+const LAB_ALARM = isPreview ? 2_950_000 : 1_450_000;
 
 const isQuick = process.argv.includes("--quick");
 const dist = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "dist";
@@ -25,14 +28,18 @@ const dist = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "di
 /** @param {string | undefined} protocol */
 const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : protocol === "lab" ? LAB_ALARM : PROTOCOL_ALARM);
 
+/** @type {(content: Buffer, quality: number) => number} */
+const sizeAt = (content, quality) => brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }).length;
+
 /** With `--quick`, a module that fits even with fast compression is reported at that size, which is an upper bound. */
 function compressedSize(name, content) {
+  if (isPreview && name.endsWith(".wasm")) return sizeAt(content, 4);
   if (isQuick && /^(engine|checker)-.*\.wasm$/.test(name)) {
     // Its script shares the alarm.
     const script = join(dist, name.replace(/_bg\.wasm$/, ".js"));
     const scriptBytes = existsSync(script) ? brotliCompressSync(readFileSync(script)).length : 0;
     for (const quality of [4, 9]) {
-      const { length } = brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
+      const length = sizeAt(content, quality);
       if (length < alarmOf(engineOf(name) ?? checkerOf(name)) - scriptBytes) return length;
     }
   }
@@ -112,7 +119,7 @@ for (const { part, budget, holds, lists } of parts) {
     exceeded = true;
   }
 }
-if (isQuick) console.log("Engines and checkers may be smaller than shown. `node scripts/sizes.mjs` prints their exact sizes.");
+if (isQuick && !isPreview) console.log("Engines and checkers may be smaller than shown. `node scripts/sizes.mjs` prints their exact sizes.");
 // The manual has no script of its own, and its text describes this check.
 const withXhr = readdirSync(dist, { recursive: true })
   .filter((name) => !name.startsWith("manual"))
