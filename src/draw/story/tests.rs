@@ -263,6 +263,4 @@ fn the_document_has_all_text_and_no_markup_of_the_user() {
     for text in [story.headline.as_str(), &story.footer, "The harm.", "server 3", "&lt;script&gt;"] {
         assert!(svg.contains(text), "{text}");
     }
-    std::fs::write("/tmp/sv-story.svg", svg).unwrap(); // TEMP
-    std::fs::write("/tmp/sv-story.json", serde_json::to_string(&lost_write()).unwrap()).unwrap(); // TEMP
 }
