@@ -95,6 +95,6 @@ const courses = await buildLessons(staging, { families, cached, isQuick: !isRele
 });
 writeFileSync(page, readFileSync(page, "utf8").replace("</head>", () => `${lessonLinks(courses)}</head>`));
 
-// Without a service worker, no browser stores a partial site. The packager refuses one that has this file.
+// Without a service worker, no browser stores a partial site. The packager recognizes one by this file.
 if (chosen.length || values["reuse-runs"]) writeFileSync(join(staging, "partial.json"), JSON.stringify({ families }));
 else addOfflineSupport(staging, built);

@@ -1,10 +1,11 @@
 // Puts the npm package together: `target/package/`, from the site of the last build and `src/embed/`.
 //
-//   node src/site/package/package.mjs [FOLDER OF THE PAGE [OUTPUT FOLDER]]
+//   node src/site/package/package.mjs [--partial] [FOLDER OF THE PAGE [OUTPUT FOLDER]]
 
 import { execFileSync } from "node:child_process";
 import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { bundleEmbed, bundleSingle, bundleWorker } from "../embed.mjs";
 import { LICENSES_FILE } from "../labs/licenses.mjs";
 import { packDocs } from "./package-docs.mjs";
@@ -14,9 +15,10 @@ import { packSite } from "./package-site.mjs";
 /** A released export of `lamplight/engines/*`. */
 const LOAD_REST = "/** @deprecated An engine is a single module, so nothing is left to load. */\nexport async function loadRest() {}\n";
 
-const dist = process.argv[2] ?? "dist";
-const out = process.argv[3] ?? "target/package";
-if (existsSync(join(dist, "partial.json"))) {
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { partial: { type: "boolean" } } });
+const [dist = "dist", out = "target/package"] = positionals;
+const isPartial = existsSync(join(dist, "partial.json"));
+if (isPartial && !values.partial) {
   console.error(`Cannot package ${dist}: it is a partial site, which lacks some protocols. Run \`make package\` to build and package the whole site.`);
   process.exit(1);
 }
@@ -68,13 +70,18 @@ for (const name of ["LICENSE-APACHE", "LICENSE-MIT"]) copyFileSync(name, join(ou
 copyFileSync(join(dist, LICENSES_FILE), join(out, LICENSES_FILE));
 for (const name of readdirSync("src/embed").filter((name) => name.endsWith(".d.ts"))) copyFileSync(join("src/embed", name), join(out, name));
 const json = (name, value) => writeFileSync(join(out, name), `${JSON.stringify(value, null, 2)}\n`);
+const protocols = Object.keys(engines).filter((name) => name !== "lab");
+const partialNotice = `This is a partial package, which has only these protocols: ${protocols.join(", ")}.`;
 json("package.json", {
   ...manifest,
+  // npm names the tarball after the version, and refuses to publish a private package.
+  ...(isPartial && { version: `${version}-partial`, description: partialNotice, private: true }),
   browser: BROWSER_FIELD,
   sideEffects: ["./lamplight.js", "./engine-worker.js", "./single/*", "./lamplight.css"],
 });
 await packDocs(out);
-const protocols = Object.keys(engines).filter((name) => name !== "lab");
+if (isPartial) writeFileSync(join(out, "README.md"), `> **${partialNotice}**\n\n${readFileSync(join(out, "README.md"), "utf8")}`);
 // What it was made of, for whoever has to tell one build from another.
 json("provenance.json", { version, commit: commit(), rust: readFileSync("rust-toolchain.toml", "utf8").match(/channel = "(.+)"/)?.[1], protocols });
 console.log(`${out}: ${protocols.length} protocols, version ${version}`);
+if (isPartial) console.log(partialNotice);

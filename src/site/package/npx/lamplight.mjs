@@ -180,6 +180,7 @@ if (values.version) console.log(`lamplight ${readJson("../package.json").version
 else if (values.help || command === undefined || command === "help") console.log(message("usage"));
 else if (!COMMANDS.has(command)) fail(BAD_USAGE, message("unknown", command));
 else if (Object.keys(values).some((option) => !COMMANDS.get(command)?.includes(option))) fail(BAD_USAGE, message("arguments", args.join(" ")));
+else if ((command === "grade" || values.students || values.engine) && siteFiles().has("partial.json")) fail(FAILED, message("partial"));
 else if (command === "grade") await runGrade(operands, values);
 else if (command === "serve" && operands.length === 0) await runServe(values.port ?? "8080", values.engine ?? []).catch(refuse);
 else if (command === "site" && operands.length === 1 && operands[0]) await runSite(operands[0], values).catch(refuse);
