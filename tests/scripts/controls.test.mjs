@@ -10,7 +10,7 @@ const rows = readFileSync("tests/e2e/CONTROLS.md", "utf8")
 
 function titlesOf(spec) {
   const path = `tests/e2e/specs/${spec}`;
-  return existsSync(path) ? [...readFileSync(path, "utf8").matchAll(/\btest\((["`])(.*?)\1,/g)].map(([, , title]) => title) : [];
+  return existsSync(path) ? [...readFileSync(path, "utf8").matchAll(/\btest(?:\.step)?\((["`])(.*?)\1,/g)].map(([, , title]) => title) : [];
 }
 
 function namesTest(row) {
@@ -21,7 +21,7 @@ function namesTest(row) {
   });
 }
 
-test("every control's row names a spec and a part of a test's title", () => {
+test("every control's row names a spec and a part of the title of a test or step", () => {
   assert.notEqual(rows.length, 0);
   assert.deepEqual(rows.filter((row) => !namesTest(row)), []);
 });

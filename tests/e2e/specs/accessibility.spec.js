@@ -56,54 +56,56 @@ for (const [at, width] of widths.entries()) {
         }
       });
 
-      test("every menu and panel", async ({ page }) => {
-        await openSomeWayIn(page);
-        await openMenu(page, "n3");
-        await expectNothingOverflows(page, "the menu of a node");
-        if (width > 320) await expectAccessible(page);
-        // The first line of the menu crashes the node, which leaves a branch, a deed and a remark.
-        await page.keyboard.press("Enter");
-        await expect(page.locator("[data-key=n3]")).toHaveClass(/is-down/);
-        if (width > 320) await expectAccessible(page);
-        // By id, because Compare takes the place of the tables and their tabs.
-        const ids = await page.getByRole("tab").evaluateAll((all) => all.map(({ id }) => id));
-        const tabs = ids.map((id) => page.locator(`#${id}`));
-        expect(tabs.length).toBeGreaterThan(5);
-        for (const tab of tabs) {
-          await tab.click();
-          await expect(tab).toHaveAttribute("aria-selected", "true");
-          await expectNothingOverflows(page, await tab.innerText());
-          // The whole page was scanned above, and a tab changes only its own section.
-          const section = `section:has(> * > #${await tab.getAttribute("id")})`;
-          if (width > 320) await expectAccessible(page, isSoak ? "main" : section);
-        }
-      });
+      test("every menu, panel and dialog", async ({ page }) => {
+        await test.step("every menu and panel", async () => {
+          await openSomeWayIn(page);
+          await openMenu(page, "n3");
+          await expectNothingOverflows(page, "the menu of a node");
+          if (width > 320) await expectAccessible(page);
+          // The first line of the menu crashes the node, which leaves a branch, a deed and a remark.
+          await page.keyboard.press("Enter");
+          await expect(page.locator("[data-key=n3]")).toHaveClass(/is-down/);
+          if (width > 320) await expectAccessible(page);
+          // By id, because Compare takes the place of the tables and their tabs.
+          const ids = await page.getByRole("tab").evaluateAll((all) => all.map(({ id }) => id));
+          const selected = await page.getByRole("tab", { selected: true }).evaluateAll((all) => all.map(({ id }) => id));
+          const tabs = ids.map((id) => page.locator(`#${id}`));
+          expect(tabs.length).toBeGreaterThan(5);
+          for (const tab of tabs) {
+            await tab.click();
+            await expect(tab).toHaveAttribute("aria-selected", "true");
+            await expectNothingOverflows(page, await tab.innerText());
+            // The whole page was scanned above, and a tab changes only its own section.
+            const section = `section:has(> * > #${await tab.getAttribute("id")})`;
+            if (width > 320) await expectAccessible(page, isSoak ? "main" : section);
+          }
+          // The side panel comes last in the page and is restored first, because Compare hides the other tabs.
+          for (const id of selected.reverse()) await page.locator(`#${id}`).click();
+          await drawn(page);
+        });
 
-      test("every dialog", async ({ page }) => {
-        await openSomeWayIn(page);
-        await openMenu(page, "n3");
-        await page.keyboard.press("Enter");
-        await expect(page.locator("[data-key=n3]")).toHaveClass(/is-down/);
-        const seen = new Set();
-        const buttons = await page.locator("[aria-haspopup=dialog]:enabled:visible:not(.top-bar *)").all();
-        const items = [/^(Analyze|分析)/, /^(Break|破坏)/, /^(Cluster|集群)/, /^(Share|分享)/, /^(Settings|设置)/, /^(Help|帮助)/];
-        for (const opener of [...buttons, ...items]) {
-          await (opener instanceof RegExp ? chooseMore(page, opener) : opener.click());
-          const dialog = page.getByRole("dialog");
-          const name = await dialog.getAttribute("aria-label");
-          seen.add(name);
-          // What is folded away is looked at, too.
-          for (const box of await dialog.locator("#chaos").all()) await box.click();
-          for (const summary of await dialog.locator("summary").all()) await summary.click();
-          await expectNothingOverflows(page, name);
-          const [inner, outer] = await dialog.evaluate((element) => [element.scrollWidth, element.clientWidth]);
-          expect(inner, name).toBeLessThanOrEqual(outer);
-          if (width > 320) await expectAccessible(page, "dialog");
-          if (width === 1280) await expectContrast(page);
-          await page.keyboard.press("Escape");
-          await expect(dialog).toHaveCount(0);
-        }
-        expect(seen.size, [...seen].join(", ")).toBe(12);
+        await test.step("every dialog", async () => {
+          const seen = new Set();
+          const buttons = await page.locator("[aria-haspopup=dialog]:enabled:visible:not(.top-bar *)").all();
+          const items = [/^(Analyze|分析)/, /^(Break|破坏)/, /^(Cluster|集群)/, /^(Share|分享)/, /^(Settings|设置)/, /^(Help|帮助)/];
+          for (const opener of [...buttons, ...items]) {
+            await (opener instanceof RegExp ? chooseMore(page, opener) : opener.click());
+            const dialog = page.getByRole("dialog");
+            const name = await dialog.getAttribute("aria-label");
+            seen.add(name);
+            // What is folded away is looked at, too.
+            for (const box of await dialog.locator("#chaos").all()) await box.click();
+            for (const summary of await dialog.locator("summary").all()) await summary.click();
+            await expectNothingOverflows(page, name);
+            const [inner, outer] = await dialog.evaluate((element) => [element.scrollWidth, element.clientWidth]);
+            expect(inner, name).toBeLessThanOrEqual(outer);
+            if (width > 320) await expectAccessible(page, "dialog");
+            if (width === 1280) await expectContrast(page);
+            await page.keyboard.press("Escape");
+            await expect(dialog).toHaveCount(0);
+          }
+          expect(seen.size, [...seen].join(", ")).toBe(12);
+        });
       });
     });
   }

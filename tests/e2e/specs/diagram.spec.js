@@ -1,7 +1,7 @@
 // The space-time diagram: zoom, scroll, follow, choose, find; by pointer and by keyboard, in both languages. It is a
 // canvas, so what changes is seen in what is painted; the range in its head says the same in words.
 
-import { expect, goOn, openMenu, chooseItem, openPage, painted, stepNow, test } from "../support/lamplight.js";
+import { expect, goOn, openMenu, chooseItem, openPage, openRunAgain, painted, stepNow, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": { wider: "Zoom out", closer: "Zoom in", follow: "Follow the cursor", next: "Next match",
@@ -35,57 +35,59 @@ for (const [locale, say] of Object.entries(words)) {
   test.describe(locale, () => {
     test.use({ locale, viewport: { width: 1280, height: 800 } });
 
-    test("by pointer: buttons and wheel zoom, dragging scrolls, and the button follows again", async ({ page }) => {
-      await openPage(page, "./#raft/leader-crash");
-      await goOn(page, 6);
-      const before = await length(page);
-      await page.getByRole("button", { name: say.wider }).click();
-      await expect.poll(() => length(page)).toBeGreaterThan(before);
-      await page.getByRole("button", { name: say.closer }).click();
-      await expect.poll(() => length(page)).toBe(before);
-      await page.getByRole("button", { name: say.closer }).click();
-      await expect.poll(() => length(page)).toBeLessThan(before);
+    test("the diagram zooms and scrolls", async ({ page }) => {
+      await test.step("by pointer: buttons and wheel zoom, dragging scrolls, and the button follows again", async () => {
+        await openPage(page, "./#raft/leader-crash");
+        await goOn(page, 6);
+        const before = await length(page);
+        await page.getByRole("button", { name: say.wider }).click();
+        await expect.poll(() => length(page)).toBeGreaterThan(before);
+        await page.getByRole("button", { name: say.closer }).click();
+        await expect.poll(() => length(page)).toBe(before);
+        await page.getByRole("button", { name: say.closer }).click();
+        await expect.poll(() => length(page)).toBeLessThan(before);
 
-      const box = await page.locator(canvas).boundingBox();
-      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-      await page.mouse.move(x, y);
-      const [from] = await span(page);
-      await page.mouse.wheel(0, -300);
-      await expect.poll(async () => (await span(page))[0]).toBeLessThan(from);
-      await page.keyboard.down("Shift");
-      const close = await length(page);
-      await page.mouse.wheel(0, 240);
-      await page.keyboard.up("Shift");
-      await expect.poll(() => length(page)).toBeGreaterThan(close);
+        const box = await page.locator(canvas).boundingBox();
+        const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+        await page.mouse.move(x, y);
+        const [from] = await span(page);
+        await page.mouse.wheel(0, -300);
+        await expect.poll(async () => (await span(page))[0]).toBeLessThan(from);
+        await page.keyboard.down("Shift");
+        const close = await length(page);
+        await page.mouse.wheel(0, 240);
+        await page.keyboard.up("Shift");
+        await expect.poll(() => length(page)).toBeGreaterThan(close);
 
-      const [dragged] = await span(page);
-      await page.mouse.down();
-      await page.mouse.move(x, y + 120, { steps: 5 });
-      await page.mouse.up();
-      await expect.poll(async () => (await span(page))[0]).toBeLessThan(dragged);
-      await page.getByRole("button", { name: say.follow }).click();
-      await expect.poll(async () => (await span(page))[0]).toBeGreaterThan(dragged - 1);
-    });
+        const [dragged] = await span(page);
+        await page.mouse.down();
+        await page.mouse.move(x, y + 120, { steps: 5 });
+        await page.mouse.up();
+        await expect.poll(async () => (await span(page))[0]).toBeLessThan(dragged);
+        await page.getByRole("button", { name: say.follow }).click();
+        await expect.poll(async () => (await span(page))[0]).toBeGreaterThan(dragged - 1);
+      });
 
-    test("by keyboard: plus, minus and arrow keys on the diagram", async ({ page }) => {
-      await openPage(page, "./#raft/leader-crash");
-      await goOn(page, 6);
-      await page.locator(".diagram-frame").focus();
-      const step = await stepNow(page);
-      const before = await length(page);
-      await page.keyboard.press("-");
-      await expect.poll(() => length(page)).toBeGreaterThan(before);
-      await page.keyboard.press("+");
-      await expect.poll(() => length(page)).toBe(before);
-      await page.keyboard.press("+");
-      await expect.poll(() => length(page)).toBeLessThan(before);
-      const [from] = await span(page);
-      await page.keyboard.press("PageUp");
-      await expect.poll(async () => (await span(page))[0]).toBeLessThan(from);
-      const [up] = await span(page);
-      await page.keyboard.press("ArrowDown");
-      await expect.poll(async () => (await span(page))[0]).toBeGreaterThan(up);
-      expect(await stepNow(page), "the cursor stays").toBe(step);
+      await test.step("by keyboard: plus, minus and arrow keys on the diagram", async () => {
+        await openRunAgain(page, "raft/leader-crash");
+        await goOn(page, 6);
+        await page.locator(".diagram-frame").focus();
+        const step = await stepNow(page);
+        const before = await length(page);
+        await page.keyboard.press("-");
+        await expect.poll(() => length(page)).toBeGreaterThan(before);
+        await page.keyboard.press("+");
+        await expect.poll(() => length(page)).toBe(before);
+        await page.keyboard.press("+");
+        await expect.poll(() => length(page)).toBeLessThan(before);
+        const [from] = await span(page);
+        await page.keyboard.press("PageUp");
+        await expect.poll(async () => (await span(page))[0]).toBeLessThan(from);
+        const [up] = await span(page);
+        await page.keyboard.press("ArrowDown");
+        await expect.poll(async () => (await span(page))[0]).toBeGreaterThan(up);
+        expect(await stepNow(page), "the cursor stays").toBe(step);
+      });
     });
 
     test("a press on an event goes there, and what led to it is painted", { tag: "@journey" }, async ({ page }) => {
@@ -111,36 +113,51 @@ for (const [locale, say] of Object.entries(words)) {
       await expect.poll(() => painted(page, canvas)).not.toBe(cone);
     });
 
-    test("a stretch that is marked in it becomes where a figure for other pages begins and ends", async ({ page, context }) => {
-      await openPage(page, "./#raft/leader-crash");
-      await goOn(page, 4);
-      const before = await length(page);
-      const box = await page.locator(canvas).boundingBox();
-      const x = box.x + box.width / 2;
-      // The range must hold several steps. They are just above the cursor, which is about 70% of the way down.
-      await page.keyboard.down("Shift");
-      await page.mouse.move(x, box.y + box.height * 0.45);
-      await page.mouse.down();
-      await page.mouse.move(x, box.y + box.height * 0.8, { steps: 4 });
-      await page.mouse.up();
-      await page.keyboard.up("Shift");
-      await expect.poll(async () => (await length(page)) / before).toBeLessThan(0.5);
-      await page.getByRole("button", { name: say.share, exact: true }).click();
-      const stretch = page.getByRole("checkbox", { name: say.stretch });
-      const [, start, end] = (await page.getByText(say.stretch).innerText()).match(/(\d+)\D+(\d+)/);
-      expect(Number(start)).toBeLessThan(Number(end));
-      const element = page.getByRole("textbox", { name: say.element });
-      await expect(element).not.toHaveValue(/start=/);
-      await stretch.check();
-      await expect(element).toHaveValue(new RegExp(` start="${start}" end="${end}"`));
-      const opened = context.waitForEvent("page");
-      await page.getByRole("link", { name: say.preview }).click();
-      const figure = (await opened).locator("lamplight-cluster");
-      const [first, last] = await figure.evaluate(async (one) => {
-        await one.ready();
-        return [one.state().place.step, await one.step(1_000)];
+    test("steps are found, and a range is shared", async ({ page, context }) => {
+      await test.step("by pointer: what is looked for is found in both directions", async () => {
+        await openPage(page, "./#raft/leader-crash");
+        await page.getByRole("searchbox", { name: say.find }).fill(say.looked);
+        await page.getByRole("button", { name: say.next }).click();
+        await expect(page.locator(".narration p")).toContainText(say.looked);
+        const found = await stepNow(page);
+        await page.keyboard.press("Escape");
+        await goOn(page, 2);
+        expect(await stepNow(page)).toBeGreaterThan(found);
+        await page.getByRole("button", { name: say.previous }).click();
+        await expect.poll(() => stepNow(page)).toBe(found);
       });
-      expect([first, last]).toEqual([Number(start), Number(end)]);
+
+      await test.step("a stretch that is marked in it becomes where a figure for other pages begins and ends", async () => {
+        await openRunAgain(page, "raft/leader-crash");
+        await goOn(page, 4);
+        const before = await length(page);
+        const box = await page.locator(canvas).boundingBox();
+        const x = box.x + box.width / 2;
+        // The range must hold several steps. They are just above the cursor, which is about 70% of the way down.
+        await page.keyboard.down("Shift");
+        await page.mouse.move(x, box.y + box.height * 0.45);
+        await page.mouse.down();
+        await page.mouse.move(x, box.y + box.height * 0.8, { steps: 4 });
+        await page.mouse.up();
+        await page.keyboard.up("Shift");
+        await expect.poll(async () => (await length(page)) / before).toBeLessThan(0.5);
+        await page.getByRole("button", { name: say.share, exact: true }).click();
+        const stretch = page.getByRole("checkbox", { name: say.stretch });
+        const [, start, end] = (await page.getByText(say.stretch).innerText()).match(/(\d+)\D+(\d+)/);
+        expect(Number(start)).toBeLessThan(Number(end));
+        const element = page.getByRole("textbox", { name: say.element });
+        await expect(element).not.toHaveValue(/start=/);
+        await stretch.check();
+        await expect(element).toHaveValue(new RegExp(` start="${start}" end="${end}"`));
+        const opened = context.waitForEvent("page");
+        await page.getByRole("link", { name: say.preview }).click();
+        const figure = (await opened).locator("lamplight-cluster");
+        const [first, last] = await figure.evaluate(async (one) => {
+          await one.ready();
+          return [one.state().place.step, await one.step(1_000)];
+        });
+        expect([first, last]).toEqual([Number(start), Number(end)]);
+      });
     });
 
     test("a crash and a cut are painted on the lanes", async ({ page }) => {
@@ -172,19 +189,6 @@ for (const [locale, say] of Object.entries(words)) {
       await expect(status).toContainText(say.answered);
       await expect.poll(async () => (await span(page))[0]).toBeLessThan(from);
       expect(await stepNow(page), "the cursor stays").toBe(300);
-    });
-
-    test("by pointer: what is looked for is found in both directions", async ({ page }) => {
-      await openPage(page, "./#raft/leader-crash");
-      await page.getByRole("searchbox", { name: say.find }).fill(say.looked);
-      await page.getByRole("button", { name: say.next }).click();
-      await expect(page.locator(".narration p")).toContainText(say.looked);
-      const found = await stepNow(page);
-      await page.keyboard.press("Escape");
-      await goOn(page, 2);
-      expect(await stepNow(page)).toBeGreaterThan(found);
-      await page.getByRole("button", { name: say.previous }).click();
-      await expect.poll(() => stepNow(page)).toBe(found);
     });
   });
 }

@@ -158,65 +158,92 @@ test("after an engine has stopped another scenario of its protocol opens in a ne
   await goOn(page, 2);
 });
 
-test("opening another protocol fetches its engine and nothing else", async ({ page }) => {
-  await openPage(page, "./#raft/calm");
-  const fetched = new Set();
-  page.on("request", (request) => {
-    const name = new URL(request.url()).pathname.split("/").pop().replace(/-[0-9a-f]{16}/, "");
-    // Not the lines that ran, which are read from the source, nor the icon, which the browser asks for when it likes.
-    if (/\.(js|wasm|css)$/.test(name) && !/^painter/.test(name)) fetched.add(name);
+test("engines work beside the page, and load on demand", async ({ page }) => {
+  await test.step("the page draws and answers while its engine is at work", async () => {
+    await openPage(page, "./#raft/calm");
+    const step = await stepNow(page);
+    // The worker holds its next reply until the test releases it.
+    await inEngine(page, "raft", () => {
+      const { postMessage } = self;
+      self.held = new Promise((resolve) => {
+        self.postMessage = (...reply) => {
+          self.postMessage = postMessage;
+          resolve(reply);
+        };
+      });
+    });
+    await page.keyboard.press("ArrowRight");
+    await frames(page, 10);
+    await page.keyboard.press("?");
+    await expect(page.locator("html")).toHaveAttribute("data-activity", "busy");
+    expect(await stepNow(page)).toBe(step);
+    // Input that came meanwhile is handled afterwards.
+    await inEngine(page, "raft", () => self.held.then((reply) => self.postMessage(...reply)));
+    await expect.poll(() => stepNow(page)).toBe(step + 1);
+    await expect(page.getByRole("dialog")).toBeVisible();
   });
-  await chooseScenario(page, "two-phase-commit");
-  await expect(page.locator(".protocol-picker select")).toHaveValue("two-phase-commit");
-  await expect(page.locator("[data-key=n1]")).toBeVisible();
-  expect([...fetched].sort()).toEqual([
-    "engine-two-phase-commit.js",
-    "engine-two-phase-commit_bg.wasm",
-    // The worker that it runs in.
-    "engines.js",
-  ]);
+
+  await test.step("opening another protocol fetches its engine and nothing else", async () => {
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    await settled(page);
+    const fetched = new Set();
+    page.on("request", (request) => {
+      const name = new URL(request.url()).pathname.split("/").pop().replace(/-[0-9a-f]{16}/, "");
+      // Not the lines that ran, which are read from the source, nor the icon, which the browser asks for when it likes.
+      if (/\.(js|wasm|css)$/.test(name) && !/^painter/.test(name)) fetched.add(name);
+    });
+    await chooseScenario(page, "two-phase-commit");
+    await expect(page.locator(".protocol-picker select")).toHaveValue("two-phase-commit");
+    await expect(page.locator("[data-key=n1]")).toBeVisible();
+    expect([...fetched].sort()).toEqual([
+      "engine-two-phase-commit.js",
+      "engine-two-phase-commit_bg.wasm",
+      // The worker that it runs in.
+      "engines.js",
+    ]);
+  });
+
+  await test.step("a script uses an engine without the page's module", async () => {
+    // A pending save would overwrite the link that is opened below.
+    await expect(page.locator("html")).toHaveAttribute("data-activity", "idle");
+    const found = await page.evaluate(async () => {
+      const { default: init, Engine } = await import(document.getElementById("engine-paxos").href);
+      await init();
+      const engine = new Engine();
+      engine.open("paxos/calm", undefined);
+      const at = engine.seek(12);
+      engine.act(JSON.stringify({ crash: { node: 1 } }));
+      let refusal = "";
+      try {
+        engine.act(JSON.stringify({ crash: { node: 1 } }));
+      } catch (error) {
+        refusal = error.message;
+      }
+      const { parties } = JSON.parse(engine.stage("en"));
+      return { at, refusal, up: parties[1].up, text: JSON.parse(engine.sentence("zh")).text, link: engine.link() };
+    });
+    expect(found).toMatchObject({ at: 12, up: false });
+    expect(found.refusal).not.toBe("");
+    expect(found.text).toMatch(/[\u4e00-\u9fff]/);
+    // The run of the script is opened by the page, with what was done in it.
+    await page.goto(`./#${found.link}`);
+    await expect(page.locator("[data-key=n2]")).toHaveClass(/is-down/);
+  });
 });
 
-test("a visit fetches the engine of its run together with the page", async ({ page }) => {
+test("a visit fetches only the engine of its run, before the page's module is there", async ({ page }) => {
   const fetched = [];
   page.on("request", (request) => fetched.push(new URL(request.url()).pathname.split("/").pop()));
-  await openPage(page, "./#consistent-hashing/join");
-  const engines = fetched.filter((name) => name.startsWith("engine-"));
-  expect(new Set(engines).size).toBe(2);
-  expect(engines.every((name) => name.startsWith("engine-consistent-hashing-"))).toBe(true);
-});
-
-test("the engine of the first run is on its way before the page's module is there", async ({ page }) => {
   const engine = page.waitForRequest(/engine-consistent-hashing-.*_bg\.wasm$/);
   await page.route("**/lamplight-*_bg.wasm", async (route) => {
     await engine;
     await route.continue();
   });
   await openPage(page, "./#consistent-hashing/join");
-});
-
-test("the page draws and answers while its engine is at work", async ({ page }) => {
-  await openPage(page, "./#raft/calm");
-  const step = await stepNow(page);
-  // The worker holds its next reply until the test releases it.
-  await inEngine(page, "raft", () => {
-    const { postMessage } = self;
-    self.held = new Promise((resolve) => {
-      self.postMessage = (...reply) => {
-        self.postMessage = postMessage;
-        resolve(reply);
-      };
-    });
-  });
-  await page.keyboard.press("ArrowRight");
-  await frames(page, 10);
-  await page.keyboard.press("?");
-  await expect(page.locator("html")).toHaveAttribute("data-activity", "busy");
-  expect(await stepNow(page)).toBe(step);
-  // Input that came meanwhile is handled afterwards.
-  await inEngine(page, "raft", () => self.held.then((reply) => self.postMessage(...reply)));
-  await expect.poll(() => stepNow(page)).toBe(step + 1);
-  await expect(page.getByRole("dialog")).toBeVisible();
+  const engines = fetched.filter((name) => name.startsWith("engine-"));
+  expect(new Set(engines).size).toBe(2);
+  expect(engines.every((name) => name.startsWith("engine-consistent-hashing-"))).toBe(true);
 });
 
 for (const [locale, atWork, stop, stopped] of [
@@ -312,29 +339,3 @@ for (const group of isSoak ? protocols.map((protocol) => [protocol]) : [protocol
     }
   });
 }
-
-test("a script uses an engine without the page's module", async ({ page }) => {
-  await openPage(page, "./#raft/calm");
-  const found = await page.evaluate(async () => {
-    const { default: init, Engine } = await import(document.getElementById("engine-paxos").href);
-    await init();
-    const engine = new Engine();
-    engine.open("paxos/calm", undefined);
-    const at = engine.seek(12);
-    engine.act(JSON.stringify({ crash: { node: 1 } }));
-    let refusal = "";
-    try {
-      engine.act(JSON.stringify({ crash: { node: 1 } }));
-    } catch (error) {
-      refusal = error.message;
-    }
-    const { parties } = JSON.parse(engine.stage("en"));
-    return { at, refusal, up: parties[1].up, text: JSON.parse(engine.sentence("zh")).text, link: engine.link() };
-  });
-  expect(found).toMatchObject({ at: 12, up: false });
-  expect(found.refusal).not.toBe("");
-  expect(found.text).toMatch(/[\u4e00-\u9fff]/);
-  // The run of the script is opened by the page, with what was done in it.
-  await page.goto(`./#${found.link}`);
-  await expect(page.locator("[data-key=n2]")).toHaveClass(/is-down/);
-});

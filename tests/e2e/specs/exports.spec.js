@@ -3,7 +3,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { serveDocs } from "../support/docs.js";
-import { expect, goOn, isSoak, openPage, stepNow, test } from "../support/lamplight.js";
+import { expect, goOn, isSoak, openPage, openRunAgain, stepNow, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": {
@@ -79,122 +79,128 @@ for (const locale of ["en-GB", "zh-CN"]) {
   test.describe(locale, () => {
     test.use({ locale });
 
-    test("stage and diagram are saved as pictures that stand alone", async ({ page }) => {
-      await openPage(page, "./");
-      await goOn(page, 4);
-      await share(page, word);
-      for (const [name, parts] of [[word.stageSvg, ["n1", "n5", word.logs]], [word.diagramSvg, ["n1", "n5", "c1"]]]) {
-        const { name: file, content } = await saved(page, name);
-        expect(file).toMatch(/^raft-calm-\d+-(stage|diagram)\.svg$/);
-        const found = await page.evaluate((svg) => {
-          const picture = new DOMParser().parseFromString(svg, "image/svg+xml");
-          const texts = [...picture.querySelectorAll("text")].map((text) => text.textContent);
-          const outside = picture.querySelectorAll("script, style, image, use, foreignObject").length;
-          return { error: picture.querySelector("parsererror")?.textContent, texts, outside };
-        }, content.toString());
-        expect(found.error).toBeUndefined();
-        expect(found.outside).toBe(0);
-        for (const part of parts) expect(found.texts).toContain(part);
-      }
-      for (const name of [word.stagePng, word.diagramPng]) {
-        const { name: file, content } = await saved(page, name, "key");
-        expect(file).toMatch(/\.png$/);
-        expect([...content.subarray(1, 4)].map((byte) => String.fromCharCode(byte)).join("")).toBe("PNG");
-        // Width and height stand at fixed places; a picture of one colour would be far smaller than this.
-        expect(content.readUInt32BE(16)).toBeGreaterThan(600);
-        expect(content.readUInt32BE(20)).toBeGreaterThan(600);
-        expect(content.length).toBeGreaterThan(10_000);
-      }
-    });
-
-    test("what a person typed cannot end a line of a Mermaid diagram, begin a comment or become a directive", async ({ page, context }) => {
-      await openPage(page, "./");
-      await goOn(page, 4);
-      await button(page, word.command).click();
-      await page.getByRole("dialog").getByRole("textbox").fill("put k a;%%{init:{}}#<b>&`end");
-      await page.getByRole("dialog").getByRole("button", { name: word.send }).click();
-      await expect(page.getByRole("dialog")).toHaveCount(0);
-      await goOn(page, 3);
-      const to = await stepNow(page);
-      await share(page, word);
-      await page.getByRole("textbox", { name: word.from }).fill(String(Math.max(1, to - 400)));
-      const { content } = await saved(page, word.sequence);
-      expect(content.toString()).toContain("#59;#37;#37;#123;init");
-      const reader = await context.newPage();
-      await reader.goto("about:blank");
-      await reader.addScriptTag({ path: mermaid });
-      expect((await reader.evaluate(readByMermaid, content.toString())).kind).toBe("sequence");
-    });
-
-    test("trace, metrics and log are saved by key, and say what the page says", async ({ page }) => {
-      await openPage(page, "./");
-      await goOn(page, 6);
-      const step = await stepNow(page);
-      await share(page, word);
-      const digest = (await page.getByText(/[0-9a-f]{16}/).textContent()).match(/[0-9a-f]{16}/)[0];
-
-      const trace = (await saved(page, word.trace, "key")).content.toString().trim().split("\n").map(JSON.parse);
-      expect(trace.length).toBe(step + 2);
-      expect(trace.at(-1)).toEqual({ digest, steps: step });
-
-      const metrics = (await saved(page, word.metrics, "key")).content.toString();
-      expect(metrics).toContain(`\nlamplight_steps_total ${step}\n`);
-
-      const log = (await saved(page, word.log, "key")).content.toString();
-      const events = [...log.matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g)].map((match) => match.groups);
-      expect(events.length).toBe(Math.min(step, 40));
-      for (const { event, host, clock } of events) {
-        expect(event).toMatch(/^\d+ · /);
-        expect(JSON.parse(clock)[host]).toBeGreaterThan(0);
-      }
-    });
-
-    test("steps that are none are explained at their field", async ({ page }) => {
-      await openPage(page, "./");
-      await goOn(page, 2);
-      await share(page, word);
-      const to = page.getByRole("textbox", { name: word.to });
-      await to.fill("999999");
-      await expect(to).toHaveAttribute("aria-invalid", "true");
-      await expect(button(page, word.sequence)).toBeDisabled();
-      await expect(button(page, word.trace)).toBeEnabled();
-      await to.fill("2");
-      await page.getByRole("textbox", { name: word.from }).fill("1");
-      const { content } = await saved(page, word.log);
-      expect(content.toString().trim().split("\n").length).toBe(4);
-    });
-
-    test("a saved scenario is the same run again, by button and dropped on the page", async ({ page }) => {
-      await openPage(page, "./");
-      await goOn(page, 5);
-      const step = await stepNow(page);
-      await share(page, word);
-      const digest = await page.getByText(/[0-9a-f]{16}/).textContent();
-      const { name, content } = await saved(page, word.scenario);
-      expect(name).toMatch(/^raft-calm-\d+\.json$/);
-      expect(JSON.parse(content.toString()).protocol).toBe("raft");
-
-      const isTheSame = async () => {
-        await expect.poll(() => stepNow(page)).toBe(step);
+    test("pictures, traces and Mermaid diagrams are exported", async ({ page, context }) => {
+      test.slow();
+      await test.step("stage and diagram are saved as pictures that stand alone", async () => {
+        await openPage(page, "./");
+        await goOn(page, 4);
         await share(page, word);
-        await expect(page.getByText(/[0-9a-f]{16}/)).toHaveText(digest);
-        await page.keyboard.press("Escape");
-        await expect(page.getByRole("dialog")).toHaveCount(0);
-      };
-      await page.locator("input[type=file]").setInputFiles({ name, mimeType: "application/json", buffer: content });
-      await expect(page.getByRole("dialog")).toHaveCount(0);
-      await isTheSame();
-
-      await page.keyboard.press("Home");
-      await expect.poll(() => stepNow(page)).toBe(0);
-      await page.evaluate((text) => {
-        const files = new DataTransfer();
-        files.items.add(new File([text], "run.json", { type: "application/json" }));
-        for (const kind of ["dragover", "drop"]) {
-          document.body.dispatchEvent(new DragEvent(kind, { dataTransfer: files, bubbles: true, cancelable: true }));
+        for (const [name, parts] of [[word.stageSvg, ["n1", "n5", word.logs]], [word.diagramSvg, ["n1", "n5", "c1"]]]) {
+          const { name: file, content } = await saved(page, name);
+          expect(file).toMatch(/^raft-calm-\d+-(stage|diagram)\.svg$/);
+          const found = await page.evaluate((svg) => {
+            const picture = new DOMParser().parseFromString(svg, "image/svg+xml");
+            const texts = [...picture.querySelectorAll("text")].map((text) => text.textContent);
+            const outside = picture.querySelectorAll("script, style, image, use, foreignObject").length;
+            return { error: picture.querySelector("parsererror")?.textContent, texts, outside };
+          }, content.toString());
+          expect(found.error).toBeUndefined();
+          expect(found.outside).toBe(0);
+          for (const part of parts) expect(found.texts).toContain(part);
         }
-      }, content.toString());
-      await isTheSame();
+        for (const name of [word.stagePng, word.diagramPng]) {
+          const { name: file, content } = await saved(page, name, "key");
+          expect(file).toMatch(/\.png$/);
+          expect([...content.subarray(1, 4)].map((byte) => String.fromCharCode(byte)).join("")).toBe("PNG");
+          // Width and height stand at fixed places; a picture of one colour would be far smaller than this.
+          expect(content.readUInt32BE(16)).toBeGreaterThan(600);
+          expect(content.readUInt32BE(20)).toBeGreaterThan(600);
+          expect(content.length).toBeGreaterThan(10_000);
+        }
+      });
+
+      await test.step("trace, metrics and log are saved by key, and say what the page says", async () => {
+        await openRunAgain(page);
+        await goOn(page, 6);
+        const step = await stepNow(page);
+        await share(page, word);
+        const digest = (await page.getByText(/[0-9a-f]{16}/).textContent()).match(/[0-9a-f]{16}/)[0];
+
+        const trace = (await saved(page, word.trace, "key")).content.toString().trim().split("\n").map(JSON.parse);
+        expect(trace.length).toBe(step + 2);
+        expect(trace.at(-1)).toEqual({ digest, steps: step });
+
+        const metrics = (await saved(page, word.metrics, "key")).content.toString();
+        expect(metrics).toContain(`\nlamplight_steps_total ${step}\n`);
+
+        const log = (await saved(page, word.log, "key")).content.toString();
+        const events = [...log.matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g)].map((match) => match.groups);
+        expect(events.length).toBe(Math.min(step, 40));
+        for (const { event, host, clock } of events) {
+          expect(event).toMatch(/^\d+ · /);
+          expect(JSON.parse(clock)[host]).toBeGreaterThan(0);
+        }
+      });
+
+      await test.step("what a person typed cannot end a line of a Mermaid diagram, begin a comment or become a directive", async () => {
+        await openRunAgain(page);
+        await goOn(page, 4);
+        await button(page, word.command).click();
+        await page.getByRole("dialog").getByRole("textbox").fill("put k a;%%{init:{}}#<b>&`end");
+        await page.getByRole("dialog").getByRole("button", { name: word.send }).click();
+        await expect(page.getByRole("dialog")).toHaveCount(0);
+        await goOn(page, 3);
+        const to = await stepNow(page);
+        await share(page, word);
+        await page.getByRole("textbox", { name: word.from }).fill(String(Math.max(1, to - 400)));
+        const { content } = await saved(page, word.sequence);
+        expect(content.toString()).toContain("#59;#37;#37;#123;init");
+        const reader = await context.newPage();
+        await reader.goto("about:blank");
+        await reader.addScriptTag({ path: mermaid });
+        expect((await reader.evaluate(readByMermaid, content.toString())).kind).toBe("sequence");
+      });
+    });
+
+    test("a scenario and a range of steps are exported", async ({ page }) => {
+      test.slow();
+      await test.step("a saved scenario is the same run again, by button and dropped on the page", async () => {
+        await openPage(page, "./");
+        await goOn(page, 5);
+        const step = await stepNow(page);
+        await share(page, word);
+        const digest = await page.getByText(/[0-9a-f]{16}/).textContent();
+        const { name, content } = await saved(page, word.scenario);
+        expect(name).toMatch(/^raft-calm-\d+\.json$/);
+        expect(JSON.parse(content.toString()).protocol).toBe("raft");
+
+        const isTheSame = async () => {
+          await expect.poll(() => stepNow(page)).toBe(step);
+          await share(page, word);
+          await expect(page.getByText(/[0-9a-f]{16}/)).toHaveText(digest);
+          await page.keyboard.press("Escape");
+          await expect(page.getByRole("dialog")).toHaveCount(0);
+        };
+        await page.locator("input[type=file]").setInputFiles({ name, mimeType: "application/json", buffer: content });
+        await expect(page.getByRole("dialog")).toHaveCount(0);
+        await isTheSame();
+
+        await page.keyboard.press("Home");
+        await expect.poll(() => stepNow(page)).toBe(0);
+        await page.evaluate((text) => {
+          const files = new DataTransfer();
+          files.items.add(new File([text], "run.json", { type: "application/json" }));
+          for (const kind of ["dragover", "drop"]) {
+            document.body.dispatchEvent(new DragEvent(kind, { dataTransfer: files, bubbles: true, cancelable: true }));
+          }
+        }, content.toString());
+        await isTheSame();
+      });
+
+      await test.step("steps that are none are explained at their field", async () => {
+        await openRunAgain(page);
+        await goOn(page, 2);
+        await share(page, word);
+        const to = page.getByRole("textbox", { name: word.to });
+        await to.fill("999999");
+        await expect(to).toHaveAttribute("aria-invalid", "true");
+        await expect(button(page, word.sequence)).toBeDisabled();
+        await expect(button(page, word.trace)).toBeEnabled();
+        await to.fill("2");
+        await page.getByRole("textbox", { name: word.from }).fill("1");
+        const { content } = await saved(page, word.log);
+        expect(content.toString().trim().split("\n").length).toBe(4);
+      });
     });
   });
 }

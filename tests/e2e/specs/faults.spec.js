@@ -1,7 +1,7 @@
 // Every intervention that the page offers, by pointer and by keyboard, in both languages: nodes, connections,
 // messages, chaos, and how what was done is taken out again.
 
-import { chooseItem, expect, goOn, openMenu, openPage, press, stepNow, test } from "../support/lamplight.js";
+import { chooseItem, expect, goOn, openMenu, openPage, openRunAgain, press, stepNow, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": {
@@ -94,15 +94,55 @@ for (const [locale, say] of Object.entries(words)) {
         await expect(page.locator(".link.is-cut")).toHaveCount(0);
       });
 
-      test("a disk becomes slow, is damaged and lost, and the node goes down with it", async ({ page }) => {
-        await openPage(page, "./");
-        await goOn(page, 2);
-        await act(page, say.slowDisk, by);
-        await act(page, say.damage, by);
-        await expect(node(page, "n2")).toHaveClass(/is-down/);
-        await act(page, say.restart, by);
-        await act(page, say.loseDisk, by);
-        await expect(node(page, "n2")).toHaveClass(/is-down/);
+      test("disks fail, chaos is switched, and an intervention is removed", async ({ page }) => {
+        test.slow();
+        await test.step("a disk becomes slow, is damaged and lost, and the node goes down with it", async () => {
+          await openPage(page, "./");
+          await goOn(page, 2);
+          await act(page, say.slowDisk, by);
+          await act(page, say.damage, by);
+          await expect(node(page, "n2")).toHaveClass(/is-down/);
+          await act(page, say.restart, by);
+          await act(page, say.loseDisk, by);
+          await expect(node(page, "n2")).toHaveClass(/is-down/);
+        });
+
+        await test.step("chaos is switched on with rates by kind, and off again", async () => {
+          await openRunAgain(page);
+          const open = page.getByRole("button", { name: say.conditions.open, exact: true });
+          const dialog = page.getByRole("dialog");
+          const chaos = dialog.getByRole("checkbox", { name: say.conditions.chaos });
+          const apply = dialog.getByRole("button", { name: say.conditions.apply });
+          const turn = () => (by === "key" ? chaos.press("Space") : chaos.click());
+          await press(open, by);
+          await turn();
+          await press(dialog.getByText(say.conditions.kinds), by);
+          const weight = dialog.getByRole("textbox", { name: say.conditions.crash, exact: true });
+          await weight.fill("1001");
+          await expect(weight).toHaveAttribute("aria-invalid", "true");
+          await expect(dialog.getByText(say.conditions.wrong)).toBeVisible();
+          await expect(apply).toBeDisabled();
+          await weight.fill("40");
+          await press(apply, by);
+          await expect(told(page)).toContainText(say.conditions.begins);
+          await press(open, by);
+          await expect(chaos).toBeChecked();
+          await press(dialog.getByText(say.conditions.kinds), by);
+          await expect(weight).toHaveValue("40");
+          await turn();
+          await press(apply, by);
+          await expect(told(page)).toContainText(say.conditions.ends);
+        });
+
+        await test.step("what was done is listed, and taking it out makes a branch", async () => {
+          await openRunAgain(page);
+          await goOn(page, 2);
+          await act(page, say.crash, by);
+          await press(page.getByRole("button", { name: say.deeds.open }), by);
+          await press(page.getByRole("dialog").getByRole("button", { name: say.deeds.out, exact: true }), by);
+          await expect(node(page, "n2")).not.toHaveClass(/is-down/);
+          await expect(page.getByRole("button", { name: say.deeds.open })).toHaveCount(0);
+        });
       });
 
       test("a clock is set, and a client is told what to ask", async ({ page }) => {
@@ -121,56 +161,59 @@ for (const [locale, say] of Object.entries(words)) {
         await expect(told(page)).toContainText(say.command.told);
       });
 
-      test("one connection is cut in one direction, slowed and made lossy", async ({ page }) => {
-        await openPage(page, "./");
-        await goOn(page, 1);
-        const links = async () => {
-          await openMenu(page, "n2", by);
-          await chooseItem(page, say.links.item, by);
-        };
-        const more = async (item) => {
+      test("links and groups are cut and healed", async ({ page }) => {
+        test.slow();
+        await test.step("one connection is cut in one direction, slowed and made lossy", async () => {
+          await openPage(page, "./");
+          await goOn(page, 1);
+          const links = async () => {
+            await openMenu(page, "n2", by);
+            await chooseItem(page, say.links.item, by);
+          };
+          const more = async (item) => {
+            await links();
+            await press(page.getByRole("button", { name: say.links.more }), by);
+            await chooseItem(page, item, by);
+          };
           await links();
-          await press(page.getByRole("button", { name: say.links.more }), by);
-          await chooseItem(page, item, by);
-        };
-        await links();
-        await press(page.getByRole("button", { name: say.links.only }), by);
-        await expect(told(page)).toContainText(say.links.told);
-        await expect(page.locator(".link.is-cut")).toHaveCount(1);
-        await press(page.getByRole("button", { name: say.links.both }), by);
-        await expect(page.locator(".link.is-cut")).toHaveCount(0);
-        await page.keyboard.press("Escape");
-        for (const item of [say.link.slow, say.link.lossy, say.link.rest]) {
-          const before = await stepNow(page);
-          await more(item);
-          await expect.poll(() => stepNow(page)).toBe(before + 1);
-          await expect(told(page)).toContainText(item === say.link.rest ? say.link.restTold : say.link.told);
-        }
-        await more(say.link.cut);
-        await expect(told(page)).toContainText(say.link.cutTold);
-        await more(say.link.mend);
-        await expect(told(page)).toContainText(say.link.mended);
-      });
+          await press(page.getByRole("button", { name: say.links.only }), by);
+          await expect(told(page)).toContainText(say.links.told);
+          await expect(page.locator(".link.is-cut")).toHaveCount(1);
+          await press(page.getByRole("button", { name: say.links.both }), by);
+          await expect(page.locator(".link.is-cut")).toHaveCount(0);
+          await page.keyboard.press("Escape");
+          for (const item of [say.link.slow, say.link.lossy, say.link.rest]) {
+            const before = await stepNow(page);
+            await more(item);
+            await expect.poll(() => stepNow(page)).toBe(before + 1);
+            await expect(told(page)).toContainText(item === say.link.rest ? say.link.restTold : say.link.told);
+          }
+          await more(say.link.cut);
+          await expect(told(page)).toContainText(say.link.cutTold);
+          await more(say.link.mend);
+          await expect(told(page)).toContainText(say.link.mended);
+        });
 
-      test("the network is cut into groups, and the palette works on the chosen node", async ({ page }) => {
-        await openPage(page, "./");
-        await goOn(page, 1);
-        await press(page.getByRole("button", { name: say.partition.open, exact: true }), by);
-        await press(page.getByRole("button", { name: say.partition.choose }), by);
-        await press(page.getByRole("button", { name: say.partition.cut }), by);
-        await expect(told(page)).toContainText(say.partition.told);
-        const tool = (name) => page.locator(".hands").getByRole("button", { name, exact: true });
-        await press(tool(say.palette.heal), by);
-        await expect(page.locator(".link.is-cut")).toHaveCount(0);
-        await expect(tool(say.palette.heal)).toBeDisabled();
-        if (by === "key") await node(page, "n2").focus();
-        else await node(page, "n2").click();
-        await press(tool(say.palette.cutOff), by);
-        await expect(told(page)).toContainText(say.cutOff[1]);
-        await press(tool(say.palette.crash), by);
-        await expect(told(page)).toContainText(say.crash[1]);
-        await press(tool(say.palette.restart), by);
-        await expect(told(page)).toContainText(say.restart[1]);
+        await test.step("the network is cut into groups, and the palette works on the chosen node", async () => {
+          await openRunAgain(page);
+          await goOn(page, 1);
+          await press(page.getByRole("button", { name: say.partition.open, exact: true }), by);
+          await press(page.getByRole("button", { name: say.partition.choose }), by);
+          await press(page.getByRole("button", { name: say.partition.cut }), by);
+          await expect(told(page)).toContainText(say.partition.told);
+          const tool = (name) => page.locator(".hands").getByRole("button", { name, exact: true });
+          await press(tool(say.palette.heal), by);
+          await expect(page.locator(".link.is-cut")).toHaveCount(0);
+          await expect(tool(say.palette.heal)).toBeDisabled();
+          if (by === "key") await node(page, "n2").focus();
+          else await node(page, "n2").click();
+          await press(tool(say.palette.cutOff), by);
+          await expect(told(page)).toContainText(say.cutOff[1]);
+          await press(tool(say.palette.crash), by);
+          await expect(told(page)).toContainText(say.crash[1]);
+          await press(tool(say.palette.restart), by);
+          await expect(told(page)).toContainText(say.restart[1]);
+        });
       });
 
       test("a message is held, released, delayed, doubled, delivered at once and dropped", { tag: "@journey" }, async ({ page }) => {
@@ -198,43 +241,6 @@ for (const [locale, say] of Object.entries(words)) {
         await chooseItem(page, say.message.drop[0], by);
         await expect(told(page)).toContainText(say.message.drop[1]);
         await expect(page.locator(`.message.is-flying[data-key="${other}"]`)).toHaveCount(0);
-      });
-
-      test("chaos is switched on with rates by kind, and off again", async ({ page }) => {
-        await openPage(page, "./");
-        const open = page.getByRole("button", { name: say.conditions.open, exact: true });
-        const dialog = page.getByRole("dialog");
-        const chaos = dialog.getByRole("checkbox", { name: say.conditions.chaos });
-        const apply = dialog.getByRole("button", { name: say.conditions.apply });
-        const turn = () => (by === "key" ? chaos.press("Space") : chaos.click());
-        await press(open, by);
-        await turn();
-        await press(dialog.getByText(say.conditions.kinds), by);
-        const weight = dialog.getByRole("textbox", { name: say.conditions.crash, exact: true });
-        await weight.fill("1001");
-        await expect(weight).toHaveAttribute("aria-invalid", "true");
-        await expect(dialog.getByText(say.conditions.wrong)).toBeVisible();
-        await expect(apply).toBeDisabled();
-        await weight.fill("40");
-        await press(apply, by);
-        await expect(told(page)).toContainText(say.conditions.begins);
-        await press(open, by);
-        await expect(chaos).toBeChecked();
-        await press(dialog.getByText(say.conditions.kinds), by);
-        await expect(weight).toHaveValue("40");
-        await turn();
-        await press(apply, by);
-        await expect(told(page)).toContainText(say.conditions.ends);
-      });
-
-      test("what was done is listed, and taking it out makes a branch", async ({ page }) => {
-        await openPage(page, "./");
-        await goOn(page, 2);
-        await act(page, say.crash, by);
-        await press(page.getByRole("button", { name: say.deeds.open }), by);
-        await press(page.getByRole("dialog").getByRole("button", { name: say.deeds.out, exact: true }), by);
-        await expect(node(page, "n2")).not.toHaveClass(/is-down/);
-        await expect(page.getByRole("button", { name: say.deeds.open })).toHaveCount(0);
       });
     });
   }

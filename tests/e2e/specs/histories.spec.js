@@ -89,30 +89,31 @@ test("a dependency cycle has a reason for each edge, and a weaker model allows i
   await expect(page.locator(".anomaly")).toHaveCount(0);
 });
 
-test("each of several anomalies can be shown", async ({ page }) => {
-  const events = [["invoke", ":append :z 1"], ["fail", ":append :z 1"], ["invoke", ":r :z nil"], ["ok", ":r :z [1]"]];
-  await openPage(page);
-  await drop(page, "history.edn", sample("list-append.edn") + events.map(([type, step]) => `{:process 5, :type :${type}, :f :txn, :value [[${step}]]}\n`).join(""));
-  for (const [name, transactions, edges] of [["G-single", 3, 3], ["G1a", 2, 0]]) {
-    await page.getByRole("button", { name }).click();
-    await expect(page.locator(".history [aria-pressed=true]")).toHaveText(name);
-    await expect(page.locator(".anomaly-transaction")).toHaveCount(transactions);
-    await expect(page.locator(".anomaly-edge")).toHaveCount(edges);
-  }
-  await expect(page.locator(".anomaly")).toContainText("process 5 · failed");
-  await expect(detail(page)).toContainText("r :z → [1]");
-});
+test("transactions, sets and counters are checked", async ({ page }) => {
+  await test.step("each of several anomalies can be shown", async () => {
+    const events = [["invoke", ":append :z 1"], ["fail", ":append :z 1"], ["invoke", ":r :z nil"], ["ok", ":r :z [1]"]];
+    await openPage(page);
+    await drop(page, "history.edn", sample("list-append.edn") + events.map(([type, step]) => `{:process 5, :type :${type}, :f :txn, :value [[${step}]]}\n`).join(""));
+    for (const [name, transactions, edges] of [["G-single", 3, 3], ["G1a", 2, 0]]) {
+      await page.getByRole("button", { name }).click();
+      await expect(page.locator(".history [aria-pressed=true]")).toHaveText(name);
+      await expect(page.locator(".anomaly-transaction")).toHaveCount(transactions);
+      await expect(page.locator(".anomaly-edge")).toHaveCount(edges);
+    }
+    await expect(page.locator(".anomaly")).toContainText("process 5 · failed");
+    await expect(detail(page)).toContainText("r :z → [1]");
+  });
 
-test("a set and a counter cite their wrong reads, and another model is refused", async ({ page }) => {
-  await openPage(page);
-  await drop(page, "set.txt", sample("set.txt"));
-  await expect(verdict(page)).toContainText("The final read B lacks 2");
-  await expect(page.locator(".history-contradiction li")).toHaveCount(2);
-  await drop(page, "counter.ndjson", sample("counter.ndjson"));
-  await expect(verdict(page)).toContainText("only 2 to 5");
-  await page.locator(".history summary").click();
-  await page.getByRole("dialog").getByLabel("Model").selectOption("list-append");
-  await expect(verdict(page)).toContainText(/No verdict.*counter/);
+  await test.step("a set and a counter cite their wrong reads, and another model is refused", async () => {
+    await drop(page, "set.txt", sample("set.txt"));
+    await expect(verdict(page)).toContainText("The final read B lacks 2");
+    await expect(page.locator(".history-contradiction li")).toHaveCount(2);
+    await drop(page, "counter.ndjson", sample("counter.ndjson"));
+    await expect(verdict(page)).toContainText("only 2 to 5");
+    await page.locator(".history summary").click();
+    await page.getByRole("dialog").getByLabel("Model").selectOption("list-append");
+    await expect(verdict(page)).toContainText(/No verdict.*counter/);
+  });
 });
 
 test("a long check can be canceled, and its timeline stays", async ({ page }) => {

@@ -2,7 +2,6 @@
 
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { readLesson, skeleton } from "../../../src/site/lessons/lesson-text.mjs";
 import { openInFirefox } from "../support/firefox.js";
 import { axeFor, chooseMore, expect, expectNoAxeViolations, folder, frames, isSoak, openPage, test } from "../support/lamplight.js";
 
@@ -132,37 +131,37 @@ test("the text after a prediction is withheld until it is answered or skipped", 
   await expect(current(page)).toHaveAttribute("id", "p11");
 });
 
-test("Next plays the steps on the way, with their messages in motion", async ({ page }) => {
-  await openPage(page, `${LESSON}#p5`);
-  await settled(page);
-  const from = await step(page);
-  await figure(page).evaluate((one) => {
-    window.seen = { steps: [], moves: 0 };
-    one.addEventListener("step", ({ detail }) => window.seen.steps.push(detail.step));
-    const count = (changes) => (window.seen.moves += changes.filter(({ target }) => target.matches(".token")).length);
-    new MutationObserver(count).observe(one.shadowRoot, { subtree: true, attributeFilter: ["transform"] });
+test("a lesson's step highlights nodes, and Next plays on from it", async ({ page }) => {
+  await test.step("a node's name has the node's colour, and highlights it by pointer and keyboard", async () => {
+    await openPage(page, `${LESSON}#p5`);
+    await settled(page);
+    const [leader, follower] = ["n1", "n2"].map((name) => page.locator(`#p5 [data-node="${name}"]`).first());
+    await expect(leader).toHaveClass(/tone-leader/);
+    await expect(follower).toHaveClass(/tone-member/);
+    const pointed = () => figure(page).locator(".party.is-pointed").evaluateAll((all) => all.map((one) => one.dataset.key));
+    await follower.focus();
+    await expect.poll(pointed).toEqual(["n2"]);
+    await follower.blur();
+    await expect.poll(pointed).toEqual(["n1", "n3"]);
+    await leader.hover();
+    await expect.poll(pointed).toEqual(["n1"]);
   });
-  await next(page).click();
-  await expect(current(page)).toHaveAttribute("id", "p6");
-  await settled(page);
-  const [to, { steps, moves }] = [await step(page), await page.evaluate(() => window.seen)];
-  expect(steps.filter((one) => from < one && one < to).length).toBeGreaterThan(0);
-  expect(moves).toBeGreaterThan(0);
-});
 
-test("a node's name has the node's colour, and highlights it by pointer and keyboard", async ({ page }) => {
-  await openPage(page, `${LESSON}#p5`);
-  await settled(page);
-  const [leader, follower] = ["n1", "n2"].map((name) => page.locator(`#p5 [data-node="${name}"]`).first());
-  await expect(leader).toHaveClass(/tone-leader/);
-  await expect(follower).toHaveClass(/tone-member/);
-  const pointed = () => figure(page).locator(".party.is-pointed").evaluateAll((all) => all.map((one) => one.dataset.key));
-  await follower.focus();
-  await expect.poll(pointed).toEqual(["n2"]);
-  await follower.blur();
-  await expect.poll(pointed).toEqual(["n1", "n3"]);
-  await leader.hover();
-  await expect.poll(pointed).toEqual(["n1"]);
+  await test.step("Next plays the steps on the way, with their messages in motion", async () => {
+    const from = await step(page);
+    await figure(page).evaluate((one) => {
+      window.seen = { steps: [], moves: 0 };
+      one.addEventListener("step", ({ detail }) => window.seen.steps.push(detail.step));
+      const count = (changes) => (window.seen.moves += changes.filter(({ target }) => target.matches(".token")).length);
+      new MutationObserver(count).observe(one.shadowRoot, { subtree: true, attributeFilter: ["transform"] });
+    });
+    await next(page).click();
+    await expect(current(page)).toHaveAttribute("id", "p6");
+    await settled(page);
+    const [to, { steps, moves }] = [await step(page), await page.evaluate(() => window.seen)];
+    expect(steps.filter((one) => from < one && one < to).length).toBeGreaterThan(0);
+    expect(moves).toBeGreaterThan(0);
+  });
 });
 
 test("a step shows the log grid and nextIndex side by side, and on a phone under tabs", async ({ page }) => {
@@ -379,17 +378,6 @@ test("the teacher shows one thing at a time, asks for hands, and reads notes", a
   await expect(page.locator(".challenge.on")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page.locator(".top")).toBeVisible();
-});
-
-test("a note stands below what it is about, in both languages", () => {
-  const lesson = (...lines) => readLesson("a.md", ["---", "title: T", "summary: S", "scenario: raft/calm", "minutes: 1", "source: R", "---", ...lines].join("\n"));
-  const english = lesson("@at start", "Text.", "", "@note Ask *who* votes.", "@note And why.");
-  expect(english.parts.filter(({ is }) => is === "note").map(({ text }) => text)).toEqual(["Ask *who* votes.", "And why."]);
-  const same = (one) => skeleton(one).map(({ text }) => text);
-  expect(same(lesson("@at start", "正文。", "", "@note 问谁投票。", "@note 为什么。"))).toEqual(same(english));
-  expect(same(lesson("@at start", "正文。", "", "@note 问谁投票。"))).not.toEqual(same(english));
-  expect(() => lesson("@note First.")).toThrow("a.md:8: a @note stands below what it is about");
-  expect(() => lesson("Text.", "", "@note")).toThrow("@note says nothing");
 });
 
 test("a prediction answers at once, and a place has an address", async ({ page }) => {

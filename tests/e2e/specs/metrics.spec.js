@@ -1,7 +1,7 @@
 // What an operator would chart, by pointer and by key, in both languages.
 
 import { readFile } from "node:fs/promises";
-import { chooseMore, expect, expectNoAxeViolations, openPage, sample, stepNow, test } from "../support/lamplight.js";
+import { chooseMore, expect, expectNoAxeViolations, openPage, openRunAgain, sample, stepNow, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": { tab: "Metrics", before: "Inspector", save: "Save for Prometheus", share: "Share run",
@@ -14,15 +14,10 @@ const chart = (page, name) => page.locator(".chart").filter({ has: page.getByRol
 const figure = async (page, name) =>
   Number((await chart(page, name).locator("strong").textContent()).replaceAll(",", ""));
 
-/** Opens a run of some length: a scenario file is dropped on the page. */
+const LONG = "raft/leader-crash?step=900";
+
 async function openLong(page) {
-  await openPage(page, "./");
-  await page.evaluate(() => {
-    const run = JSON.stringify({ format: 1, protocol: "raft", preset: "leader-crash", cursor: 900 });
-    const files = new DataTransfer();
-    files.items.add(new File([run], "run.json", { type: "application/json" }));
-    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer: files, bubbles: true, cancelable: true }));
-  });
+  await openPage(page, `./#${LONG}`);
   await expect.poll(() => stepNow(page)).toBe(900);
 }
 
@@ -41,44 +36,49 @@ for (const locale of ["en-GB", "zh-CN"]) {
   test.describe(locale, () => {
     test.use({ locale });
 
-    test("by pointer: the panel shows figures, and pressing a plot moves the cursor there", async ({ page }) => {
-      await openLong(page);
-      await expect(page.locator(".metrics"), "a panel that is closed is not there").toHaveCount(0);
-      await page.getByRole("tab", { name: word.tab }).click();
-      const all = await figure(page, word.messages);
-      expect(all).toBeGreaterThan(50);
-      expect(await figure(page, word.commands)).toBeGreaterThan(0);
-      expect(await figure(page, word.changes), "the first leader, and the one after its crash").toBe(2);
-      await expect(chart(page, word.latency).locator("dd").first()).toHaveText(/^[\d.]+ (ms|s)$/);
-      const last = await stepNow(page);
-      const plot = await chart(page, word.messages).locator(".plot").boundingBox();
-      await page.mouse.click(plot.x + plot.width * 0.3, plot.y + plot.height / 2);
-      await expect.poll(() => stepNow(page)).toBeLessThan(last);
-      expect(await stepNow(page)).toBeGreaterThan(0);
-      await expect.poll(() => figure(page, word.messages)).toBeLessThan(all);
-    });
+    test("the panel responds to pointer and keyboard", async ({ page }) => {
+      test.slow();
+      await test.step("by pointer: the panel shows figures, and pressing a plot moves the cursor there", async () => {
+        await openLong(page);
+        await expect(page.locator(".metrics"), "a panel that is closed is not there").toHaveCount(0);
+        await page.getByRole("tab", { name: word.tab }).click();
+        const all = await figure(page, word.messages);
+        expect(all).toBeGreaterThan(50);
+        expect(await figure(page, word.commands)).toBeGreaterThan(0);
+        expect(await figure(page, word.changes), "the first leader, and the one after its crash").toBe(2);
+        await expect(chart(page, word.latency).locator("dd").first()).toHaveText(/^[\d.]+ (ms|s)$/);
+        const last = await stepNow(page);
+        const plot = await chart(page, word.messages).locator(".plot").boundingBox();
+        await page.mouse.click(plot.x + plot.width * 0.3, plot.y + plot.height / 2);
+        await expect.poll(() => stepNow(page)).toBeLessThan(last);
+        expect(await stepNow(page)).toBeGreaterThan(0);
+        await expect.poll(() => figure(page, word.messages)).toBeLessThan(all);
+      });
 
-    test("by keyboard: tabs, cursor, and the same figures as text for Prometheus", async ({ page }) => {
-      await openLong(page);
-      await page.getByRole("tab", { name: word.before }).focus();
-      for (let presses = 0; presses < 4; presses += 1) await page.keyboard.press("ArrowRight");
-      await expect(page.getByRole("tab", { name: word.tab })).toHaveAttribute("aria-selected", "true");
-      // From the tab into the panel, which scrolls by key, and on to its button.
-      await page.keyboard.press("Tab");
-      await expect(page.locator(".metrics")).toBeFocused();
-      await page.keyboard.press("Tab");
-      await expect(page.getByRole("button", { name: word.save })).toBeFocused();
-      const arrives = page.waitForEvent("download");
-      await page.keyboard.press("Enter");
-      const saved = sums(await readFile(await (await arrives).path(), "utf8"));
-      expect(saved.lamplight_steps_total).toBe(await stepNow(page));
-      expect(saved.lamplight_messages_arrived_total).toBe(await figure(page, word.messages));
-      expect(saved.lamplight_commands_acknowledged_total).toBe(await figure(page, word.commands));
-      expect(saved.lamplight_leader_changes_total).toBe(await figure(page, word.changes));
-      // The figures are those up to the cursor.
-      await page.keyboard.press("Home");
-      await expect.poll(() => figure(page, word.messages)).toBe(0);
-      await expect(chart(page, word.latency).locator("dd").first()).toHaveText("–");
+      await test.step("by keyboard: tabs, cursor, and the same figures as text for Prometheus", async () => {
+        await page.getByRole("tab", { name: word.before }).click();
+        await openRunAgain(page, LONG);
+        await expect.poll(() => stepNow(page)).toBe(900);
+        await page.getByRole("tab", { name: word.before }).focus();
+        for (let presses = 0; presses < 4; presses += 1) await page.keyboard.press("ArrowRight");
+        await expect(page.getByRole("tab", { name: word.tab })).toHaveAttribute("aria-selected", "true");
+        // From the tab into the panel, which scrolls by key, and on to its button.
+        await page.keyboard.press("Tab");
+        await expect(page.locator(".metrics")).toBeFocused();
+        await page.keyboard.press("Tab");
+        await expect(page.getByRole("button", { name: word.save })).toBeFocused();
+        const arrives = page.waitForEvent("download");
+        await page.keyboard.press("Enter");
+        const saved = sums(await readFile(await (await arrives).path(), "utf8"));
+        expect(saved.lamplight_steps_total).toBe(await stepNow(page));
+        expect(saved.lamplight_messages_arrived_total).toBe(await figure(page, word.messages));
+        expect(saved.lamplight_commands_acknowledged_total).toBe(await figure(page, word.commands));
+        expect(saved.lamplight_leader_changes_total).toBe(await figure(page, word.changes));
+        // The figures are those up to the cursor.
+        await page.keyboard.press("Home");
+        await expect.poll(() => figure(page, word.messages)).toBe(0);
+        await expect(chart(page, word.latency).locator("dd").first()).toHaveText("–");
+      });
     });
 
     test("the plots follow while the run plays", async ({ page }) => {

@@ -32,26 +32,28 @@ function lab([r, g, b]) {
   return [116 * y - 16, 500 * (x - y), 200 * (y - z)];
 }
 
-for (const [colorScheme, tones] of ["light", "dark"].flatMap((scheme) => palettes.map((tones) => [scheme, tones]))) {
-  test.describe(`${colorScheme}, ${tones[0]} and the others`, () => {
+for (const colorScheme of ["light", "dark"]) {
+  test.describe(colorScheme, () => {
     test.use({ colorScheme });
 
     test("any two tones can be told apart", async ({ page }) => {
       await openPage(page, "./");
-      const colours = await page.evaluate((names) => {
-        const probe = document.body.appendChild(document.createElement("i"));
-        const read = (name) => {
-          probe.style.setProperty("color", `var(--${name})`);
-          return getComputedStyle(probe).color.match(/[\d.]+/g).slice(0, 3).map(Number);
-        };
-        return names.map(read);
-      }, tones);
-      for (const [name, eye] of Object.entries(eyes)) {
-        const points = colours.map((colour) => lab(seen(eye, colour)));
-        for (let a = 0; a < tones.length; a += 1) {
-          for (let b = a + 1; b < tones.length; b += 1) {
-            const distance = Math.hypot(...points[a].map((value, i) => value - points[b][i]));
-            expect(distance, `${tones[a]} and ${tones[b]}, ${name}`).toBeGreaterThan(DISTANCE_MIN);
+      for (const tones of palettes) {
+        const colours = await page.evaluate((names) => {
+          const probe = document.body.appendChild(document.createElement("i"));
+          const read = (name) => {
+            probe.style.setProperty("color", `var(--${name})`);
+            return getComputedStyle(probe).color.match(/[\d.]+/g).slice(0, 3).map(Number);
+          };
+          return names.map(read);
+        }, tones);
+        for (const [name, eye] of Object.entries(eyes)) {
+          const points = colours.map((colour) => lab(seen(eye, colour)));
+          for (let a = 0; a < tones.length; a += 1) {
+            for (let b = a + 1; b < tones.length; b += 1) {
+              const distance = Math.hypot(...points[a].map((value, i) => value - points[b][i]));
+              expect(distance, `${tones[a]} and ${tones[b]}, ${name}`).toBeGreaterThan(DISTANCE_MIN);
+            }
           }
         }
       }

@@ -1,6 +1,6 @@
 // The whole story by keyboard alone (EXPERIENCE: "Everything works by keyboard").
 
-import { expect, openMenu, openPage, settled, stepBy, stepNow as step, test } from "../support/lamplight.js";
+import { expect, openMenu, openPage, openRunAgain, settled, stepBy, stepNow as step, test } from "../support/lamplight.js";
 
 /** Presses a key once for each milestone until `reached` is true of the stage. */
 async function milestonesUntil(page, reached) {
@@ -79,61 +79,63 @@ test("elect, submit, crash the leader, step back past the crash, act there, shar
   expect(await digest(copy)).toBe(here);
 });
 
-test("keys act on the page, and leave fields, buttons and combinations alone", async ({ page }) => {
-  await openPage(page, "./");
-  const first = await step(page);
-  await page.keyboard.press("ArrowRight");
-  await expect.poll(() => step(page)).toBe(first + 1);
+test("the stage and the shortcuts respond to the keyboard", async ({ page }) => {
+  await test.step("the stage is one stop of the Tab key, and arrow keys go from node to node", async () => {
+    await openPage(page, "./");
+    await expect(page.locator('.stage [tabindex="0"]')).toHaveCount(1);
+    await page.locator("[data-key=n1]").focus();
+    await page.keyboard.press("ArrowDown");
+    await expect(page.locator("[data-key=n2]")).toBeFocused();
+    await expect(page.locator("[data-key=n2]")).toHaveAttribute("aria-selected", "true");
+    await page.keyboard.press("ArrowUp");
+    await page.keyboard.press("ArrowUp");
+    await expect(page.locator(".stage [data-key]").last(), "the list goes round").toBeFocused();
+    await expect(page.locator('.stage [tabindex="0"]')).toHaveCount(1);
+  });
 
-  // With Ctrl, Alt or Meta nothing happens.
-  for (const key of ["Control+ArrowRight", "Alt+l", "Meta+."]) await page.keyboard.press(key);
-  await settled(page);
-  expect(await step(page)).toBe(first + 1);
+  await test.step("keys act on the page, and leave fields, buttons and combinations alone", async () => {
+    await openRunAgain(page);
+    const first = await step(page);
+    await page.keyboard.press("ArrowRight");
+    await expect.poll(() => step(page)).toBe(first + 1);
 
-  // Space on a focused button presses that button and does not play.
-  await page.getByRole("button", { name: "Break a rule" }).focus();
-  await page.keyboard.press("Space");
-  await expect(page.getByRole("dialog")).toBeVisible();
-  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-  await page.keyboard.press("Escape");
-  await expect(page.getByRole("dialog")).toHaveCount(0);
+    // With Ctrl, Alt or Meta nothing happens.
+    for (const key of ["Control+ArrowRight", "Alt+l", "Meta+."]) await page.keyboard.press(key);
+    await settled(page);
+    expect(await step(page)).toBe(first + 1);
 
-  // Letters in a field are letters.
-  await page.getByRole("button", { name: "Command", exact: true }).press("Enter");
-  await page.getByRole("textbox", { name: "Command" }).fill("");
-  await page.keyboard.type("l.f?");
-  await expect(page.getByRole("textbox", { name: "Command" })).toHaveValue("l.f?");
-  await page.keyboard.press("Escape");
-  await expect(page.getByRole("dialog")).toHaveCount(0);
-  await settled(page);
-  expect(await step(page)).toBe(first + 1);
+    // Space on a focused button presses that button and does not play.
+    await page.getByRole("button", { name: "Break a rule" }).focus();
+    await page.keyboard.press("Space");
+    await expect(page.getByRole("dialog")).toBeVisible();
+    await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("dialog")).toHaveCount(0);
 
-  // Space plays and pauses; j and l change the speed; Home and End seek.
-  const speed = page.getByRole("combobox", { name: "Speed" });
-  await page.locator("[data-key=n1]").focus();
-  await page.keyboard.press("l");
-  await expect(speed).toHaveValue("20");
-  await page.keyboard.press("j");
-  await expect(speed).toHaveValue("50");
-  await page.keyboard.press("Space");
-  await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
-  await page.keyboard.press("Space");
-  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-  await page.keyboard.press("Home");
-  await expect.poll(() => step(page)).toBe(0);
-  await page.keyboard.press("End");
-  await expect.poll(() => step(page)).toBeGreaterThan(0);
-});
+    // Letters in a field are letters.
+    await page.getByRole("button", { name: "Command", exact: true }).press("Enter");
+    await page.getByRole("textbox", { name: "Command" }).fill("");
+    await page.keyboard.type("l.f?");
+    await expect(page.getByRole("textbox", { name: "Command" })).toHaveValue("l.f?");
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    await settled(page);
+    expect(await step(page)).toBe(first + 1);
 
-test("the stage is one stop of the Tab key, and arrow keys go from node to node", async ({ page }) => {
-  await openPage(page, "./");
-  await expect(page.locator('.stage [tabindex="0"]')).toHaveCount(1);
-  await page.locator("[data-key=n1]").focus();
-  await page.keyboard.press("ArrowDown");
-  await expect(page.locator("[data-key=n2]")).toBeFocused();
-  await expect(page.locator("[data-key=n2]")).toHaveAttribute("aria-selected", "true");
-  await page.keyboard.press("ArrowUp");
-  await page.keyboard.press("ArrowUp");
-  await expect(page.locator(".stage [data-key]").last(), "the list goes round").toBeFocused();
-  await expect(page.locator('.stage [tabindex="0"]')).toHaveCount(1);
+    // Space plays and pauses; j and l change the speed; Home and End seek.
+    const speed = page.getByRole("combobox", { name: "Speed" });
+    await page.locator("[data-key=n1]").focus();
+    await page.keyboard.press("l");
+    await expect(speed).toHaveValue("20");
+    await page.keyboard.press("j");
+    await expect(speed).toHaveValue("50");
+    await page.keyboard.press("Space");
+    await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+    await page.keyboard.press("Space");
+    await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+    await page.keyboard.press("Home");
+    await expect.poll(() => step(page)).toBe(0);
+    await page.keyboard.press("End");
+    await expect.poll(() => step(page)).toBeGreaterThan(0);
+  });
 });

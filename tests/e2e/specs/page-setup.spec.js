@@ -13,16 +13,32 @@ for (const words of [
   test.describe(words.locale, () => {
     test.use({ locale: words.locale });
 
-    test("a run starts again with seven nodes", async ({ page }) => {
-      await openPage(page);
-      await chooseMore(page, words.open);
-      const dialog = page.getByRole("dialog");
-      await dialog.getByLabel(words.count, { exact: true }).fill("7");
-      await dialog.getByLabel(words.preVote).uncheck();
-      await expectNoAxeViolations(page);
-      await dialog.getByRole("button", { name: words.start }).click();
-      await expect(dialog).toHaveCount(0);
-      await expect(page.locator("[data-key=n7]")).toBeVisible();
+    test("valid settings start a new run", async ({ page }) => {
+      await test.step("a run starts again with seven nodes", async () => {
+        await openPage(page);
+        await chooseMore(page, words.open);
+        const dialog = page.getByRole("dialog");
+        await dialog.getByLabel(words.count, { exact: true }).fill("7");
+        await dialog.getByLabel(words.preVote).uncheck();
+        await expectNoAxeViolations(page);
+        await dialog.getByRole("button", { name: words.start }).click();
+        await expect(dialog).toHaveCount(0);
+        await expect(page.locator("[data-key=n7]")).toBeVisible();
+      });
+
+      await test.step("a word that is not known is refused at its field, with those that are", async () => {
+        await chooseScenario(page, "consistent-hashing");
+        await chooseMore(page, words.open);
+        const dialog = page.getByRole("dialog");
+        const algorithm = dialog.getByLabel(words.algorithm, { exact: true });
+        await algorithm.fill("roulette");
+        await page.keyboard.press("Enter");
+        await expect(dialog.locator("#setting-algorithm-wrong")).toContainText(words.known);
+        await expect(dialog.locator("#setting-algorithm-wrong")).toContainText("`rendezvous`");
+        await algorithm.fill("rendezvous");
+        await page.keyboard.press("Enter");
+        await expect(dialog).toHaveCount(0);
+      });
     });
 
     test("what is invalid is explained where it stands, and nothing is lost", async ({ page }) => {
@@ -47,21 +63,6 @@ for (const words of [
       await expect(dialog.locator("[lang]"), "it is told in the reader's language").toHaveCount(0);
       await page.keyboard.press("Escape");
       await expect(page.locator("[data-key=n5]")).toBeVisible();
-    });
-
-    test("a word that is not known is refused at its field, with those that are", async ({ page }) => {
-      await openPage(page);
-      await chooseScenario(page, "consistent-hashing");
-      await chooseMore(page, words.open);
-      const dialog = page.getByRole("dialog");
-      const algorithm = dialog.getByLabel(words.algorithm, { exact: true });
-      await algorithm.fill("roulette");
-      await page.keyboard.press("Enter");
-      await expect(dialog.locator("#setting-algorithm-wrong")).toContainText(words.known);
-      await expect(dialog.locator("#setting-algorithm-wrong")).toContainText("`rendezvous`");
-      await algorithm.fill("rendezvous");
-      await page.keyboard.press("Enter");
-      await expect(dialog).toHaveCount(0);
     });
 
     test("another protocol is chosen from the list", async ({ page }) => {

@@ -1,6 +1,6 @@
 // One instrument: what was done can be found, compared, taken out and brought back, in both languages.
 
-import { expect, expectNoAxeViolations, goOn, openPage, stepBy, test } from "../support/lamplight.js";
+import { expect, expectNoAxeViolations, goOn, openPage, openRunAgain, stepBy, test } from "../support/lamplight.js";
 
 const LANGUAGES = [
   {
@@ -75,60 +75,65 @@ for (const words of LANGUAGES) {
       expect(await step(page)).toBe(found);
     });
 
-    test("a field leads to the step that gave it its value", async ({ page }) => {
-      await openSomeWayIn(page, 8);
-      await page.locator("[data-key=n2]").click();
-      await expect(page.locator(".fields h2")).toContainText("n2");
-      const title = await page.locator(".fields h2").textContent();
-      const later = await step(page);
-      await page.getByRole("button", { name: words.term }).click();
-      await expect.poll(() => step(page)).toBeLessThan(later);
-      await expect(page.locator(".fields h2")).toContainText(title.slice(0, 2));
-      await expect(page.locator(".fields mark").first()).toBeVisible();
-    });
+    test("values are traced, and interventions are compared and removed", async ({ page }) => {
+      test.slow();
+      await test.step("a field leads to the step that gave it its value", async () => {
+        await openSomeWayIn(page, 8);
+        await page.locator("[data-key=n2]").click();
+        await expect(page.locator(".fields h2")).toContainText("n2");
+        const title = await page.locator(".fields h2").textContent();
+        const later = await step(page);
+        await page.getByRole("button", { name: words.term }).click();
+        await expect.poll(() => step(page)).toBeLessThan(later);
+        await expect(page.locator(".fields h2")).toContainText(title.slice(0, 2));
+        await expect(page.locator(".fields mark").first()).toBeVisible();
+      });
 
-    test("what was done is compared with what would have been, taken out, and a branch deleted and restored", async ({ page }) => {
-      await openSomeWayIn(page, 6);
-      await stepBy(page, "ArrowLeft");
-      await page.locator("[data-key=n3]").click({ button: "right" });
-      await page.getByRole("menuitem", { name: words.crash, exact: true }).click();
-      await expect(page.locator("[data-key=n3]")).toHaveClass(/is-down/);
+      await test.step("the sentence of what one just did offers to take it out", async () => {
+        await openRunAgain(page, "raft/leader-crash");
+        await goOn(page, 4);
+        await page.locator("[data-key=n3]").click({ button: "right" });
+        await page.getByRole("menuitem", { name: words.crash, exact: true }).click();
+        await narration(page).getByRole("button", { name: words.takeThisOut }).click();
+        await expect(page.locator("[data-key=n3]")).not.toHaveClass(/is-down/);
+      });
 
-      await page.getByRole("tab", { name: words.compare }).click();
-      const panel = page.locator(".compare");
-      await expect(panel).toContainText(words.same);
-      const pictures = page.locator(".compare-picture").getByRole("img");
-      await expect(pictures).toHaveCount(2);
-      const crashed = new RegExp(`n3\\s+${words.crashed}`);
-      await expect(pictures.first()).toContainText(crashed);
-      await expect(pictures.last()).not.toContainText(crashed);
-      for (const picture of await pictures.all()) await expect(picture).toBeInViewport({ ratio: 0.99 });
-      await expect(panel.locator(".differences").first()).toContainText(words.crashed);
-      await expectNoAxeViolations(page);
+      await test.step("what was done is compared with what would have been, taken out, and a branch deleted and restored", async () => {
+        await openRunAgain(page, "raft/leader-crash");
+        await goOn(page, 6);
+        await stepBy(page, "ArrowLeft");
+        await page.locator("[data-key=n3]").click({ button: "right" });
+        await page.getByRole("menuitem", { name: words.crash, exact: true }).click();
+        await expect(page.locator("[data-key=n3]")).toHaveClass(/is-down/);
 
-      await page.getByRole("button", { name: words.branches }).click();
-      const dialog = page.getByRole("dialog");
-      await dialog.getByRole("button", { name: words.remove }).first().click();
-      await expect(dialog.locator("li")).toHaveCount(1);
-      await page.keyboard.press("Escape");
-      await page.locator(".toasts").getByRole("button", { name: words.undo }).click();
-      await expect(page.getByRole("button", { name: words.branches })).toBeVisible();
+        await page.getByRole("tab", { name: words.compare }).click();
+        const panel = page.locator(".compare");
+        await expect(panel).toContainText(words.same);
+        const pictures = page.locator(".compare-picture").getByRole("img");
+        await expect(pictures).toHaveCount(2);
+        const crashed = new RegExp(`n3\\s+${words.crashed}`);
+        await expect(pictures.first()).toContainText(crashed);
+        await expect(pictures.last()).not.toContainText(crashed);
+        for (const picture of await pictures.all()) await expect(picture).toBeInViewport({ ratio: 0.99 });
+        await expect(panel.locator(".differences").first()).toContainText(words.crashed);
+        await expectNoAxeViolations(page);
 
-      // The pictures of both branches are in the stage's place until another tab is chosen.
-      await page.getByRole("tablist").getByRole("tab").first().click();
-      await page.getByRole("button", { name: words.did }).click();
-      await expectNoAxeViolations(page);
-      await page.getByRole("dialog").getByRole("button", { name: words.takeOut, exact: true }).click();
-      await expect(page.locator("[data-key=n3]")).not.toHaveClass(/is-down/);
-      await expect(page.getByRole("button", { name: words.did })).toHaveCount(0);
-    });
+        await page.getByRole("button", { name: words.branches }).click();
+        const dialog = page.getByRole("dialog");
+        await dialog.getByRole("button", { name: words.remove }).first().click();
+        await expect(dialog.locator("li")).toHaveCount(1);
+        await page.keyboard.press("Escape");
+        await page.locator(".toasts").getByRole("button", { name: words.undo }).click();
+        await expect(page.getByRole("button", { name: words.branches })).toBeVisible();
 
-    test("the sentence of what one just did offers to take it out", async ({ page }) => {
-      await openSomeWayIn(page, 4);
-      await page.locator("[data-key=n3]").click({ button: "right" });
-      await page.getByRole("menuitem", { name: words.crash, exact: true }).click();
-      await narration(page).getByRole("button", { name: words.takeThisOut }).click();
-      await expect(page.locator("[data-key=n3]")).not.toHaveClass(/is-down/);
+        // The pictures of both branches are in the stage's place until another tab is chosen.
+        await page.getByRole("tablist").getByRole("tab").first().click();
+        await page.getByRole("button", { name: words.did }).click();
+        await expectNoAxeViolations(page);
+        await page.getByRole("dialog").getByRole("button", { name: words.takeOut, exact: true }).click();
+        await expect(page.locator("[data-key=n3]")).not.toHaveClass(/is-down/);
+        await expect(page.getByRole("button", { name: words.did })).toHaveCount(0);
+      });
     });
   });
 }

@@ -1,7 +1,7 @@
 // Settings and help: language, theme, motion and units, by pointer and by keyboard, in both languages; and the one
 // sentence of a first visit.
 
-import { addressWritten, chooseMore, expect, expectNoAxeViolations, goOn, openPage, stepBy, test } from "../support/lamplight.js";
+import { addressWritten, chooseMore, expect, expectNoAxeViolations, goOn, openPage, openRunAgain, stepBy, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": {
@@ -68,24 +68,43 @@ for (const [locale, say] of Object.entries(words)) {
       await expect.poll(() => ground(page)).toBe(light);
     });
 
-    test("by keyboard: s opens them, Tab and arrow keys choose, Escape closes", async ({ page }) => {
-      await openPage(page, "./");
-      await page.locator("[data-key=n1]").focus();
-      await page.keyboard.press("s");
-      await expect(dialog(page, say.settings)).toBeVisible();
-      await radio(page, say.theme.group, say.theme.system).focus();
-      await page.keyboard.press("ArrowRight");
-      await page.keyboard.press("ArrowRight");
-      await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
-      // Motion and the pace of quiet stretches lie between.
-      for (let groups = 0; groups < 3; groups += 1) await page.keyboard.press("Tab");
-      await expect(radio(page, say.units.group, say.units.auto)).toBeFocused();
-      await page.keyboard.press("ArrowRight");
-      await expect(radio(page, say.units.group, "ms")).toBeChecked();
-      await page.keyboard.press("Escape");
-      await expect(page.getByRole("dialog")).toHaveCount(0);
-      await expect(page.locator("[data-key=n1]"), "the focus returns").toBeFocused();
-      await expect(time(page)).toHaveText(/0\.\d{3} ms/);
+    test("help and settings are opened by keyboard", async ({ page }) => {
+      await test.step("the keys are listed by ? and by the button, and the first sentence comes once", async () => {
+        // At the start of a run it stands in the place of the first sentence, and there it stays.
+        await openPage(page, "./#raft/calm?step=20");
+        await expect(page.locator(".toasts")).toContainText(say.first);
+        await page.keyboard.press("?");
+        await expect(dialog(page, say.help)).toBeVisible();
+        for (const key of ["Space", "s", "f", "Esc"]) {
+          await expect(page.locator(".keys kbd").getByText(key, { exact: true })).toHaveCount(1);
+        }
+        await page.keyboard.press("Escape");
+        await chooseMore(page, /^(Help|帮助)/);
+        await expect(dialog(page, say.help)).toBeVisible();
+        await page.reload();
+        await expect(page.locator(".stage .party").first()).toBeVisible();
+        await expect(page.locator(".toasts")).not.toContainText(say.first);
+      });
+
+      await test.step("by keyboard: s opens them, Tab and arrow keys choose, Escape closes", async () => {
+        await openRunAgain(page);
+        await page.locator("[data-key=n1]").focus();
+        await page.keyboard.press("s");
+        await expect(dialog(page, say.settings)).toBeVisible();
+        await radio(page, say.theme.group, say.theme.system).focus();
+        await page.keyboard.press("ArrowRight");
+        await page.keyboard.press("ArrowRight");
+        await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+        // Motion and the pace of quiet stretches lie between.
+        for (let groups = 0; groups < 3; groups += 1) await page.keyboard.press("Tab");
+        await expect(radio(page, say.units.group, say.units.auto)).toBeFocused();
+        await page.keyboard.press("ArrowRight");
+        await expect(radio(page, say.units.group, "ms")).toBeChecked();
+        await page.keyboard.press("Escape");
+        await expect(page.getByRole("dialog")).toHaveCount(0);
+        await expect(page.locator("[data-key=n1]"), "the focus returns").toBeFocused();
+        await expect(time(page)).toHaveText(/0\.\d{3} ms/);
+      });
     });
 
     test("the language is changed in the open dialog, and the unit stays", async ({ page }) => {
@@ -115,23 +134,6 @@ for (const [locale, say] of Object.entries(words)) {
       await expect(page.locator(".stage .party").first()).toBeVisible();
       await page.keyboard.press("s");
       await expect(radio(page, say.motion.group, say.motion.reduced)).toBeChecked();
-    });
-
-    test("the keys are listed by ? and by the button, and the first sentence comes once", async ({ page }) => {
-      // At the start of a run it stands in the place of the first sentence, and there it stays.
-      await openPage(page, "./#raft/calm?step=20");
-      await expect(page.locator(".toasts")).toContainText(say.first);
-      await page.keyboard.press("?");
-      await expect(dialog(page, say.help)).toBeVisible();
-      for (const key of ["Space", "s", "f", "Esc"]) {
-        await expect(page.locator(".keys kbd").getByText(key, { exact: true })).toHaveCount(1);
-      }
-      await page.keyboard.press("Escape");
-      await chooseMore(page, /^(Help|帮助)/);
-      await expect(dialog(page, say.help)).toBeVisible();
-      await page.reload();
-      await expect(page.locator(".stage .party").first()).toBeVisible();
-      await expect(page.locator(".toasts")).not.toContainText(say.first);
     });
   });
 }

@@ -2,13 +2,14 @@
 // A protocol's sliders in the workbench and the widget, and the tier layout that they act on.
 
 import { serveDocs } from "../support/docs.js";
-import { addressWritten, chooseItem, chooseScenario, expect, expectNoAxeViolations, openMenu, openPage, settled, stepNow, test } from "../support/lamplight.js";
+import { addressWritten, chooseItem, chooseScenario, expect, expectNoAxeViolations, openMenu, openPage, openRunAgain, settled, stepNow, test } from "../support/lamplight.js";
 
 /** @import { Locator, Page } from "@playwright/test" */
 
 /** n1 is the source, n2 is the balancer, and n3 to n5 are servers. */
 const SCENARIO = "balancing/round-robin";
-const RUN = `./#${SCENARIO}?step=60`;
+const MOMENT = `${SCENARIO}?step=60`;
+const RUN = `./#${MOMENT}`;
 
 /** @param {Page | Locator} within */
 const rateSlider = (within) => within.locator('.sliders input[name="rate"]');
@@ -49,24 +50,49 @@ test("sliders and the faster speed appear only with a protocol that has them", {
   await expect(page.locator(".speed select")).toHaveValue("50");
 });
 
-test("a drag during playback is one intervention, and playback continues", { tag: "@balancing" }, async ({ page }) => {
-  await openPage(page, RUN);
-  const slider = rateSlider(page);
-  const max = String(await slider.getAttribute("max"));
-  await page.locator(".play").click();
-  await dragToEnd(slider);
-  const held = await stepNow(page);
-  await expect.poll(() => stepNow(page)).toBeGreaterThan(held + 10);
-  await expect(slider).toHaveValue(max);
-  await expect(actions(page)).toHaveCount(0);
+test("sliders and tiers respond to faults and to a drag", { tag: "@balancing" }, async ({ page }) => {
+  test.slow();
+  await test.step("a slider is disabled while its node is down", async () => {
+    await openPage(page, RUN);
+    await openMenu(page, "n1");
+    await chooseItem(page, "Crash");
+    await expect(rateSlider(page)).toBeDisabled();
+    await openMenu(page, "n1");
+    await chooseItem(page, "Restart");
+    await expect(rateSlider(page)).toBeEnabled();
+  });
 
-  await page.mouse.up();
-  await expect(actions(page)).toHaveText("actions: 1");
-  const released = await stepNow(page);
-  await expect.poll(() => stepNow(page)).toBeGreaterThan(released + 10);
-  await expect(page.locator(".play")).toHaveAccessibleName(/Pause/);
-  await expect(slider).toHaveAttribute("aria-valuetext", `${max}/s`);
-  await expect(page.locator('.stage [data-key="n3"]')).toHaveAccessibleName(/queued: [1-9]/);
+  await test.step("a line between two tiers partitions them", async () => {
+    await openRunAgain(page, MOMENT);
+    const balancer = await boxOf(page.locator('.stage [data-key="n2"] > .body'));
+    const server = await boxOf(page.locator('.stage [data-key="n3"] > .body'));
+    const x = (balancer.x + balancer.width + server.x) / 2;
+    await page.mouse.move(x, (await boxOf(page.locator(".stage-frame"))).y + 3);
+    await page.mouse.down();
+    await page.mouse.move(x, balancer.y + balancer.height, { steps: 4 });
+    await page.mouse.up();
+    await expect(page.locator(".stage-frame .link.is-cut")).toHaveCount(3);
+  });
+
+  await test.step("a drag during playback is one intervention, and playback continues", async () => {
+    await openRunAgain(page, MOMENT);
+    const slider = rateSlider(page);
+    const max = String(await slider.getAttribute("max"));
+    await page.locator(".play").click();
+    await dragToEnd(slider);
+    const held = await stepNow(page);
+    await expect.poll(() => stepNow(page)).toBeGreaterThan(held + 10);
+    await expect(slider).toHaveValue(max);
+    await expect(actions(page)).toHaveCount(0);
+
+    await page.mouse.up();
+    await expect(actions(page)).toHaveText("actions: 1");
+    const released = await stepNow(page);
+    await expect.poll(() => stepNow(page)).toBeGreaterThan(released + 10);
+    await expect(page.locator(".play")).toHaveAccessibleName(/Pause/);
+    await expect(slider).toHaveAttribute("aria-valuetext", `${max}/s`);
+    await expect(page.locator('.stage [data-key="n3"]')).toHaveAccessibleName(/queued: [1-9]/);
+  });
 });
 
 test("a burst of keys is one intervention, which a link keeps and a seek undoes", { tag: "@balancing" }, async ({ page, context }) => {
@@ -91,28 +117,6 @@ test("a burst of keys is one intervention, which a link keeps and a seek undoes"
   await expect(rateSlider(other)).toHaveValue(String(before));
   await other.keyboard.press("ArrowRight");
   await expect(rateSlider(other)).toHaveValue(String(before + 5));
-});
-
-test("a slider is disabled while its node is down", { tag: "@balancing" }, async ({ page }) => {
-  await openPage(page, RUN);
-  await openMenu(page, "n1");
-  await chooseItem(page, "Crash");
-  await expect(rateSlider(page)).toBeDisabled();
-  await openMenu(page, "n1");
-  await chooseItem(page, "Restart");
-  await expect(rateSlider(page)).toBeEnabled();
-});
-
-test("a line between two tiers partitions them", { tag: "@balancing" }, async ({ page }) => {
-  await openPage(page, RUN);
-  const balancer = await boxOf(page.locator('.stage [data-key="n2"] > .body'));
-  const server = await boxOf(page.locator('.stage [data-key="n3"] > .body'));
-  const x = (balancer.x + balancer.width + server.x) / 2;
-  await page.mouse.move(x, (await boxOf(page.locator(".stage-frame"))).y + 3);
-  await page.mouse.down();
-  await page.mouse.move(x, balancer.y + balancer.height, { steps: 4 });
-  await page.mouse.up();
-  await expect(page.locator(".stage-frame .link.is-cut")).toHaveCount(3);
 });
 
 test.describe("on a phone, in Chinese and in the dark", () => {

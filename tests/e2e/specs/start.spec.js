@@ -9,21 +9,22 @@ test("the page starts below a sub-path", { tag: "@journey" }, async ({ page }) =
   await expectNoAxeViolations(page);
 });
 
-test("the page asks no one else for anything", async ({ page, site }) => {
-  const elsewhere = [];
-  page.on("request", (request) => {
-    if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(site.url)) elsewhere.push(request.url());
+test("the page uses only its own files", async ({ page, site }) => {
+  await test.step("the page asks no one else for anything", async () => {
+    const elsewhere = [];
+    page.on("request", (request) => {
+      if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(site.url)) elsewhere.push(request.url());
+    });
+    await openPage(page);
+    await page.waitForLoadState("networkidle");
+    expect(elsewhere).toEqual([]);
   });
-  await openPage(page);
-  await page.waitForLoadState("networkidle");
-  expect(elsewhere).toEqual([]);
-});
 
-test("the content security policy allows no inline code and no inline style", async ({ page }) => {
-  await openPage(page);
-  const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
-  expect(policy).toContain("default-src 'none'");
-  expect(policy).not.toMatch(/unsafe-inline|unsafe-eval(?<!wasm-unsafe-eval)|\*/);
+  await test.step("the content security policy allows no inline code and no inline style", async () => {
+    const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
+    expect(policy).toContain("default-src 'none'");
+    expect(policy).not.toMatch(/unsafe-inline|unsafe-eval(?<!wasm-unsafe-eval)|\*/);
+  });
 });
 
 for (const [locale, width, address, text, poster] of [

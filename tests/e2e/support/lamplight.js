@@ -141,6 +141,27 @@ export async function openPage(page, address = "./") {
   if (await page.locator("link#wasm").count()) await settled(page);
 }
 
+/**
+ * Starts a built-in scenario afresh in the open workbench, which costs far less than loading the page. Notices and the focus are
+ * cleared. Settings, the speed and the selected tabs stay.
+ */
+export async function openRunAgain(page, run = "raft/calm") {
+  // A pending save would overwrite the new address.
+  await expect(page.locator("html")).toHaveAttribute("data-activity", "idle");
+  await page.evaluate(async (hash) => {
+    for (const close of document.querySelectorAll(".toast .quiet")) close.click();
+    // Assigning the current fragment would fire no event.
+    history.replaceState(history.state, "", "#");
+    location.hash = hash;
+    await new Promise((resolve) => addEventListener("hashchange", resolve, { once: true }));
+  }, run);
+  await frames(page, 1);
+  await settled(page);
+  await expect(page.locator(".scenario select")).toHaveValue(run.split("?")[0]);
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  await page.evaluate(() => document.activeElement?.blur());
+}
+
 /** Chooses a built-in scenario by what the protocol and the scenario are called, or by the values of the lists. */
 export async function chooseScenario(page, protocol, scenario) {
   const picker = page.locator(".protocol-picker select");
