@@ -18,6 +18,9 @@ const CAUSES_MS: f64 = 560.0;
 /// one that took `n` ms for `n * n` times as long: a piece that makes a frame late is followed by a long pause.
 const ASK_PAUSE_MS: f64 = 4.0;
 
+/// The plots wait for that search, so one stall of the browser must not stop them for long.
+const ASK_PAUSE_MS_MAX: f64 = 2_000.0;
+
 /// While a stage waits for its turn, its messages are painted without it. This is how often they are asked for anew, in
 /// ms; in between, those that are known move on.
 const CROWD_MS: f64 = 30.0;
@@ -284,7 +287,7 @@ impl Pacing {
 
     /// The search went on, and that took so long.
     pub fn asked(&mut self, now_ms: f64, taken_ms: f64) {
-        self.ask_after_ms = now_ms + ASK_PAUSE_MS * taken_ms * taken_ms;
+        self.ask_after_ms = now_ms + (ASK_PAUSE_MS * taken_ms * taken_ms).min(ASK_PAUSE_MS_MAX);
     }
 }
 

@@ -165,6 +165,7 @@ fn what_takes_long_is_asked_for_more_rarely() {
         (1..).take_while(|frame| !pacing.may_ask(f64::from(*frame) * FRAME_MS)).count()
     }
     assert_eq!([1.0, 2.0, 5.0, 10.0, 20.0].map(frames_after), [0, 0, 5, 23, 95]);
+    assert!(frames_after(500.0) <= 120, "a stall pauses the search for at most two seconds");
 }
 
 /// Somebody drags the needle: it moves just before every frame. Returns what was drawn, and when.
