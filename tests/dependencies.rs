@@ -56,7 +56,7 @@ fn nothing_ships_in_two_versions_without_a_reason() {
     assert_eq!(names.into_iter().filter(|name| !name.is_empty()).collect::<Vec<_>>(), TWICE);
 }
 
-/// Otherwise `make test FAMILY=x` would compile shared crates again.
+/// Otherwise `make test FAMILY=x` and the tests in `tests/shared/` would compile shared crates again.
 #[test]
 fn each_family_resolves_the_features_of_the_workspace() {
     let resolved = |selection: &[&str]| -> BTreeSet<String> {
@@ -66,12 +66,12 @@ fn each_family_resolves_the_features_of_the_workspace() {
         String::from_utf8(printed).unwrap().lines().map(|line| line.replace(" (*)", "")).collect()
     };
     let workspace = resolved(&["--workspace"]);
-    for family in crate::structure::families() {
-        let alone = resolved(&["-p", &format!("lamplight-{family}"), "-p", "lamplight-workspace-hack"]);
+    for name in crate::structure::families().iter().map(String::as_str).chain(["shared-tests"]) {
+        let alone = resolved(&["-p", &format!("lamplight-{name}"), "-p", "lamplight-workspace-hack"]);
         let differing: Vec<_> = alone.difference(&workspace).collect();
         assert!(
             differing.is_empty(),
-            "for {family}, scripts/workspace-hack must add features to {differing:?}"
+            "for {name}, scripts/workspace-hack must add features to {differing:?}"
         );
     }
 }

@@ -270,12 +270,13 @@ fn every_file_of_tests_is_run() {
         .filter(|file| file.matches('/').count() == 1 && !programs.contains(file) && !named(file))
         .collect();
     assert!(left_out.is_empty(), "no program runs {left_out:?}");
-    for family in families() {
-        let folder = format!("src/families/{family}/tests/");
-        let main = fs::read_to_string(format!("{folder}main.rs")).unwrap();
+    let of_families = families().into_iter().map(|family| (format!("src/families/{family}/tests/"), "main"));
+    let others = [("tests/shared/".to_owned(), "main"), ("tests/every_protocol/".to_owned(), "mod")];
+    for (folder, root) in of_families.chain(others) {
+        let list = fs::read_to_string(format!("{folder}{root}.rs")).unwrap();
         for (file, _) in sources(&folder) {
             let name = file[folder.len()..].split(['/', '.']).next().unwrap();
-            assert!(name == "main" || main.contains(&format!("mod {name};")), "no program runs {file}");
+            assert!(name == root || list.contains(&format!("mod {name};")), "no program runs {file}");
         }
     }
 }

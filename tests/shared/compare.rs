@@ -1,14 +1,16 @@
 //! Tests of `scene::compare`.
 
-use lamplight::lang::Lang;
-use lamplight::protocol::NodeId;
-use lamplight::sim::{Intervention, Unsynced};
+use lamplight_lang::Lang;
+use lamplight_protocol::NodeId;
+use lamplight_sim::{Intervention, Unsynced};
+
+use crate::support::open;
 
 #[test]
 fn branches_differ_in_the_same_rows_whichever_language_is_spoken() {
     for name in ["raft/calm", "multi-paxos/calm", "three-phase-commit/commit", "consistent-hashing/siblings"]
     {
-        let mut bench = lamplight::scene::open(name).ok().unwrap();
+        let mut bench = open(name).ok().unwrap();
         bench.seek(200);
         bench.seek(30);
         let crash = Intervention::Crash { node: NodeId(1), unsynced: Unsynced::Torn, unsent: 0 };

@@ -1,15 +1,15 @@
 //! Tests of `check::expectations`.
 
-use lamplight::check::FaultModel;
-use lamplight::check::expectations::*;
-use lamplight::protocol::NodeId;
-use lamplight::protocol::consistent_hashing::store::{Dynamo, Options};
-use lamplight::protocol::paxos::synod::Synod;
-use lamplight::protocol::raft::Raft;
-use lamplight::sim::{Chaos, LinkOptions, Scripted};
-use lamplight::sim::{ClusterSetup, Intervention, Workload};
+use lamplight_check::FaultModel;
+use lamplight_check::expectations::*;
+use lamplight_hashing::protocol::store::{Dynamo, Options};
+use lamplight_paxos::protocol::synod::Synod;
+use lamplight_protocol::NodeId;
+use lamplight_raft::protocol::Raft;
+use lamplight_sim::{Chaos, LinkOptions, Scripted};
+use lamplight_sim::{ClusterSetup, Intervention, Workload};
 
-fn setup(acts: Vec<lamplight::sim::InterventionOf<Raft>>) -> ClusterSetup<Raft> {
+fn setup(acts: Vec<lamplight_sim::InterventionOf<Raft>>) -> ClusterSetup<Raft> {
     let script = (1..).zip(acts).map(|(at_us, act)| Scripted { at_us, from_leader: false, act });
     ClusterSetup { script: script.collect(), ..ClusterSetup::default() }
 }

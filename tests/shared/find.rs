@@ -1,9 +1,11 @@
 //! Tests of `scene::find`.
 
-use lamplight::lang::Units;
-use lamplight::protocol::NodeId;
-use lamplight::scene::{Command, Lang, Player, Selection, open};
-use lamplight::sim::Address;
+use lamplight_lang::Units;
+use lamplight_protocol::NodeId;
+use lamplight_scene::{Command, Lang, Player, Selection};
+use lamplight_sim::Address;
+
+use crate::support::open;
 
 #[test]
 fn the_last_change_of_a_field_is_found_whichever_language_is_spoken() {

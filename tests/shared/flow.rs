@@ -1,8 +1,10 @@
 //! Tests of the message flow in the space-time diagram.
 
-use lamplight::scene::draw::diagram::{Extent, Filter, Flow, FlowQuery};
-use lamplight::scene::model::Arrow;
-use lamplight::scene::{Workbench, open};
+use lamplight_scene::Workbench;
+use lamplight_scene::draw::diagram::{Extent, Filter, Flow, FlowQuery};
+use lamplight_scene::model::Arrow;
+
+use crate::support::open;
 
 fn recorded(scenario: &str, steps: u32) -> Box<dyn Workbench> {
     let mut bench = open(scenario).ok().unwrap();

@@ -1,11 +1,13 @@
 //! `say`, `show` and `name`, and the animation that they make.
 
-use lamplight::lang::Lang;
-use lamplight::protocol::NodeId;
-use lamplight::scene::animation::{Request, animate};
-use lamplight::scene::registry::{PROTOCOLS, run_script};
-use lamplight::scene::script::Report;
-use lamplight::sim::Address;
+use lamplight_lang::Lang;
+use lamplight_protocol::NodeId;
+use lamplight_scene::animation::{Request, animate};
+use lamplight_scene::registry::run_script;
+use lamplight_scene::script::Report;
+use lamplight_sim::Address;
+
+use crate::support::PROTOCOLS;
 
 const STORY: &str = r#"protocol raft
 name n1 "db-east"

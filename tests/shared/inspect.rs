@@ -1,36 +1,18 @@
 //! Tests of `scene::inspect`.
 
-use lamplight::protocol::NodeId;
-use lamplight::scene::{Lang, Selection};
-use lamplight::sim::Address;
-use lamplight::sim::{Intervention, Unsynced};
+use lamplight_protocol::NodeId;
+use lamplight_scene::Lang;
+use lamplight_sim::Address;
+use lamplight_sim::{Intervention, Unsynced};
 
-#[test]
-fn each_field_of_a_node_has_a_key_of_its_own_that_no_language_changes() {
-    for card in lamplight::scene::catalogue(Lang::En) {
-        let mut bench = lamplight::scene::open(&card.id).ok().unwrap();
-        for cursor in [20, 90, 250, 600, 1_100] {
-            bench.seek(cursor);
-            for node in (0..bench.nodes()).map(|node| Selection::Party(Address::Node(NodeId(node)))) {
-                let [keys, in_chinese] = Lang::ALL.map(|lang| {
-                    let fields = bench.inspect(node, lang).unwrap().fields;
-                    fields.into_iter().map(|field| field.key).collect::<Vec<_>>()
-                });
-                let at = format!("{} {cursor} {node:?}: {keys:?}", card.id);
-                assert_eq!(keys, in_chinese, "{at}");
-                assert!(keys.iter().all(|key| !key.is_empty()), "{at}");
-                assert!(keys.iter().enumerate().all(|(at, key)| !keys[..at].contains(key)), "{at}");
-            }
-        }
-    }
-}
+use crate::support::open;
 
 #[test]
 fn of_a_crashed_node_the_tables_show_what_its_disk_holds() {
-    let mut bench = lamplight::scene::open("raft/calm").ok().unwrap();
+    let mut bench = open("raft/calm").ok().unwrap();
     bench.seek(600);
     let node = NodeId(2);
-    let log_of = |bench: &dyn lamplight::scene::Workbench| {
+    let log_of = |bench: &dyn lamplight_scene::Workbench| {
         let logs = bench.tables(0, Lang::En).remove(0);
         let row = logs.rows.into_iter().find(|row| row.address == Some(Address::Node(node))).unwrap();
         (row.faint, row.cells.iter().flatten().count())
@@ -45,7 +27,7 @@ fn of_a_crashed_node_the_tables_show_what_its_disk_holds() {
 
 #[test]
 fn causes_told_together_are_those_told_one_by_one() {
-    let mut bench = lamplight::scene::open("raft/lossy").ok().unwrap();
+    let mut bench = open("raft/lossy").ok().unwrap();
     bench.seek(3_000);
     for cursor in [1, 40, 1_500, 2_900] {
         let chain = bench.causes(cursor, Lang::En);
@@ -61,7 +43,7 @@ fn causes_told_together_are_those_told_one_by_one() {
 
 #[test]
 fn heartbeats_are_one_cause_and_the_election_before_them_another() {
-    let mut bench = lamplight::scene::open("raft/calm").ok().unwrap();
+    let mut bench = open("raft/calm").ok().unwrap();
     bench.seek(400);
     let chain = bench.causes(400, Lang::En);
     let texts: Vec<&str> = chain.iter().map(|cause| cause.sentence.text.as_str()).collect();
@@ -73,8 +55,8 @@ fn heartbeats_are_one_cause_and_the_election_before_them_another() {
 
 #[test]
 fn causes_asked_for_a_step_at_a_time_are_those_asked_for_at_once() {
-    let open = || lamplight::scene::open("raft/lossy").ok().unwrap();
-    let (mut at_once, mut in_pieces) = (open(), open());
+    let lossy = || open("raft/lossy").ok().unwrap();
+    let (mut at_once, mut in_pieces) = (lossy(), lossy());
     for cursor in [1_500, 1_501, 40] {
         at_once.seek(1_500);
         in_pieces.seek(1_500);
@@ -90,23 +72,10 @@ fn causes_asked_for_a_step_at_a_time_are_those_asked_for_at_once() {
 
 #[test]
 fn traffic_is_the_messages_of_the_stage_without_their_descriptions() {
-    let mut bench = lamplight::scene::open("raft/lossy").ok().unwrap();
+    let mut bench = open("raft/lossy").ok().unwrap();
     bench.seek(700);
     let mut messages = bench.stage(Lang::En).messages;
     assert!(!messages.is_empty() && messages.iter().all(|message| !message.description.is_empty()));
     messages.iter_mut().for_each(|message| message.description.clear());
     assert_eq!(bench.traffic(), messages);
-}
-
-#[test]
-fn readers_get_one_row_for_the_timers_of_a_kind_and_scripts_get_each() {
-    let mut bench = lamplight::scene::open("swim/heartbeats").ok().unwrap();
-    bench.seek(60);
-    let node = Selection::Party(Address::Node(NodeId(0)));
-    let [each, folded] = [bench.inspect(node, Lang::En), bench.inspect_folded(node, Lang::En)].map(|it| {
-        let fields = it.unwrap().fields.into_iter().filter(|field| field.key.starts_with("timer silence"));
-        fields.map(|field| format!("{}: {} {}", field.key, field.name, field.value)).collect::<Vec<_>>()
-    });
-    assert_eq!((each.len(), &*each[2]), (3, "timer silence 3: silence (n4) timer in 68.4 ms"));
-    assert_eq!(folded, ["timer silence 1: silence (n4) timer in 68.4 ms, the next of 3"]);
 }

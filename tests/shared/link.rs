@@ -1,8 +1,8 @@
 //! Tests of `scenario::link`.
 
-use lamplight::protocol::raft::Raft;
-use lamplight::scenario::link::*;
-use lamplight::scenario::{Presets, Scenario};
+use lamplight_raft::protocol::Raft;
+use lamplight_scenario::link::*;
+use lamplight_scenario::{Presets, Scenario};
 
 fn link() -> String {
     let preset = Raft::preset("leader-crash").unwrap();
@@ -64,7 +64,7 @@ fn a_link_of_version_1_is_opened_and_says_that_protocols_behave_differently_sinc
     let read = read::<Raft>(&unpack(old).unwrap());
     assert_eq!(read.error, Some(LinkError::Earlier));
     assert_eq!(read.scenario.map(|scenario| (scenario.seed, scenario.cursor)), Some((7, 300)));
-    let torn = unpack(&old[..old.len() - 2])
-        .map(|unpacked| lamplight::scenario::link::read::<Raft>(&unpacked).error);
+    let torn =
+        unpack(&old[..old.len() - 2]).map(|unpacked| lamplight_scenario::link::read::<Raft>(&unpacked).error);
     assert!(matches!(torn, Err(LinkError::Damaged) | Ok(Some(LinkError::Damaged))), "{torn:?}");
 }

@@ -1,7 +1,9 @@
 //! Tests of `scene::open_run`.
 
-use lamplight::scene::{Lang, Selection, open};
-use lamplight::sim::Address;
+use lamplight_scene::{Lang, Selection};
+use lamplight_sim::Address;
+
+use crate::support::open;
 
 #[test]
 fn the_last_step_of_a_seek_is_told_as_if_it_were_found_from_a_keyframe() {
@@ -14,7 +16,7 @@ fn the_last_step_of_a_seek_is_told_as_if_it_were_found_from_a_keyframe() {
         let party = told
             .as_ref()
             .and_then(|sentence| sentence.address)
-            .unwrap_or(Address::Client(lamplight::protocol::ClientId(0)));
+            .unwrap_or(Address::Client(lamplight_protocol::ClientId(0)));
         let seen = bench.inspect(Selection::Party(party), Lang::En);
         // Another page, which has been elsewhere in between.
         let mut again = open(&bench.link()).ok().unwrap();
@@ -29,7 +31,7 @@ fn the_last_step_of_a_seek_is_told_as_if_it_were_found_from_a_keyframe() {
 #[test]
 fn promises_that_reached_a_paused_proposer_survive_a_partition() {
     let file = include_str!("../field/paused-inbox-partition.json");
-    let mut run = lamplight::scene::open(file).map_err(|error| error.cause).unwrap();
+    let mut run = open(file).map_err(|error| error.cause).unwrap();
     let step = run.until(&run.condition("n1 proposes").unwrap(), 0, 200).unwrap();
     assert_eq!(run.time_at(step), 70_000, "at the moment it resumes");
 }

@@ -1,14 +1,16 @@
 //! Fault plans: scripts, timed faults and saved runs all become one, and it runs under any seed.
 
-use lamplight::lang::Lang;
-use lamplight::protocol::NodeId;
-use lamplight::scenario::json;
-use lamplight::scene::registry::{PROTOCOLS, run_script};
-use lamplight::scene::script::run_plan;
-use lamplight::sim::{ClusterSetup, Intervention, Scripted};
+use lamplight_lang::Lang;
+use lamplight_protocol::NodeId;
 use lamplight_raft::Server;
+use lamplight_scenario::json;
 use lamplight_scenario::plan::{HaltCause, Plan};
 use lamplight_scenario::script::lines;
+use lamplight_scene::registry::run_script;
+use lamplight_scene::script::run_plan;
+use lamplight_sim::{ClusterSetup, Intervention, Scripted};
+
+use crate::support::PROTOCOLS;
 
 /// Names the leader in every place where a statement can.
 const AROUND_THE_LEADER: &str = "protocol raft

@@ -1,9 +1,11 @@
 //! What becomes of the messages of a still picture once playback starts.
 
-use lamplight::lang::Lang;
-use lamplight::scene::registry::{PROTOCOLS, run_script};
+use lamplight_lang::Lang;
 use lamplight_scene::playback::traffic::{TokenState, Traffic};
 use lamplight_scene::playback::{Advance, Goal, Manner, Playback};
+use lamplight_scene::registry::run_script;
+
+use crate::support::PROTOCOLS;
 
 /// The still picture at the end of a script, and every shot of the next steps.
 fn play_on(script: &str, steps: u32) -> (Traffic, Vec<Traffic>) {

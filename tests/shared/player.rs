@@ -1,13 +1,15 @@
 //! The player with a real run of five nodes.
 
-use lamplight::lang::Lang;
-use lamplight::protocol::NodeId;
-use lamplight::scene::facts::FactValue;
-use lamplight::scene::playback::traffic::TokenState;
-use lamplight::scene::player::*;
-use lamplight::scene::workbench::{Ahead, Layouts, Selection};
-use lamplight::sim::{Address, Problem};
-use lamplight::sim::{Intervention, Unsynced};
+use lamplight_lang::Lang;
+use lamplight_protocol::NodeId;
+use lamplight_scene::facts::FactValue;
+use lamplight_scene::playback::traffic::TokenState;
+use lamplight_scene::player::*;
+use lamplight_scene::workbench::{Ahead, Layouts, Selection};
+use lamplight_sim::{Address, Problem};
+use lamplight_sim::{Intervention, Unsynced};
+
+use crate::support::open;
 
 const FRAME_US: u64 = 16_667;
 // The bounds that the player must keep: real time and steps per tick, and the longest seek done in one call.
@@ -16,7 +18,7 @@ const STEPS_PER_TICK: u32 = 2_000;
 const FAR_STEPS: u32 = 5_000;
 
 fn player() -> Player {
-    let mut player = Player::new(lamplight::scene::open("raft/leader-crash").ok().unwrap());
+    let mut player = Player::new(open("raft/leader-crash").ok().unwrap());
     player.set_glides(false);
     player.set_hurries(false);
     player
@@ -181,7 +183,7 @@ fn marks_are_visited_in_order_and_milestones_are_not_marks() {
 fn a_refused_action_changes_nothing() {
     let mut player = player();
     run(&mut player, Command::Step(1));
-    let empty = Intervention::Command { client: lamplight::protocol::ClientId(0), command: String::new() };
+    let empty = Intervention::Command { client: lamplight_protocol::ClientId(0), command: String::new() };
     assert!(player.apply(Command::Act(empty), Lang::En).is_err());
     assert_eq!(player.bench().recorded(), 1);
 }
@@ -214,7 +216,7 @@ fn tenths_of_the_tape_are_exact() {
 #[test]
 fn a_run_that_has_come_to_rest_stops_and_says_so() {
     let idle = r#"{"format":1,"protocol":"raft","setup":{"nodes":1,"clients":0}}"#;
-    let mut player = Player::new(lamplight::scene::open(idle).ok().unwrap());
+    let mut player = Player::new(open(idle).ok().unwrap());
     let crash = Command::Act(Intervention::Crash { node: NodeId(0), unsynced: Unsynced::Torn, unsent: 0 });
     run(&mut player, Command::Step(1));
     run(&mut player, crash);
@@ -289,7 +291,7 @@ fn the_last_change_of_a_field_is_the_step_that_gave_it_its_value() {
     let mut player = player();
     run(&mut player, Command::SeekTo(500));
     let term_of = |player: &mut Player| {
-        let node = Selection::Party(lamplight::sim::Address::Node(NodeId(3)));
+        let node = Selection::Party(lamplight_sim::Address::Node(NodeId(3)));
         let inspection = player.bench_mut().inspect(node, Lang::En).unwrap();
         inspection.fields.into_iter().find(|field| field.key == "term").unwrap().value
     };
@@ -354,7 +356,7 @@ fn two_branches_are_compared_at_the_moment_of_the_cursor() {
     let role = compared.differences.iter().find(|one| one.party == "n2" && one.field == "role").unwrap();
     assert_eq!(role.values[0], "crashed");
     // What tells most comes first: what the nodes are, and only then what they know.
-    let is_role = |one: &lamplight::scene::compare::Difference| one.field == "role";
+    let is_role = |one: &lamplight_scene::compare::Difference| one.field == "role";
     let roles = compared.differences.iter().filter(|one| is_role(one)).count();
     assert!(compared.differences.len() > roles && compared.differences.iter().take(roles).all(is_role));
     let up = compared.stages.map(|stage| stage.parties[1].up);
@@ -378,7 +380,7 @@ fn the_cone_of_a_step_is_what_led_to_it_and_what_came_of_it() {
 /// Three nodes that elect a leader and are asked for nothing: after that there are heartbeats, for ever.
 fn idle_player() -> Player {
     let idle = r#"{"format":1,"protocol":"raft","setup":{"nodes":3,"clients":0}}"#;
-    let mut player = Player::new(lamplight::scene::open(idle).ok().unwrap());
+    let mut player = Player::new(open(idle).ok().unwrap());
     player.set_glides(false);
     player
 }
@@ -408,7 +410,7 @@ fn a_step_that_is_far_ahead_is_reached_some_steps_at_a_time_and_is_the_same_one(
         assert!(cursor > last && cursor - last <= FAR_STEPS);
         last = cursor;
     }
-    let mut whole = lamplight::scene::open("raft/leader-crash").ok().unwrap();
+    let mut whole = open("raft/leader-crash").ok().unwrap();
     assert_eq!((last, whole.seek(40_000)), (40_000, 40_000));
     assert_eq!(player.bench_mut().digest(), whole.digest());
 
@@ -448,7 +450,7 @@ fn playing_stops_where_nothing_more_comes_and_goes_on_if_somebody_wants_that() {
 fn playing_goes_on_through_a_quiet_stretch_before_something_comes() {
     let late = r#"{"format":1,"protocol":"raft","setup":{"nodes":3,"clients":0,
         "script":[{"at_us":9000000,"act":{"lose_disk":{"node":2}}}]}}"#;
-    let Ok(bench) = lamplight::scene::open(late) else { panic!("a scenario with a script") };
+    let Ok(bench) = open(late) else { panic!("a scenario with a script") };
     let mut player = Player::new(bench);
     player.set_hurries(false);
     run(&mut player, Command::Slowdown(2));
@@ -488,7 +490,7 @@ fn a_lull_passes_quickly_and_messages_take_their_time() {
 fn nothing_is_hurried_while_somebody_waits_for_an_answer() {
     let lonely = r#"{"format":1,"protocol":"raft","setup":{"nodes":3,"clients":1}}"#;
     let ask = Command::Act(Intervention::Command {
-        client: lamplight::protocol::ClientId(0),
+        client: lamplight_protocol::ClientId(0),
         command: "put a 1".into(),
     });
     let answered = |player: &Player| {
@@ -498,7 +500,7 @@ fn nothing_is_hurried_while_somebody_waits_for_an_answer() {
             .flat_map(|(_, facts)| facts)
             .any(|fact| fact.key == "answered" && matches!(fact.value, FactValue::Number(1..)))
     };
-    let mut player = Player::new(lamplight::scene::open(lonely).ok().unwrap());
+    let mut player = Player::new(open(lonely).ok().unwrap());
     run(&mut player, ask);
     let real_us = u64::from(frames_until(&mut player, answered)) * FRAME_US;
     let shown_us = player.time_us() * u64::from(player.slowdown());
@@ -506,7 +508,7 @@ fn nothing_is_hurried_while_somebody_waits_for_an_answer() {
 }
 
 fn watcher(scenario: &str) -> Player {
-    let mut player = Player::new(lamplight::scene::open(scenario).ok().unwrap());
+    let mut player = Player::new(open(scenario).ok().unwrap());
     player.set_beats(Some(Lang::En));
     player
 }

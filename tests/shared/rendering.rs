@@ -6,13 +6,13 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::draw::svg::{Theme, document};
 use lamplight_scene::draw::{self, DisplayList, Item, Shape, StageLayout, View};
 use lamplight_scene::model::Fate;
-use lamplight_scene::{Lang, Workbench, registry};
+use lamplight_scene::{Lang, Workbench};
 use lamplight_sim::{Intervention, Unsynced};
 
+use crate::common::opened;
+
 fn open(scenario: &str, step: u32) -> Box<dyn Workbench> {
-    let families = [lamplight_raft::PROTOCOLS, lamplight_commit::PROTOCOLS, lamplight_hashing::PROTOCOLS];
-    let mut bench =
-        families.iter().find_map(|family| registry::open_among(family, scenario, None).ok()).unwrap();
+    let mut bench = opened(scenario);
     bench.seek(step);
     bench
 }
@@ -190,12 +190,4 @@ fn markup_in_a_label_stays_text() {
     [party.role, party.description, stage.headline] = ["<b>"; 3].map(String::from);
     let svg = lamplight_scene::svg::draw(&stage, None);
     assert!(svg.contains("&lt;b&gt;") && !svg.contains("<b>"));
-}
-
-#[test]
-fn every_protocol_that_ships_has_a_picture() {
-    for protocol in lamplight::scene::registry::PROTOCOLS {
-        let run = lamplight::scene::open(&protocol.scenarios(Lang::En)[0].id).ok().unwrap();
-        assert!(run.frame(Lang::En).annotations.picture.is_some(), "{}", protocol.name);
-    }
 }

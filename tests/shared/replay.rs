@@ -1,9 +1,9 @@
 //! Tests of `scenario::replay`.
 
-use lamplight::protocol::NodeId;
-use lamplight::protocol::raft::Raft;
-use lamplight::scenario::{Presets, Replay, Scenario};
-use lamplight::sim::{Digest, Intervention, Recording, Unsynced};
+use lamplight_protocol::NodeId;
+use lamplight_raft::protocol::Raft;
+use lamplight_scenario::{Presets, Replay, Scenario};
+use lamplight_sim::{Digest, Intervention, Recording, Unsynced};
 
 #[test]
 fn it_comes_to_the_same_run_however_many_steps_it_makes_at_a_time() {

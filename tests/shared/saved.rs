@@ -1,15 +1,14 @@
 //! A saved run says when it replays differently, and its interventions never act on another message.
 
-use lamplight::lang::Lang;
-use lamplight::protocol::NodeId;
-use lamplight::scene::registry::{PROTOCOLS, Progress, begin_among};
-use lamplight::scene::{Workbench, open};
-use lamplight::sim::{EventId, Intervention};
+use lamplight_lang::Lang;
+use lamplight_protocol::NodeId;
+use lamplight_scene::Workbench;
+use lamplight_scene::registry::{Progress, begin_among};
+use lamplight_sim::{EventId, Intervention};
 use serde_json::{Value, json};
 
-fn opened(source: &str) -> Box<dyn Workbench> {
-    open(source).map_err(|error| error.cause).unwrap()
-}
+use crate::common::opened;
+use crate::support::PROTOCOLS;
 
 fn file_of(run: &dyn Workbench) -> Value {
     serde_json::from_str(&run.json()).unwrap()

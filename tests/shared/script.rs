@@ -1,43 +1,27 @@
 //! Scripts: the examples, the statements, errors, and the printer's round trip.
 
-use lamplight::check::Checkable;
-use lamplight::check::range::{self, check};
-use lamplight::check::run::{Plan, Subject};
-use lamplight::lang::Lang;
-use lamplight::scenario::{Scenario, json};
-use lamplight::scene::registry::{PROTOCOLS, line, protocol_of, run_script};
-use lamplight::scene::script::{self, Report, ScriptError, print};
-use lamplight::scene::{Portray, Workbench, open, open_file};
-use lamplight::wire::Host;
+use lamplight_check::Checkable;
+use lamplight_check::range::{self, check};
+use lamplight_check::run::{Plan, Subject};
+use lamplight_lang::Lang;
 use lamplight_raft::Server as Raft;
+use lamplight_scenario::{Scenario, json};
+use lamplight_scene::Portray;
+use lamplight_scene::registry::{line, protocol_of, run_script};
+use lamplight_scene::script::{self, ScriptError};
+use lamplight_wire::Host;
 use serde_json::Value;
 
-use crate::families::each_protocol;
+use crate::common::{assert_round_trip, opened, passed, report};
+use crate::support::{PROTOCOLS, open_file};
 
 const FIGURE_8: &str = include_str!("../../docs/scripts/raft-figure-8.lamp");
 const PAXOS: &str = include_str!("../../docs/scripts/paxos-late-accept.lamp");
 const BLOCKING: &str = include_str!("../../docs/scripts/two-phase-commit-blocking.lamp");
 const EVERY_STATEMENT: &str = include_str!("every-statement.lamp");
 
-fn report(text: &str) -> Report {
-    run_script(PROTOCOLS, text, None, Lang::En)
-}
-
-/// The run of a script that has no error and meets all of its expectations.
-fn passed(text: &str) -> Box<dyn Workbench> {
-    let report = report(text);
-    assert_eq!(report.error, None, "{text}");
-    let run = report.run.unwrap();
-    assert_eq!(run.notices(Lang::En), [""; 0], "{text}");
-    run
-}
-
 fn error(text: &str) -> ScriptError {
     report(text).error.unwrap_or_else(|| panic!("no error in {text}"))
-}
-
-fn reopened(source: &str) -> Box<dyn Workbench> {
-    open(source).map_err(|error| error.cause).unwrap()
 }
 
 #[test]
@@ -46,7 +30,7 @@ fn a_script_yields_an_ordinary_run() {
         let mut run = passed(text);
         assert_eq!(run.branches().len(), 1);
         for source in [run.link(), run.json(), text.to_owned()] {
-            let mut again = reopened(&source);
+            let mut again = opened(&source);
             assert_eq!((again.digest(), again.notices(Lang::En)), (run.digest(), Vec::new()));
         }
     }
@@ -185,14 +169,14 @@ fn editors_and_input_methods_do_not_change_the_run() {
 
 #[test]
 fn an_engine_opens_a_script_at_its_start_and_reports_to_an_editor() {
-    static RAFT: &[lamplight::scene::registry::Protocol] = &[line::<Raft>()];
+    static RAFT: &[lamplight_scene::registry::Protocol] = &[line::<Raft>()];
     let mut host = Host::new(RAFT, || 0.0);
     let result = |text: &str| serde_json::from_str::<Value>(&host.script_json(text, Lang::En)).unwrap();
     let done = result("nodes 3\nwait 100ms\ncrash n1\nexpect now n1 is up");
     assert!(
         done["error"].is_null() && done["protocol"] == "raft" && done["expectations"][0]["holds"] == false
     );
-    assert_eq!(done["steps"], reopened(done["link"].as_str().unwrap()).cursor());
+    assert_eq!(done["steps"], opened(done["link"].as_str().unwrap()).cursor());
     let other = result(PAXOS);
     assert!(other["link"].is_null() && other["protocol"] == "paxos" && other["error"]["line"] == 2);
     assert!(result("crash n1\ncrash n1")["link"].is_string());
@@ -201,45 +185,6 @@ fn an_engine_opens_a_script_at_its_start_and_reports_to_an_editor() {
     assert_eq!(host.step(0), Ok(5));
     assert!(host.until("violated", 1_000, Lang::En).unwrap().is_some());
     assert!(host.open_text("\nprotocol raft\ncrsh n1", None, Lang::Zh).unwrap_err().starts_with("第 3 行"));
-}
-
-#[test]
-fn every_script_of_the_manual_passes() {
-    let blocks = include_str!("../../docs/reference/SCRIPTS.md").split("```lamp\n").skip(1);
-    assert!(blocks.clone().count() >= 2);
-    for block in blocks {
-        passed(block.split_once("```").unwrap().0);
-    }
-}
-
-/// Prints a scenario, and checks that the script has the same setup, interventions and steps.
-fn assert_round_trip<P: Portray>(scenario: &Scenario<P>) -> String {
-    let text = print(scenario);
-    let Report { run, warnings, error, .. } = report(&text);
-    assert_eq!(error, None, "{text}");
-    let (mut original, mut again) = (reopened(&json::write(scenario)), run.unwrap());
-    // The checker also makes requests that nodes refuse.
-    assert_eq!(again.notices(Lang::En), warnings, "{text}");
-    original.seek(original.recorded());
-    assert_eq!(again.json(), original.json(), "{text}");
-    assert_eq!(again.digest(), original.digest(), "{text}");
-    text
-}
-
-#[test]
-fn presets_are_printed_and_read_back() {
-    fn of<P: Portray>() -> fn() {
-        || {
-            for preset in P::presets() {
-                let mut scenario = Scenario::of_setup((preset.setup)(), preset.seed);
-                scenario.cursor = u32::from(scenario.setup.nodes);
-                assert!(assert_round_trip(&scenario).starts_with("protocol "));
-                (scenario.preset, scenario.cursor) = (Some(preset.name), 0);
-                assert_eq!(print(&scenario), format!("scenario {}/{}\n", P::NAME, preset.name));
-            }
-        }
-    }
-    each_protocol!(of).iter().for_each(|test| test());
 }
 
 #[test]

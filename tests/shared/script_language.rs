@@ -1,28 +1,13 @@
-//! What scripts can say: labels, several nodes, results, quoted values, exact times, refusals and verdicts.
+//! What scripts can say: labels, several nodes, quoted values and exact times.
 
-use lamplight::lang::Lang;
-use lamplight::protocol::{ClientId, NodeId};
-use lamplight::scene::registry::{PROTOCOLS, run_script};
-use lamplight::scene::script::{BYTES_MAX, Report, print};
-use lamplight::scene::{Action, Workbench, open};
+use lamplight_lang::Lang;
+use lamplight_protocol::{ClientId, NodeId};
 use lamplight_raft::Server;
+use lamplight_scene::Action;
+use lamplight_scene::script::{BYTES_MAX, print};
 
-fn report(text: &str) -> Report {
-    run_script(PROTOCOLS, text, None, Lang::En)
-}
-
-/// The run of a script that has no error or warning, and meets all of its expectations.
-fn passed(text: &str) -> Box<dyn Workbench> {
-    let report = report(text);
-    assert_eq!(report.error, None, "{text}");
-    let run = report.run.unwrap();
-    assert_eq!(run.notices(Lang::En), [""; 0], "{text}");
-    run
-}
-
-fn error(text: &str) -> String {
-    report(text).error.unwrap_or_else(|| panic!("no error in {text}")).text
-}
+use crate::common::{error_text, passed};
+use crate::support::open;
 
 #[test]
 fn a_label_keeps_its_node_under_every_seed() {
@@ -38,11 +23,11 @@ fn a_label_keeps_its_node_under_every_seed() {
         ));
     }
     for (name, said) in [("n2", "already has a meaning"), ("all", "already has a meaning"), ("7", "a name")] {
-        assert!(error(&format!("protocol raft\ncrash n1 as {name}")).contains(said), "{name}");
+        assert!(error_text(&format!("protocol raft\ncrash n1 as {name}")).contains(said), "{name}");
     }
-    assert!(error("protocol raft\nrestart old\ncrash n1 as old").starts_with("Line 2, column 9"));
+    assert!(error_text("protocol raft\nrestart old\ncrash n1 as old").starts_with("Line 2, column 9"));
     let many: String = (0..65).map(|label| format!("remember n1 as x{label}\n")).collect();
-    assert!(error(&format!("protocol raft\n{many}")).contains("at most 64 labels"));
+    assert!(error_text(&format!("protocol raft\n{many}")).contains("at most 64 labels"));
 }
 
 #[test]
@@ -58,26 +43,7 @@ fn several_nodes_are_the_same_as_one_line_for_each() {
             pause n2\npause n4\nresume n2\nresume n4\nrestart n1\nrestart n3"
         )
     );
-    assert!(error("protocol raft\ncrash n1 c1\nc1 get a").contains("expected a node"));
-}
-
-#[test]
-fn a_result_is_the_value_that_a_client_read() {
-    for (protocol, write, read, value) in [
-        ("raft", "PUT a 'green tea'", "GET a", "green tea"),
-        ("multi-paxos", "put a 1", "get b", "no value"),
-        ("paxos", "PROPOSES “green tea”", "propose coffee", "green tea"),
-        ("consistent-hashing", "put a 1", "get a", "1"),
-        ("zab", "CREATE /a \"-e\"", "get /a", "-e"),
-        ("hdfs", "hsync f \"abc\"", "read f", "abc"),
-        ("gluster", "write f abc", "read f", "abc"),
-        ("cache", "write k1 42", "read k1", "42"),
-    ] {
-        passed(&format!(
-            "protocol {protocol}\nset workload = null\nc1 {write}\nexpect now c1.result = none\nc1 {read}
-            wait until c1.answered = 2 within 20s\nexpect now c1.result = \"{value}\""
-        ));
-    }
+    assert!(error_text("protocol raft\ncrash n1 c1\nc1 get a").contains("expected a node"));
 }
 
 #[test]
@@ -99,23 +65,8 @@ fn a_value_with_quotes_is_printed_and_read_back() {
         c1 {"put": {"key": "a", "value": "'tea'"}}"#,
     )
     .json();
-    let printed = print(&lamplight::scenario::json::read::<Server>(&file).unwrap());
+    let printed = print(&lamplight_scenario::json::read::<Server>(&file).unwrap());
     assert_eq!(passed(&printed).json(), file);
-}
-
-#[test]
-fn an_operation_takes_a_duration_where_it_takes_milliseconds() {
-    for (protocol, with_unit, plain) in [
-        ("balancing", "n2 timeout 1.5s", "n2 timeout 1500"),
-        ("swim", "n1 slow 200 ms 3", "n1 slow 200 3"),
-        ("cache", "n1 TTL 2s", "n1 ttl 2000"),
-    ] {
-        let json = |line: &str| passed(&format!("protocol {protocol}\n{line}")).json();
-        assert_eq!(json(with_unit), json(plain));
-    }
-    for line in ["n3 slow 1s", "n2 timeout 1500us"] {
-        assert!(error(&format!("protocol balancing\n{line}")).contains("Invalid command"), "{line}");
-    }
 }
 
 #[test]
@@ -133,48 +84,6 @@ fn a_condition_about_the_time_does_not_wait_for_a_step() {
 }
 
 #[test]
-fn a_refused_operation_is_a_warning_with_its_line_and_the_reason() {
-    for (protocol, line) in [
-        ("raft", "n1 transfer n2"),
-        ("raft", "at 10ms: n1 remove n2"),
-        ("consistent-hashing", "n1 remove n2"),
-        ("swim", "n1 join"),
-        ("locks", "n1 promote"),
-        ("queue", "n1 seek"),
-        ("hdfs", "n1 corrupt"),
-        ("zab", "n1 sync"),
-        ("cache", "n1 warm"),
-        ("paxos", "n1 proposes X\nwhen every node.chosen = X: n1 ballot"),
-    ] {
-        let text = format!("protocol {protocol}\n{line}\nheal");
-        let done = report(&text);
-        let [warning] = done.warnings.as_slice() else {
-            panic!("{text}: {:?} {:?}", done.warnings, done.error)
-        };
-        let place = format!("Line {}: `n1 ", 1 + line.lines().count());
-        assert!(warning.starts_with(&place) && warning.contains("is refused at step"), "{warning}");
-        assert_eq!(done.run.unwrap().notices(Lang::En), done.warnings);
-        assert!(run_script(PROTOCOLS, &text, None, Lang::Zh).warnings[0].contains("被拒绝"));
-    }
-}
-
-#[test]
-fn a_violation_is_expected_of_any_checker_by_the_end_of_the_script() {
-    let script = include_str!("../field/verdicts/replay-says-0-zab-ack_before_fsync.lamp");
-    let lines = "expect violation\nexpect violation \"Durability and protocol rules\"
-        expect violation “持久性与协议规则”\nexpect violation \"Log Matching\"\nexpect now violated\nwait until";
-    let text = script.replace("wait until", lines);
-    for lang in [Lang::En, Lang::Zh] {
-        let expectations = run_script(PROTOCOLS, &text, None, lang).expectations;
-        let met: Vec<bool> = expectations.iter().map(|expectation| expectation.holds).collect();
-        assert_eq!(met, [true, true, true, false, false]);
-        assert!(expectations[3].message.contains("violated ("), "{}", expectations[3].message);
-    }
-    let kept = report(&(script.replace("break ack_before_fsync", "") + "expect violation"));
-    assert!(kept.expectations[0].message.ends_with("Found: not violated."));
-}
-
-#[test]
 fn an_invalid_choice_lists_the_valid_ones() {
     for (text, listed) in [
         ("scenario raft/nonesuch", "raft/leader-crash"),
@@ -185,7 +94,7 @@ fn an_invalid_choice_lists_the_valid_ones() {
         ("protocol raft\ncrash n1 unsynced=nonesuch", "kept"),
         ("protocol raft\nexpect n1.role = nonesuch", "candidate"),
     ] {
-        assert!(error(text).contains(listed), "{}", error(text));
+        assert!(error_text(text).contains(listed), "{}", error_text(text));
     }
 }
 
@@ -203,7 +112,7 @@ fn a_long_script_with_an_error_is_refused_at_once() {
         long("protocol raft\nc1 ", "'a "),
     ] {
         let before = cpu_s();
-        assert!(error(&text).starts_with("Line 2"));
+        assert!(error_text(&text).starts_with("Line 2"));
         assert!(cpu_s() - before < 10, "{}", &text[..30]);
     }
 }

@@ -1,31 +1,11 @@
 //! Tests of `scene::settings`.
 
-use lamplight::protocol::Problem;
-use lamplight::scene::OpenCause;
-use lamplight::scene::registry::{PROTOCOLS, open};
-use lamplight::scene::settings::*;
-use serde_json::Value;
+use lamplight_protocol::Problem;
+use lamplight_scene::OpenCause;
+use lamplight_scene::settings::*;
 
-fn figure(path: &str, figure: u64) -> Setting {
-    Setting { path: path.to_owned(), value: SettingValue::Figure(figure) }
-}
-
-#[test]
-fn every_scenario_of_every_protocol_has_a_form_and_starts_again_from_it() {
-    for card in lamplight::scene::catalogue(lamplight::lang::Lang::En) {
-        let file = open(&card.id).ok().unwrap().json();
-        let form = settings(&file);
-        assert!(form.contains(&figure("clients", file_clients(&file))), "{}", card.id);
-        let mut again = open_with(PROTOCOLS, &file, &form).ok().unwrap();
-        let mut same = open(&card.id).ok().unwrap();
-        assert_eq!((again.seek(200), again.digest()), (same.seek(200), same.digest()), "{}", card.id);
-    }
-}
-
-fn file_clients(file: &str) -> u64 {
-    let file: Value = serde_json::from_str(file).unwrap();
-    file["setup"]["clients"].as_u64().unwrap()
-}
+use crate::common::figure;
+use crate::support::{PROTOCOLS, catalogue, open};
 
 #[test]
 fn a_changed_setting_changes_the_run() {
@@ -52,7 +32,7 @@ fn a_word_that_is_not_known_is_said_by_its_place_with_those_that_are() {
 }
 
 fn catalogue_file(protocol: &str) -> String {
-    let cards = lamplight::scene::catalogue(lamplight::lang::Lang::En);
+    let cards = catalogue(lamplight_lang::Lang::En);
     let card = cards.iter().find(|card| card.protocol == protocol).unwrap();
     open(&card.id).ok().unwrap().json()
 }

@@ -1,18 +1,17 @@
 //! Scenario files, settings and conditions as people type them, and the errors and warnings about them.
 
-use lamplight::lang::Lang;
-use lamplight::protocol::paxos::synod::Synod;
-use lamplight::protocol::raft::Raft;
-use lamplight::scene::condition::{Vocabulary, parse};
-use lamplight::scene::registry::{PROTOCOLS, protocol_of};
-use lamplight::scene::settings::{Setting, SettingValue, SettingsError, open_with};
-use lamplight::scene::{Workbench, catalogue, open, source};
-use lamplight::wire::Host;
+use lamplight_lang::Lang;
+use lamplight_paxos::protocol::synod::Synod;
+use lamplight_raft::protocol::Raft;
+use lamplight_scene::condition::{Vocabulary, parse};
+use lamplight_scene::registry::protocol_of;
+use lamplight_scene::settings::{Setting, SettingValue, SettingsError, open_with};
+use lamplight_scene::source;
+use lamplight_wire::Host;
 use serde_json::{Value, json};
 
-fn opened(text: &str) -> Box<dyn Workbench> {
-    open(text).unwrap_or_else(|error| panic!("{text}: {}", error.cause))
-}
+use crate::common::opened;
+use crate::support::{PROTOCOLS, open};
 
 fn raft_file(setup: &str) -> String {
     format!(r#"{{"format": 1, "protocol": "raft", "setup": {setup}}}"#)
@@ -75,70 +74,6 @@ fn a_typed_file_is_the_same_scenario_as_its_canonical_form() {
     {
         assert_eq!(opened(source).scenario(), "multi-paxos/calm");
         assert_eq!(protocol_of(source).as_deref(), Some("multi-paxos"));
-    }
-}
-
-/// Every key and choice in capitals, every number in quotes, and every duration with a unit.
-fn retyped(value: &Value, field: &str) -> Value {
-    match value {
-        Value::Object(fields) => Value::Object(
-            fields.iter().map(|(name, value)| (name.to_uppercase(), retyped(value, name))).collect(),
-        ),
-        Value::Array(items) => items.iter().map(|item| retyped(item, field)).collect(),
-        _ if [
-            "key",
-            "value",
-            "expected",
-            "path",
-            "data",
-            "alert",
-            "expr",
-            "traffic_query",
-            "latency_query",
-            "query",
-            "search",
-            "file",
-            "text",
-            "content",
-        ]
-        .contains(&field) =>
-        {
-            value.clone()
-        }
-        // The keys of a transaction are the user's text too.
-        Value::String(_) if ["keys", "from", "to", "backed_by"].contains(&field) => value.clone(),
-        Value::String(word) => json!(word.to_uppercase()),
-        Value::Number(us) if field.contains("_us") => json!(format!("{us} µs")),
-        Value::Number(_) | Value::Bool(_) => json!(value.to_string()),
-        Value::Null => Value::Null,
-    }
-}
-
-#[test]
-fn a_key_that_looks_like_a_node_or_a_number_stays_text() {
-    let file = "{format: 1, protocol: transactions, setup: {nodes: '11', script: [
-        {at_us: 5ms, act: {command: {client: c1, command: {transfer: {from: 'yes', to: 'n2', amount: '5'}}}}},
-        {at_us: 6ms, act: {command: {client: c1, command: {read: {keys: ['007']}}}}},
-        {at_us: 7ms, act: {cut: {from: n1, to: n2, both_ways: yes}}},
-    ]}}";
-    let file: Value = serde_json::from_str(&opened(file).json()).unwrap();
-    let act = |at: usize| &file["setup"]["script"][at]["act"];
-    assert_eq!(act(0)["command"]["command"]["transfer"], json!({"from": "yes", "to": "n2", "amount": 5}));
-    assert_eq!(act(1)["command"]["command"]["read"]["keys"], json!(["007"]));
-    assert_eq!(act(2)["cut"]["to"], json!({"node": 1}));
-}
-
-#[test]
-fn every_built_in_scenario_survives_retyping_and_has_no_warning() {
-    for card in catalogue(Lang::En) {
-        let run = opened(&card.id);
-        assert_eq!(run.warnings(Lang::En), [""; 0], "{}", card.id);
-        let file: Value = serde_json::from_str(&run.json()).unwrap();
-        let typed = json!({
-            "FORMAT": 1, "PROTOCOL": card.protocol.to_uppercase(), "SEED": card.seed.to_string(),
-            "SETUP": retyped(&file["setup"], ""),
-        });
-        assert_eq!(opened(&typed.to_string()).json(), run.json(), "{}", card.id);
     }
 }
 
@@ -220,24 +155,6 @@ fn an_error_names_the_field_and_the_cause_in_both_languages() {
     assert_eq!(failures, [""; 0]);
 }
 
-/// The protocol is found before its own fields are known.
-#[test]
-fn a_protocols_own_choices_and_nodes_need_no_quotes() {
-    for (protocol, typed, canonical) in [
-        ("raft", "{reads: Read Index, voters: [n1, n2]}", json!({"reads": "read_index", "voters": [0, 1]})),
-        ("queue", "{acks: All}", json!({"acks": "all"})),
-        ("consistent-hashing", "{algorithm: Multi Probe}", json!({"algorithm": "multi-probe"})),
-    ] {
-        let file = |options: &str| {
-            format!(
-                r#"{{"format": 1, "protocol": "{protocol}", "setup": {{"nodes": 7, "options": {options}}}}}"#
-            )
-        };
-        assert_eq!(protocol_of(&file(typed)).as_deref(), Some(protocol));
-        assert_eq!(opened(&file(typed)).json(), opened(&file(&canonical.to_string())).json());
-    }
-}
-
 #[test]
 fn a_range_that_another_problem_left_empty_is_not_reported() {
     let file = r#"{"format": 1, "protocol": "consistent-hashing", "setup": {"options": {"replicas": 0}}}"#;
@@ -264,7 +181,7 @@ fn a_refused_intervention_names_the_bound_that_it_crossed() {
     assert_eq!(engine.act(action, Lang::En).unwrap_err(), "keys is too small (at least 1).");
     assert_eq!(engine.act(action, Lang::Zh).unwrap_err(), "keys 太小（最小为 1）。");
     let script =
-        lamplight::scene::registry::run_script(PROTOCOLS, "protocol raft\nworkload keys=0", None, Lang::En);
+        lamplight_scene::registry::run_script(PROTOCOLS, "protocol raft\nworkload keys=0", None, Lang::En);
     assert_eq!(script.error.unwrap().suggestion.unwrap(), "keys is too small (at least 1).");
 }
 

@@ -5,29 +5,14 @@ use std::rc::Rc;
 
 use proptest::prelude::*;
 
-use lamplight::scene::registry::PROTOCOLS;
-use lamplight::scene::settings::{Setting, SettingValue};
-use lamplight::scene::workbench::Layouts;
-use lamplight::scene::{Command, Lang, Player, Selection, catalogue, open};
-use lamplight::sim::{Address, Intervention, Unsynced};
-use lamplight::wire::*;
+use lamplight_scene::settings::{Setting, SettingValue};
+use lamplight_scene::workbench::Layouts;
+use lamplight_scene::{Command, Lang, Selection};
+use lamplight_sim::{Address, Intervention, Unsynced};
+use lamplight_wire::*;
 
-fn host() -> Host {
-    Host::new(PROTOCOLS, || 0.0)
-}
-
-fn remote() -> Remote {
-    Remote::new(Box::new(RefCell::new(host())))
-}
-
-/// What an engine of this thread answers.
-fn now<T>(answer: impl Future<Output = T>) -> T {
-    at_once(answer).unwrap()
-}
-
-fn open_in(remote: &Remote, source: &str) {
-    now(remote.open(Source::Text(source.to_owned()), None, None, Lang::En)).unwrap();
-}
+use crate::common::{host, now, open_in, remote};
+use crate::support::open;
 
 #[test]
 fn a_story_crosses_the_wire_unchanged_and_leaves_the_cursor() {
@@ -65,66 +50,6 @@ fn a_script_gets_a_story_and_the_verdict_that_it_ends_in() {
     host.seek(story["step"].as_u64().unwrap().try_into().unwrap()).unwrap();
     let review = parse(&host.verdicts_json(Lang::En).unwrap());
     assert_eq!(review["verdicts"].as_array().unwrap().last().unwrap()["step"], story["step"]);
-}
-
-#[test]
-fn what_is_seen_through_the_wire_is_what_the_run_is() {
-    let remote = remote();
-    for card in lamplight_testkit::soak::scenarios(catalogue(Lang::En), |card| &card.id) {
-        open_in(&remote, &card.id);
-        let mut player = Player::new(open(&card.id).ok().unwrap());
-        for lang in Lang::ALL {
-            for command in [Command::SeekTo(150), Command::Milestone { forward: true }, Command::Step(-3)] {
-                let far = now(remote.apply(command.clone(), false, true, lang)).unwrap();
-                player.set_glides(false);
-                // The engine has recorded the start already.
-                let near = player.apply(command, lang).unwrap();
-                assert_eq!(far.cursor, near.cursor, "{}", card.id);
-            }
-            let bench = player.bench_mut();
-            let cursor = bench.cursor();
-            assert_eq!(remote.state().cursor, cursor, "{}", card.id);
-            assert_eq!(now(remote.stage(lang)), Some(bench.stage(lang)), "{}", card.id);
-            assert_eq!(now(remote.traffic()), Some(bench.traffic()));
-            assert_eq!(now(remote.told(true, lang)).unwrap().sentence, bench.sentence(cursor, lang));
-            assert_eq!(now(remote.metrics()), Some(bench.metrics()));
-            assert_eq!(now(remote.conditions()), bench.conditions());
-            assert_eq!(now(remote.look_for(lang)).as_deref(), bench.look_for(lang));
-            assert_eq!(now(remote.branches()), Some(bench.branches()));
-            assert_eq!(now(remote.space_time(0, 400_000, 500)), Some(bench.space_time(0, 400_000, 500)));
-            let node = Selection::Party(Address::Node(lamplight::protocol::NodeId(0)));
-            let wanted = PanelsWanted {
-                circle: true,
-                story: vec![(1, cursor)],
-                table: Some(0),
-                pending: Some(50),
-                inspect: vec![Selection::Message(lamplight::sim::EventId(u32::MAX)), node],
-                lang,
-            };
-            let (panels, circle) = now(remote.panels(wanted)).unwrap();
-            assert_eq!(panels.story, vec![bench.sentences(1, cursor, lang)]);
-            let tables =
-                lamplight_scene::names::named_tables(bench.tables(0, lang), &bench.role_names(), lang);
-            assert_eq!(panels.tables.unwrap(), tables);
-            assert_eq!(panels.pending.unwrap(), bench.pending(50, lang));
-            assert_eq!(panels.inspected.map(|(_, fields)| fields), bench.inspect_folded(node, lang));
-            assert_eq!(
-                circle.map(|circle| circle.figure(lang)),
-                bench.circle().map(|circle| circle.figure(lang))
-            );
-            let why = now(remote.why(cursor, None, true, true, lang)).unwrap();
-            assert_eq!(why.causes, bench.causes(cursor, lang));
-            assert_eq!(why.cone, Some(bench.cone(cursor)));
-            assert_eq!(why.spots, Some(bench.source(cursor)));
-            assert_eq!(
-                (now(remote.digest()), now(remote.link())),
-                (bench.digest(), bench.link()),
-                "{}",
-                card.id
-            );
-        }
-        assert_eq!(remote.fault(), None);
-    }
 }
 
 #[test]
@@ -183,9 +108,9 @@ fn a_script_sees_the_same_run_as_a_page() {
     host.open_text("raft/calm", Some(3), Lang::En).unwrap();
     now(remote.open(Source::Text("raft/calm".to_owned()), Some(3), None, Lang::En)).unwrap();
     assert_eq!(host.seek(90), Ok(90));
-    let crash = lamplight::sim::Intervention::Crash {
-        node: lamplight::protocol::NodeId(1),
-        unsynced: lamplight::sim::Unsynced::Torn,
+    let crash = lamplight_sim::Intervention::Crash {
+        node: lamplight_protocol::NodeId(1),
+        unsynced: lamplight_sim::Unsynced::Torn,
         unsent: 0,
     };
     host.act(&serde_json::to_string(&crash).unwrap(), Lang::En).unwrap();
@@ -193,11 +118,11 @@ fn a_script_sees_the_same_run_as_a_page() {
         now(remote.apply(command, false, true, Lang::En)).unwrap();
     }
     assert_eq!(host.link_text(), Ok(now(remote.link())));
-    let stage: lamplight::scene::model::Stage =
+    let stage: lamplight_scene::model::Stage =
         serde_json::from_str(&host.stage_json(Lang::Zh).unwrap()).unwrap();
     assert_eq!(Some(stage), now(remote.stage(Lang::Zh)));
     assert!(host.act("{}", Lang::En).is_err() && host.open_text("raft/none", None, Lang::En).is_err());
-    assert_eq!(host.digest_text(), Ok(lamplight::scene::trace::hex(now(remote.digest()))));
+    assert_eq!(host.digest_text(), Ok(lamplight_scene::trace::hex(now(remote.digest()))));
     let saved = now(remote.export(Export::Mermaid(1, 90), 1_000_000, Lang::En)).map(|saved| saved.text);
     assert_eq!(host.export_text("mermaid", 1, 90, Lang::En).ok(), saved);
     assert!(host.export_text("film", 1, 90, Lang::En).unwrap_err().contains("shiviz"));
@@ -302,8 +227,8 @@ fn requests() -> Vec<Request> {
         Request::SpaceTime { from_us: u64::MAX, to_us: 0, arrows_max: u32::MAX },
         Request::LookFor { lang },
         Request::Conditions,
-        Request::Prompts { of: Address::Client(lamplight::protocol::ClientId(u16::MAX)), lang },
-        Request::Prompts { of: Address::Node(lamplight::protocol::NodeId(u16::MAX)), lang },
+        Request::Prompts { of: Address::Client(lamplight_protocol::ClientId(u16::MAX)), lang },
+        Request::Prompts { of: Address::Node(lamplight_protocol::NodeId(u16::MAX)), lang },
         Request::Settings,
         Request::Link,
         Request::File,
@@ -394,22 +319,6 @@ fn a_script_goes_on_until_a_condition_holds_and_reads_facts() {
 }
 
 #[test]
-fn a_frame_has_only_what_its_layout_shows() {
-    let remote = remote();
-    open_in(&remote, "locks/gc-pause");
-    let mut parts = Vec::new();
-    for (step, layouts) in [(40, Layouts::Both), (41, Layouts::Picture), (42, Layouts::Network)] {
-        remote.set_layouts(layouts);
-        now(remote.apply(Command::SeekTo(step), false, true, Lang::En)).unwrap();
-        // The first came with the reply to the command, and the second is asked for.
-        let [frame, again] = [(); 2].map(|()| now(remote.frame(Lang::En)).unwrap());
-        assert_eq!(frame, again);
-        parts.push((frame.annotations.picture.is_some(), frame.annotations.timeline().is_some()));
-    }
-    assert_eq!(parts, [(true, true), (true, false), (false, true)]);
-}
-
-#[test]
 fn a_comparison_has_the_picture_that_each_branch_shows_by_itself() {
     let (remote, lang) = (remote(), Lang::En);
     remote.set_layouts(Layouts::Picture);
@@ -417,7 +326,7 @@ fn a_comparison_has_the_picture_that_each_branch_shows_by_itself() {
     let apply = |command| now(remote.apply(command, false, true, lang)).unwrap();
     apply(Command::SeekTo(100));
     apply(Command::SeekTo(30));
-    let node = lamplight::protocol::NodeId(1);
+    let node = lamplight_protocol::NodeId(1);
     apply(Command::Act(Intervention::Crash { node, unsynced: Unsynced::Kept, unsent: 0 }));
     apply(Command::SeekTo(60));
     let (comparison, [here, there]) = now(remote.compare_pictures(0, lang)).unwrap().unwrap();

@@ -1,0 +1,84 @@
+//! What a page sees through the wire is what the run is, for each protocol.
+
+use lamplight::scene::workbench::Layouts;
+use lamplight::scene::{Command, Lang, Player, Selection, catalogue, open};
+use lamplight::sim::Address;
+use lamplight::wire::PanelsWanted;
+
+use super::common::{now, open_in, remote};
+
+#[test]
+fn what_is_seen_through_the_wire_is_what_the_run_is() {
+    let remote = remote();
+    for card in lamplight_testkit::soak::scenarios(catalogue(Lang::En), |card| &card.id) {
+        open_in(&remote, &card.id);
+        let mut player = Player::new(open(&card.id).ok().unwrap());
+        for lang in Lang::ALL {
+            for command in [Command::SeekTo(150), Command::Milestone { forward: true }, Command::Step(-3)] {
+                let far = now(remote.apply(command.clone(), false, true, lang)).unwrap();
+                player.set_glides(false);
+                // The engine has recorded the start already.
+                let near = player.apply(command, lang).unwrap();
+                assert_eq!(far.cursor, near.cursor, "{}", card.id);
+            }
+            let bench = player.bench_mut();
+            let cursor = bench.cursor();
+            assert_eq!(remote.state().cursor, cursor, "{}", card.id);
+            assert_eq!(now(remote.stage(lang)), Some(bench.stage(lang)), "{}", card.id);
+            assert_eq!(now(remote.traffic()), Some(bench.traffic()));
+            assert_eq!(now(remote.told(true, lang)).unwrap().sentence, bench.sentence(cursor, lang));
+            assert_eq!(now(remote.metrics()), Some(bench.metrics()));
+            assert_eq!(now(remote.conditions()), bench.conditions());
+            assert_eq!(now(remote.look_for(lang)).as_deref(), bench.look_for(lang));
+            assert_eq!(now(remote.branches()), Some(bench.branches()));
+            assert_eq!(now(remote.space_time(0, 400_000, 500)), Some(bench.space_time(0, 400_000, 500)));
+            let node = Selection::Party(Address::Node(lamplight::protocol::NodeId(0)));
+            let wanted = PanelsWanted {
+                circle: true,
+                story: vec![(1, cursor)],
+                table: Some(0),
+                pending: Some(50),
+                inspect: vec![Selection::Message(lamplight::sim::EventId(u32::MAX)), node],
+                lang,
+            };
+            let (panels, circle) = now(remote.panels(wanted)).unwrap();
+            assert_eq!(panels.story, vec![bench.sentences(1, cursor, lang)]);
+            let tables =
+                lamplight_scene::names::named_tables(bench.tables(0, lang), &bench.role_names(), lang);
+            assert_eq!(panels.tables.unwrap(), tables);
+            assert_eq!(panels.pending.unwrap(), bench.pending(50, lang));
+            assert_eq!(panels.inspected.map(|(_, fields)| fields), bench.inspect_folded(node, lang));
+            assert_eq!(
+                circle.map(|circle| circle.figure(lang)),
+                bench.circle().map(|circle| circle.figure(lang))
+            );
+            let why = now(remote.why(cursor, None, true, true, lang)).unwrap();
+            assert_eq!(why.causes, bench.causes(cursor, lang));
+            assert_eq!(why.cone, Some(bench.cone(cursor)));
+            assert_eq!(why.spots, Some(bench.source(cursor)));
+            assert_eq!(
+                (now(remote.digest()), now(remote.link())),
+                (bench.digest(), bench.link()),
+                "{}",
+                card.id
+            );
+        }
+        assert_eq!(remote.fault(), None);
+    }
+}
+
+#[test]
+fn a_frame_has_only_what_its_layout_shows() {
+    let remote = remote();
+    open_in(&remote, "locks/gc-pause");
+    let mut parts = Vec::new();
+    for (step, layouts) in [(40, Layouts::Both), (41, Layouts::Picture), (42, Layouts::Network)] {
+        remote.set_layouts(layouts);
+        now(remote.apply(Command::SeekTo(step), false, true, Lang::En)).unwrap();
+        // The first came with the reply to the command, and the second is asked for.
+        let [frame, again] = [(); 2].map(|()| now(remote.frame(Lang::En)).unwrap());
+        assert_eq!(frame, again);
+        parts.push((frame.annotations.picture.is_some(), frame.annotations.timeline().is_some()));
+    }
+    assert_eq!(parts, [(true, true), (true, false), (false, true)]);
+}
