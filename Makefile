@@ -1,7 +1,7 @@
 # `make` alone lists what there is. A line with two hashes describes its target.
 
 .DEFAULT_GOAL := help
-.PHONY: help serve dev build test test-all test-rest lint generate oracles soak check-deep check-rules coverage mutants bench figure package docs-sites test-installs screenshots fmt setup clean
+.PHONY: help serve dev build cli test test-all test-rest lint generate oracles soak check-deep check-rules coverage mutants bench figure package docs-sites test-installs screenshots fmt setup clean
 
 # The port of `make serve` and `make dev`; if it is taken, the next free one is used.
 PORT ?= 8080
@@ -10,6 +10,7 @@ BASE ?= /
 # Stages of `make test`, such as STAGES="fmt native"; all of them by default.
 STAGES ?=
 # Restricts `make serve`, `make dev`, `make test` and `make soak` to one folder of src/families/, such as FAMILY=raft.
+# `make package` and `make cli` take several.
 FAMILY ?=
 export FAMILY
 # Protocols of `make check-deep` and `make check-rules`; all of them by default.
@@ -31,10 +32,16 @@ dev: setup ## The same with an incremental build that follows your edits (FAMILY
 build: setup ## Build the release page into dist/, for any static host and any sub-path
 	@scripts/build
 
-test: ## Run the linters, every family's tests, and the site's on the core families (STAGES="fmt native" and FAMILY=raft select)
+cli: ## Build a command line with only Raft, Paxos, 2PC and hashing (FAMILY="zab queue" adds families)
+	@scripts/cli $(FAMILY)
+
+test: ## Test the shared crates, Raft, Paxos, 2PC and hashing, natively and in a browser (STAGES=native and FAMILY=zab select)
 	@scripts/test $(STAGES)
 
-test-all: ## Run every check that must pass
+lint: ## Run every linter, formatter check and type checker
+	@scripts/test --lint $(STAGES)
+
+test-all: ## Run every check that must pass, the linters included
 	@scripts/test --all $(STAGES)
 
 test-rest: ## Run the checks of test-all that test leaves out
@@ -42,9 +49,6 @@ test-rest: ## Run the checks of test-all that test leaves out
 
 soak: ## Run test-all with the long tests, and each end-to-end test in all its languages and ways
 	@SOAK=1 scripts/test --all $(STAGES)
-
-lint: ## Run ESLint, strict tsc, ruff and mypy
-	@scripts/test eslint tsc python
 
 generate: ## Rewrite the files that are generated from the Rust code (catalogue, schema, TypeScript types)
 	@scripts/generate
@@ -71,8 +75,12 @@ bench: setup ## Measure speed, memory, frame rate and sizes
 figure: ## Write one file for other pages, target/lamplight-raft.js (PROTOCOL=paxos and so on for the others)
 	@scripts/figure $(PROTOCOL)
 
-package: build ## Write the npm package and the files for other pages to target/package/
-	@scripts/package
+package: setup ## Write the npm package to target/package/ (FAMILY="raft paxos" writes target/partial-package/)
+	@scripts/build $(FAMILY)
+	@scripts/package $(if $(FAMILY),--partial)
+
+# These need the whole package.
+docs-sites test-installs screenshots: override FAMILY =
 
 docs-sites: package ## Step a figure in every bundler, site generator and framework, and in WebKit (HOSTS="bundlers mdbook" selects)
 	@scripts/docs-sites $(HOSTS)

@@ -14,12 +14,13 @@ TRUNK_VERSION=0.21.14
 # The tool and the library must be of the very same version, so the lock file decides.
 WASM_BINDGEN_VERSION="$(awk '$0 == "name = \"wasm-bindgen\"" { getline; gsub(/[^0-9.]/, ""); print; exit }' Cargo.lock)"
 NODE_MAJOR_MIN=20
-# `make serve` builds these first, and `make test` checks the site with them.
+# `make serve` builds these first, and `make test` tests only these.
 CORE_FAMILIES="raft paxos commit hashing"
 
 TRUNK_DIR="$TOOLS/trunk-$TRUNK_VERSION"
 WASM_BINDGEN_DIR="$TOOLS/wasm-bindgen-cli-$WASM_BINDGEN_VERSION"
 NODE_TOOLS_DIR="$TOOLS/node-tools-$(cksum < scripts/node-tools/package-lock.json | tr ' ' '-')"
+CLIPPY="$ROOT/scripts/clippy-wrapper"
 
 export PATH="$NODE_TOOLS_DIR/node_modules/.bin:$TRUNK_DIR/bin:$WASM_BINDGEN_DIR/bin:$PATH"
 export NODE_TOOLS_DIR
@@ -80,7 +81,7 @@ copy_for_sweep() {
     cp -Rp Cargo.toml Cargo.lock rust-toolchain.toml build.rs benches src "$tree/"
     cp -Rp docs/examples "$tree/docs/"
     cp -Rp scripts/sweep scripts/workspace-hack "$tree/scripts/"
-    cp -Rp tests/*.rs tests/browser "$tree/tests/"
+    cp -Rp tests/*.rs tests/browser tests/shared "$tree/tests/"
     for family; do
         say "$family = { package = \"lamplight-$family\", path = \"../../src/families/$family\", features = [\"check\"], optional = true }" \
             >> "$tree/scripts/sweep/Cargo.toml"

@@ -38,7 +38,7 @@ pub fn check<P: Portray>(folder: &str) {
     let mut wrong = Vec::new();
     let seconds =
         |real_us: Option<u64>| real_us.map_or("–".to_owned(), |us| format!("{:.1}", us as f64 / 1e6));
-    // `make test` prints it.
+    // `scripts/test` collects it in its logs.
     let mut table =
         "| scenario | message | leader | command | point | step | what is said there |\n".to_owned();
     table.push_str("|---|---|---|---|---|---|---|\n");

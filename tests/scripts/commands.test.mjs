@@ -44,7 +44,9 @@ test("a partial site never passes for a whole one", (t) => {
   run("build --check --preview one");
   run("build --check --preview", {}, 1);
   assert.throws(() => read("dist/index.html"));
-  assert.match(run("build one", {}, 1).stderr, /A release has every family/);
+  assert.match(run("build one").calls, /--profile web .* --bin engine-paxos --bin checker-paxos --bin history-checker$/m);
+  read("target/partial-release/index.html");
+  assert.throws(() => read("dist/index.html"));
 
   assert.match(run("build --dev --edited two").calls, / --bin lamplight-page --bin engine-chain$[^]*--reuse-runs/m);
   run("build --check --dev", {}, 1);
@@ -75,12 +77,25 @@ test("test ends with the totals, and fails if a stage does", (t) => {
   assert.match(run("test unknown", {}, 1).stderr, /no stage "unknown"/);
 });
 
-test("the two tiers of CI have every stage and every package between them", (t) => {
-  const { run, read } = prepared(t);
-  const stages = (tier) => new RegExp(`^${tier}_stages="(.*)"`, "m").exec(read("scripts/test"))[1].split(" ");
-  assert.deepEqual(new Set([...stages("core"), ...stages("rest")]), new Set(stages("all")));
-  const excluded = run("test native").calls.match(/(?<=--exclude )\S+/g);
-  assert.deepEqual(run("test --rest native").calls.match(/(?<= -p )\S+/g), ["lamplight-workspace-hack", ...excluded]);
+test("the two tiers of CI have every package between them", (t) => {
+  const { run } = prepared(t);
+  const rest = run("test --rest native").calls;
+  assert.match(rest, / --workspace /);
+  assert.deepEqual(run("test native").calls.match(/(?<= -p )\S+/g), ["lamplight-workspace-hack", ...rest.match(/(?<=--exclude )\S+/g)]);
+});
+
+test("each stage is in one lane", (t) => {
+  const script = project(t).read("scripts/test");
+  const inLanes = [...script.matchAll(/^start_lane (.*)$/gm)].flatMap(([, stages]) => stages.split(" "));
+  assert.deepEqual(inLanes.sort(), [...script.matchAll(/^ +([a-z0-9-]+)\) say "/gm)].map(([, stage]) => stage).sort());
+  assert.deepEqual(/^all_stages="(.*)"/m.exec(script)[1].split(" ").sort(), inLanes.filter((stage) => stage !== "doc"));
+});
+
+test("cli leaves out the families that are neither core nor named", (t) => {
+  const { run, fake } = project(t);
+  fake("cargo", 'echo "flags $RUSTFLAGS" >> "$HOME/target/calls"');
+  assert.match(run("cli one example").calls, /--release --bin lamplight --target-dir target\/partial-cli\nflags +--cfg=lamplight_without="two"$/m);
+  assert.match(run("cli one three", {}, 1).stderr, /Unknown family "three"/);
 });
 
 test("check-rules and check-deep default to every protocol", (t) => {
