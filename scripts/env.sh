@@ -132,16 +132,20 @@ set_profile_flags() {
         dev) export CARGO_PROFILE_DEV_DEBUG=false ;;
         # Inlining and three cheap LLVM passes. Added to opt-level 0, they compile a family in half the time of opt-level z,
         # and it runs at least five times as fast as without them. Check the names of the passes when you upgrade Rust.
-        light | preview) set_rust_flag '-Cpasses=cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce' ;;
+        # Inlining larger functions would add a tenth to the compile time, and no speed.
+        light | preview)
+            set_rust_flags '-Cpasses=cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce' \
+                '-Cllvm-args=-inline-threshold=50 -inlinehint-threshold=150'
+            ;;
         # Keeps the builder's home folder out of the shipped panic locations.
-        web) set_rust_flag "--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=/cargo" ;;
+        web) set_rust_flags "--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=/cargo" ;;
     esac
 }
 
-# Adds one flag to the user's RUSTFLAGS. The encoded form allows spaces in it.
-set_rust_flag() {
+# Adds flags to the user's RUSTFLAGS. The encoded form allows spaces in them.
+set_rust_flags() {
     # shellcheck disable=SC2086 # a list of words
-    CARGO_ENCODED_RUSTFLAGS="$(printf '%s\037' ${RUSTFLAGS:-} "$1")"
+    CARGO_ENCODED_RUSTFLAGS="$(printf '%s\037' ${RUSTFLAGS:-} ${1+"$@"})"
     export CARGO_ENCODED_RUSTFLAGS="${CARGO_ENCODED_RUSTFLAGS%?}"
 }
 
