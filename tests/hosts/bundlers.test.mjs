@@ -37,7 +37,8 @@ const checkPage = (url, policy) =>
   visit("about:blank", async (page) => {
     const scripts = [];
     await page.context().route("**", async (route) => {
-      const response = await route.fetch();
+      // On a busy machine, the server can close an idle connection just as it is reused.
+      const response = await route.fetch({ headers: { ...route.request().headers(), connection: "close" } });
       if (/javascript/.test(response.headers()["content-type"])) scripts.push(await response.text());
       await route.fulfill({ response, headers: { ...response.headers(), ...(policy && { "content-security-policy": policy }) } });
     });
