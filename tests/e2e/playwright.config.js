@@ -1,4 +1,4 @@
-// The built page in the system's Chromium. `make test STAGES=e2e` installs what is missing, then runs this.
+// The built page in the system's Chromium. `make test-all STAGES=e2e` installs what is missing, then runs this.
 
 import { defineConfig } from "@playwright/test";
 import { tierFilters } from "../tier.mjs";

@@ -104,7 +104,7 @@ export const test = base.extend({
   context: async ({ context, problems, isNew, startsInInspect }, use) => {
     if (startsInInspect) await context.addInitScript(prefersInspect);
     if (!isNew) await context.addInitScript(beenHere);
-    // A machine that is so many times slower finds tests that look too soon: `SLOWER=4 make test STAGES=e2e`.
+    // A machine that is so many times slower finds tests that look too soon: `SLOWER=4 make test-all STAGES=e2e`.
     const slower = Number(process.env.SLOWER ?? 1);
     if (slower > 1) {
       context.on("page", async (page) => {
