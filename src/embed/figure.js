@@ -98,6 +98,7 @@ export class Figure {
   #pauses = 0;
   #unwatchLine;
   #controls = {};
+  #controlsLang;
   #isPlaying = false;
   #isInView = true;
   #frame = 0;
@@ -894,6 +895,21 @@ export class Figure {
     stage.classList.toggle("cuttable", hasFaults);
     bar.setAttribute("role", "group");
     bar.setAttribute("aria-label", say(this.#lang, "controls"));
+    // If the focus were lost with the old control, the reader's next key would go to the page.
+    const focused = this.#host.shadowRoot.activeElement;
+    if (this.#controlsLang !== this.#lang) this.#buildControls();
+    const guided = this.#guide.build(this.#lang, this.#controls);
+    // Detaching the scrubber would end a drag, so controls that stay the same stay in place.
+    if (guided || this.#controls.scrubber.parentNode !== bar) bar.replaceChildren(...(guided ?? Object.values(this.#controls)));
+    faults.setAttribute("role", "group");
+    faults.setAttribute("aria-label", say(this.#lang, "faults"));
+    this.#writeOpen();
+    this.#writeControls();
+    if (focused?.isConnected !== false || this.#host.shadowRoot.activeElement) return;
+    (bar.querySelector(`[part="${focused.part}"]`) ?? bar.querySelector(".next") ?? this.#controls.play).focus({ preventScroll: true });
+  }
+
+  #buildControls() {
     const scrubber = html("input", { type: "range", min: "0", step: "1" });
     scrubber.setAttribute("part", "scrubber");
     scrubber.setAttribute("aria-label", say(this.#lang, "position"));
@@ -903,8 +919,7 @@ export class Figure {
     open.setAttribute("part", "open");
     // The exact run is asked for when somebody is about to follow it.
     for (const event of ["pointerenter", "focus", "pointerdown"]) open.addEventListener(event, () => this.#writeOpen());
-    // If the focus were lost with the old control, the reader's next key would go to the page.
-    const focused = this.#host.shadowRoot.activeElement;
+    this.#controlsLang = this.#lang;
     this.#controls = {
       back: iconButton("back", this.#lang, () => this.step(-1)),
       play: iconButton("play", this.#lang, () => (this.#isPlaying ? this.pause() : this.#again())),
@@ -915,13 +930,6 @@ export class Figure {
       where: html("span", { className: "where", part: "where" }),
       open,
     };
-    bar.replaceChildren(...(this.#guide.build(this.#lang, this.#controls) ?? Object.values(this.#controls)));
-    faults.setAttribute("role", "group");
-    faults.setAttribute("aria-label", say(this.#lang, "faults"));
-    this.#writeOpen();
-    this.#writeControls();
-    if (focused?.isConnected !== false || this.#host.shadowRoot.activeElement) return;
-    (bar.querySelector(`[part="${focused.part}"]`) ?? bar.querySelector(".next") ?? this.#controls.play).focus({ preventScroll: true });
   }
 
   /** Plays, from the start where the figure stands at its end. */
@@ -957,6 +965,7 @@ export class Figure {
       open.remove();
       return;
     }
+    if (!open.parentNode) this.#parts.bar.append(open);
     const link = await this.cluster.address().catch(() => "");
     const address = new URL(`#${link}`, new URL(site, document.baseURI));
     if (this.#asked.challenge) address.searchParams.set("goal", this.#asked.challenge);

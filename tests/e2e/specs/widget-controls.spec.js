@@ -28,6 +28,12 @@ test("the playback controls move the run, or are disabled, or say why they canno
   await expect(button(figure, "Reset")).toBeDisabled();
   expect(await click(figure, "Step")).toBe(start + 1);
   expect(await click(figure, "Step back")).toBe(start);
+  // A page may change an attribute during a drag, which would end if the scrubber were replaced.
+  const scrubber = await figure.locator("[part=scrubber]").elementHandle();
+  await figure.evaluate((one) => one.setAttribute("controls", "faults"));
+  await stateOf(figure);
+  await expect(figure.locator(".cuttable")).toBeVisible();
+  expect(await scrubber.evaluate((input) => input.isConnected)).toBe(true);
   await expectScrubs(figure, "mouse");
   expect(await click(figure, "Reset")).toBe(start);
 
