@@ -55,11 +55,10 @@ impl Renaming {
                     .then_some((alias, after))
             });
             if let Some((alias, after)) = mentions.min_by_key(|(_, after)| after.len()) {
-                // A role has an article, and a proper name has none.
+                // A role has an article, and a proper name or a host name has none.
+                let is_noun = alias.name.chars().all(|letter| letter == ' ' || letter.is_lowercase());
                 let before = renamed.strip_suffix("the ").or(renamed.strip_suffix("The "));
-                if let Some(before) = before
-                    .filter(|before| !joins(before, "the") && alias.name.starts_with(char::is_uppercase))
-                {
+                if let Some(before) = before.filter(|before| !joins(before, "the") && !is_noun) {
                     renamed.truncate(before.len());
                 }
                 renamed.push_str(name(alias));

@@ -6,6 +6,24 @@ use crate::lang::{Lang, Language};
 use crate::protocol::{NodeId, RuleSet};
 use crate::sim::Address;
 
+/// The grammar of a role name.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Form {
+    /// It has no article: `Prometheus`.
+    #[default]
+    Proper,
+    /// It is the only one of its kind: `the coordinator`.
+    Definite,
+    /// One node stands for many: `clients`.
+    Plural,
+    /// It is one of a series, as `bank A` is.
+    Member {
+        /// What follows a count of them: `banks`, or `家银行` with its classifier.
+        many: &'static str,
+    },
+}
+
 /// The reader's language and the names of the nodes. A [`Lang`] by itself names every node by its address.
 pub trait Names {
     /// The reader's language.
@@ -24,6 +42,12 @@ pub trait Names {
     /// The name of a node or a client.
     fn party(&self, address: Address) -> String {
         address.node().map_or_else(|| address.to_string(), |node| self.of(node))
+    }
+
+    /// The grammar of a node's role name.
+    #[doc(hidden)]
+    fn form(&self, _node: NodeId) -> Form {
+        Form::Proper
     }
 
     /// The rules that the run breaks. A sentence must not claim what only those rules would guarantee.
@@ -57,6 +81,44 @@ impl Names for Delimited<'_> {
 
     fn role(&self, node: NodeId) -> Option<String> {
         self.0.role(node)
+    }
+
+    fn form(&self, node: NodeId) -> Form {
+        self.0.form(node)
+    }
+
+    fn broken_rules(&self) -> RuleSet {
+        self.0.broken_rules()
+    }
+}
+
+/// A party's name with the article that it needs in a sentence.
+#[doc(hidden)]
+pub fn with_article(party: Address, names: &dyn Names) -> String {
+    let is_definite = party.node().is_some_and(|node| names.form(node) == Form::Definite);
+    let article = if is_definite && names.lang().language == Language::En { "the " } else { "" };
+    article.to_owned() + &names.party(party)
+}
+
+/// Makes the article part of each role name, for text that is written without articles.
+#[doc(hidden)]
+pub struct WithArticles<'a>(pub &'a dyn Names);
+
+impl Names for WithArticles<'_> {
+    fn lang(&self) -> Lang {
+        self.0.lang()
+    }
+
+    fn of(&self, node: NodeId) -> String {
+        with_article(Address::Node(node), self.0)
+    }
+
+    fn role(&self, node: NodeId) -> Option<String> {
+        self.0.role(node).map(|_| self.of(node))
+    }
+
+    fn form(&self, node: NodeId) -> Form {
+        Some(self.0.form(node)).filter(|form| *form != Form::Definite).unwrap_or_default()
     }
 
     fn broken_rules(&self) -> RuleSet {

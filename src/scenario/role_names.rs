@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::lang::{Lang, Language};
-use crate::names::Names;
+use crate::names::{Form, Names};
 use crate::protocol::{ClientId, NodeId, NodeSet};
 use crate::sim::Address;
 use crate::spelling::same_name;
@@ -22,6 +22,9 @@ pub struct RoleNames {
     nodes: Vec<Role>,
     /// The name of each node's replica group, such as `shard 1`, if it has one.
     groups: Vec<Role>,
+    /// The nodes whose names have these [forms](Form).
+    definite: Vec<NodeId>,
+    plural: Vec<NodeId>,
     /// The names that a script gives to clients.
     #[serde(skip)]
     clients: Vec<(ClientId, String)>,
@@ -47,6 +50,16 @@ impl Names for InLanguage<'_> {
     fn role(&self, node: NodeId) -> Option<String> {
         self.roles.get(node, self.lang).map(str::to_owned)
     }
+
+    fn form(&self, node: NodeId) -> Form {
+        if self.roles.definite.contains(&node) {
+            Form::Definite
+        } else if self.roles.plural.contains(&node) {
+            Form::Plural
+        } else {
+            Form::Proper
+        }
+    }
 }
 
 impl RoleNames {
@@ -59,6 +72,14 @@ impl RoleNames {
     /// Adds replica groups. `groups` gives each member its group's name.
     pub fn with_groups(self, groups: RoleNames) -> RoleNames {
         RoleNames { groups: groups.nodes, ..self }
+    }
+
+    /// Records which names take an article, and which are plural.
+    #[doc(hidden)]
+    pub fn with_forms(self, form: &dyn Fn(NodeId) -> Form) -> RoleNames {
+        let having =
+            |wanted| self.nodes.iter().map(|role| role.node).filter(|node| form(*node) == wanted).collect();
+        RoleNames { definite: having(Form::Definite), plural: having(Form::Plural), ..self }
     }
 
     /// Lets a node or a client be found by one more name.

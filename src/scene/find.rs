@@ -85,6 +85,10 @@ impl Names for Mentions<'_> {
         Some(name.to_owned())
     }
 
+    fn form(&self, node: NodeId) -> crate::names::Form {
+        self.roles.names(self.lang).form(node)
+    }
+
     fn broken_rules(&self) -> crate::protocol::RuleSet {
         self.broken_rules
     }

@@ -3,6 +3,7 @@
 use super::Lang;
 use super::model::Prompt;
 use super::model::{Cell, Row, Table, Tone};
+use super::playback::Parties;
 use crate::protocol::NodeId;
 use crate::protocol::key_value::{Command, Outcome, Store, TEXT_BYTES_MAX};
 use crate::sim::Address;
@@ -77,6 +78,67 @@ pub fn outcome_text(outcome: &Outcome, lang: Lang) -> String {
     }
 }
 
+/// A longer value is left to its token.
+const QUOTE_CHARS_MAX: usize = 24;
+
+/// Whether a caption can quote a value. A workload's values, such as `c1.1203`, mean nothing to a reader.
+#[doc(hidden)]
+pub fn is_quotable(value: &str) -> bool {
+    let numbers = value.strip_prefix('c').and_then(|rest| rest.split_once('.'));
+    let is_generated =
+        numbers.is_some_and(|(client, nonce)| [client, nonce].iter().all(|it| it.parse::<u32>().is_ok()));
+    !is_generated && value.chars().count() <= QUOTE_CHARS_MAX
+}
+
+/// A command as a caption mentions it: `“put a 1”`, or `a write of key a`.
+#[doc(hidden)]
+pub fn command_phrase(command: &Command, lang: Lang) -> String {
+    paraphrase(command, lang).unwrap_or_else(|| format!("“{}”", command_text(command)))
+}
+
+/// `None` if the command can be quoted.
+fn paraphrase(command: &Command, lang: Lang) -> Option<String> {
+    let (key, values) = match command {
+        Command::Get { key } | Command::Delete { key } => (key, [None, None]),
+        Command::Put { key, value } => (key, [Some(value), None]),
+        Command::CompareAndSet { key, expected, value } => (key, [Some(value), expected.as_ref()]),
+    };
+    match (is_quotable(key), values.into_iter().flatten().all(|value| is_quotable(value))) {
+        (true, true) => None,
+        (true, false) => Some(say!(lang, "a write of key {key}", "对键 {key} 的写入")),
+        (false, _) => Some(say!(lang, "a command", "一条命令")),
+    }
+}
+
+/// The caption of a request, unless quoting it is enough.
+#[doc(hidden)]
+pub fn request_cue(command: &Command, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+    let (s, command) = (from.s(), paraphrase(command, lang)?);
+    Some(say!(lang, "{from} send{s} {command} to {to}.", "{from} 向 {to} 发送{command}。"))
+}
+
+/// The caption of a response, unless quoting it is enough.
+#[doc(hidden)]
+pub fn response_cue(outcome: &Outcome, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+    let Outcome::Value(Some(value)) = outcome else { return None };
+    Some(value_cue(&[&**value], from, to, lang))
+}
+
+/// The caption of a response with the values that were read.
+#[doc(hidden)]
+pub fn value_cue(values: &[&str], from: &Parties, to: &Parties, lang: Lang) -> String {
+    let s = from.s();
+    let values = match values {
+        [one] if is_quotable(one) => format!("“{one}”"),
+        [_] => say!(lang, "the value", "读到的值"),
+        [one, other] if is_quotable(one) && is_quotable(other) => {
+            say!(lang, "both “{one}” and “{other}”", "“{one}”和“{other}”两个版本")
+        }
+        _ => say!(lang, "{} versions", " {} 个版本", values.len()),
+    };
+    say!(lang, "{from} return{s} {values} to {to}.", "{from} 向 {to} 返回{values}。")
+}
+
 /// The stores of all nodes side by side, a column for each key.
 pub fn store_table(stores: &[Option<&Store>], lang: Lang) -> Table {
     let keys: SortedSet<&str> =
@@ -119,6 +181,13 @@ mod tests {
         for text in ["get a", "put a 1", "delete a", "cas a - 1", "cas a 1 2"] {
             assert_eq!(command_text(&parse_command(text, Lang::En).unwrap()), text);
         }
+    }
+
+    #[test]
+    fn a_caption_quotes_only_what_a_person_would_type() {
+        let phrase = |text| command_phrase(&parse_command(text, Lang::En).unwrap(), Lang::En);
+        assert_eq!(phrase("put city c.d"), "“put city c.d”");
+        assert_eq!(phrase("cas a c2.7 1"), "a write of key a");
     }
 
     #[test]

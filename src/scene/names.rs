@@ -1,7 +1,9 @@
 //! A protocol's names for its nodes: by role (`broker 2`) if they have one, and otherwise by address (`n2`).
 
 use lamplight_draw::renaming::{Alias, Renaming};
-pub use lamplight_scenario::names::{Names, around, around_both, phrase, sentence};
+pub use lamplight_scenario::names::{
+    Form, Names, WithArticles, around, around_both, as_name, phrase, sentence, with_article,
+};
 pub use lamplight_scenario::role_names::RoleNames;
 use lamplight_scenario::script::{Guide, MachineName};
 
@@ -47,14 +49,14 @@ impl<P: Portray> Names for Roles<'_, P> {
         }
     }
 
+    fn form(&self, node: NodeId) -> Form {
+        let form = |_| P::role_form(node, self.nodes.unwrap_or_default(), self.options, self.lang);
+        self.role(node).map_or(Form::Proper, form)
+    }
+
     fn broken_rules(&self) -> RuleSet {
         P::broken_rules(self.options)
     }
-}
-
-/// True for `clients`, but not for `Redis`.
-pub(crate) fn is_plural(role: &str) -> bool {
-    role.ends_with('s') && role.starts_with(char::is_lowercase)
 }
 
 /// The role names of a cluster of `nodes` nodes. A [`Portray::name_of`] that is not the address counts as one.
@@ -65,6 +67,7 @@ pub fn role_names<P: Portray>(nodes: u16, options: &P::Options) -> RoleNames {
         P::role_name_among(node, nodes, options, lang).or_else(|| own_name(node, lang))
     })
     .with_groups(RoleNames::new(nodes, &|node, lang| P::group_name(node, nodes, options, lang)))
+    .with_forms(&|node| P::role_form(node, nodes, options, Lang::En))
 }
 
 /// The names that a script gives to machines.

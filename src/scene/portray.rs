@@ -16,10 +16,10 @@ use super::model::Prompt;
 use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
 #[doc(inline)]
 pub use super::moment::Moment;
-use super::names::Names;
+use super::names::{Form, Names};
 use super::picture::Picture;
 #[doc(inline)]
-pub use super::playback::{Cue, Parties};
+pub use super::playback::{Because, Cue, Decision, Parties};
 use super::property::Property;
 use super::slider::Slider;
 use super::tiers::Tier;
@@ -139,8 +139,25 @@ pub trait Portray: Presets {
     }
 
     /// A beat's outcome in about five words, if `who` have acted for this reason. It must be true with any rule broken.
-    /// By default, only a milestone has an outcome: the start of its narration.
+    /// By default, only a milestone has an outcome: the first sentence of its narration.
     fn outcome(_why: &Self::Reason, _who: &Parties, _lang: Lang) -> Option<String> {
+        None
+    }
+
+    /// Why nodes have acted, in about six words. It opens the sentence of the [outcome](Portray::outcome), or that of
+    /// the [messages](Portray::cue) of a step without one, so that sentence must start with its subject.
+    fn because(_decision: &Decision<'_, Self>) -> Option<Because> {
+        None
+    }
+
+    /// The sentence of a request or a response, in place of one that quotes it.
+    #[doc(hidden)]
+    fn client_cue(
+        _body: &crate::sim::step::Body<Self>,
+        _from: &Parties,
+        _to: &Parties,
+        _lang: Lang,
+    ) -> Option<String> {
         None
     }
 
@@ -329,6 +346,12 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     fn role_name_among(node: NodeId, _nodes: u16, options: &Self::Options, lang: Lang) -> Option<String> {
         Self::role_name(node, options, lang)
+    }
+
+    /// The grammar of [`Portray::role_name_among`].
+    #[doc(hidden)]
+    fn role_form(_node: NodeId, _nodes: u16, _options: &Self::Options, _lang: Lang) -> Form {
+        Form::Proper
     }
 
     /// [`Portray::headline_text`] with these names for nodes.

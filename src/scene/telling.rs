@@ -3,12 +3,10 @@
 use lamplight_scenario::problems::refusal::named_hindrance;
 pub use lamplight_scenario::problems::refusal::problem_text;
 
-use lamplight_scenario::names::as_name;
-
 use super::Lang;
 use super::detail::Detail;
 use super::model::{Sentence, SourceSpot};
-use super::names::{self, Names, Roles};
+use super::names::{self, Form, Names, Roles, as_name};
 use super::portray::{Portray, ViolationOf};
 use crate::lang::{plural, time};
 use crate::protocol::{Effect, EffectBody, Input, NodeId};
@@ -232,7 +230,7 @@ pub fn named_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> Stri
 
 /// A node as the subject of a fault. One node can stand for many, as `clients` does, and then its machine fails.
 pub(crate) fn machine(node: NodeId, names: &dyn Names) -> String {
-    match names.role(node).filter(|role| names::is_plural(role)) {
+    match names.role(node).filter(|_| names.form(node) == Form::Plural) {
         Some(role) => as_name(&say!(names.lang(), "the {role}' machine", "{role}")),
         None => names.of(node),
     }
@@ -406,6 +404,33 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
         I::Chaos { chaos: Some(_) } => word!(lang, "Chaos testing starts.", "混沌测试开始。").to_owned(),
         I::Chaos { chaos: None } => word!(lang, "Chaos testing stops.", "混沌测试结束。").to_owned(),
     }
+}
+
+/// An intervention on a pending event. `message` has its name, sender and receiver, if it is a message.
+pub(crate) fn event_act<P: Portray>(
+    act: &InterventionOf<P>,
+    message: Option<(&str, Address, Address)>,
+    names: &dyn Names,
+) -> String {
+    names::sentence(names, &|names| {
+        let lang = names.lang();
+        let what = match message {
+            Some((name, from, to)) => {
+                let (from, to) = (names.party(from), names.party(to));
+                say!(lang, "The {name} from {from} to {to}", "{from} 发往 {to} 的 {name} ")
+            }
+            None => word!(lang, "A pending event", "一个待处理的事件").to_owned(),
+        };
+        match act {
+            Intervention::Hold { .. } => say!(lang, "{what} is held back.", "{what}被扣留。"),
+            Intervention::Release { .. } => say!(lang, "{what} is released.", "{what}被放行。"),
+            Intervention::Duplicate { .. } => say!(lang, "{what} is duplicated.", "{what}被复制。"),
+            Intervention::Delay { by_us, .. } => {
+                say!(lang, "{what} is delayed by {}.", "{what}被延迟 {}。", time(*by_us, lang))
+            }
+            _ => say!(lang, "{what} is lost.", "{what}丢失。"),
+        }
+    })
 }
 
 /// Names as a list: `n1, n2`.

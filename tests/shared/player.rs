@@ -558,7 +558,7 @@ fn an_outcome_is_shown_only_once_it_is_true() {
         assert!(!caption(&player).unwrap_or_default().contains("wins"));
         player.tick(FRAME_US);
     }
-    assert!(caption(&player).unwrap().ends_with("n1 wins term 1."));
+    assert!(caption(&player).unwrap().ends_with("n1 has a majority, so it wins term 1."));
 }
 
 #[test]

@@ -2,12 +2,10 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use lamplight_scenario::names::as_name;
-
 use crate::model::Tone;
-use crate::names::Names;
-use crate::say;
+use crate::names::{Form, Names, as_name, with_article};
 use crate::sim::Address;
+use crate::{Lang, say, word};
 
 /// How a message is shown while its beat plays.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -15,7 +13,9 @@ use crate::sim::Address;
 pub struct Cue {
     /// A sentence of about six words that is true once the message is sent, whether or not it arrives.
     pub action: String,
-    /// What its token shows besides the message's kind.
+    /// What its token calls it, if the name of its kind is not plain language.
+    pub name: Option<String>,
+    /// What its token shows besides that name.
     pub face: Option<String>,
     /// Its token's color.
     pub tone: Tone,
@@ -24,7 +24,12 @@ pub struct Cue {
 impl Cue {
     /// A cue with the default token.
     pub fn new(action: String) -> Cue {
-        Cue { action, face: None, tone: Tone::Member }
+        Cue { action, name: None, face: None, tone: Tone::Member }
+    }
+
+    /// Sets what the token calls the message.
+    pub fn name(self, name: impl Into<String>) -> Cue {
+        Cue { name: Some(name.into()), ..self }
     }
 
     /// Sets what the token shows.
@@ -38,7 +43,7 @@ impl Cue {
     }
 }
 
-/// Parties as a sentence names them: `n1`, `n1 and n2`, or `3 banks`.
+/// Parties as a sentence names them: `the coordinator`, `n1 and n2`, or `3 banks`.
 #[derive(Clone, Debug)]
 pub struct Parties {
     text: String,
@@ -51,20 +56,17 @@ impl Parties {
         all.dedup();
         let lang = names.lang();
         let count = all.len();
-        let text = match all.as_slice() {
-            [one] => names.party(*one),
-            [first, second] => say!(lang, "{} and {}", "{} 和 {}", names.party(*first), names.party(*second)),
-            [Address::Client(_), ..] => as_name(&say!(lang, "{count} clients", "{count} 个客户端")),
-            _ => {
-                let noun = shared_role(&all, names).unwrap_or_else(|| say!(lang, "node", "节点"));
-                let gap = if noun.is_ascii() { " " } else { "" };
-                as_name(&say!(lang, "{count}{gap}{noun}s", "{count} 个{gap}{noun}"))
-            }
+        let name = |party: &Address| with_article(*party, names);
+        let mut forms = all.iter().map(|party| party.node().map(|node| names.form(node)));
+        let form = forms.next().flatten().filter(|first| forms.all(|form| form == Some(*first)));
+        let text = match (all.as_slice(), form) {
+            ([one], _) => name(one),
+            ([first, second], _) => say!(lang, "{} and {}", "{} 和 {}", name(first), name(second)),
+            ([Address::Client(_), ..], _) => as_name(&say!(lang, "{count} clients", "{count} 个客户端")),
+            (_, Some(Form::Member { many })) => as_name(&format!("{count} {many}")),
+            _ => as_name(&say!(lang, "{count} nodes", "{count} 个节点")),
         };
-        // One node can stand for many, as `clients` does.
-        let role = all.first().and_then(|party| names.role(party.node()?));
-        let is_plural = role.is_some_and(|role| crate::names::is_plural(&role));
-        Parties { text, is_one: count == 1 && !is_plural }
+        Parties { text, is_one: count == 1 && form != Some(Form::Plural) }
     }
 
     /// The senders and the receivers of some messages. Two lists that overlap would not say who sends to whom.
@@ -73,9 +75,15 @@ impl Parties {
         let overlap = from.iter().any(|party| to.contains(party));
         let [from, mut to] = [from, to].map(|parties| Parties::new(parties, names));
         if overlap && !from.is_one && !to.is_one {
-            to.text = as_name(&say!(names.lang(), "peers", "其他节点"));
+            to.text = as_name(word!(names.lang(), "their peers", "其他节点"));
         }
         [from, to]
+    }
+
+    /// The same parties in a later clause. Chinese leaves the subject out there.
+    pub(super) fn pronoun(&self, lang: Lang) -> Parties {
+        let text = self.either(word!(lang, "it", ""), word!(lang, "they", ""));
+        Parties { text: text.to_owned(), is_one: self.is_one }
     }
 
     /// The ending of an English verb that has them as its subject.
@@ -87,16 +95,6 @@ impl Parties {
     pub fn either<T>(&self, singular: T, plural: T) -> T {
         if self.is_one { singular } else { plural }
     }
-}
-
-/// The noun of a series such as `bank A` and `bank B`, if its plural is regular.
-fn shared_role(parties: &[Address], names: &dyn Names) -> Option<String> {
-    let mut nouns = parties.iter().map(|party| {
-        let role = names.role(party.node()?)?;
-        role.rsplit_once(' ').filter(|(_, mark)| mark.len() == 1).map(|(noun, _)| noun.to_owned())
-    });
-    let first = nouns.next()?;
-    nouns.all(|noun| noun == first).then_some(first?).filter(|noun| !noun.ends_with(['s', 'y']))
 }
 
 impl Display for Parties {

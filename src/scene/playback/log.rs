@@ -2,6 +2,7 @@
 
 use lamplight_draw::kit::traffic::{Obstacle, Progress, TokenLabel};
 
+use super::Because;
 use crate::Lang;
 use crate::sim::{Address, EventId};
 
@@ -151,20 +152,43 @@ impl Log {
     }
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Change {
+    Crash,
+    Restart,
+    Cut {
+        from: Address,
+        to: Address,
+    },
+    /// A parameter of a clock, a disk or the network.
+    Setting,
+}
+
 /// Words for a log's flights and events.
 pub(super) trait Narrator {
     fn label(&self, flight: usize, lang: Lang) -> Option<TokenLabel>;
 
-    /// A sentence for messages of one kind, unless they need different ones.
-    fn action(&self, flights: &[usize], lang: Lang) -> Option<String>;
+    /// Divides messages into groups, each of which one sentence can tell.
+    fn alike(&self, flights: &[usize], lang: Lang) -> Vec<Vec<usize>>;
+
+    /// The sentence of such a group, if the family has one. It gives a reason only if all the messages have the same.
+    fn action(&self, flights: &[usize], has_reason: bool, lang: Lang) -> Option<String>;
+
+    /// What a sentence can quote of a message.
+    fn content(&self, flight: usize, lang: Lang) -> Option<String>;
 
     /// The family's short sentence for a step that each of these parties has taken.
-    fn outcome(&self, event: usize, parties: &[Address], lang: Lang) -> Option<String>;
+    fn outcome(&self, event: usize, parties: &[Address], has_reason: bool, lang: Lang) -> Option<String>;
 
-    /// A step's own narration.
+    /// The reasons that `action` and `outcome` give, without the names of those who act.
+    fn reason_to_send(&self, flight: usize, lang: Lang) -> Option<Because>;
+    fn reason_of_step(&self, event: usize, lang: Lang) -> Option<Because>;
+
+    /// An intervention's sentence, or the first one of a step's narration.
     fn sentence(&self, event: usize, lang: Lang) -> String;
-    /// The sender and the receiver of the link that an event cuts.
-    fn cut(&self, event: usize) -> Option<(Address, Address)>;
+
+    /// What a fault does, if that matters for telling it with others.
+    fn change(&self, event: usize) -> Option<Change>;
 
     /// Writes a sentence with the names of the run's parties.
     fn write(&self, lang: Lang, write: &dyn Fn(&dyn crate::names::Names) -> String) -> String;

@@ -1,8 +1,12 @@
 //! Plays a run in beats, in screen time. See `docs/internals/PLAYBACK.md`.
 
+mod actions;
+pub(crate) mod because;
 mod captions;
 mod cue;
+mod faults;
 mod log;
+mod outcomes;
 mod plan;
 mod repetition;
 pub(crate) mod replay;
@@ -11,12 +15,14 @@ mod schedule;
 mod shot;
 pub(crate) mod still;
 mod waves;
+mod words;
 
 use std::ops::Range;
 
 pub use lamplight_draw::kit::traffic;
 use serde::Deserialize;
 
+pub use self::because::{Because, Decision};
 pub use self::captions::reading_us;
 pub use self::cue::{Cue, Parties};
 pub use self::log::Log;

@@ -2,11 +2,11 @@
 
 use std::cell::OnceCell;
 
-use super::Goal;
 use super::log::{Event, EventKind, Log};
 use super::repetition::{self, Outlook};
 use super::schedule::{self, Schedule, Start};
 use super::waves::{Rank, Waves};
+use super::{Because, Goal};
 use crate::Workbench;
 use crate::sim::cluster::kind_code;
 
@@ -15,7 +15,7 @@ const GAP_MAX: usize = 12;
 /// A beat does not wait this much virtual time for the next message of its wave.
 const STRAGGLER_US: u64 = 25_000;
 /// How long the way to a scenario's point or a figure's end may take, and that to a lesson's next paragraph.
-const STORY_US: u64 = 54_000_000;
+const STORY_US: u64 = 58_000_000;
 const PARAGRAPH_US: u64 = 12_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -36,6 +36,8 @@ pub(super) struct Beat {
     /// The event after its last.
     pub end: usize,
     pub rank: Rank,
+    /// Whether its caption gives reasons. If time is short, a reason is given only once, and again near the goal.
+    pub has_reasons: bool,
 }
 
 pub(super) struct Plan {
@@ -140,11 +142,7 @@ impl Plan {
             }
             let (topic, end) = match self.wave_at(first) {
                 Some(wave) => (Topic::Wave(wave), self.end_of_wave(wave, first)),
-                None if event.is_fault() => {
-                    let is_alike =
-                        |other: &&Event| (other.kind, other.virtual_us) == (event.kind, event.virtual_us);
-                    (Topic::Faults, first + self.log.events.iter().skip(first).take_while(is_alike).count())
-                }
+                None if event.is_fault() => (Topic::Faults, self.end_of_faults(first)),
                 None => (Topic::Step, first + 1),
             };
             let rank = (first..end).map(|at| self.waves.rank(at)).fold(self.rank(first), Rank::max);
@@ -152,7 +150,7 @@ impl Plan {
             if let Some(wave) = self.wave_at(first).and_then(|wave| self.waves.all.get_mut(wave)) {
                 wave.rank = Rank::Untold;
             }
-            beats.push(Beat { topic, first, end, rank });
+            beats.push(Beat { topic, first, end, rank, has_reasons: true });
             first = end;
         }
         beats
@@ -165,6 +163,24 @@ impl Plan {
     fn rank(&self, event: usize) -> Rank {
         let wave = self.wave_at(event).and_then(|wave| self.waves.all.get(wave));
         self.waves.rank(event).max(wave.map(|wave| wave.rank).unwrap_or_default())
+    }
+
+    /// Faults share a beat if nothing happens between them. A node is not seen to crash if it restarts in the same beat.
+    fn end_of_faults(&self, first: usize) -> usize {
+        let events = self.log.events.get(first..).unwrap_or_default();
+        let is = |event: &Event, code| event.kind == EventKind::Fault(code);
+        let joins = |(at, next): &(usize, &Event)| {
+            events.iter().take(*at).all(|earlier| {
+                let reverses = earlier.party == next.party
+                    && is(earlier, kind_code::CRASH)
+                    && is(next, kind_code::RESTART);
+                next.is_fault()
+                    && next.virtual_us <= earlier.virtual_us + STRAGGLER_US
+                    && is(earlier, kind_code::OPERATION) == is(next, kind_code::OPERATION)
+                    && !reverses
+            })
+        };
+        first + events.iter().enumerate().take_while(joins).count()
     }
 
     /// A beat ends when its wave has landed and been handled, or before something else that must be told.
@@ -199,36 +215,71 @@ impl Plan {
         sealed.unwrap_or(end)
     }
 
-    /// Leaves out the least important beats until the rest fit into the time.
+    /// Leaves out repeated reasons, and then the least important beats, until the rest fit into the time.
     fn shorten(&self, beats: &mut Vec<Beat>, goal: Goal) {
         let budget_us = if goal.is_next_passage() { PARAGRAPH_US } else { STORY_US };
         // Wording a beat replays a step, so those that cannot fit are ruled out before that.
         while beats.len() as u64 * schedule::HOP_US > budget_us {
             beats.remove(least_important(beats));
         }
-        let duration_us = |beat: &Beat| {
-            let schedule = Schedule::new(self, *beat, &Start { event: beat.first, ..Start::default() });
-            if matches!(goal, Goal::Stop { .. }) { schedule.settled_us } else { schedule.end_us }
-        };
-        let mut durations_us: Vec<u64> = beats.iter().map(duration_us).collect();
-        while beats.len() > 1 {
+        let mut costs: Vec<Cost> = beats.iter().map(|beat| self.cost(*beat, goal)).collect();
+        let fits = |beats: &[Beat], costs: &[Cost]| {
             let starts = std::iter::once(0).chain(beats.iter().map(|beat| beat.end));
-            let gaps_us = starts.zip(beats.iter()).map(|(start, beat)| match beat.first - start {
+            let gaps_us = starts.zip(beats).map(|(start, beat)| match beat.first - start {
                 events @ ..=GAP_MAX => events as u64 * schedule::TYPICAL_UNTOLD_US,
                 _ => schedule::fast_forward_us(&self.log, start..beat.first),
             });
-            if gaps_us.chain(durations_us.iter().copied()).sum::<u64>() <= budget_us {
+            let beats_us = beats
+                .iter()
+                .zip(costs)
+                .map(|(beat, it)| if beat.has_reasons { it.full_us } else { it.terse_us });
+            gaps_us.chain(beats_us).sum::<u64>() <= budget_us
+        };
+        if fits(beats, &costs) {
+            return;
+        }
+        loop {
+            let mut given = Vec::new();
+            for (beat, cost) in beats.iter_mut().zip(&costs) {
+                beat.has_reasons =
+                    beat.rank >= Rank::LeadsToGoal || cost.reasons.iter().any(|it| !given.contains(&it));
+                given.extend(&cost.reasons);
+            }
+            if beats.len() <= 1 || fits(beats, &costs) {
                 return;
             }
             let least = least_important(beats);
             beats.remove(least);
-            durations_us.remove(least);
+            costs.remove(least);
         }
+    }
+
+    fn cost(&self, beat: Beat, goal: Goal) -> Cost {
+        let schedule =
+            |beat: Beat| Schedule::new(self, beat, &Start { event: beat.first, ..Start::default() });
+        let duration_us =
+            |it: &Schedule| if matches!(goal, Goal::Stop { .. }) { it.settled_us } else { it.end_us };
+        let full = schedule(beat);
+        let full_us = duration_us(&full);
+        let reasons: Vec<Because> = full.action.reason.into_iter().chain(full.outcome.reason).collect();
+        let terse_us = if reasons.is_empty() {
+            full_us
+        } else {
+            duration_us(&schedule(Beat { has_reasons: false, ..beat }))
+        };
+        Cost { full_us, terse_us, reasons }
     }
 }
 
+/// How long a beat takes with and without its reasons.
+struct Cost {
+    full_us: u64,
+    terse_us: u64,
+    reasons: Vec<Because>,
+}
+
 fn fast_forward(first: usize, end: usize) -> Beat {
-    Beat { topic: Topic::FastForward, first, end, rank: Rank::Untold }
+    Beat { topic: Topic::FastForward, first, end, rank: Rank::Untold, has_reasons: false }
 }
 
 /// Of equals, the one that is furthest from a fault or the goal goes first. But the first waves of a run show how the

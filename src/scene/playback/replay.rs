@@ -2,24 +2,22 @@
 
 use std::ops::Range;
 
-use lamplight_draw::kit::traffic::{Obstacle, Progress, TokenLabel};
+use lamplight_draw::kit::traffic::{Obstacle, Progress};
 
-use super::log::{Event, EventKind, Flight, Log, Narrator};
-use super::{Parties, captions, still};
+use super::because::Grounds;
+use super::log::{Change, Event, EventKind, Flight, Log};
+use super::still;
+use super::words::{Message, Note, Words};
 use crate::broken_rules::broken_rules;
-use crate::detail::Detail;
 use crate::flow::heartbeats::Heartbeats;
-use crate::names::{self, Names, Roles};
-use crate::protocol::{Disposition, NodeId, RuleName};
+use crate::protocol::{Disposition, EffectBody, NodeId, RuleName};
 use crate::scenario::json::value_of;
-use crate::sim::cluster::body_code;
+use crate::sim::cluster::{body_code, kind_code};
 use crate::sim::recording::{StepInfo, happening_code};
 use crate::sim::step::{self, Body, Envelope, Loss};
-use crate::sim::{
-    Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Unsynced, Watcher,
-};
+use crate::sim::{Address, Cluster, EventId, Happening, InputKind, Intervention, Recording, Step, Watcher};
 use crate::sorted::SortedMap;
-use crate::{Lang, Portray, stage, telling};
+use crate::{Portray, stage};
 
 /// A log ends early once it has this many messages.
 const FLIGHTS_MAX: usize = 50_000;
@@ -39,7 +37,8 @@ pub(crate) fn log<P: Portray>(recording: &Recording<P>, steps: Range<u32>, at_le
         reason_kinds: Vec::new(),
         events: Vec::new(),
         flights: Vec::new(),
-        envelopes: Vec::new(),
+        messages: Vec::new(),
+        sends: Vec::new(),
         notes: SortedMap::new(),
         step_events: SortedMap::new(),
         in_flight: SortedMap::new(),
@@ -55,8 +54,8 @@ pub(crate) fn log<P: Portray>(recording: &Recording<P>, steps: Range<u32>, at_le
             break;
         }
     }
-    let Replay { events, flights, envelopes, notes, .. } = replay;
-    let narrator = Box::new(Words { recording, envelopes, notes });
+    let Replay { events, flights, messages, notes, .. } = replay;
+    let narrator = Box::new(Words { recording, messages, notes });
     // A run without generated requests is told message by message, whatever its protocol.
     let has_fired = |timer| events.iter().any(|event| event.kind == EventKind::Timer(P::timer_index(timer)));
     let shows_load = P::SHOWS_LOAD && P::ARRIVAL_TIMER.is_none_or(has_fired);
@@ -87,7 +86,9 @@ struct Replay<'a, P: Portray> {
     events: Vec<Event>,
     flights: Vec<Flight>,
     /// One for each flight.
-    envelopes: Vec<Envelope<P>>,
+    messages: Vec<Message<P>>,
+    /// The receiver, kind and reason of each message of the last step.
+    sends: Vec<(Address, u8, P::Reason)>,
     notes: SortedMap<usize, Note<P>>,
     /// The event of each step.
     step_events: SortedMap<u32, usize>,
@@ -105,12 +106,6 @@ struct InFlight {
     due_us: u64,
     obstacle: Obstacle,
     is_receiver_paused: bool,
-}
-
-struct Note<P: Portray> {
-    step: u32,
-    reason: Option<P::Reason>,
-    cut: Option<(Address, Address)>,
 }
 
 impl<P: Portray> Replay<'_, P> {
@@ -169,7 +164,9 @@ impl<P: Portray> Replay<'_, P> {
             obstacle: None,
             start,
         });
-        self.envelopes.push(envelope.clone());
+        let send = self.sends.iter().find(|(receiver, code, _)| (*receiver, *code) == (to, kind));
+        self.messages
+            .push(Message { envelope: envelope.clone(), send: sent.zip(send.map(|(.., why)| *why)) });
         self.flights.len() - 1
     }
 
@@ -236,7 +233,21 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
         }
         let flight =
             step.event.filter(|_| kind == EventKind::Arrival).and_then(|id| self.end_flight(id, false));
-        let reason = telling::leading_effect(step.effects).map(|effect| effect.why);
+        let breaks_rule =
+            self.broken.iter().any(|rule| step.rules.iter().any(|reached| reached == rule.index));
+        let grounds = Grounds::new(step.party, step.happening, step.effects, step.chosen, breaks_rule);
+        let reason = grounds.as_ref().map(|grounds| grounds.leading);
+        self.sends.clear();
+        for effect in step.effects {
+            let (to, kind) = match &effect.body {
+                EffectBody::Send { to, message } => {
+                    (Address::Node(*to), kind_code::MESSAGE + P::message_kind(message))
+                }
+                EffectBody::Reply { client, .. } => (Address::Client(*client), kind_code::ANSWER),
+                _ => continue,
+            };
+            self.sends.push((to, kind, effect.why));
+        }
         self.has_resumed =
             matches!(step.happening, Happening::Intervention { act: Intervention::Resume { .. }, .. });
         let flags = self.recording.info(step.index).map(|info| info.flags).unwrap_or_default();
@@ -253,16 +264,10 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
             is_served: flags.is_done(),
             weight: reason.map_or(0, |why| P::reason_weight(&why)),
             reason_kind: reason.filter(|_| is_stop).map(|why| self.reason_kind(&why)),
-            breaks_rule: self
-                .broken
-                .iter()
-                .any(|rule| step.rules.iter().any(|reached| reached == rule.index)),
+            breaks_rule,
         };
-        let cut = match step.happening {
-            Happening::Intervention { act: Intervention::Cut { from, to, .. }, .. } => Some((*from, *to)),
-            _ => None,
-        };
-        self.notes.insert(self.events.len(), Note { step: step.index, reason, cut });
+        self.notes
+            .insert(self.events.len(), Note { step: step.index, grounds, change: change_of(step.happening) });
         self.step_events.insert(step.index, self.events.len());
         self.events.push(event);
     }
@@ -270,6 +275,20 @@ impl<P: Portray> Watcher<P> for Replay<'_, P> {
 
 fn is_stopped<P: Portray>(cluster: &Cluster<P>, node: NodeId) -> bool {
     cluster.node(node).is_none() || cluster.host(node).is_some_and(|host| host.paused)
+}
+
+fn change_of<P: Portray>(happening: &Happening<P>) -> Option<Change> {
+    let Happening::Intervention { act, .. } = happening else { return None };
+    match act {
+        Intervention::Crash { .. } => Some(Change::Crash),
+        Intervention::Restart { .. } => Some(Change::Restart),
+        Intervention::Cut { from, to, .. } => Some(Change::Cut { from: *from, to: *to }),
+        Intervention::Clock { .. }
+        | Intervention::Disk { .. }
+        | Intervention::Link { .. }
+        | Intervention::Network { .. } => Some(Change::Setting),
+        _ => None,
+    }
 }
 
 fn kind_of<P: Portray>(happening: &Happening<P>) -> EventKind {
@@ -285,80 +304,5 @@ fn kind_of<P: Portray>(happening: &Happening<P>) -> EventKind {
         Happening::Input { .. } | Happening::Answered { .. } | Happening::Ignored { .. } => {
             EventKind::Arrival
         }
-    }
-}
-
-struct Words<P: Portray> {
-    recording: Recording<P>,
-    envelopes: Vec<Envelope<P>>,
-    notes: SortedMap<usize, Note<P>>,
-}
-
-impl<P: Portray> Words<P> {
-    fn names(&self, lang: Lang) -> Roles<'_, P> {
-        Roles::in_cluster(self.recording.head().setup(), lang)
-    }
-}
-
-impl<P: Portray> Narrator for Words<P> {
-    fn label(&self, flight: usize, lang: Lang) -> Option<TokenLabel> {
-        Some(still::label(self.envelopes.get(flight)?, self.recording.head().setup(), &self.names(lang)))
-    }
-
-    fn action(&self, flights: &[usize], lang: Lang) -> Option<String> {
-        let envelopes = || flights.iter().filter_map(|flight| self.envelopes.get(*flight));
-        let text = self.write(lang, &|names| {
-            let [from, to] = Parties::ends(envelopes().map(|it| (it.from, it.to)).collect(), names);
-            let pill = |body| P::pill(body, self.recording.head().setup(), lang).map(|it| it.text());
-            let mut texts = envelopes().map(|envelope| match &envelope.body {
-                Body::Peer(message) => P::cue(message, &from, &to, lang).map(|cue| cue.action),
-                Body::Request { command, .. } => {
-                    let text = pill(&envelope.body).unwrap_or_else(|| P::command_text(command));
-                    Some(captions::request(&from, &to, &text, lang))
-                }
-                Body::Answer { answer, .. } => {
-                    let text = pill(&envelope.body).unwrap_or_else(|| P::named_answer(answer, names));
-                    Some(captions::response(&from, &to, &text, lang))
-                }
-            });
-            let first = texts.next().flatten();
-            if texts.all(|text| text == first) { first.unwrap_or_default() } else { String::new() }
-        });
-        Some(text).filter(|text| !text.is_empty())
-    }
-
-    fn outcome(&self, event: usize, parties: &[Address], lang: Lang) -> Option<String> {
-        let why = self.notes.get(&event)?.reason?;
-        let write = |names: &dyn Names| {
-            P::outcome(&why, &Parties::new(parties.to_vec(), names), lang).unwrap_or_default()
-        };
-        Some(self.write(lang, &write)).filter(|text| !text.is_empty())
-    }
-
-    fn sentence(&self, event: usize, lang: Lang) -> String {
-        let names = self.names(lang);
-        let Some(note) = self.notes.get(&event) else { return String::new() };
-        match Detail::of(&self.recording, note.step) {
-            Some(Detail { happening: Happening::Intervention { mut act, .. }, .. }) => {
-                // The fate of unsynced writes would only mislead if there are none.
-                if let Intervention::Crash { node, unsynced, .. } = &mut act
-                    && self.recording.at(note.step).host(*node).is_some_and(|host| !host.disk.has_unsynced())
-                {
-                    *unsynced = Unsynced::Torn;
-                }
-                telling::named_act::<P>(&act, &names)
-            }
-            // The headline reports a violation.
-            Some(detail) => telling::named_sentence(&Detail { violation: None, ..detail }, &names).text,
-            None => String::new(),
-        }
-    }
-
-    fn cut(&self, event: usize) -> Option<(Address, Address)> {
-        self.notes.get(&event)?.cut
-    }
-
-    fn write(&self, lang: Lang, write: &dyn Fn(&dyn Names) -> String) -> String {
-        names::sentence(&self.names(lang), write)
     }
 }

@@ -95,9 +95,10 @@ pub(super) fn label<P: Portray>(
             // A kind's own color would read as its meaning in the picture, yet a green `Decision` may be an abort.
             let usual = if face(&envelope.body).0.tone == Tone::Bad { Tone::Bad } else { Tone::Member };
             let cue = P::cue(message, &from, &to, lang);
+            // Some released kinds are identifiers, such as `still_following`.
+            let kind = || P::message_kind_name(message).replace('_', " ");
             TokenLabel {
-                // Some released kinds are identifiers, such as `still_following`.
-                name: P::message_kind_name(message).replace('_', " "),
+                name: cue.as_ref().and_then(|cue| cue.name.clone()).unwrap_or_else(kind),
                 tone: cue.as_ref().map_or(usual, |cue| cue.tone),
                 face: cue.and_then(|cue| cue.face).unwrap_or_else(|| P::message_gist(message, lang)),
             }

@@ -36,7 +36,7 @@ pub(super) fn join<'a>(sentences: impl IntoIterator<Item = &'a str>, lang: Lang)
 }
 
 /// A full stop in parentheses or in a quoted value does not end it.
-pub(super) fn first_sentence(text: &str) -> &str {
+pub(crate) fn first_sentence(text: &str) -> &str {
     let mut depth = 0_u32;
     let end = text.char_indices().find(|&(at, c)| {
         depth = (depth + u32::from("(（“".contains(c))).saturating_sub(")）”".contains(c).into());

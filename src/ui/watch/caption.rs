@@ -15,9 +15,6 @@ use crate::{say, word};
 /// The id of the *Why?* button.
 pub(crate) const WHY_ID: &str = "why-button";
 
-/// What ends the first clause of a sentence, which says who did what.
-const CLAUSE_ENDS: [&str; 9] = [": ", ". ", "; ", ", so ", ", but ", " because ", "：", "。", "，"];
-
 /// What the caption is drawn from.
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
@@ -45,15 +42,12 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 { caption.action.clone() }{ word!(lang, " ", "") }<strong>{ caption.outcome.clone() }</strong>
             </p>
         },
-        (None, Some(sentence)) => {
-            let (clause, rest) = split_first_clause(&sentence.text);
-            html! {
-                <>
-                    <p><strong>{ clause.to_owned() }</strong>{ rest.to_owned() }</p>
-                    if let Some(source) = &sentence.source { { " " }<cite>{ source.clone() }</cite> }
-                </>
-            }
-        }
+        (None, Some(sentence)) => html! {
+            <>
+                <p>{ sentence.text.clone() }</p>
+                if let Some(source) = &sentence.source { { " " }<cite>{ source.clone() }</cite> }
+            </>
+        },
         (None, None) => html! { <p>{ words::how_to_watch(lang, props.is_narrow) }</p> },
     };
     html! {
@@ -72,13 +66,4 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
             </button>
         </section>
     }
-}
-
-fn split_first_clause(text: &str) -> (&str, &str) {
-    let end_of = |end: &&str| Some(text.find(end)? + end.chars().next()?.len_utf8());
-    let is_outside_quotes = |end: &usize| {
-        text.get(..*end).is_some_and(|clause| clause.matches('“').count() == clause.matches('”').count())
-    };
-    let end = CLAUSE_ENDS.iter().filter_map(end_of).filter(is_outside_quotes).min();
-    end.and_then(|end| text.split_at_checked(end)).unwrap_or((text, ""))
 }

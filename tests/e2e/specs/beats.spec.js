@@ -82,7 +82,7 @@ test.describe("with reduced motion", () => {
     await expect(async () => {
       await page.keyboard.press("ArrowRight");
       await settled(page);
-      expect(await caption(page).textContent()).toContain("vote yes");
+      expect(await caption(page).textContent()).toContain("Earlier, 3 banks sent “vote: yes”");
     }).toPass({ intervals: [0], timeout: 60_000 });
     await expect(page.locator(".message.is-lost", { hasText: "yes" })).toHaveCount(3);
     await expectNoAxeViolations(page);

@@ -20,7 +20,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Form, Names};
 use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
@@ -166,6 +166,10 @@ impl Portray for Balancing {
 
     fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
         Some(roles::name(node, options, lang))
+    }
+
+    fn role_form(node: NodeId, _: u16, options: &Options, lang: Lang) -> Form {
+        roles::form(node, options, lang)
     }
 
     fn face(kind: u8) -> Face {

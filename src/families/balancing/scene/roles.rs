@@ -1,8 +1,8 @@
 //! The machines' names by role.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::names::Names;
-use lamplight_scene::{Lang, say};
+use lamplight_scene::names::{Form, Names};
+use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::{Options, SOURCE};
 
@@ -17,6 +17,16 @@ pub(super) fn name(node: NodeId, options: &Options, lang: Lang) -> String {
         _ if node.0 > options.balancers => say!(lang, "server {}", "服务器 {}", server_number(node, options)),
         _ if options.balancers == 1 => say!(lang, "balancer", "均衡器"),
         _ => say!(lang, "balancer {}", "均衡器 {}", node.0),
+    }
+}
+
+/// The grammar of [`name`].
+pub(super) fn form(node: NodeId, options: &Options, lang: Lang) -> Form {
+    match node {
+        SOURCE => Form::Plural,
+        _ if node.0 > options.balancers => Form::Member { many: word!(lang, "servers", "台服务器") },
+        _ if options.balancers == 1 => Form::Definite,
+        _ => Form::Member { many: word!(lang, "balancers", "个均衡器") },
     }
 }
 

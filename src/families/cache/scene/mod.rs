@@ -19,7 +19,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Form, Names};
 use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
@@ -210,6 +210,10 @@ impl Portray for Cache {
 
     fn role_name_among(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Option<String> {
         Some(roles::name(node, nodes, options, lang))
+    }
+
+    fn role_form(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Form {
+        roles::form(node, nodes, options, lang)
     }
 
     fn face(kind: u8) -> Face {

@@ -2,8 +2,8 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::Language;
-use lamplight_scene::names::Names;
-use lamplight_scene::{Lang, say};
+use lamplight_scene::names::{Form, Names};
+use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::Options;
 
@@ -18,6 +18,18 @@ pub(super) fn name(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> S
         say!(lang, "cache", "缓存")
     } else {
         say!(lang, "cache {}", "缓存 {}", node.0 - caches.start + 1)
+    }
+}
+
+/// The grammar of [`name`].
+pub(super) fn form(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Form {
+    let caches = options.caches(nodes);
+    if node.0 < caches.start {
+        Form::Member { many: word!(lang, "apps", "个应用") }
+    } else if node.0 >= caches.end || caches.len() == 1 {
+        Form::Definite
+    } else {
+        Form::Member { many: word!(lang, "caches", "个缓存") }
     }
 }
 

@@ -50,5 +50,5 @@ fn a_start_is_not_called_a_recovery() {
 #[test]
 fn playback_tells_the_delayed_response() {
     let captions = lamplight_testkit::playback::captions::<lamplight_cache::Cache>("cache/stale-set");
-    assert!(captions.contains("Earlier, database sent"), "{captions}");
+    assert!(captions.contains("Earlier, the database sent"), "{captions}");
 }

@@ -1,30 +1,95 @@
 //! The short sentences and the tokens of playback.
 
+use lamplight_scene::key_value::is_quotable;
+use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::as_name;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{AbortCause, Message, NoVote, Outcome, Reason, Vote};
+use crate::protocol::{Answer, Command, Message, Outcome, Reason, TransactionId, Vote};
 
-pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+const FIRST: TransactionId = TransactionId { incarnation: 1, number: 1 };
+
+/// `transaction 2`. Numbering starts again when the coordinator restarts, so later ones also have its incarnation.
+pub(super) fn transaction_name(t: TransactionId, lang: Lang) -> String {
+    let number =
+        if t.incarnation == 1 { t.number.to_string() } else { format!("{}.{}", t.incarnation, t.number) };
+    as_name(&say!(lang, "transaction {number}", "事务 {number}"))
+}
+
+pub(super) fn request(command: &Command, from: &Parties, to: &Parties, lang: Lang) -> String {
     let s = from.s();
-
-    Some(match message {
-        Message::Work { transaction, .. } => Cue::new(say!(
-            lang,
-            "{from} hand{s} out {transaction}'s work.",
-            "{from} 分发 {transaction} 的操作。"
-        )),
-        Message::Worked { .. } => {
-            Cue::new(say!(lang, "{from} report{s} the work done.", "{from} 报告操作已完成。")).face("")
+    match command {
+        Command::Transfer { from: payer, to: payee, amount }
+            if is_quotable(&payer.key) && is_quotable(&payee.key) =>
+        {
+            let (payer, payee) = (&payer.key, &payee.key);
+            say!(
+                lang,
+                "{from} ask{s} {to} to transfer {amount} from {payer} to {payee}.",
+                "{from} 请求 {to} 从 {payer} 向 {payee} 转账 {amount}。"
+            )
         }
-        Message::Waiting { transaction, .. } => Cue::new(say!(
+        Command::Transfer { .. } => {
+            say!(lang, "{from} ask{s} {to} for a transfer.", "{from} 请求 {to} 转账。")
+        }
+        Command::Transaction { operations } => {
+            let (count, ending) = (operations.len(), plural(operations.len()));
+            say!(
+                lang,
+                "{from} send{s} {to} a transaction of {count} operation{ending}.",
+                "{from} 向 {to} 发送一个含 {count} 个操作的事务。"
+            )
+        }
+    }
+}
+
+pub(super) fn response(answer: &Answer, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+    let (t, ended) = match answer {
+        Answer::Committed { transaction, .. } => (transaction, word!(lang, "committed", "已提交")),
+        Answer::Aborted { transaction, .. } => (transaction, word!(lang, "aborted", "已中止")),
+        _ => return None,
+    };
+    let (s, t) = (from.s(), transaction_name(*t, lang));
+    Some(say!(lang, "{from} tell{s} {to} that {t} {ended}.", "{from} 告知 {to}：{t} {ended}。"))
+}
+
+/// The picture may show another transaction, so a caption names any but the first.
+pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
+    let mut cue = unqualified_cue(message, from, to, lang);
+    if message.transaction() != FIRST {
+        let t = transaction_name(message.transaction(), lang);
+        cue.action = say!(lang, "{} {t}, {}", "{}{t} 中，{}", as_name(word!(lang, "in", "在")), cue.action);
+    }
+    cue
+}
+
+fn unqualified_cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
+    let s = from.s();
+    match message {
+        Message::Work { .. } => Cue::new(say!(lang, "{from} hand{s} out the work.", "{from} 分发操作。")),
+        Message::Worked { .. } => {
+            Cue::new(say!(lang, "{from} report{s} the work done.", "{from} 报告操作已完成。"))
+                .name(word!(lang, "work done", "操作完成"))
+                .face("")
+        }
+        Message::Waiting { transaction, .. } => {
+            Cue::new(say!(lang, "{from} report{s} a wait for a lock.", "{from} 报告正在等待锁。"))
+                .face(transaction.to_string())
+                .tone(Tone::Plain)
+        }
+        Message::GaveUp { .. } => {
+            Cue::new(say!(lang, "{from} report{s} giving up.", "{from} 报告已放弃。")).tone(Tone::Plain)
+        }
+        Message::CommittedEarlier { .. } => Cue::new(say!(
             lang,
-            "{from} report{s} {transaction} waiting.",
-            "{from} 报告 {transaction} 在等待锁。"
-        ))
-        .face(transaction.to_string())
-        .tone(Tone::Plain),
+            "{from} report{s} that the request has already committed.",
+            "{from} 报告该请求此前已提交。"
+        )),
+        Message::CommitOnePhase { .. } => {
+            Cue::new(say!(lang, "{from} leave{s} the decision to {to}.", "{from} 让 {to} 自行决定。"))
+        }
         Message::Prepare { .. } => {
             Cue::new(say!(lang, "{from} ask{s} for votes.", "{from} 发起投票。")).face("")
         }
@@ -53,7 +118,7 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
                 .tone(Tone::Contender)
         }
         Message::InDoubt { .. } => {
-            Cue::new(say!(lang, "{from} lack{s} the decision too.", "{from} 也不知道结果。"))
+            Cue::new(say!(lang, "{from} can only respond “in doubt”.", "{from} 答复：结果未知。"))
                 .face("")
                 .tone(Tone::Contender)
         }
@@ -71,77 +136,78 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::Vote { vote: Vote::ReadOnly, .. } => {
             Cue::new(say!(lang, "{from} vote{s} read-only.", "{from} 投只读票。"))
         }
-        _ => return None,
-    })
+    }
 }
 
 pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
-    let s = who.s();
-
+    use Reason as R;
+    let (s, is) = (who.s(), who.either("is", "are"));
+    let t = transaction_name(why.transaction().unwrap_or_default(), lang);
     Some(match why {
-        Reason::WorkDone { .. } => {
-            say!(lang, "{who} hold{s} the locks.", "{who} 已加锁。")
+        R::WorkDone { .. } => say!(lang, "{who} hold{s} the locks for {t}.", "{who} 已为 {t} 加锁。"),
+        R::WaitsForLock { .. } => say!(lang, "{who} make{s} {t} wait.", "{who} 让 {t} 等待。"),
+        R::VotesYes { .. } => say!(lang, "{who} can vote yes on {t}.", "{who} 可以对 {t} 投赞成票。"),
+        R::PreCommits { .. } => say!(lang, "{who} may pre-commit {t}.", "{who} 可以预提交 {t}。"),
+        R::SomeCommittable { committable, up, .. } if committable < up => {
+            say!(lang, "{who} must pre-commit {t} at the others.", "{who} 必须让其余银行也预提交 {t}。")
         }
-        Reason::WaitsForLock { transaction, holder, .. } => {
-            say!(lang, "{transaction} waits for {holder}.", "{transaction} 等待 {holder}。")
+        R::DecidesCommit { .. }
+        | R::DecidesOnMajority { .. }
+        | R::CommitsReadOnly { .. }
+        | R::CommitsAfterPreCommit { .. }
+        | R::SomeCommittable { .. }
+        | R::DecidesAlone { outcome: Outcome::Commit, .. } => {
+            say!(lang, "{who} decide{s} to commit {t}.", "{who} 决定提交 {t}。")
         }
-        Reason::VotesYes { .. } => {
-            say!(lang, "{who} prepare{s} to commit.", "{who} 做好提交准备。")
+        R::VotesNo { .. }
+        | R::DecidesAbort { .. }
+        | R::GivesWorkUp { .. }
+        | R::AbortsUnvoted { .. }
+        | R::AbortsUnvotedWhenAsked { .. }
+        | R::AllUncertain { .. }
+        | R::TotalFailure { .. }
+        | R::DecidesAlone { outcome: Outcome::Abort, .. } => {
+            say!(lang, "{who} abort{s} {t}.", "{who} 中止 {t}。")
         }
-        Reason::PreCommits { .. } => say!(lang, "{who} may now pre-commit.", "{who} 可以预提交了。"),
-        Reason::VotesNo { why: NoVote::Overdrawn, .. } => {
-            say!(lang, "{who} find{s} insufficient funds.", "{who} 发现余额不足。")
+        R::BreaksDeadlock { .. } => {
+            say!(lang, "{who} abort{s} the youngest, {t}.", "{who} 中止最晚开始的 {t}。")
         }
-        Reason::VotesNo { .. } => {
-            say!(lang, "{who} cannot commit.", "{who} 无法提交。")
+        R::LearnsDecision { outcome: Outcome::Commit, .. } => {
+            say!(lang, "{who} commit{s} {t}.", "{who} 提交 {t}。")
         }
-        Reason::DecidesCommit { .. } | Reason::CommitsAfterPreCommit { silent: 0, .. } => {
-            say!(lang, "{who} decide{s} to commit.", "{who} 决定提交。")
+        R::LearnsDecision { outcome: Outcome::Abort, .. } | R::UndoesLoser { .. } => {
+            say!(lang, "{who} roll{s} back {t}.", "{who} 回滚 {t}。")
         }
-        Reason::CommitsAfterPreCommit { .. } => {
-            say!(lang, "Taking silence for a crash, {who} will commit.", "{who} 把无响应当作崩溃，决定提交。")
+        R::Presumes { outcome: Outcome::Abort, .. } => {
+            say!(lang, "{who} presume{s} that {t} aborted.", "{who} 推定 {t} 已中止。")
         }
-        Reason::LearnsDecision { outcome: Outcome::Commit, .. } => {
-            say!(lang, "{who} commit{s}.", "{who} 提交。")
+        R::Presumes { outcome: Outcome::Commit, .. } => {
+            say!(lang, "{who} presume{s} that {t} committed.", "{who} 推定 {t} 已提交。")
         }
-        Reason::LearnsDecision { outcome: Outcome::Abort, .. } => {
-            say!(lang, "{who} roll{s} back.", "{who} 回滚。")
+        R::TellsDecision { outcome: Outcome::Abort, .. } => {
+            say!(lang, "{who} send{s} the decision to abort {t}.", "{who} 发出中止 {t} 的决定。")
         }
-        Reason::Presumes { outcome: Outcome::Abort, .. } => {
-            say!(lang, "No record means abort.", "没有记录，按中止处理。")
+        R::TellsDecision { outcome: Outcome::Commit, .. } => {
+            say!(lang, "{who} send{s} the decision to commit {t}.", "{who} 发出提交 {t} 的决定。")
         }
-        Reason::Presumes { outcome: Outcome::Commit, .. } => {
-            say!(lang, "No record means commit.", "没有记录，按提交处理。")
+        R::TakesPart { incarnation: 2.., in_doubt: 1.. } => {
+            say!(lang, "{who} {is} in doubt.", "{who} 处于不确定状态。")
         }
-        Reason::DecidesAbort { cause: AbortCause::VotedNo { .. }, .. } => {
-            say!(lang, "One “no” means abort.", "一票反对即中止。")
-        }
-        Reason::DecidesAbort { .. } | Reason::GivesWorkUp { .. } => {
-            say!(lang, "{who} decide{s} to abort.", "{who} 决定中止。")
-        }
-        Reason::TellsDecision { outcome: Outcome::Abort, .. } => {
-            say!(lang, "{who} announce{s} the abort.", "{who} 通知中止。")
-        }
-        Reason::BreaksDeadlock { transaction, .. } => {
-            say!(lang, "Aborting {transaction} breaks the deadlock.", "中止 {transaction} 以解除死锁。")
-        }
-        Reason::SomeCommittable { .. } => {
-            say!(lang, "A pre-commit means commit.", "发现了预提交，应当提交。")
-        }
-        Reason::TotalFailure { .. } => {
-            say!(lang, "All are back, and none decided.", "节点都已恢复，且都未做决定。")
-        }
-        Reason::TakesPart { incarnation: 2.., .. } => {
+        R::TakesPart { incarnation: 2.., .. } => {
             say!(lang, "{who} recover{s} from the log.", "{who} 根据日志恢复。")
         }
-        Reason::Blocked { .. } => {
-            say!(lang, "Only the coordinator decides.", "只有协调者能做出决定。")
+        R::Blocked { .. } => {
+            say!(lang, "{who} {is} blocked in {t}.", "{who} 在 {t} 中被阻塞。")
         }
-        Reason::TakesOver { .. } => {
-            say!(lang, "{who} become{s} backup coordinator.", "{who} 作为备份协调者接管。")
+        R::Acknowledges { .. } => {
+            say!(lang, "{who} acknowledge{s} the outcome of {t}.", "{who} 确认 {t} 的结果。")
         }
-        Reason::AllUncertain { .. } => {
-            say!(lang, "Without a pre-commit, {who} abort{s}.", "没有预提交，{who} 中止。")
+        R::Forgets { .. } => say!(lang, "{who} forget{s} {t}.", "{who} 清除 {t} 的状态。"),
+        R::Contradiction { .. } => {
+            say!(lang, "{who} find{s} that {t} both committed and aborted.", "{who} 发现 {t} 既提交又中止。")
+        }
+        R::TakesOver { .. } => {
+            say!(lang, "{who} become{s} backup coordinator of {t}.", "{who} 作为备份协调者接管 {t}。")
         }
         _ => return None,
     })

@@ -4,6 +4,7 @@
 //! a node follows.
 
 mod beats;
+mod because;
 mod broken_reasons;
 mod causes;
 mod commands;
@@ -32,13 +33,14 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Outline, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Form, Names};
 use lamplight_scene::picture::Picture;
-use lamplight_scene::playback::{Cue, Parties};
+use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
+use lamplight_sim::step::Body;
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
@@ -316,11 +318,23 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
-        beats::cue(message, from, to, lang)
+        Some(beats::cue(message, from, to, lang))
     }
 
     fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
         beats::outcome(why, who, lang)
+    }
+
+    fn because(decision: &Decision<'_, Self>) -> Option<Because> {
+        because::of(decision)
+    }
+
+    fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+        match body {
+            Body::Request { command, .. } => Some(beats::request(command, from, to, lang)),
+            Body::Answer { answer, .. } => beats::response(answer, from, to, lang),
+            Body::Peer(_) => None,
+        }
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {
@@ -341,6 +355,10 @@ impl<V: Staged> Portray for Node<V> {
 
     fn role_name(node: NodeId, _: &Self::Options, lang: Lang) -> Option<String> {
         Some(roles::name(node, lang))
+    }
+
+    fn role_form(node: NodeId, _: u16, _: &Self::Options, lang: Lang) -> Form {
+        roles::form(node, lang)
     }
 
     fn face(kind: u8) -> Face {

@@ -1,14 +1,23 @@
 //! What the machines of 2PC and 3PC are called.
 
 use lamplight_protocol::{NodeId, RuleSet};
-use lamplight_scene::lang::Language;
-use lamplight_scene::names::Names;
-use lamplight_scene::{Lang, say};
+use lamplight_scene::names::{Form, Names, with_article};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::Address;
 
 use crate::protocol::COORDINATOR;
 
 pub(super) fn name(node: NodeId, lang: Lang) -> String {
     if node == COORDINATOR { say!(lang, "coordinator", "协调者") } else { bank(node, lang) }
+}
+
+/// The grammar of [`name`].
+pub(super) fn form(node: NodeId, lang: Lang) -> Form {
+    if node == COORDINATOR {
+        Form::Definite
+    } else {
+        Form::Member { many: word!(lang, "banks", "家银行") }
+    }
 }
 
 /// n2 is bank A. Banks after Z go by their address.
@@ -40,10 +49,7 @@ impl Names for InSentence<'_> {
     }
 
     fn of(&self, node: NodeId) -> String {
-        let (given, lang) = (self.0.of(node), self.lang());
-        let needs_article =
-            lang.language == Language::En && node == COORDINATOR && self.0.role(node).is_some();
-        if needs_article { format!("the {given}") } else { given }
+        with_article(Address::Node(node), self.0)
     }
 
     fn broken_rules(&self) -> RuleSet {

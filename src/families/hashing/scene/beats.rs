@@ -1,13 +1,28 @@
 //! The short sentences of playback.
 
+use lamplight_scene::key_value::{is_quotable, value_cue};
 use lamplight_scene::playback::{Cue, Parties};
-use lamplight_scene::{Lang, say};
+use lamplight_scene::{Lang, say, word};
+use lamplight_sim::step::Body;
 
-use crate::protocol::store::{Message, Reason};
+use crate::protocol::store::{Answer, Command, Dynamo, Message, Reason};
 
-pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
+    let cue = Cue::new(action(message, from, to, lang));
+    let name = match message {
+        Message::ForwardAnswer { .. } => word!(lang, "Result", "结果"),
+        Message::ReadAnswer { .. } => word!(lang, "Read reply", "读响应"),
+        Message::WriteAnswer { .. } => word!(lang, "Write reply", "写响应"),
+        Message::OfferAnswer { .. } => word!(lang, "Offer reply", "询问响应"),
+        Message::HandoffAnswer { .. } => word!(lang, "Handoff reply", "移交响应"),
+        _ => return cue,
+    };
+    cue.name(name)
+}
+
+fn action(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> String {
     let s = from.s();
-    Some(Cue::new(match message {
+    match message {
         Message::Forward { .. } => {
             say!(lang, "{from} forward{s} the request to {to}.", "{from} 把请求转发给 {to}。")
         }
@@ -29,7 +44,10 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
             say!(lang, "{from} acknowledge{s} the handoff.", "{from} 确认移交。")
         }
         Message::Fetch { .. } => {
-            say!(lang, "{from} ask{s} {to} for copies of keys.", "{from} 向 {to} 拉取键的副本。")
+            say!(lang, "{from} ask{s} {to} for copies of keys.", "{from} 从 {to} 拉取数据副本。")
+        }
+        Message::Range { items, .. } if items.is_empty() => {
+            say!(lang, "{from} send{s} {to} no keys.", "{from} 没有键要发给 {to}。")
         }
         Message::Range { .. } => {
             say!(lang, "{from} send{s} copies to {to}.", "{from} 向 {to} 发送一批副本。")
@@ -40,35 +58,48 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::Gossip { .. } => {
             say!(lang, "{from} gossip{s} membership.", "{from} 传播成员列表。")
         }
-        Message::Leaves { .. } => return None,
-    }))
+        Message::Leaves { .. } => {
+            say!(lang, "{from} send{s} {to} the ranges that differ.", "{from} 向 {to} 发送不一致的区间。")
+        }
+    }
+}
+
+pub(super) fn client_cue(body: &Body<Dynamo>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+    let s = from.s();
+    match body {
+        Body::Request {
+            command: Command::Put { key, value, .. } | Command::Update { key, value }, ..
+        } if is_quotable(key) && !is_quotable(value) => Some(say!(
+            lang,
+            "{from} send{s} a write of key {key} to {to}.",
+            "{from} 向 {to} 发送对键 {key} 的写入。"
+        )),
+        Body::Answer { answer: Answer::Versions { siblings }, .. }
+            if !siblings.is_empty() && !siblings.are_deleted() =>
+        {
+            Some(value_cue(&siblings.iter().map(super::version_text).collect::<Vec<_>>(), from, to, lang))
+        }
+        _ => None,
+    }
 }
 
 pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
     Some(match why {
-        Reason::Coordinates { .. } => say!(lang, "{who} coordinate{s} it.", "{who} 负责协调。"),
-        Reason::KeepsHint { owner, .. } => {
-            say!(lang, "{who} keep{s} {owner}'s copy.", "{who} 替 {owner} 暂存。")
+        Reason::Coordinates { .. } => {
+            say!(lang, "{who} coordinate{s} the request.", "{who} 负责协调该请求。")
         }
-        Reason::ReadAnswered { have, needed, .. } | Reason::WriteAcknowledged { have, needed }
-            if have >= needed =>
-        {
-            say!(lang, "{who} {} a quorum.", "{who} 达到法定人数。{:.0}", who.either("has", "have"))
+        Reason::KeepsHint { .. } => {
+            say!(lang, "{who} hold{s} the write for it as a hint.", "{who} 代为暂存写入。")
         }
-        Reason::ReadAnswered { have, needed, .. } | Reason::WriteAcknowledged { have, needed } => {
-            say!(
-                lang,
-                "{who} count{s} {have} of {needed} needed.",
-                "{who} 收到 {have} 个响应，需要 {needed} 个。"
-            )
+        Reason::ReadAnswered { .. } => say!(lang, "{who} complete{s} the read.", "{who} 完成读取。"),
+        Reason::WriteAcknowledged { .. } => say!(lang, "{who} complete{s} the write.", "{who} 完成写入。"),
+        Reason::ReadBeforeWrite { .. } => say!(lang, "{who} start{s} the write.", "{who} 开始写入。"),
+        Reason::TooFewReplicas { .. } => say!(lang, "{who} fail{s} the request.", "{who} 判定请求失败。"),
+        Reason::NewVersion { siblings: siblings @ 2.., .. } => {
+            say!(lang, "{who} count{s} {siblings} siblings.", "{who} 得到 {siblings} 个并发版本。")
         }
-        Reason::ReadBeforeWrite { .. } => {
-            say!(lang, "{who} start{s} the write.", "{who} 读取完毕，开始写入。")
-        }
-        Reason::ReadRepair { to, .. } => {
-            say!(lang, "{who} find{s} {to} stale.", "{who} 发现 {to} 的数据已过时。")
-        }
+        Reason::ReadRepair { .. } => say!(lang, "{who} start{s} a read repair.", "{who} 发起读修复。"),
         Reason::FoundSilent { node } => say!(lang, "{who} suspect{s} {node}.", "{who} 怀疑 {node} 已宕机。"),
         Reason::Joined { .. } => say!(lang, "{who} join{s} the cluster.", "{who} 加入集群。"),
         Reason::Left { .. } => say!(lang, "{who} leave{s} the cluster.", "{who} 离开集群。"),
@@ -80,7 +111,7 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
         Reason::Filled { .. } | Reason::Refilled { .. } => {
             say!(lang, "{who} complete{s} the transfer.", "{who} 已补齐数据。")
         }
-        Reason::HintDelivered { .. } => say!(lang, "{who} delete{s} the hint.", "{who} 删除提示。"),
+        Reason::HintDelivered { .. } => say!(lang, "{who} delete{s} the hint.", "{who} 删除暂存的数据。"),
         Reason::Dropped { .. } => say!(lang, "{who} delete{s} surplus copies.", "{who} 删除多余的副本。"),
         Reason::TreesAgree { .. } => say!(lang, "The hashes match.", "哈希一致。"),
         Reason::TreesDiffer { .. } => say!(lang, "Some hashes differ.", "部分哈希不一致。"),

@@ -1,6 +1,7 @@
 //! The store of consistent hashing, drawn and told.
 
 mod beats;
+mod because;
 mod broken_reasons;
 mod circle;
 pub mod comparison;
@@ -29,12 +30,13 @@ use lamplight_scene::model::{Field, Inspection, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
-use lamplight_scene::playback::{Cue, Parties};
+use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
+use lamplight_sim::step::Body;
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
@@ -149,11 +151,19 @@ impl Portray for Dynamo {
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
-        beats::cue(message, from, to, lang)
+        Some(beats::cue(message, from, to, lang))
     }
 
     fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
         beats::outcome(why, who, lang)
+    }
+
+    fn because(decision: &Decision<'_, Self>) -> Option<Because> {
+        because::of(decision)
+    }
+
+    fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+        beats::client_cue(body, from, to, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

@@ -1,8 +1,8 @@
 //! What the machines are called.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::names::Names;
-use lamplight_scene::{Lang, say};
+use lamplight_scene::names::{Form, Names};
+use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::{Options, Service};
 
@@ -17,6 +17,15 @@ pub(super) fn name(node: NodeId, options: &Options, lang: Lang) -> String {
         None => worker(node, lang),
         Some(0) => say!(lang, "storage", "存储节点"),
         Some(number) => format!("{product} {number}"),
+    }
+}
+
+/// The grammar of [`name`].
+pub(super) fn form(node: NodeId, options: &Options, lang: Lang) -> Form {
+    match node.0.checked_sub(options.storage().0) {
+        None => Form::Member { many: word!(lang, "workers", "个工作节点") },
+        Some(0) => Form::Definite,
+        Some(_) => Form::Member { many: word!(lang, "servers", "台服务器") },
     }
 }
 

@@ -19,7 +19,7 @@ use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Form, Names};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -178,6 +178,10 @@ impl Portray for Monitoring {
 
     fn role_name(node: NodeId, _: &Options, lang: Lang) -> Option<String> {
         Some(roles::name(node, lang))
+    }
+
+    fn role_form(node: NodeId, _: u16, _: &Options, lang: Lang) -> Form {
+        roles::form(node, lang)
     }
 
     fn face(kind: u8) -> Face {

@@ -1,5 +1,6 @@
 //! Both kinds of Paxos, drawn and told.
 
+mod because;
 mod broken_rules;
 pub mod multi;
 mod picture;

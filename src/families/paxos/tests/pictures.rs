@@ -111,5 +111,8 @@ fn the_winning_promises_and_their_report_stay_in_both_layouts() {
 #[test]
 fn playback_tells_a_decisive_loss_and_no_redirect() {
     let captions = lamplight_testkit::playback::captions::<MultiPaxos>("multi-paxos/gap");
-    assert!(captions.contains("4 messages are lost") && !captions.contains("Only a leader"), "{captions}");
+    assert!(
+        captions.contains("Cut links stop 4 messages") && !captions.contains("rejects the request"),
+        "{captions}"
+    );
 }

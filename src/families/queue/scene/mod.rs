@@ -16,7 +16,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Names, Roles};
+use lamplight_scene::names::{Form, Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -221,6 +221,10 @@ impl Portray for Queue {
 
     fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
         Some(roles::name(node, options, lang))
+    }
+
+    fn role_form(node: NodeId, _: u16, options: &Options, lang: Lang) -> Form {
+        roles::form(node, options, lang)
     }
 
     fn face(kind: u8) -> Face {

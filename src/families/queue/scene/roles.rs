@@ -1,7 +1,7 @@
 //! What the machines are called.
 
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Form, Names};
 use lamplight_scene::{Lang, word};
 
 use crate::protocol::Options;
@@ -20,6 +20,21 @@ pub(super) fn name(node: NodeId, options: &Options, lang: Lang) -> String {
         (word!(lang, "controller", "控制器"), first_controller, node.0 > first_controller)
     };
     if is_numbered { format!("{role} {}", u32::from(node.0 - first) + 1) } else { role.to_owned() }
+}
+
+/// The grammar of [`name`].
+pub(super) fn form(node: NodeId, options: &Options, lang: Lang) -> Form {
+    let (producers, first_controller) = (options.producer_nodes(), options.first_controller());
+    let (many, is_numbered) = if node.0 < options.brokers {
+        (word!(lang, "brokers", "个 broker"), true)
+    } else if producers.contains(&node.0) {
+        (word!(lang, "producers", "个生产者"), options.producers > 1)
+    } else if node.0 < first_controller {
+        (word!(lang, "consumers", "个消费者"), options.consumers > 1)
+    } else {
+        (word!(lang, "controllers", "个控制器"), node.0 > first_controller)
+    };
+    if is_numbered { Form::Member { many } } else { Form::Definite }
 }
 
 /// Brokers are the first nodes, so their names do not depend on the options.

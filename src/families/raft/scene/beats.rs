@@ -3,12 +3,24 @@
 use lamplight_protocol::key_value::Store;
 use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, key_value, say, word};
 
 use crate::group::message::AppendResult::{Matched, OldTerm, Rejected};
-use crate::group::{BaseReason, ChangeStep, Message, MessageOf, Reason};
+use crate::group::{BaseReason, ChangeStep, LogPayload, Message, MessageOf, PayloadRef, Reason};
 
 pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+    let request = match message {
+        MessageOf::PreVoteResponse { .. } => "PreVote",
+        MessageOf::RequestVoteResponse { .. } => "RequestVote",
+        MessageOf::AppendEntriesResponse { .. } => "AppendEntries",
+        MessageOf::InstallSnapshotResponse { .. } => "InstallSnapshot",
+        MessageOf::ReadIndexResponse { .. } => "ReadIndex",
+        _ => return unnamed_cue(message, from, to, lang),
+    };
+    Some(unnamed_cue(message, from, to, lang)?.name(say!(lang, "{request} reply", "{request} 响应")))
+}
+
+fn unnamed_cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
     let gist = super::picture::gist(message, lang);
     let yes = word!(lang, "yes", "同意");
@@ -49,8 +61,18 @@ pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: 
         MessageOf::AppendEntries(append) if append.entries.is_empty() => {
             Cue::new(say!(lang, "{from} send{s} a heartbeat to {to}.", "{from} 向 {to} 发送心跳。")).face("")
         }
-        MessageOf::AppendEntries(_) => {
-            Cue::new(say!(lang, "{from} send{s} {gist} to {to}.", "{from} 向 {to} 发送{gist}。"))
+        MessageOf::AppendEntries(append) => {
+            // Without its content, the entry would seem to be that of the last request that was told.
+            let content = match append.entries.as_slice() {
+                [entry] => content(entry.payload.view(), lang),
+                _ => None,
+            };
+            let content = content.map(|it| say!(lang, " ({it})", "（{it}）")).unwrap_or_default();
+            Cue::new(say!(
+                lang,
+                "{from} send{s} {gist}{content} to {to}.",
+                "{from} 向 {to} 发送{gist}{content}。"
+            ))
         }
         MessageOf::AppendEntriesResponse { result: Matched { match_index: index @ 1.. }, .. } => {
             Cue::new(say!(lang, "{from} acknowledge{s} entry {index}.", "{from} 确认已有条目 {index}。"))
@@ -59,7 +81,7 @@ pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: 
         }
         MessageOf::AppendEntriesResponse { result: OldTerm, .. } => Cue::new(say!(
             lang,
-            "{from} report{s} a later term to {to}.",
+            "{from} report{s} a higher term to {to}.",
             "{from} 告知 {to} 已有更高的任期。"
         ))
         .tone(Tone::Plain),
@@ -70,6 +92,20 @@ pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: 
         MessageOf::InstallSnapshot(_) => {
             Cue::new(say!(lang, "{from} send{s} a snapshot chunk to {to}.", "{from} 向 {to} 发送快照分块。"))
         }
+        MessageOf::InstallSnapshotResponse { .. } => {
+            Cue::new(say!(lang, "{from} respond{s} to the snapshot chunk.", "{from} 响应快照分块。"))
+        }
+        MessageOf::ReadIndex { .. } => {
+            Cue::new(say!(lang, "{from} ask{s} {to} for a read index.", "{from} 向 {to} 请求读索引。"))
+        }
+        MessageOf::ReadIndexResponse { read_index: Some(index), .. } => Cue::new(say!(
+            lang,
+            "{from} give{s} {to} read index {index}.",
+            "{from} 向 {to} 返回读索引 {index}。"
+        )),
+        MessageOf::ReadIndexResponse { .. } => {
+            Cue::new(say!(lang, "{from} refuse{s} {to} a read index.", "{from} 拒绝向 {to} 提供读索引。"))
+        }
         MessageOf::TimeoutNow { .. } => {
             Cue::new(say!(lang, "{from} tell{s} {to} to start an election.", "{from} 让 {to} 立即发起选举。"))
         }
@@ -77,96 +113,101 @@ pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: 
     })
 }
 
+fn content(payload: PayloadRef<'_, Store>, lang: Lang) -> Option<String> {
+    match payload {
+        PayloadRef::NoOp => Some(say!(lang, "a no-op", "空操作")),
+        PayloadRef::Command(_, command) => Some(key_value::command_phrase(command, lang)),
+        _ => None,
+    }
+}
+
 pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
     Some(match why {
         Reason::Base(why) => return base_outcome(why, who, lang),
-        Reason::LeaseRead { remaining_us: 0, .. } => {
-            say!(lang, "{who} trust{s} an expired lease.", "{who} 凭过期的租约直接读取。")
+        Reason::JointElected { term, .. } => {
+            say!(lang, "{who} win{s} term {term}.", "{who} 在任期 {term} 当选。")
         }
-        Reason::LeaseRead { .. } => say!(lang, "{who} trust{s} the lease.", "{who} 凭租约直接读取。"),
-        Reason::IgnoredNonVoter { .. } => {
-            say!(lang, "{who} ignore{s} the non-voter.", "{who} 不理会非投票成员。")
+        Reason::JointCommitted { index, .. } => {
+            say!(lang, "{who} commit{s} entry {index}.", "{who} 提交条目 {index}。")
         }
-        Reason::ConfigurationAppended { step: ChangeStep::Direct, .. } => {
-            say!(lang, "{who} skip{s} joint consensus.", "{who} 跳过联合共识，直接更换投票成员。")
+        Reason::LeaseRead { .. } | Reason::FollowerRead { .. } => {
+            say!(lang, "{who} serve{s} the read locally.", "{who} 直接从本地读取。")
         }
+        Reason::IgnoredNonVoter { .. } => say!(lang, "{who} ignore{s} the request.", "{who} 不理会该请求。"),
+        Reason::ChangeAccepted { .. } => {
+            say!(lang, "{who} accept{s} the membership change.", "{who} 接受成员变更。")
+        }
+        Reason::ConfigurationAppended { step, .. } => match step {
+            ChangeStep::Learners => {
+                say!(lang, "{who} change{s} only the learners.", "{who} 变更学习者名单。")
+            }
+            ChangeStep::Joint => say!(lang, "{who} append{s} a joint configuration.", "{who} 追加联合配置。"),
+            ChangeStep::Final => say!(lang, "{who} append{s} the new configuration.", "{who} 追加新配置。"),
+            ChangeStep::Direct => {
+                say!(lang, "{who} change{s} all voters at once.", "{who} 一次性更换投票成员。")
+            }
+        },
+        Reason::ConfigurationCommitted { .. } => {
+            say!(lang, "{who} commit{s} the configuration.", "{who} 提交该配置。")
+        }
+        Reason::RemovedLeaderStepsDown { .. } => say!(lang, "{who} step{s} down.", "{who} 不再担任领导者。"),
         _ => return None,
     })
 }
 
 fn base_outcome(why: &BaseReason, who: &Parties, lang: Lang) -> Option<String> {
+    use BaseReason as R;
     let s = who.s();
     Some(match why {
-        BaseReason::ElectionTimedOut { .. } => {
-            say!(lang, "{who} time{s} out.", "{who} 等待超时。")
-        }
-        BaseReason::AsksForPreVote { .. } => {
+        R::ElectionTimedOut { .. } | R::AsksForPreVote { .. } => {
             say!(lang, "{who} start{s} a pre-vote.", "{who} 发起预投票。")
         }
-        BaseReason::StandsForElection { term } => {
+        R::StandsForElection { term } => {
             say!(lang, "{who} campaign{s} in term {term}.", "{who} 在任期 {term} 发起选举。")
         }
         // After the first term, the new entry could be mistaken for a request to the previous leader.
-        BaseReason::BecameLeader { term: term @ 2.., .. } => say!(
+        R::BecameLeader { term: term @ 2.., .. } => say!(
             lang,
             "{who} win{s} term {term}, appending a no-op.",
-            "{who} 在任期 {term} 当选，追加空操作。"
+            "{who} 在任期 {term} 当选，并追加空操作。"
         ),
-        BaseReason::BecameLeader { term, .. } => {
-            say!(lang, "{who} win{s} term {term}.", "{who} 赢得任期 {term} 的选举。")
-        }
-        BaseReason::ElectionLost { .. } => {
-            say!(lang, "{who} cannot win.", "{who} 无法当选。")
-        }
-        BaseReason::SteppedDown { .. } => {
+        R::BecameLeader { term, .. } => say!(lang, "{who} win{s} term {term}.", "{who} 在任期 {term} 当选。"),
+        R::ElectionLost { .. } => say!(lang, "{who} cannot win a majority.", "{who} 无法获得多数票。"),
+        R::SteppedDown { .. } | R::LostQuorum { .. } => {
             say!(lang, "{who} step{s} down.", "{who} 不再担任领导者。")
         }
-        BaseReason::LostQuorum { .. } => {
-            say!(
-                lang,
-                "{who} hear{s} from no majority, and step{s} down.",
-                "{who} 联系不上多数节点，不再担任领导者。"
-            )
+        R::RefusedVotedAlready { candidate, .. }
+        | R::RefusedOldTerm { candidate, .. }
+        | R::RefusedOlderLastTerm { candidate, .. }
+        | R::RefusedShorterLog { candidate, .. } => {
+            say!(lang, "{who} reject{s} {candidate}.", "{who} 拒绝 {candidate}。")
         }
-        BaseReason::RefusedVotedAlready { .. } => {
-            say!(lang, "{who} already voted.", "{who} 已经投过票。")
+        R::IgnoredLeaderAlive { candidate, .. } => {
+            say!(lang, "{who} ignore{s} {candidate}.", "{who} 不理会 {candidate}。")
         }
-        BaseReason::RefusedOlderLastTerm { .. } | BaseReason::RefusedShorterLog { .. } => {
-            say!(lang, "{who} hold{s} a newer log.", "{who} 的日志较新。")
-        }
-        BaseReason::IgnoredLeaderAlive { leader, .. } => {
-            say!(lang, "{who} stay{s} with {leader}.", "{who} 仍认 {leader} 为领导者。")
-        }
-        BaseReason::AppendedForClient { index, .. } => {
+        R::AppendedForClient { index, .. } => {
             say!(lang, "{who} append{s} entry {index}.", "{who} 追加条目 {index}。")
         }
-        BaseReason::RemovedConflict { index, .. } => {
+        R::AnsweredFromSession { .. } => {
+            say!(lang, "{who} reuse{s} the stored result.", "{who} 直接返回保存的结果。")
+        }
+        R::RemovedConflict { index, .. } => {
             say!(lang, "{who} delete{s} conflicting entry {index}.", "{who} 删除冲突的条目 {index}。")
         }
-        BaseReason::Committed { index, .. } => {
+        R::Committed { index, .. } => {
             say!(lang, "{who} commit{s} entry {index}.", "{who} 提交条目 {index}。")
         }
-        BaseReason::NotCommittedByCounting { index, .. } => {
-            say!(
-                lang,
-                "Entry {index} is too old to commit by counting.",
-                "条目 {index} 属于旧任期，不能按副本数提交。"
-            )
+        R::NotCommittedByCounting { .. } => {
+            say!(lang, "{who} cannot commit by counting copies.", "{who} 不能按副本数提交。")
         }
-        BaseReason::ReadConfirmed { round: 0, .. } => {
-            say!(lang, "{who} skip{s} the leadership check.", "{who} 未确认领导权就读取。")
-        }
-        BaseReason::TransferBegins { to, .. } => {
+        R::ReadConfirmed { round: 0, .. } => say!(lang, "{who} serve{s} the read.", "{who} 执行读取。"),
+        R::TransferBegins { to, .. } => {
             say!(lang, "{who} start{s} handing leadership to {to}.", "{who} 开始向 {to} 移交领导权。")
         }
-        BaseReason::ToldToTimeOutNow { .. } => say!(lang, "{who} campaign{s} at once.", "{who} 随即参选。"),
-        BaseReason::OnlyLeaderServes { .. } => {
-            say!(lang, "Only a leader serves clients.", "只有领导者处理请求。")
-        }
-        BaseReason::InstalledSnapshot { .. } => {
-            say!(lang, "{who} install{s} the snapshot.", "{who} 安装快照。")
-        }
+        R::ToldToTimeOutNow { .. } => say!(lang, "{who} campaign{s} at once.", "{who} 随即参选。"),
+        R::OnlyLeaderServes { .. } => say!(lang, "{who} reject{s} the request.", "{who} 拒绝该请求。"),
+        R::InstalledSnapshot { .. } => say!(lang, "{who} install{s} the snapshot.", "{who} 安装快照。"),
         _ => return None,
     })
 }

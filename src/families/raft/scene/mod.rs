@@ -1,6 +1,7 @@
 //! Raft, drawn and told.
 
 mod beats;
+mod because;
 mod broken_reasons;
 mod facts;
 mod followers;
@@ -22,6 +23,7 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::circle::Circle;
+use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::Prompt;
@@ -31,11 +33,12 @@ use lamplight_scene::names::Names;
 use lamplight_scene::option_group::OptionGroup;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::traffic::TokenLabel;
-use lamplight_scene::playback::{Cue, Parties};
+use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
+use lamplight_scene::telling::leading_effect;
 use lamplight_scene::{Lang, Topic, key_value};
 use lamplight_scene::{meaning, say, word};
 use lamplight_sim::step::Body;
@@ -46,8 +49,8 @@ use self::headline::ServerHeadline;
 use crate::group::log::EntryOf;
 use crate::group::server::Answer;
 use crate::group::{
-    DiskLoss, Group, LogPayload, MESSAGE_KINDS, Membership, Message, Operation, Options, PayloadRef, Reason,
-    Record, RecordOf, Role, Server, Timer, Unavailable,
+    BaseReason, DiskLoss, Group, LogPayload, MESSAGE_KINDS, Membership, Message, Operation, Options,
+    PayloadRef, Reason, Record, RecordOf, Role, Server, Timer, Unavailable,
 };
 
 /// How many cells of a log are drawn beside its node.
@@ -175,6 +178,20 @@ impl Portray for Server {
         beats::outcome(why, who, lang)
     }
 
+    fn because(decision: &Decision<'_, Self>) -> Option<Because> {
+        because::of(decision)
+    }
+
+    fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+        match body {
+            Body::Request { command, .. } => key_value::request_cue(command, from, to, lang),
+            Body::Answer { answer: Answer::Done(outcome), .. } => {
+                key_value::response_cue(outcome, from, to, lang)
+            }
+            _ => None,
+        }
+    }
+
     fn message_gist(message: &Message<Store>, lang: Lang) -> String {
         picture::gist(message, lang)
     }
@@ -260,6 +277,19 @@ impl Portray for Server {
             .unwrap_or_else(|| Self::reason_text(why, node, lang))
     }
 
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        // The reason has the timeout that was set, which has not elapsed if the timer was fired.
+        let Reason::Base(BaseReason::ElectionTimedOut { .. }) = leading_effect(&detail.effects)?.why else {
+            return None;
+        };
+        let node = names.party(detail.party.filter(|_| detail.chosen)?);
+        Some(say!(
+            names.lang(),
+            "{node}'s election timer is fired, so it sends PreVote.",
+            "{node} 的选举定时器被触发，于是它发送 PreVote。"
+        ))
+    }
+
     fn broken_rules(options: &Options) -> RuleSet {
         options.broken_rules()
     }
@@ -328,7 +358,6 @@ impl Portray for Server {
     }
 
     fn refuses_operation(why: &Reason) -> bool {
-        use crate::group::BaseReason;
         matches!(
             why,
             Reason::ChangeRefused { .. }

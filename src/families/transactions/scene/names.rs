@@ -2,6 +2,7 @@
 
 use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::lang::plural;
+use lamplight_scene::names::Form;
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::{GroupId, Key, Options, ShardId, Slots, Timestamp, Transactions, WriteSkew};
@@ -17,6 +18,14 @@ pub(super) fn node(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> S
         GroupId::Shard(id) => {
             format!("{}{}", shard(id, lang), ('a'..='z').nth(position.into()).unwrap_or('?'))
         }
+    }
+}
+
+/// The grammar of [`node`].
+pub(super) fn form(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Form {
+    match options.group_of(node, nodes) {
+        None => Form::Member { many: word!(lang, "gateways", "个网关") },
+        Some(_) => Form::Member { many: word!(lang, "replicas", "个副本") },
     }
 }
 

@@ -18,7 +18,7 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Names, Roles};
+use lamplight_scene::names::{Form, Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -167,6 +167,10 @@ impl Portray for Zab {
     fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
         let number = u32::from(node.0.checked_sub(options.servers)?) + 1;
         Some(say!(lang, "app {number}", "应用 {number}"))
+    }
+
+    fn role_form(_: NodeId, _: u16, _: &Options, lang: Lang) -> Form {
+        Form::Member { many: word!(lang, "apps", "个应用") }
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {

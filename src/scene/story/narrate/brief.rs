@@ -4,12 +4,16 @@ use super::Narrator;
 use crate::detail::Detail;
 use crate::names::{self, Names};
 use crate::playback::Parties;
+use crate::playback::because::Grounds;
 use crate::protocol::EffectBody;
 use crate::sim::{Address, Happening, Intervention};
 use crate::story::log::Record;
 use crate::story::passages::first_sentence;
 use crate::story::select::{Need, Selection};
 use crate::{Portray, say, telling};
+
+/// A lighter step is routine, and a story leaves its reason out.
+const DECISION_WEIGHT: u8 = 8;
 
 impl<P: Portray> Narrator<'_, P> {
     /// `None` for a step that needs its full sentence.
@@ -44,9 +48,17 @@ impl<P: Portray> Narrator<'_, P> {
                     });
                     Some(P::cue(message, &who, &Parties::new(receivers.collect(), names), lang)?.action)
                 };
-                // A caption is worded to be true with any rule broken, so it would hide the mistake. It also leaves
+                let breaks_rule = record.broken.iter().next().is_some();
+                let grounds =
+                    Grounds::new(detail.party, &detail.happening, &detail.effects, false, breaks_rule)?;
+                // An outcome is worded to be true with any rule broken, so it would hide the mistake. It also leaves
                 // a replica group's state to the stage, and the diagram does not show that.
-                let caption = P::outcome(&leading.why, &who, lang).or_else(cue);
+                let is_decision = P::reason_weight(&leading.why) >= DECISION_WEIGHT;
+                let caption = grounds
+                    .outcome(&who, names)
+                    .filter(|_| is_decision)
+                    .or_else(|| P::outcome(&leading.why, &who, lang))
+                    .or_else(cue);
                 caption
                     .filter(|_| !is_rule_step && self.log.group(Some(party)).is_none())
                     .or_else(|| Some(first_sentence(&self.sentence(record, detail, false)).into()))

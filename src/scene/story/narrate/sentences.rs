@@ -2,7 +2,6 @@
 
 use super::Narrator;
 use crate::detail::Detail;
-use crate::lang::time;
 use crate::names::{self, Names};
 use crate::protocol::{EffectBody, NodeId};
 use crate::sim::step::Loss;
@@ -140,25 +139,7 @@ impl<P: Portray> Narrator<'_, P> {
         let Some(event) = act.event() else { return telling::named_act::<P>(act, &self.names) };
         let lost = self.log.losses.iter().map(|(loss, _)| loss).find(|loss| loss.event == event);
         let message = self.message(event).or_else(|| lost.map(|it| self.bare(it.from, it.to, it.kind)));
-        names::sentence(&self.names, &|names| {
-            let lang = names.lang();
-            let what = match &message {
-                Some(StoryMessage { from, to, name, .. }) => {
-                    let (from, to) = (names.party(*from), names.party(*to));
-                    say!(lang, "The {name} from {from} to {to}", "{from} 发往 {to} 的 {name} ")
-                }
-                None => word!(lang, "A pending event", "一个待处理的事件").to_owned(),
-            };
-            match act {
-                Intervention::Drop { .. } => say!(lang, "{what} is lost.", "{what}丢失。"),
-                Intervention::Hold { .. } => say!(lang, "{what} is held back.", "{what}被扣留。"),
-                Intervention::Release { .. } => say!(lang, "{what} is released.", "{what}被放行。"),
-                Intervention::Duplicate { .. } => say!(lang, "{what} is duplicated.", "{what}被复制。"),
-                Intervention::Delay { by_us, .. } => {
-                    say!(lang, "{what} is delayed by {}.", "{what}被延迟 {}。", time(*by_us, lang))
-                }
-                _ => say!(lang, "{what} is lost.", "{what}丢失。"),
-            }
-        })
+        let message = message.as_ref().map(|StoryMessage { name, from, to, .. }| (name.as_str(), *from, *to));
+        telling::event_act::<P>(act, message, &self.names)
     }
 }

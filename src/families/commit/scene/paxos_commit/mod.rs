@@ -19,7 +19,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Form, Names};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray};
@@ -144,6 +144,10 @@ impl Portray for PaxosCommit {
 
     fn role_name_among(node: NodeId, nodes: u16, options: &PaxosCommitOptions, lang: Lang) -> Option<String> {
         Some(roles::name(node, nodes, options, lang))
+    }
+
+    fn role_form(node: NodeId, nodes: u16, options: &PaxosCommitOptions, lang: Lang) -> Form {
+        roles::form(node, nodes, options, lang)
     }
 
     fn face(kind: u8) -> Face {

@@ -1,8 +1,8 @@
 //! What the machines of Paxos Commit are called.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::names::Names;
-use lamplight_scene::{Lang, say};
+use lamplight_scene::names::{Form, Names};
+use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
 use crate::protocol::paxos_commit::{PaxosCommit, PaxosCommitOptions};
@@ -13,6 +13,14 @@ pub(super) fn name(node: NodeId, nodes: u16, options: &PaxosCommitOptions, lang:
     match options.acceptors(nodes).iter().position(|acceptor| acceptor == node) {
         Some(at) => say!(lang, "acceptor {}", "接受者 {}", at + 1),
         None => bank(node, lang),
+    }
+}
+
+/// The grammar of [`name`].
+pub(super) fn form(node: NodeId, nodes: u16, options: &PaxosCommitOptions, lang: Lang) -> Form {
+    match options.acceptors(nodes).iter().any(|acceptor| acceptor == node) {
+        true => Form::Member { many: word!(lang, "acceptors", "个接受者") },
+        false => Form::Member { many: word!(lang, "banks", "家银行") },
     }
 }
 

@@ -17,7 +17,7 @@ use lamplight_scene::grid::Grid;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Names, Roles};
+use lamplight_scene::names::{Form, Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -194,6 +194,10 @@ impl Portray for Hdfs {
 
     fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
         Some(roles::name(node, options, lang))
+    }
+
+    fn role_form(node: NodeId, _: u16, options: &Options, lang: Lang) -> Form {
+        roles::form(node, options, lang)
     }
 
     fn face(kind: u8) -> Face {

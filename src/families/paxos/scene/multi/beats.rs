@@ -4,21 +4,24 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
 
-use crate::protocol::multi::{Message, Reason as R};
+use crate::protocol::multi::{Message, Reason as R, Value};
 
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
     let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
     Some(Cue::new(match message {
-        Message::Canvass { .. } => say!(lang, "{from} ask{s} who would promise.", "{from} 询问谁愿意承诺。"),
+        Message::Canvass { .. } => say!(lang, "{from} ask{s} who would promise.", "{from} 发起预选。"),
         Message::WouldPromise { ballot } => {
-            say!(lang, "{from} would promise ballot {ballot}.", "{from} 愿意承诺 {ballot}。")
+            say!(lang, "{from} would promise ballot {ballot}.", "{from} 愿意承诺编号 {ballot}。")
         }
         Message::Prepare { ballot, .. } => {
             say!(lang, "{from} request{s} promises for {ballot}.", "{from} 请接受者承诺编号 {ballot}。")
         }
         Message::Promise { ballot, .. } => {
             say!(lang, "{from} promise{s} ballot {ballot}.", "{from} 承诺编号 {ballot}。")
+        }
+        Message::Accept { value: Value::NoOp, slot, .. } => {
+            say!(lang, "{from} propose{s} a no-op for slot {slot}.", "{from} 为槽位 {slot} 提议空操作。")
         }
         // One wave can cover several slots, and needs one sentence. The tokens name the slots.
         Message::Accept { .. } => {
@@ -38,7 +41,9 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
             say!(lang, "{from} send{s} values for missing slots.", "{from} 补发所缺槽位的值。")
         }
         Message::Snapshot { .. } => say!(lang, "{from} send{s} a snapshot chunk.", "{from} 发送快照分块。"),
-        Message::SnapshotMore { .. } => return None,
+        Message::SnapshotMore { .. } => {
+            say!(lang, "{from} request{s} the next chunk.", "{from} 请求下一个分块。")
+        }
     }))
 }
 
@@ -46,9 +51,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
     Some(match *why {
         R::Canvassed { .. } => say!(lang, "{who} start{s} a pre-election.", "{who} 发起预选。"),
-        R::LeaderIsHeard { leader, .. } => {
-            say!(lang, "{who} keep{s} {leader} as leader.", "{who} 仍认 {leader} 为领导者。")
-        }
+        R::LeaderIsHeard { .. } => say!(lang, "{who} ignore{s} the pre-election.", "{who} 不理会这次预选。"),
         // The narration explains a reused ballot.
         R::BallotBegun { above: Some(above), .. } if !above.is_real() => return None,
         R::BallotBegun { ballot, .. } => {
@@ -57,13 +60,11 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Leads { ballot, .. } => {
             say!(lang, "{who} lead{s} with ballot {ballot}.", "{who} 以编号 {ballot} 成为领导者。")
         }
-        R::Preempted { ballot, by } => {
-            say!(lang, "Ballot {by} preempts {ballot}.", "编号 {by} 抢占了 {ballot}。")
+        R::Preempted { ballot, .. } => {
+            say!(lang, "{who} abandon{s} ballot {ballot}.", "{who} 放弃编号 {ballot}。")
         }
-        R::Unheard { .. } => {
-            say!(lang, "Without a quorum, {who} step{s} down.", "响应不足法定人数，{who} 退位。")
-        }
-        R::Refused { .. } => say!(lang, "{who} promised a higher ballot.", "{who} 已承诺更高的编号。"),
+        R::Unheard { .. } => say!(lang, "{who} step{s} down.", "{who} 不再担任领导者。"),
+        R::Refused { .. } => say!(lang, "{who} refuse{s}.", "{who} 予以拒绝。"),
         R::PromiseForgotten { .. } => {
             say!(lang, "{who} wrongly forget{s} a promise.", "{who} 错误地忘记了承诺。")
         }
@@ -72,7 +73,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             say!(lang, "{who} adopt{s} slot {slot}'s reported value.", "{who} 在槽位 {slot} 沿用已接受的值。")
         }
         R::GapFilled { slot, .. } => {
-            say!(lang, "{who} propose{s} no-op for slot {slot}.", "{who} 为槽位 {slot} 提议空操作。")
+            say!(lang, "{who} propose{s} a no-op for slot {slot}.", "{who} 为槽位 {slot} 提议空操作。")
         }
         R::Accepted { .. } => say!(lang, "{who} accept{s} the proposal.", "{who} 接受提案。"),
         // With a broken rule, it may not really be chosen.
@@ -83,7 +84,8 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
             say!(lang, "{who} learn{s} slot {slot}.", "{who} 得知槽位 {slot} 的值。")
         }
         R::SnapshotInstalled { .. } => say!(lang, "{who} install{s} the snapshot.", "{who} 安装快照。"),
-        R::NotLeader { .. } => say!(lang, "Only a leader serves clients.", "只有领导者处理请求。"),
+        R::NotLeader { .. } => say!(lang, "{who} reject{s} the request.", "{who} 拒绝该请求。"),
+        R::ReadConfirmed { .. } => say!(lang, "{who} serve{s} the read.", "{who} 执行读取。"),
         _ => return None,
     })
 }

@@ -1,6 +1,7 @@
 //! Multi-Paxos, drawn and told.
 
 mod beats;
+mod because;
 mod broken_reasons;
 mod facts;
 pub mod headline;
@@ -20,12 +21,13 @@ use lamplight_scene::model::{Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
-use lamplight_scene::playback::{Cue, Parties};
+use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, key_value, trace};
 use lamplight_scene::{meaning, say, word};
+use lamplight_sim::step::Body;
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value as Json, json};
 
@@ -114,6 +116,20 @@ impl Portray for MultiPaxos {
 
     fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
         beats::outcome(why, who, lang)
+    }
+
+    fn because(decision: &Decision<'_, Self>) -> Option<Because> {
+        because::of(decision)
+    }
+
+    fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+        match body {
+            Body::Request { command, .. } => key_value::request_cue(command, from, to, lang),
+            Body::Answer { answer: Answer::Done(outcome), .. } => {
+                key_value::response_cue(outcome, from, to, lang)
+            }
+            _ => None,
+        }
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

@@ -3,17 +3,19 @@
 use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
+use lamplight_sim::step::Body;
 
 use super::ballot_tone;
-use crate::protocol::synod::{Message, Proposal, Reason};
+use crate::protocol::synod::{Answer, Message, Proposal, Reason, Synod};
 use crate::scene::picture::clipped;
 
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
     let s = from.s();
     let value = match message {
-        Message::Accept(proposal) | Message::Accepted(proposal) | Message::Chosen(proposal) => {
-            clipped(&proposal.value)
-        }
+        Message::Promise { accepted: Some(proposal), .. }
+        | Message::Accept(proposal)
+        | Message::Accepted(proposal)
+        | Message::Chosen(proposal) => clipped(&proposal.value),
         _ => String::new(),
     };
     match message {
@@ -23,6 +25,12 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
             "{from} 请接受者承诺编号 {ballot}。"
         ))
         .face(ballot.to_string())
+        .tone(ballot_tone(*ballot)),
+        Message::Promise { ballot, accepted: Some(_) } => Cue::new(say!(
+            lang,
+            "{from} promise{s} ballot {ballot} and report{s} “{value}”.",
+            "{from} 承诺编号 {ballot}，并报告接受过“{value}”。"
+        ))
         .tone(ballot_tone(*ballot)),
         Message::Promise { ballot, .. } => {
             Cue::new(say!(lang, "{from} promise{s} ballot {ballot}.", "{from} 承诺编号 {ballot}。"))
@@ -49,22 +57,29 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::Chosen(_) => Cue::new(say!(
             lang,
             "{from} tell{s} {to} that “{value}” is chosen.",
-            "{from} 告知 {to}“{value}”已选定。"
+            "{from} 告知 {to}：已选定“{value}”。"
         ))
         .face(value)
         .tone(Tone::Good),
     }
 }
 
+pub(super) fn client_cue(body: &Body<Synod>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+    let Body::Answer { answer: Answer::Chosen { value }, .. } = body else { return None };
+    let (s, value) = (from.s(), clipped(value));
+    Some(say!(lang, "{from} tell{s} {to} that “{value}” is chosen.", "{from} 告知 {to}：已选定“{value}”。"))
+}
+
 pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
-
     Some(match why {
+        // The narration explains a reused ballot.
+        Reason::BallotBegun { above: Some(above), .. } if !above.is_real() => return None,
         Reason::BallotBegun { ballot, .. } => {
             say!(lang, "{who} start{s} ballot {ballot}.", "{who} 以编号 {ballot} 发起提案。")
         }
-        Reason::AcceptedValueTakenOver { .. } => {
-            say!(lang, "{who} must adopt the reported value.", "{who} 必须沿用已接受的值。")
+        Reason::AcceptedValueTakenOver { from, .. } => {
+            say!(lang, "{who} must adopt ballot {from}'s value.", "{who} 必须沿用编号 {from} 的值。")
         }
         Reason::OwnValueProposed { .. } => {
             say!(lang, "{who} may propose any value.", "{who} 可以提议任意值。")
@@ -72,17 +87,14 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
         Reason::AcceptedValueIgnored { .. } => {
             say!(lang, "{who} wrongly ignore{s} the reported value.", "{who} 错误地忽略了报告的值。")
         }
-        Reason::Accepted { .. } => {
-            say!(lang, "{who} accept{s} the proposal.", "{who} 接受提案。")
-        }
-        Reason::PrepareRefused { .. } | Reason::AcceptRefused { .. } => {
-            say!(lang, "{who} promised a higher ballot.", "{who} 已承诺更高的编号。")
-        }
-        Reason::Preempted { ballot, by } => {
-            say!(lang, "Ballot {by} preempts {ballot}.", "编号 {by} 抢占了 {ballot}。")
+        Reason::Accepted { .. } => say!(lang, "{who} accept{s} the proposal.", "{who} 接受提案。"),
+        Reason::PrepareRefused { .. } => say!(lang, "{who} make{s} no promise.", "{who} 不作承诺。"),
+        Reason::AcceptRefused { .. } => say!(lang, "{who} reject{s} the proposal.", "{who} 拒绝提案。"),
+        Reason::Preempted { ballot, .. } => {
+            say!(lang, "{who} abandon{s} ballot {ballot}.", "{who} 放弃编号 {ballot}。")
         }
         Reason::Chosen { .. } | Reason::ChosenHeard { .. } => {
-            say!(lang, "{who} learn{s} the value.", "{who} 得知选定结果。")
+            say!(lang, "{who} learn{s} the chosen value.", "{who} 得知选定结果。")
         }
         _ => return None,
     })

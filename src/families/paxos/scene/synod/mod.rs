@@ -1,6 +1,7 @@
 //! Single-decree Paxos, drawn and told.
 
 mod beats;
+mod because;
 mod broken_reasons;
 mod facts;
 pub mod headline;
@@ -22,12 +23,13 @@ use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
-use lamplight_scene::playback::{Cue, Parties};
+use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
 use lamplight_scene::trace;
 use lamplight_scene::{Topic, meaning, say, word};
+use lamplight_sim::step::Body;
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
@@ -156,6 +158,14 @@ impl Portray for Synod {
 
     fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
         beats::outcome(why, who, lang)
+    }
+
+    fn because(decision: &Decision<'_, Self>) -> Option<Because> {
+        because::of(decision)
+    }
+
+    fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+        beats::client_cue(body, from, to, lang)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {

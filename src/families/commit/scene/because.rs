@@ -1,0 +1,109 @@
+//! Why a node has acted, for the captions of playback. No clause claims more than the step's narration does.
+
+use lamplight_scene::playback::Because::{self, Fact, Narration, Own};
+use lamplight_scene::playback::Decision;
+use lamplight_scene::{Lang, Portray, say};
+
+use super::beats::transaction_name;
+use super::broken_reasons;
+use crate::protocol::{AbortCause, COORDINATOR, NoVote, Reason as R};
+
+pub(super) fn of<P: Portray<Reason = R>>(decision: &Decision<'_, P>) -> Option<Because> {
+    let (why, who, lang) = (decision.why, decision.who, decision.lang);
+    let (s, is, has) = (who.s(), who.either("is", "are"), who.either("has", "have"));
+    if let R::DecidesOnMajority { yes, participants, .. } = *why {
+        return Some(Own(say!(
+            lang,
+            "{who} wrongly settle{s} for {yes} of {participants} votes",
+            "{who} 错误地认为 {participants} 票中有 {yes} 票就够了"
+        )));
+    }
+    if decision.breaks_rule || broken_reasons::text(why, decision.node, decision.names).is_some() {
+        return Some(Narration);
+    }
+    Some(match *why {
+        R::WaitsForLock { holder, .. } => {
+            let holder = transaction_name(holder, lang);
+            Fact(say!(lang, "{holder} is ahead for a lock", "{holder} 先申请了锁"))
+        }
+        R::VotesYes { .. } => Own(say!(lang, "{who} logged the changes", "{who} 已把修改写入日志")),
+        R::VotesNo { why, .. } => no_vote(why, lang),
+        R::DecidesCommit { yes, participants, .. } if yes == participants => {
+            Fact(say!(lang, "Every bank voted yes", "所有银行都投了赞成票"))
+        }
+        R::DecidesCommit { .. } | R::PreCommits { .. } => {
+            Fact(say!(lang, "Every bank voted, and none voted no", "所有银行都已投票且无人反对"))
+        }
+        R::CommitsReadOnly { .. } => Fact(say!(lang, "No bank wrote anything", "所有银行都只读不写")),
+        R::DecidesAlone { .. } => Own(say!(lang, "{who} {is} the only participant", "{who} 是唯一的参与者")),
+        R::DecidesAbort { cause, .. } | R::GivesWorkUp { cause, .. } => abort(cause, decision),
+        R::AbortsUnvoted { .. } | R::AbortsUnvotedWhenAsked { .. } | R::UndoesLoser { .. } => {
+            Own(say!(lang, "{who} {has} not voted", "{who} 尚未投票"))
+        }
+        R::BreaksDeadlock { length, .. } => {
+            Fact(say!(lang, "{length} transactions wait for each other", "{length} 个事务互相等待"))
+        }
+        R::LearnsDecision { from, .. } if from != COORDINATOR && from != decision.node => {
+            let from = decision.name(from);
+            Fact(say!(lang, "{from} knows the decision", "{from} 知道结果"))
+        }
+        R::Presumes { .. } => Own(say!(lang, "{who} {has} no record", "{who} 没有任何记录")),
+        R::TakesPart { incarnation: 2.., in_doubt: 1.. } => Own(say!(
+            lang,
+            "{who} logged a prepared transaction but no decision",
+            "{who} 的日志里有准备记录却没有决定"
+        )),
+        R::AsksForDecision { .. } => Own(say!(lang, "{who} {is} still in doubt", "{who} 仍不知道结果")),
+        R::AsksForVoteAgain { .. } => Fact(say!(lang, "A vote is still missing", "上一轮的票未收齐")),
+        R::Forgets { .. } => Own(say!(lang, "{who} need{s} no more acknowledgments", "{who} 不再需要确认")),
+        R::Blocked { .. } => Fact(say!(lang, "Only the coordinator can decide", "只有协调者能做决定")),
+        R::CommitsAfterPreCommit { silent: 0, .. } => {
+            Fact(say!(lang, "The pre-commit is acknowledged", "预提交已得到确认"))
+        }
+        R::CommitsAfterPreCommit { .. } => Own(say!(
+            lang,
+            "{who} assume{s} that silent banks have crashed",
+            "{who} 把无响应的银行当作已崩溃"
+        )),
+        R::Elects { silent, .. } => {
+            let silent = decision.name(silent);
+            Own(say!(lang, "{who} suspect{s} {silent}", "{who} 怀疑 {silent} 已崩溃"))
+        }
+        R::TakesOver { .. } => Fact(say!(lang, "The coordinator seems to have crashed", "协调者疑似崩溃")),
+        R::AllUncertain { .. } => {
+            Fact(say!(lang, "No responding bank has the pre-commit", "有响应的银行都没收到预提交"))
+        }
+        R::SomeCommittable { .. } => Fact(say!(lang, "A bank has the pre-commit", "有银行收到了预提交")),
+        R::TotalFailure { .. } => {
+            Fact(say!(lang, "All nodes are back without a decision", "所有节点均已恢复且无决定记录"))
+        }
+        _ => return None,
+    })
+}
+
+fn no_vote(why: NoVote, lang: Lang) -> Because {
+    Fact(match why {
+        NoVote::Overdrawn => say!(lang, "An account would be overdrawn", "账户将被透支"),
+        NoVote::ValueOutOfRange => say!(lang, "A balance would be out of range", "余额将超出范围"),
+        NoVote::WorkLost => say!(lang, "A crash erased the changes", "修改已在崩溃中丢失"),
+        NoVote::AlreadyAborted => say!(lang, "The work was already given up", "操作此前已被放弃"),
+    })
+}
+
+fn abort<P: Portray>(cause: AbortCause, decision: &Decision<'_, P>) -> Because {
+    let lang = decision.lang;
+    Fact(match cause {
+        AbortCause::VotedNo { site, .. } => say!(lang, "{} voted no", "{} 投了反对票", decision.name(site)),
+        AbortCause::GaveUp { site, .. } => say!(lang, "{} gave up", "{} 已放弃", decision.name(site)),
+        AbortCause::SiteRestarted { site } => {
+            say!(lang, "{} has restarted", "{} 重启过", decision.name(site))
+        }
+        AbortCause::VoteTimeout { .. } => say!(lang, "A vote did not arrive in time", "有投票超时未到"),
+        AbortCause::WorkTimeout { .. } => say!(lang, "A bank did not finish in time", "有银行执行超时"),
+        AbortCause::Deadlock => say!(lang, "There is a deadlock", "发生了死锁"),
+        AbortCause::CoordinatorCrashed => {
+            say!(lang, "No decision was logged before the crash", "崩溃前没有记录决定")
+        }
+        AbortCause::Termination => say!(lang, "The banks have decided by themselves", "银行已自行做出决定"),
+    })
+}

@@ -1,0 +1,195 @@
+//! Asks a family for the words of a log's messages and steps.
+
+use super::because::{Because, Grounds, explained};
+use super::log::{Change, Narrator};
+use super::traffic::TokenLabel;
+use super::{Parties, actions, still};
+use crate::detail::Detail;
+use crate::names::{self, Names, Roles, WithArticles, phrase};
+use crate::sim::step::{Body, Envelope, Event};
+use crate::sim::{Address, Happening, Intervention, InterventionOf, Recording, Unsynced};
+use crate::sorted::SortedMap;
+use crate::story::first_sentence;
+use crate::{Lang, Portray, say, telling};
+
+pub(super) struct Words<P: Portray> {
+    pub recording: Recording<P>,
+    /// One for each flight.
+    pub messages: Vec<Message<P>>,
+    /// One for each event that is a step.
+    pub notes: SortedMap<usize, Note<P>>,
+}
+
+pub(super) struct Message<P: Portray> {
+    pub envelope: Envelope<P>,
+    /// The event in which a node has sent it, and why.
+    pub send: Option<(usize, P::Reason)>,
+}
+
+pub(super) struct Note<P: Portray> {
+    pub step: u32,
+    pub grounds: Option<Grounds<P>>,
+    pub change: Option<Change>,
+}
+
+impl<P: Portray> Words<P> {
+    fn names(&self, lang: Lang) -> Roles<'_, P> {
+        Roles::in_cluster(self.recording.head().setup(), lang)
+    }
+
+    fn cue(&self, body: &Body<P>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+        let pill = || P::pill(body, self.recording.head().setup(), lang).map(|it| it.text());
+        match body {
+            Body::Peer(message) => P::cue(message, from, to, lang).map(|cue| cue.action),
+            Body::Request { command, .. } => P::client_cue(body, from, to, lang).or_else(|| {
+                Some(actions::request(from, to, &pill().unwrap_or_else(|| P::command_text(command)), lang))
+            }),
+            Body::Answer { answer, .. } => P::client_cue(body, from, to, lang).or_else(|| {
+                let text = || phrase(&self.names(lang), &|names| P::named_answer(answer, names));
+                Some(actions::response(from, to, &pill().unwrap_or_else(text), lang))
+            }),
+        }
+    }
+
+    fn because(&self, flight: usize, from: &Parties, names: &dyn Names) -> Option<Because> {
+        let (event, why) = self.messages.get(flight)?.send.as_ref()?;
+        self.notes.get(event)?.grounds.as_ref()?.because(why, from, names)
+    }
+
+    fn intervention(&self, mut act: InterventionOf<P>, step: u32, lang: Lang) -> String {
+        let roles = self.names(lang);
+        let names = WithArticles(&roles);
+        if let Some(event) = act.event() {
+            let before = self.recording.at(step);
+            let message = before.queue().get(event).and_then(|entry| match &entry.event {
+                Event::Message(envelope) => Some((still::label(envelope, before.setup(), &roles), envelope)),
+                _ => None,
+            });
+            let message = message.as_ref().map(|(label, it)| (label.name.as_str(), it.from, it.to));
+            return telling::event_act::<P>(&act, message, &names);
+        }
+        if let Intervention::Restart { node } = act
+            && self
+                .recording
+                .at(step)
+                .host(node)
+                .is_some_and(|host| host.disk.harms() > 0 && host.disk.length() == 0)
+        {
+            return names::sentence(&names, &|names| {
+                let node = telling::machine(node, names);
+                say!(lang, "{node} restarts with an empty disk.", "{node} 重启，但磁盘是空的。")
+            });
+        }
+        // The fate of unsynced writes would only mislead if there are none.
+        if let Intervention::Crash { node, unsynced, .. } = &mut act
+            && self.recording.at(step).host(*node).is_some_and(|host| !host.disk.has_unsynced())
+        {
+            *unsynced = Unsynced::Torn;
+        }
+        telling::named_act::<P>(&act, &names)
+    }
+}
+
+impl<P: Portray> Narrator for Words<P> {
+    fn label(&self, flight: usize, lang: Lang) -> Option<TokenLabel> {
+        let envelope = &self.messages.get(flight)?.envelope;
+        Some(still::label(envelope, self.recording.head().setup(), &self.names(lang)))
+    }
+
+    fn alike(&self, flights: &[usize], lang: Lang) -> Vec<Vec<usize>> {
+        let anyone = Parties::new(Vec::new(), &lang);
+        let cue = |flight: usize| self.cue(&self.messages.get(flight)?.envelope.body, &anyone, &anyone, lang);
+        grouped(flights, &cue)
+    }
+
+    fn action(&self, flights: &[usize], has_reason: bool, lang: Lang) -> Option<String> {
+        let envelopes = || flights.iter().filter_map(|flight| Some(&self.messages.get(*flight)?.envelope));
+        let (first, body) = (*flights.first()?, &envelopes().next()?.body);
+        let text = self.write(lang, &|names| {
+            let [from, to] = Parties::ends(envelopes().map(|it| (it.from, it.to)).collect(), names);
+            let because = |flight| self.because(flight, &from, names);
+            let shared =
+                || because(first).filter(|it| flights.iter().all(|at| because(*at).as_ref() == Some(it)));
+            let cue = |from: &Parties| self.cue(body, from, &to, lang);
+            explained(has_reason.then(shared).flatten(), &from, lang, &cue)
+                .or_else(|| cue(&from))
+                .unwrap_or_default()
+        });
+        Some(text).filter(|text| !text.is_empty())
+    }
+
+    fn content(&self, flight: usize, lang: Lang) -> Option<String> {
+        let (body, anyone) = (&self.messages.get(flight)?.envelope.body, Parties::new(Vec::new(), &lang));
+        let label = self.label(flight, lang)?;
+        match body {
+            Body::Peer(_) if !label.face.contains(char::is_alphanumeric) => Some(label.name),
+            Body::Peer(_) => Some(say!(lang, "{}: {}", "{}：{}", label.name, label.face)),
+            _ if P::client_cue(body, &anyone, &anyone, lang).is_some() => None,
+            _ if label.face.is_empty() => Some(label.name),
+            _ => Some(label.face),
+        }
+    }
+
+    fn outcome(&self, event: usize, parties: &[Address], has_reason: bool, lang: Lang) -> Option<String> {
+        let grounds = self.notes.get(&event)?.grounds.as_ref()?;
+        let text = self.write(lang, &|names| {
+            let who = Parties::new(parties.to_vec(), names);
+            let text = if has_reason {
+                grounds.outcome(&who, names)
+            } else {
+                P::outcome(&grounds.leading, &who, lang)
+            };
+            text.unwrap_or_default()
+        });
+        Some(text).filter(|text| !text.is_empty())
+    }
+
+    fn reason_to_send(&self, flight: usize, lang: Lang) -> Option<Because> {
+        self.because(flight, &Parties::new(Vec::new(), &lang), &self.names(lang))
+    }
+
+    fn reason_of_step(&self, event: usize, lang: Lang) -> Option<Because> {
+        let grounds = self.notes.get(&event)?.grounds.as_ref()?;
+        grounds.because(&grounds.leading, &Parties::new(Vec::new(), &lang), &self.names(lang))
+    }
+
+    fn sentence(&self, event: usize, lang: Lang) -> String {
+        let Some(note) = self.notes.get(&event) else { return String::new() };
+        match Detail::of(&self.recording, note.step) {
+            Some(Detail { happening: Happening::Intervention { act, .. }, .. }) => {
+                self.intervention(act, note.step, lang)
+            }
+            Some(detail) => {
+                // The headline reports a violation.
+                let detail = Detail { violation: None, ..detail };
+                let text = telling::named_sentence(&detail, &WithArticles(&self.names(lang))).text;
+                let text = first_sentence(&text);
+                match note.grounds.as_ref().is_some_and(|grounds| grounds.is_forced) {
+                    true => say!(lang, "An intervention fires a timer. {text}", "定时器被手动触发。{text}"),
+                    false => text.to_owned(),
+                }
+            }
+            None => String::new(),
+        }
+    }
+
+    fn change(&self, event: usize) -> Option<Change> {
+        self.notes.get(&event)?.change
+    }
+
+    fn write(&self, lang: Lang, write: &dyn Fn(&dyn Names) -> String) -> String {
+        names::sentence(&self.names(lang), write)
+    }
+}
+
+/// Groups the flights that have the same cue. It is not generic, so that it is compiled once.
+fn grouped(flights: &[usize], cue: &dyn Fn(usize) -> Option<String>) -> Vec<Vec<usize>> {
+    let mut groups: Vec<(Option<String>, Vec<usize>)> = Vec::new();
+    for (flight, cue) in flights.iter().map(|flight| (*flight, cue(*flight))) {
+        match groups.iter_mut().find(|(other, _)| *other == cue) {
+            Some((_, group)) => group.push(flight),
+            None => groups.push((cue, vec![flight])),
+        }
+    }
+    groups.into_iter().map(|(_, group)| group).collect()
+}
