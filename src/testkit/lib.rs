@@ -141,7 +141,7 @@ macro_rules! conformance {
 
             #[test]
             fn playback_is_true_and_can_be_followed() {
-                $crate::playback::check::<$protocol>(env!("CARGO_TARGET_TMPDIR"));
+                $crate::playback::check::<$protocol>();
             }
 
             #[test]

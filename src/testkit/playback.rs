@@ -6,12 +6,13 @@ use std::fmt::Write;
 use lamplight_scene::draw::{DisplayList, Frame};
 use lamplight_scene::playback::traffic::{Caption, Shot, TokenState, Traffic};
 use lamplight_scene::playback::{Advance, Goal, Manner, Playback, reading_us};
+use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Action, Lang, Portray, Workbench};
 use lamplight_sim::EventId;
 use lamplight_sim::random::Stream;
 
-use crate::open;
 use crate::pictures::random_action;
+use crate::{generated, open};
 
 const POINT_US_MAX: u64 = 60_000_000;
 const TOLD_HOP_US: std::ops::RangeInclusive<u64> = 1_000_000..=1_500_000;
@@ -20,8 +21,8 @@ const INTERVENTIONS: u32 = 4;
 /// How many steps are played after each intervention, at most.
 const AFTERMATH_STEPS: u64 = 80;
 
-/// Writes each scenario's captions to `folder`, so that a person can read them.
-pub fn check<P: Portray>(folder: &str) {
+/// Also compares each scenario's captions and headlines with the family's `tests/transcripts/`.
+pub fn check<P: Portray>() {
     let mut transcript = String::new();
     let mut late = Vec::new();
     for (seed, (id, _)) in (0..).zip(P::POINTS) {
@@ -29,16 +30,15 @@ pub fn check<P: Portray>(folder: &str) {
         for lang in [Lang::En, Lang::Zh] {
             viewer.watch_from_start(point, lang);
             let seconds = viewer.playback.screen_us() as f64 / 1e6;
-            writeln!(transcript, "# {id}: {seconds:.0} s\n{}", std::mem::take(&mut viewer.transcript))
-                .unwrap();
+            writeln!(transcript, "# {id}\n{}", std::mem::take(&mut viewer.transcript)).unwrap();
             late.extend(
                 (viewer.playback.screen_us() > POINT_US_MAX).then(|| format!("{id}: {seconds:.0} s")),
             );
         }
         viewer.intervene_at_random(&mut Stream::new(seed, 70));
     }
-    std::fs::write(format!("{folder}/beats-{}.txt", P::NAME), transcript).unwrap();
     assert!(late.is_empty(), "these reach their points too late: {late:?}");
+    generated::assert_current(&format!("tests/transcripts/{}.txt", P::NAME), &transcript);
 }
 
 /// The English captions of a scenario up to its point.
@@ -59,8 +59,11 @@ pub(crate) fn undrawn(frame: &Frame, list: &DisplayList) -> Vec<String> {
 struct Viewer {
     bench: Box<dyn Workbench>,
     playback: Playback,
+    lang: Lang,
     place: String,
     transcript: String,
+    /// The last one in the transcript.
+    headline: String,
 }
 
 impl Viewer {
@@ -70,20 +73,27 @@ impl Viewer {
         let (_, point) = P::POINTS.iter().find(|(name, _)| *name == id).unwrap();
         let condition = bench.condition(point).unwrap();
         let point = bench.until(&condition, 1, STEPS_MAX).unwrap();
-        (
-            Viewer { bench, playback: Playback::default(), place: id.to_owned(), transcript: String::new() },
-            point,
-        )
+        let viewer = Viewer {
+            bench,
+            playback: Playback::default(),
+            lang: Lang::En,
+            place: id.to_owned(),
+            transcript: String::new(),
+            headline: String::new(),
+        };
+        (viewer, point)
     }
 
     fn watch_from_start(&mut self, point: u32, lang: Lang) {
         self.bench.seek(0);
         self.playback = Playback::default();
+        self.lang = lang;
         self.playback.set_manner(Manner { goal: Some(Goal::Point(point)), lang, ..Manner::default() });
         self.watch_until(point);
     }
 
     fn intervene_at_random(&mut self, stream: &mut Stream) {
+        self.lang = Lang::En;
         for _ in 0..INTERVENTIONS {
             let action = match (self.bench.traffic().last().map(|message| message.id), stream.between(0, 7)) {
                 (Some(event), 0) => Action::Drop { event },
@@ -150,10 +160,46 @@ impl Viewer {
                 if old != new {
                     assert_eq!(old, "", "{place}: a caption changes");
                     read_us = read_us.max(now_us) + reading_us(new);
-                    writeln!(self.transcript, "{:5.1} {cursor:4} {new}", now_us as f64 / 1e6).unwrap();
+                    writeln!(self.transcript, "{cursor:4} {new}").unwrap();
+                    self.check_claims(new, &place);
                 }
             }
+            if caption.outcome != known.outcome {
+                self.write_headline();
+            }
             previous = Some(shot);
+        }
+    }
+
+    fn write_headline(&mut self) {
+        let frame = self.bench.frame_for(Layouts::Picture, self.lang);
+        let headline = frame.annotations.picture.as_ref().and_then(|picture| picture.headline.as_ref());
+        if let Some(text) = headline.map(|it| &it.label.text).filter(|text| **text != self.headline) {
+            writeln!(self.transcript, "     [{text}]").unwrap();
+            self.headline.clone_from(text);
+        }
+    }
+
+    /// Checks the wording that all protocols share against the stage.
+    fn check_claims(&mut self, text: &str, place: &str) {
+        if self.lang != Lang::En {
+            return;
+        }
+        let has_number = |noun| text.split(noun).skip(1).any(|rest: &str| rest.starts_with(char::is_numeric));
+        assert!(!has_number("Message ") && !has_number("Event "), "{place}: “{text}” has an event's number");
+        assert!(!text.contains(['\u{fdd0}', '\u{fdd1}']), "{place}: “{text}” has a name's delimiters");
+        assert!(!text.to_lowercase().contains("the the "), "{place}: “{text}” has two articles");
+        if text.ends_with("restarts from its disk.") {
+            let cursor = self.bench.cursor();
+            let narration = self.bench.sentence(cursor, Lang::En).unwrap().text;
+            let is_empty = ["disk is empty", "disk empty"].iter().any(|it| narration.contains(it));
+            assert!(!is_empty, "{place}: “{text}”, but “{narration}”");
+        }
+        for party in self.bench.stage(Lang::En).parties.iter().filter(|it| it.address.node().is_some()) {
+            let says_down = text.starts_with(&format!("{} is down and ", party.address));
+            assert!(!party.up || !says_down, "{place}: “{text}”, but it is up");
+            let sends = text.starts_with(&format!("{} sends ", party.address));
+            assert!(party.up || !sends, "{place}: “{text}”, but it has crashed");
         }
     }
 
