@@ -38,7 +38,7 @@ impl<P: Portray> Decision<'_, P> {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Because {
-    /// A clause such as `A majority has a copy`.
+    /// A clause such as `A majority stores it`.
     Fact(String),
     /// A clause whose subject is [`Decision::who`]. The rest of the sentence then has a pronoun.
     Own(String),
@@ -78,7 +78,7 @@ impl<P: Portray> Grounds<P> {
 
     pub(super) fn because(&self, why: &P::Reason, who: &Parties, names: &dyn Names) -> Option<Because> {
         let lang = names.lang();
-        // The node believes that it has waited in vain, but it has not.
+        // The timeout has not elapsed, so a reason that cites it would be untrue.
         if self.is_forced {
             return Some(Because::Fact(say!(lang, "An intervention fires the timer", "定时器被手动触发")));
         }
